@@ -56,10 +56,12 @@ def _find_effect(row: SignUp, edit: Edit, context: Context) -> Effect | None:
     new_place = _find_place(row, edit.after)
     if old_place is None or new_place is None:
         return None
+    # A place is (shift, role). A shift is held unless it was cancelled before its end.
     was_held = edit_effects.is_held(edit.before, old_place[0])
     is_held = edit_effects.is_held(edit.after, new_place[0])
     if not (was_held or is_held):
         return None
+    # The minutes by which check-in opens before a shift, and check-out closes after it.
     window = context.settings.window
     target = payloads.fields_from_activity(edit.after, *new_place, window)
     outcome: Outcome | None = None
@@ -70,6 +72,7 @@ def _find_effect(row: SignUp, edit: Edit, context: Context) -> Effect | None:
             return None
         outcome = "restored"
     else:
+        # The sign-up's copy of the activity may lag, so bring it up to the state before the edit.
         known = row | payloads.fields_from_activity(edit.before, *old_place, window)
         if edit_effects.changes_to_notify(known, target):
             outcome = "changed"
@@ -121,6 +124,8 @@ def log_names_read(impact: Impact, by: Identity, context: Context) -> None:
     """Log that the caller sees who is affected on which days."""
     if not impact.seats:
         return
+    # ``number`` is the caller's volunteer number, ``form`` the output format, and ``whole_phones``
+    # the count of unmasked phone numbers shown.
     entry = {
         "number": by.number,
         "scope": impact.organisation_path,

@@ -16,6 +16,8 @@ from shared.refusal import Conflict, NotFound
 INVITATIONS_PER_WEEK = 5  # per volunteer, from all organisers
 WEEK = timedelta(days=7)
 MAX_NOTE_LENGTH = 200
+# The sum only orders the suggestions, the highest first, and excludes nobody. A person gets either
+# "similar_activity" or "recently_active", never both.
 _WEIGHTS = {"available": 4, "similar_activity": 3, "recently_active": 2, "same_organisation": 1}
 
 
@@ -58,15 +60,20 @@ class Screening:
     now: datetime
 
     def obstacle(self, person: VolunteerReplica) -> str | None:
-        """Return the first reason not to invite the person, or None."""
+        """Return the first reason not to invite the person, or None.
+
+        Each reason needs a label in ``_OBSTACLES`` of invitations/pages.py.
+        """
         if status := self.sign_up_statuses.get(person["_id"]):
             return "signed_up" if status in rules.ACTIVE_STATUSES else "sign_up_ended"
         availability = person.get("availability")
         checks = {
             "not_active": person["status"] != "active",
+            # She is known only by name, and no coordinator has put her on the office's list.
             "no_account": not (person.get("identified", True) or person.get("listed")),
             "already_invited": person["_id"] in self.invited_ids,
             "opted_out": not person.get("accepts_invitations", True),
+            # Somebody who has stated no availability counts as always available.
             "unavailable": bool(availability and not self.slots <= set(availability)),
             "limit_reached": self._count_recent_invitations(person) >= INVITATIONS_PER_WEEK,
         }
@@ -107,7 +114,12 @@ def weekly_slots(shift: Shift, zone: tzinfo) -> set[str]:
 def suggestion_reasons(
     person: VolunteerReplica, activity: Activity, recent_kinds: set[str]
 ) -> list[str]:
-    """Explain why a person who passed the screening suits the shift."""
+    """Explain why a person who passed the screening suits the shift.
+
+    The screening has checked qualifications, teams, availability and clashes, so those reasons
+    apply wherever there was something to check. ``recent_kinds`` are the kinds of activity that she
+    attended in the past year.
+    """
     reasons = {
         "qualified": activity["qualifications"],
         "team_member": activity["team_ids"],

@@ -90,6 +90,7 @@ def load_screening(
     shift_id = shift["shift_id"]
     store = context.store.invitations
     sessions = [shift]
+    # Signing up for one lesson of a course also books the others, so she must be free for all.
     if shift in courses.lessons(activity):
         others = courses.other_upcoming_lessons(activity, shift_id, vacancy.role, now)
         sessions += [find_shift(activity, lesson_id) for lesson_id, _ in others]
@@ -203,6 +204,8 @@ def _rank(people: list[VolunteerReplica], activity: Activity, context: Context) 
     """Sort by suitability, and among equals put the longest uninvited first."""
     ids = [person["_id"] for person in people]
     kinds = context.store.invitations.kinds_attended(ids, context.clock() - _RECENT)
+    # ``invited_at[-1:]`` is her latest invitation, or [] (which sorts first) if she had none. The
+    # second sort is stable, and keeps this order among equal scores.
     suggestions = [
         Suggestion(
             volunteer_id=person["_id"],
@@ -226,6 +229,7 @@ def _log_screening(
 
 
 def _log_access(caller: Identity, activity: Activity, rows: int, context: Context) -> None:
+    """Log that the caller saw ``rows`` names on a page, and no unmasked phone numbers."""
     if rows:
         context.store.access_log.append(
             caller.volunteer_id,
@@ -284,6 +288,7 @@ def invite_people(
         return {"invited": sorted(row["volunteer_id"] for row in rows), "skipped": skipped}
 
     result = store.transaction(work)
+    # "busy" reveals that a person has a shift elsewhere, which her own access log must show.
     busy = [row for row in result["skipped"] if row["reason"] == "busy"]
     _log_screening(vacancy, [], busy, context)
     return result

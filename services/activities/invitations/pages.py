@@ -1,4 +1,9 @@
-"""Pages for inviting volunteers to a shift, and for replying to an invitation."""
+"""Pages for inviting volunteers to a shift, and for replying to an invitation.
+
+The *directory* is the office's volunteer search, in another service. It posts the chosen
+``volunteer_ids`` to the invitation page, which previews them. Only a POST of the form named
+"invite" makes ``form.sent`` true and sends invitations.
+"""
 
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
@@ -145,6 +150,7 @@ class _Group(NamedTuple):
 
 
 def _render_invite_page(vacancy: Vacancy, form: Form, context: Context) -> Response:
+    # This form only holds the list of people, or the error that prevented it, such as a full role.
     listing = Form()
     is_preview = "volunteer_ids" in request.form
 
@@ -168,6 +174,7 @@ def _render_invite_page(vacancy: Vacancy, form: Form, context: Context) -> Respo
     return show(
         "invitations/invite.html",
         title=t("邀请志愿者", "Invite volunteers"),
+        # A GET succeeds even if nobody can be invited: the page then explains why.
         status=max(form.status, listing.status) if listing.sent else 200,
         back=(f"/organise/{vacancy.activity['_id']}", vacancy.activity["title"]),
         vacancy=vacancy,

@@ -25,7 +25,8 @@ class WriteNews:
 
     ``about`` is the picture's alternative text. ``news_id`` is given when editing.
     ``key`` is the id for a new item, if it is not to be derived from the command.
-    ``place_ids`` are the venues that it reveals; it is deleted if one becomes a shelter.
+    ``place_ids`` are the venues that it reveals; it is deleted if one becomes a shelter,
+    whose location is secret.
     """
 
     title: str
@@ -45,6 +46,8 @@ def write_news(command: WriteNews, *, by: Identity, context: Context) -> str:
     """
     store = context.store.news
     now = context.clock()
+    # ``resize_photo`` returns (JPEG, dimensions). "picture" is the input field that its errors
+    # name.
     picture = resize_photo(command.picture, LONGEST_SIDE, "picture")[0] if command.picture else None
     if command.news_id:
         before = _get_editable_news(command.news_id, by, context)
@@ -77,12 +80,13 @@ def _get_editable_news(news_id: str, by: Identity, context: Context) -> Document
 def _new_news_item(news_id: str, by: Identity) -> Document:
     """Start an item that belongs to the highest organisation which the caller coordinates."""
     path = min(by.paths("coordinator"), key=len)
+    # A path lists the ids from the root down, as in "/county/town/".
     organisation_id = path.strip("/").rpartition("/")[2]
     return {
         "_id": news_id,
         "organisation_id": organisation_id,
         "organisation_path": path,
-        "taken_back": False,
+        "taken_back": False,  # the stored name for "withdrawn"
     }
 
 

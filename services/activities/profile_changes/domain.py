@@ -10,6 +10,11 @@ what was changed while they were merged.
 
 For example, profile A is waitlisted and its duplicate B is accepted. ``combine`` gives A one
 accepted row, and ``split`` turns that back into a waitlisted part for A and an accepted one for B.
+
+A combined row stores each profile's place and responses in ``originals``. ``merged_from`` names the
+profile whose place it shows, and ``attendance_origins`` the profile of each attendance id. Both
+leave out the holder. On any row, ``open`` is a check-in without a check-out, ``queue`` the waitlist
+number, and ``bound_at`` the time when she got the place or was last notified of a change.
 """
 
 from collections.abc import Collection, Mapping
@@ -31,7 +36,9 @@ Parts = dict[str, SignUp]
 
 _STATUS_ORDER = ("accepted", "no_show", "waitlisted", "applied", "declined")
 _ENDED_STATUSES = ("declined", "withdrawn", "cancelled")
+# ``combine`` works these out again, so a part must not inherit them.
 _DERIVED_FIELDS = ("merged_from", "attendance_origins", "originals", "first_in_at")
+# These describe one profile's part, and must not appear on the combined row.
 _ORIGINAL_ONLY_FIELDS = ("origin", "ended_for", "shared_with", "contact_dropped_by")
 
 
@@ -55,8 +62,11 @@ def split(row: SignUp) -> Parts:
         if origin == holder and _attendance_ids(part):  # whoever attended has the row's place
             part |= shown
         part |= originals.pick(row, ["bound_at"])
+        # An offer of the place to a stand-in stays with the profile that made it.
         if (offer := row.get("stand_in_offer")) and offer["offered_by"] != origin:
             del part["stand_in_offer"]
+        # Voiding annuls an activity afterwards, and ``voided`` holds what restoring it brings
+        # back. Each part stores its own status and attendance there, and stays cancelled.
         if voided := row.get("voided"):
             own_ids = [key for key in voided["attendance_ids"] if owners.get(key) == origin]
             state = {"status": part["status"], "reason": part["reason"], "attendance_ids": own_ids}
@@ -97,6 +107,7 @@ def follow_shift(part: SignUp, activity: Activity, now: datetime) -> SignUp:
         return part
     cancellation = get_cancellation(activity, find_shift(activity, part["shift_id"]))
     if cancellation and part["status"] in ACTIVE_STATUSES:
+        # A cancellation is (reason, time). ACTIVITY marks an end that undoing it restores.
         termination = Termination("cancelled", ACTIVITY, cancellation[0])
         return {**part, **terminations.termination_fields(part, termination)}
     if not cancellation and terminations.ended_by(part) == ACTIVITY:
@@ -131,6 +142,7 @@ def combine(parts: Mapping[str, SignUp], holder: str) -> SignUp:
     best = ranked[0]
     row = _without(parts[best], _ORIGINAL_ONLY_FIELDS)
     _add_attendance(row, parts)
+    # Whoever displayed the shift's check-in code may not use it, under any of her profiles.
     if any(part.get("shows_code") for part in parts.values()):
         row["shows_code"] = True
     if best != holder:
@@ -193,7 +205,11 @@ def _attendance_ids(row: SignUp) -> list[str]:
 
 
 def _rank(row: SignUp) -> tuple[bool, int, bool, bool, int]:
-    """Return a sort key that puts first the sign-up to keep: attended, then by status."""
+    """Return a sort key that puts first the sign-up to keep: attended, then by status.
+
+    A sign-up of a cancelled shift ranks by the status that it had. Ties go to one that has not
+    ended, then to a family's, and then to the earlier place on the waitlist.
+    """
     status = terminations.status_unless_cancelled(row)
     order = (*_STATUS_ORDER, status).index(status)  # an unlisted status comes last
     is_ended = row["status"] in _ENDED_STATUSES

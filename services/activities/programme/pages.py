@@ -1,4 +1,9 @@
-"""The header, actions and tabs that the staff pages of one activity share (record.html)."""
+"""The header, actions and tabs that the staff pages of one activity share (record.html).
+
+An activity is *ended* once its last shift is over, and *closed* once staff have reviewed it. To
+*void* it is to annul it afterwards. A duty (值班) stores each day as an activity with a
+``duty_id``, whose ``staffed_shift_ids`` are the shifts that somebody attended.
+"""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -26,6 +31,7 @@ from shared.pages.navigation import Link
 from shared.pages.words import clock, day, when
 from shared.web import current
 
+# Each stage's label and the colour class of its badge.
 STATUS_BADGES = {
     "draft": (Bilingual("草稿", "Draft"), "secondary"),
     "published": (Bilingual("已发布", "Published"), "info"),
@@ -36,6 +42,7 @@ STATUS_BADGES = {
     "cancelled": (Bilingual("已取消", "Cancelled"), "danger"),
 }
 _CHECK_IN_OPEN = (Bilingual("签到已开放", "Check-in open"), "success")
+# Each tab's suffix to the activity's URL and its label, in display order.
 _TABS = {
     "overview": ("", Bilingual("概览", "Overview")),
     "people": ("?tab=people", Bilingual("报名名单", "People")),
@@ -55,7 +62,7 @@ class Action(NamedTuple):
 
     href: str
     label: str
-    symbol: str = ""
+    symbol: str = ""  # the name of an icon
     is_post: bool = False
 
 
@@ -160,6 +167,7 @@ def _build_header(activity: Activity, tab: str, context: Context) -> ActivityHea
     )
     primary = _primary_action(state)
     tabs = _tabs(state, tab)
+    # Hide a main button that would lead to the tab that is already open.
     if primary and primary.href == state.url + _TABS[tab][0]:
         primary = None
     period = describe_held_dates(activity) or _describe_period(
@@ -238,6 +246,7 @@ def _more_actions(state: _Situation) -> list[Action]:
     has_started = bool(activity["starts_at"] and activity["starts_at"] < state.now)
     candidates = [
         (
+            # For an ended activity, an organiser has this link as her main button instead.
             has_started and (state.is_open or (stage == "ended" and not manages)),
             Action(f"{state.url}/close", t("结束活动", "End activity"), "check2-circle"),
         ),

@@ -1,4 +1,8 @@
-"""Look up, search and serialise activities."""
+"""Look up, search and serialise activities.
+
+``identity`` is None for a visitor, and has a ``key`` if a program calls with an API key. An
+organisation's path lists the ids from the root down, so a prefix selects a subtree.
+"""
 
 from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime, timedelta
@@ -76,6 +80,8 @@ def _build_query(
         status=args["status"],
         since=args["from_"] or (now if args["status"] == "published" else None),
         until=args["to"],
+        # Every day of a standing duty is an activity. Only a search by date or for free places
+        # lists them all.
         shows_duty_once=not (args["from_"] or args["to"] or args["free"]),
         kind=args["kind"],
         place_id=args["place_id"],
@@ -97,12 +103,14 @@ def _scope_paths(
     requested_path = None
     if args["organisation_id"]:
         organisation = store.copies.organisation(args["organisation_id"])
+        # An unknown id must find nothing, whereas None would find everything.
         requested_path = organisation["path"] if organisation else f"/{args['organisation_id']}/"
     if args["status"] != "draft" and not (identity and identity.key):
         return None if requested_path is None else [requested_path]
     own_paths = identity.paths("organiser") if identity else []
     if not own_paths:
         if identity:
+            # If the session is restricted, raise the error that says how to lift that.
             identity.require_powers()
         raise OutOfScope()
     if requested_path is None:
@@ -149,13 +157,19 @@ def _serialise(
             "name": contacts[row["_id"]]["name"],
         },
         # ``contacts`` has "—" for a number that is withheld.
+        # Without a public number, ``contacts`` has her personal one, which is never shown here.
         "contact": (row["contact"] and contacts[row["_id"]]["phone"].replace("—", "")) or None,
+        # The person in charge has left, is suspended or has lost her role.
         "needs_somebody": bool(row.get("in_charge_gone")),
         "shifts": shifts_with_counts(row, counters),
     }
 
 
 def _undo_deadline(row: Activity) -> datetime | None:
+    """Return the deadline for undoing the last edit, which may already have passed.
+
+    ``before`` is that edit's snapshot. It is valid only for the revision that the edit produced.
+    """
     before = row.get("before")
     return before["until"] if before and before["revision"] == row["revision"] else None
 
@@ -206,7 +220,11 @@ def find_current_shift(activity: Activity, now: datetime, early: timedelta) -> S
 
 
 def describe_held_dates(activity: ActivityBase) -> str:
-    """Return the dates of an archived activity without times, or "" for any other activity."""
+    """Return the dates of an archived activity without times, or "" for any other activity.
+
+    Such an activity was imported with only its days, months or years, and perhaps a ``day_part``
+    such as "morning". Equal first and last dates are shown once.
+    """
     dates = " – ".join(map(on_day, dict.fromkeys(get_held_dates(activity, zone()) or ())))
     part = activity.get("day_part")
     return f"{dates} {t(*DAY_PART_LABELS[part])}" if part else dates

@@ -77,7 +77,12 @@ def list_access_log(
     store: Store,
     only_unmasked: bool = False,
 ) -> dict[str, Any]:
-    """Return a page of the log as {items, next_cursor}, newest first. Raises CursorInvalid."""
+    """Return a page of the log as {items, next_cursor}, newest first. Raises CursorInvalid.
+
+    ``by`` selects one reader by volunteer id, and ``only_unmasked`` the reads that showed whole
+    phone numbers. An entry's ``number`` is the reader's volunteer number, shown if her name is
+    unknown.
+    """
     page, next_cursor = store.access_log.page(
         identity.paths("coordinator"), by, since, cursor, limit, only_unmasked=only_unmasked
     )

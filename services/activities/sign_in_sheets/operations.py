@@ -40,12 +40,12 @@ from shared.refusal import Conflict, Refusal
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
-PAPER = "paper"
-MAX_SHEET_ROWS = 2000
+PAPER = "paper"  # the access log's format for a printing, and the only record of one
+MAX_SHEET_ROWS = 2000  # printed
 NUMBER_DIGITS = 3
 _STATUSES = ("accepted", "no_show")
 
-MAX_ROWS = 100
+MAX_ROWS = 100  # entered in one request
 
 
 class SheetRow(TypedDict):
@@ -91,6 +91,7 @@ def print_sheet(
     access = authorise_roster(criteria, identity, context=context)
     rows = context.store.on_site.list_for_print(shift_id, _STATUSES, MAX_SHEET_ROWS)
     form = PAPER if printed else "page"
+    # The 0 counts unmasked phones: the sheet has only their last digits.
     log_roster_access(criteria, access, identity, form, len(rows), 0, context)
     shown = context.store.people.shareable_names(
         [row["volunteer_id"] for row in rows], context.today
@@ -184,6 +185,7 @@ def record_sign_in_sheet(message: RecordSignInSheet, *, context: Context) -> lis
     admission = Admission(activity, message.shift_id, message.by, context, dry_run=message.dry_run)
 
     def admit(row: SheetLine, person: Document) -> str:
+        """Give a handwritten person a place if she needs one. Her times are recorded later."""
         _check_times(row, clocks)
         if now > context.settings.offline_deadline(find_shift(activity, message.shift_id)):
             raise SentTooLate(hours=context.settings.offline_hours)
@@ -194,6 +196,8 @@ def record_sign_in_sheet(message: RecordSignInSheet, *, context: Context) -> lis
             )
         return "done"
 
+    # ``process`` finds or creates the person of a handwritten line, and calls ``admit`` with her.
+    # So far "done" only means that a line may be recorded. Its taps decide the final outcome.
     entries = [
         admission.process(row.person, index, partial(admit, row))
         if row.person
@@ -271,7 +275,10 @@ def _build_taps(row: SheetLine, person: Document | None) -> list[Tap]:
 
 
 def _combine_outcomes(outcomes: Sequence[Outcome], entry: LineOutcome) -> LineOutcome:
-    """Combine the outcomes of a line's taps; the first refusal takes precedence."""
+    """Combine the outcomes of a line's taps; the first refusal takes precedence.
+
+    "repeated" means that other records had already checked her in and out.
+    """
     refused = next((outcome for outcome in outcomes if outcome.refusal), None)
     if refused:
         return replace(entry, status="refused", refusal=refused.refusal)

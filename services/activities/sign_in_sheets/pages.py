@@ -3,6 +3,11 @@
 In the entry form, ``signed`` holds the ticked sign-ups and ``more`` the names that were added by
 hand. ``in.<key>`` and ``out.<key>`` are one line's times, by default ``usual.in`` and
 ``usual.out``. The outcomes come in the same order: the ticked lines first, then the added names.
+
+A line's key is its sign-up id, or "more0", "more1" and so on. Added names take two steps. The first
+POST has ``more`` and ``?preview``, and saves nothing. The page then replaces the text area with a
+row per name, which ``read_people`` reads from the second POST. Without added names, the first POST
+saves.
 """
 
 from datetime import datetime, timedelta
@@ -96,6 +101,7 @@ def pages(context: Context) -> Pages:
             lines = _read_sheet_rows(
                 form, pasted.people, _find_shift(shift_id, store)["start"], context.zone
             )
+            # In the second step, the organiser may skip every row.
             if not lines and "more" in request.form:
                 raise NobodyTicked(field="signed")
             return record_sign_in_sheet(
@@ -108,6 +114,7 @@ def pages(context: Context) -> Pages:
         # A refused first submission returns to the text area, to be previewed next time.
         people = pasted.people if succeeded or "more" not in request.form else []
         rows = build_rows(people, entries[len(ticked) :], context)
+        # Opening this form must not count as the printing that entering a sheet requires.
         sheet = print_sheet(shift_id, current(), context=context, printed=False)
         return show(
             "sign_in_sheets/entry.html",
@@ -120,6 +127,7 @@ def pages(context: Context) -> Pages:
                 for role in _find_shift(shift_id, store).get("roles", ())
             ],
             form=form,
+            # "repeated" means that the attendance was already recorded.
             number=sum(entry.status in ("done", "repeated") for entry in entries),
             errors=[
                 (form.value(f"name.{key}"), entry.refusal.text(language()))

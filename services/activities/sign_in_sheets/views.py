@@ -1,6 +1,13 @@
 """The sign-in sheet as an A4 PDF.
 
 Each process renders one PDF at a time, so that it can still serve other requests.
+
+Positions and lengths are in millimetres, with y measured from the top. Font sizes are in points:
+``wrap(text, size, width)``, ``write_at(x, y, text, size)`` and ``TextLine(text, size)``, whose
+``drop`` moves it down within its cell.
+
+A person is {at: row number, name, number_ending: of her volunteer number, tail: of her phone}, or
+{} for a blank row. ``name`` is None for a possible minor, or if it is left off shared lists.
 """
 
 from collections.abc import Mapping
@@ -24,7 +31,7 @@ _HEADINGS = {
 }
 
 
-@giving_way()
+@giving_way()  # lets other threads run more often during this long computation
 def sheet_pdf(sheet: Mapping[str, Any], language: str, zone: tzinfo) -> bytes:
     """Render the sign-in sheet from ``operations.print_sheet``, with one table per role."""
     from shared.pdf.document import PdfDocument  # imported lazily: the PDF library takes 45 MB
@@ -87,6 +94,7 @@ def _draw_role_table(
             [TextLine(signature_note(person, language), 10, GREY, drop=2.5)],
         ]
 
+    # Start a table only where its title, headings and about two rows fit.
     if y + 4 * _LINE > _BOTTOM:
         y = new_page()
     pdf.write_at(MARGIN, y + 2, pdf.wrap(name, 12, WIDTH)[0], 12)

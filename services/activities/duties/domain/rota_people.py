@@ -44,10 +44,13 @@ class RotaPeople:
         self._chosen = chosen
         self._remembered = remembered
         seated = {seat.volunteer_id for cell in month.cells for seat in cell.seats}
+        # The duty's own people are its members, and anybody who has a shift in this month.
         self._own_ids = (seated & month.people.keys()) | month.members.keys()
+        # Volunteers by their name without spaces, and then by id.
         self._by_name: dict[str, dict[str, VolunteerReplica]] = defaultdict(dict)
         for person in (*(month.people[key] for key in sorted(self._own_ids)), *others):
             self._by_name[_unpad(person["name"])][person["_id"]] = person
+        # The villages that the rota writes beside each name.
         self._villages: dict[str, set[str]] = defaultdict(set)
         for turn in turns:
             if turn.hint and not turn.hint.isdecimal():
@@ -56,8 +59,10 @@ class RotaPeople:
     def identify(self, turn: Turn) -> str:
         """Return the volunteer's id. Raises NotPlaced."""
         namesakes = self._by_name.get(_unpad(turn.name), {})
+        # Staff are asked once for each hint of a known name, and only once for an unknown name.
         about = turn.hint if namesakes else ""
         key = question_key("person", turn.name, about)
+        # An answer from staff, even "skip", overrules the automatic match.
         volunteer_id = None if key in self._rota["answers"] else self._find(turn, namesakes)
         if volunteer_id is None:
             answer = ask(self._rota, "person", turn.name, list(namesakes), about=about)
@@ -73,6 +78,9 @@ class RotaPeople:
         """Return the id of the volunteer whom a turn names, or None if that is unclear.
 
         A phone or number decides between namesakes. Otherwise the duty's own person is meant.
+
+        A village never chooses anybody: it only raises doubt. Staff are asked if the rota has 王芳
+        with two different villages, or with one village while several volunteers have that name.
         """
         if not namesakes:
             return self._remembered.get(turn.name)

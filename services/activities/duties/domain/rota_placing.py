@@ -7,6 +7,15 @@ coming shift becomes a drafted addition, and one in a past shift becomes propose
 Where a turn is unclear, ``ask`` returns the answer that staff have stored with the rota. Without an
 answer it raises NotPlaced, and the turn is listed as unplaced, with its question. This module
 writes nothing, so it also runs whenever the month is shown, to list the open questions.
+
+``ask(rota, kind, subject, options, about=...)`` identifies a question by its kind, subject and
+``about``, so all turns that agree in those share one answer. Staff can always answer SKIP, which
+also raises NotPlaced. An ``Issue(kind, subject, options, key)`` without a ``key`` is only an
+explanation.
+
+A *seat* is one person in a cell. It is "confirmed", "drafted" (she has not been notified yet) or
+"removing" (her removal is drafted). ``month.reseat`` rebuilds the seats in memory from the sign-ups
+and the given planning records (*entries*). ``cell.missing`` counts the free places.
 """
 
 import re
@@ -66,7 +75,11 @@ class LeftThatShift(Conflict):
 
 
 class Placement(NamedTuple):
-    """A person in a cell. ``times`` are those of a past turn that was shorter than its shift."""
+    """A person in a cell. ``times`` are those of a past turn that was shorter than its shift.
+
+    ``listing`` matters only for a past shift. "listed" ticks her on the attendance form. "unlisted"
+    (the rota names only others) and "excused" (it shows her leave) untick her.
+    """
 
     volunteer_id: str
     cell: Cell
@@ -92,7 +105,10 @@ class RotaChanges:
 
 
 class _Wish(NamedTuple):
-    """A turn applied to one cell. ``position`` is the turn's index in the rota."""
+    """A turn applied to one cell. ``position`` is the turn's index in the rota.
+
+    ``shift`` is the rota's own wording, such as 上午 or "08:30-11:30", and may be empty.
+    """
 
     position: int
     turn: Turn
@@ -123,6 +139,7 @@ class Placing:
         # this duty's title or address.
         known_as = f"{month.title} {month.duty['address']}"
         self._places = sorted(places, key=lambda place: place.split()[-1][-4:] not in known_as)
+        # The ids of the volunteers whom the rota puts in each cell.
         self._named: dict[Cell, set[str]] = defaultdict(set)
         self._unsettled: set[Cell] = set()  # whose people depend on an open question
 
@@ -134,7 +151,8 @@ class Placing:
             self._named[wish.cell].add(volunteer_id)
         entries = self._month.entries
         self._remove_absent([wish for wish in wishes if wish.turn.is_off])
-        # A name on the rota goes before a place that a standing assignment has only drafted.
+        # A standing (weekly or fortnightly) assignment drafts a person automatically. A name on
+        # the rota goes first, so those entries are left out while the names are seated.
         self._month.reseat([entry for entry in entries if entry["kind"] != "standing"])
         for wish, volunteer_id in serving:
             try:
@@ -152,6 +170,7 @@ class Placing:
         try:
             days = self._calendar.list_days(turn.slot)
         except NotPlaced as reason:
+            # While a question decides the turn's days, they may still lie in this month.
             return bool(reason.issue.key)
         return any(month_key(day) == self._month.key for day in days)
 
@@ -164,6 +183,8 @@ class Placing:
                 return
             self._check_belongs(turn)
         except NotPlaced as reason:
+            # Leave that cannot be placed raises no question. It is listed as "off", unless its day
+            # or its text was unreadable.
             is_rest = turn.is_off and reason.issue.kind not in ("no_day", "unread")
             self._leave_out(turn, None, Issue("off") if is_rest else reason.issue)
             return
@@ -194,6 +215,8 @@ class Placing:
         others = [day for day in days if month_key(day) != self._month.key]
         # A turn that recurs over weeks may run into another month. That needs no question.
         is_pattern = len(others) < len(days) and (days[-1] - days[0]).days > _FORTNIGHT
+        # ``read_for`` is the month that the rota was uploaded to. Turns that were passed on from
+        # there to this month are not passed on again.
         is_asked = not is_pattern and self._rota["read_for"] == self._month.key
         if others and is_asked and self._ask_about_month(position, turn, others[0]):
             slot = self._calendar.move_here(slot)
@@ -202,7 +225,12 @@ class Placing:
         return [self._calendar.check_weekday(slot, day) for day in own]
 
     def _ask_about_month(self, position: int, turn: Turn, day: date) -> bool:
-        """Return whether a turn of another month is meant for this one all the same."""
+        """Return whether a turn of another month is meant for this one all the same.
+
+        The answer THERE imports the turn into that other month. HERE reads its days as this
+        month's, as when last month's sheet was reused without changing its title. HERE is offered
+        only if the rota has no day in this month at all.
+        """
         key = month_key(day)
         may_move = not self._has_own_days and self._calendar.can_move_here(turn.slot)
         self._plan.elsewhere.setdefault(key, set()).add(position)
@@ -225,10 +253,17 @@ class Placing:
             if answer not in (ALL, str(self._places.index(turn.place))):
                 key = question_key("place", subject, "")
                 raise NotPlaced(Issue("place", subject, (*options, SKIP), key, is_skipped=True))
+        # Only "leader" (a supervisor) and "hidden" (in a hidden row or column) get this far.
         if turn.role:
             ask(self._rota, "role", turn.label, (YES,))
 
     def _list_wishes(self, position: int, turn: Turn, day: date) -> Iterator[_Wish]:
+        """Yield a wish for each of the day's cells that the turn means. Raises NotPlaced.
+
+        ``turn.mark`` is a sign of unknown meaning, such as △, and ``mark_words`` is what the
+        sheet's legend says about it. Staff answer YES (she is on duty) or choose the shift that it
+        stands for. ``turn.remark`` is any text beside the name that may change its meaning.
+        """
         cells = self._cells[day]
         shifts = turn.slot.shifts or ("",)
         if turn.mark:
@@ -259,6 +294,7 @@ class Placing:
         return True
 
     def _list_shift_options(self) -> list[str]:
+        """Return answers such as "08:30-11:30 志愿者", or only YES if no day has a choice."""
         if all(len(cells) == 1 for cells in self._cells.values()):
             return [YES]
         return [*sorted({describe_time(cell) for cell in self._month.cells}), ALL]
@@ -299,6 +335,7 @@ class Placing:
                 yield wish
 
     def _is_done(self, wish: _Wish) -> bool:
+        """Return whether an earlier pass placed this wish, so that later edits by staff stay."""
         is_placeable = wish.position != _HOLDS_BACK
         return is_placeable and wish.cell.id in self._rota["turns"][wish.position]["done"]
 
@@ -307,6 +344,7 @@ class Placing:
             try:
                 yield wish, self._people.identify(wish.turn)
             except NotPlaced as reason:
+                # The rota does name somebody here, so ``_list_unnamed`` must check this cell.
                 self._named.setdefault(wish.cell, set())
                 if not self._is_done(wish):
                     if not reason.issue.is_skipped:
@@ -355,6 +393,8 @@ class Placing:
 
     def _seat_past(self, wish: _Wish, volunteer_id: str) -> None:
         cell = wish.cell
+        # This only proposes attendance, so it checks the shift and not whether the office allows
+        # back-entries (attendance that is entered afterwards).
         past = PastShift(cell.activity, cell.shift, allows_back_entries=True)
         _refuse(find_shift_refusal(past, self._now, cell.requirements.zone))
         if not has_attendance(self._month.sign_ups.get((cell.shift_id, volunteer_id))):
@@ -374,6 +414,7 @@ class Placing:
             _refuse(LeftThatShift())
         if not cell.missing:
             self._make_room(cell)
+        # A seat here is one whose removal was drafted. The rota cancels that removal.
         if seat:
             seat.state = "confirmed"
             self._plan.reinstated.append(Placement(volunteer_id, cell))
@@ -385,12 +426,16 @@ class Placing:
         """Return whether she withdrew, swapped or was barred. A plain removal is no obstacle."""
         month = self._month
         removal = month.find_removal(volunteer_id, cell)
+        # A drafted removal holds if it is part of a swap (``exchange_id``), or if she had only been
+        # drafted and so has no seat left. ``is_settled`` means that it was confirmed.
         if removal and not removal.get("is_settled"):
             return "exchange_id" in removal or cell.find_seat(volunteer_id) is None
         row = month.sign_ups.get((cell.shift_id, volunteer_id))
         if row is None or row["status"] in rules.ACTIVE_STATUSES or ending_cause(row) == "leave":
             return False
         ended = row.get("ended")
+        # ``again`` means that she may sign up again. A cause, such as "cover" for a swap, also
+        # keeps her off.
         if not ended or ended["by"] != "organiser" or not ended["again"] or ending_cause(row):
             return True
         # Staff give a reason when they enter her own withdrawal, and a month's draft gives none.
@@ -411,7 +456,9 @@ class Placing:
 
     def _list_unnamed(self) -> None:
         """Untick those who were expected on a past shift for which the rota names others."""
+        # This also has those who are ticked: nobody gets a second proposal for one cell.
         excused = {(row.volunteer_id, row.cell) for row in self._plan.attendance}
+        # The volunteers for whom earlier rotas proposed attendance, by cell id.
         listed: dict[str, list[str]] = defaultdict(list)
         for entry in self._month.entries:
             if entry["kind"] == "listed" and entry["at"] < self._rota["at"]:

@@ -6,6 +6,9 @@ it, and an entry is a stored planning record.
 For a coming shift, the import drafts an "addition" or a "removal". Once staff confirm it, its kind
 becomes "imported", and ``change`` keeps the earlier kind. For a past shift, the import adds an
 entry of the kind "listed", whose ``listing`` is "listed" too if the rota says that the person came.
+
+Once staff submit the attendance of a person who came, her entry also becomes "imported", with the
+``change`` "listed". A cell ``is_open`` while it can be changed, which ends with its shift.
 """
 
 from collections.abc import Iterator
@@ -38,6 +41,11 @@ class Review(NamedTuple):
 
 
 def sort_entries(rota_id: str, month: Month) -> Result:
+    """Group the rota's entries, leaving out those that later changes have overtaken.
+
+    An undo deletes ``drafted`` and ``waiting``, drafts the opposite of ``notified``, and leaves the
+    attendance and shifts of ``kept`` alone.
+    """
     result = Result()
     for entry in month.entries:
         cell = month.cells_by_id.get(entry.get("cell_id", ""))
@@ -48,10 +56,12 @@ def sort_entries(rota_id: str, month: Month) -> Result:
             if entry["listing"] == "listed":
                 (result.kept if _is_recorded(entry, cell, month) else result.waiting).append(entry)
         elif entry["kind"] != "imported":
+            # A drafted addition or removal. ``is_settled`` marks a removal that is confirmed.
             is_shown = entry["kind"] == "removal" or (seat and seat.state == "drafted")
             if is_shown and cell.is_open and not entry.get("is_settled"):
                 result.drafted.append(entry)
         elif not cell.is_open:
+            # A past removal is left out: ``kept`` counts only people who had a shift.
             result.kept += [entry] * (entry["change"] != "removal")
         elif bool(seat and seat.state == "confirmed") == (entry["change"] == "addition"):
             # The change still holds: an added person has the seat, or a removed one does not.

@@ -1,6 +1,10 @@
 """Match the wording of an imported rota, such as 上午, 晚班 or 8:30-11:30, to a day's shifts.
 
 A *rota* is an office's own duty sheet. A *cell* is one role in one of the duty's shifts.
+
+The importer has already written any times as HH:MM, which ``list_minutes`` needs. The cells are one
+day's, in order of their start. If none matches, the caller asks staff which shift is meant.
+Matching uses ``planned_end``, since ``end`` is earlier for a shift that staff ended early.
 """
 
 import re
@@ -37,6 +41,7 @@ _PARTS = (
     _Part(re.compile("上[午学]|早|morning|am"), Span(5 * 60, 12 * 60 + 30)),
     _Part(re.compile("下午|放学|afternoon|pm"), Span(12 * 60, 18 * 60 + 30)),
     _Part(re.compile("中|午"), Span(11 * 60, 14 * 60 + 30)),
+    # Hour 32 is 8:00 on the next morning.
     _Part(re.compile("晚|夜|evening|night"), Span(17 * 60, 32 * 60)),
 )
 
@@ -49,7 +54,7 @@ def describe_time(cell: Cell) -> str:
 def match_shift(shift: str, cells: Sequence[Cell]) -> list[Cell]:
     """Return the cells that the text ``shift`` means, or none if that is not certain.
 
-    On a day with shifts 8:30-11:30 and 14:00-17:00, 上午 means the first, 2:00-5:00 the second
+    On a day with shifts 8:30-11:30 and 14:00-17:00, 上午 means the first, 02:00-05:00 the second
     and 全天 both. An empty text matches only on a day with one shift. 上午 does not match a shift
     from 8:30 to 17:00, because most of that lies outside the morning.
     """
@@ -105,7 +110,11 @@ def _list_readings(span: Span) -> list[Span]:
 
 
 def find_shorter_times(shift: str, cell: Cell) -> tuple[datetime, datetime] | None:
-    """Return the written times inside the shift, if they leave out a part of it."""
+    """Return the written times inside the shift, if they leave out a part of it.
+
+    For a shift from 8:30 to 11:30, "09:00-12:00" gives 9:00 to 11:30. These times pre-fill the
+    attendance form. None means the whole shift.
+    """
     minutes = list_minutes(shift)
     if len(minutes) != 2:
         return None

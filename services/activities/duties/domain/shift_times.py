@@ -1,4 +1,9 @@
-"""Decide which of a duty's new times continues which old one, so that people stay on it."""
+"""Decide which of a duty's new times continues which old one, so that people stay on it.
+
+A duty (值班) has up to four (MAX_TIMES) shifts a day, each a ``DutyTime``: {time_id, start, end}.
+The edit form sends times without ids. A time that keeps its ``time_id`` is the same shift, moved
+with its people. A *period* is a range of days with the same settings.
+"""
 
 from collections.abc import Callable, Mapping, Sequence
 from fractions import Fraction
@@ -53,13 +58,16 @@ def carry_edit(
     its morning and gets the longer afternoon. Where that would overlap, it takes the times sent.
     """
     before = {time["time_id"]: time for time in seen}
+    # ``str`` gives a new time a temporary id, its position. The caller assigns real ids afterwards.
     edited = {time["time_id"]: time for time in identify_times(sent, seen, (), str)}
+    # Times that are sent unchanged replace the other period's as a whole.
     if edited == before:
         return sent
     result = [time for time_id, time in edited.items() if time_id not in before]
     for time in other:
         old = before.get(time["time_id"])
         new = edited.get(time["time_id"])
+        # A time that only the other period has stays. One that the edit deleted is dropped.
         if old is None:
             result.append(time)
         elif new is not None:

@@ -32,6 +32,8 @@ def list_usual_people(month: Month) -> dict[Cell, list[str]]:
             seat.volunteer_id for cell in cells if not absences[cell] for seat in cell.seats
         }
         for cell in cells:
+            # An unplanned seat comes only from attendance that was entered afterwards. A seat takes
+            # no place if its removal is drafted or a problem stops its confirmation.
             planned = [seat for seat in cell.seats if not seat.is_unplanned]
             seats = [seat for seat in planned if seat.takes_place and not seat.is_standing]
             others = [seat for seat in seats if seat.volunteer_id not in regulars]
@@ -43,6 +45,13 @@ def list_usual_people(month: Month) -> dict[Cell, list[str]]:
 
 
 def _find_absences(month: Month, cell: Cell, same_slot: list[Cell]) -> Absences:
+    """Return the duty's members who usually have this cell, but not on this day.
+
+    A member without a place is absent if her standing assignment covers the cell, or the draft
+    removes her for leave or a swap (``seat.cause``). If she had a sign-up (``row``), she is also
+    absent if it ended as a one-off or she has the slot in a later week. Otherwise she has given the
+    slot up.
+    """
     absences: Absences = {}
     for volunteer_id in month.members:
         seat = cell.find_seat(volunteer_id)
@@ -60,6 +69,7 @@ def _find_absences(month: Month, cell: Cell, same_slot: list[Cell]) -> Absences:
 
 
 def _is_one_off(row: SignUp) -> bool:
+    """Return whether leave, a swap by staff ("cover") or her own stand-in ended the sign-up."""
     ended = row.get("ended")
     return ending_cause(row) in ("leave", "cover") or bool(ended and ended.get("handed_over"))
 
@@ -79,6 +89,7 @@ def _find_cover(month: Month, cell: Cell, seats: list[Seat], absences: Absences)
     for seat in seats:
         is_confirmed = seat.state == "confirmed"
         row = month.sign_ups[cell.shift_id, seat.volunteer_id] if is_confirmed else None
+        # A drafted seat has no sign-up time. The shift's end makes it the latest addition.
         added_at[seat.volunteer_id] = row["signed_up_at"] if row else cell.end
     candidates = sorted(added_at, key=added_at.__getitem__, reverse=True)
     pairs = zip(candidates, absences.values(), strict=False)

@@ -106,9 +106,12 @@ def _remove(
         row = store.sign_ups.get(required(seat.sign_up_id), session)
         if row and rules.may_be_released(row):
             for member in filter(rules.may_be_released, withdrawal.list_party(row, store, session)):
+                # ``member`` is the volunteer or one of her family. ``is_summarised`` suppresses the
+                # usual message, and ``cause`` records leave or a swap, which copying a month reads.
                 ending = Termination(
                     "withdrawn", "organiser", name=name, is_summarised=True, cause=seat.cause
                 )
+                # The 1 is the number of lessons that the event covers: a duty is no course.
                 withdrawal.release_one(member, ending, 1, transaction)
                 notices.add("removed", member, cell.activity, cell.shift)
 
@@ -117,8 +120,10 @@ def _add(
     joining: Changes, by: Identity, notices: Notices, context: Context, session: ClientSession
 ) -> None:
     bookings = Bookings(context.store, session)
+    # Load the sign-ups into the cache of ``bookings`` with one query.
     bookings.list_sign_ups([id_from(cell.shift_id, seat.volunteer_id) for cell, seat in joining])
     for cell, seat in joining:
+        # ``entered`` is stored as the way in which the volunteer agreed to be added.
         request = SignUpRequest(
             cell.shift_id, seat.volunteer_id, cell.role_id, organiser=by, entered=DUTY_ROTA
         )
@@ -137,6 +142,9 @@ def _clear_draft(month: Month, context: Context, session: ClientSession) -> None
     """Delete the draft entries that were carried out, and settle those that still have an effect.
 
     An addition with a problem stays in the draft, as does the rest of its swap or replacement.
+
+    The entries of one swap share an ``exchange_id``. ``drafted_in`` marks a later month's removal
+    that this month's draft made, by taking somebody off all later weeks.
     """
     waiting = {(cell.id, seat.volunteer_id) for cell, seat in month.changes() if seat.problem}
     kept = [
@@ -160,6 +168,7 @@ def _clear_draft(month: Month, context: Context, session: ClientSession) -> None
         elif entry["kind"] in ("addition", "removal") and entry["cell_id"] in month.cells_by_id:
             done.append(entry)
     assigned_ids = [seat.volunteer_id for cell in month.cells for seat in cell.seats]
+    # Whoever joined the duty through this draft now becomes a lasting member.
     settled += settle_members(assigned_ids, month)
     settled += _trace_imported(done, month)
     context.store.duty_entries.delete(done, session)
@@ -177,7 +186,12 @@ def _trace_imported(done: list[Entry], month: Month) -> list[Entry]:
 
 
 def _settle_standing(standing: Entry, key: str) -> Entry:
-    """Confirm the start or end of a standing assignment that month ``key`` (YYYY-MM) drafted."""
+    """Confirm the start or end of a standing assignment that month ``key`` (YYYY-MM) drafted.
+
+    ``month`` names the draft that starts the assignment, and is None once that is confirmed.
+    ``stops`` has the drafted last days by month, such as {"2026-05": "2026-05-17"}. The earliest
+    confirmed end wins.
+    """
     stops = dict(standing.get("stops", {}))
     last_day = min(filter(None, (standing["last_day"], stops.pop(key, None))), default=None)
     month = None if standing["month"] == key else standing["month"]

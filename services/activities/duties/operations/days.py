@@ -59,6 +59,8 @@ def keep_duties(*, context: Context) -> None:
     for day in store.duties.list_days_to_close(now - CLOSE_AFTER):
         store.activities.save(day, {"status": "closed"}, now, Announcement(ActivityClosed))
     last_month = pattern.month_key(pattern.add_months(context.today, -1))
+    # Drafts and leave from before last month are deleted. So are the duty sheets (rotas) that were
+    # imported for those months, once they are KEPT_DAYS old.
     store.duty_entries.delete_outdated(last_month)
     store.duty_rotas.delete_outdated(last_month, now - timedelta(days=KEPT_DAYS))
 
@@ -94,9 +96,12 @@ def create_days(
         "in_charge_gone": bool(person and person["status"] != "active"),
     }
     if host["_id"] != duty["organisation_id"]:
+        # Revoking the merger gives the day back to this organisation.
         common["handed_over_from"] = duty["organisation_id"]
     today = datetime.combine(context.today, time(), context.zone)
     days = store.duties.list_days(duty["_id"], today, session)
+    # A day that staff cancelled is not created again. Only a day that was dropped for good
+    # (``is_dropped`` without ``dropped_for``) leaves its date free.
     existing = {
         day["duty_day"] for day in days if day.get("dropped_for") or not day.get("is_dropped")
     }
@@ -105,6 +110,7 @@ def create_days(
     # New days copy some settings from the existing ones, which serve as their models.
     models = store.duties.list_day_settings(duty["_id"])
     if models:
+        # If the person in charge has lost her role, new days must not give her access again.
         common |= inherited_charge(models[-1], duty["person_in_charge_id"])
     for first in months:
         for day in pattern.days_of_month(first):
@@ -147,7 +153,11 @@ def is_duty_day(duty: Duty, day: date, calendar: WorkingDays | None = None) -> b
 
 
 def _build_shifts(settings: Duty, day: date, held: list[Shift], context: Context) -> list[Shift]:
-    """Build the day's shifts that are not over, and onto which no other day has been moved."""
+    """Build the day's shifts that are not over, and onto which no other day has been moved.
+
+    ``settings`` is the duty as it applies on this day. ``held`` are the shifts of its published
+    days.
+    """
     shifts = [
         build_shift(settings, shift_origin(settings, day, time["time_id"]), day, time, context.zone)
         for time in settings["times"]
@@ -180,6 +190,7 @@ def _build_day(duty: Duty, day: date, shifts: list[Shift], context: Context) -> 
         "series": duty["_id"],
         "duty_id": duty["_id"],
         "duty_day": day.isoformat(),
+        # ``choose_lead`` unfolds one day afterwards.
         "is_folded": True,
     }
 

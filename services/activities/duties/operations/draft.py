@@ -8,6 +8,11 @@
 
 For example, assigning Li to a Monday "once" stores an addition, and "weekly" a standing assignment.
 Each edit touches only its own seats, so two editors do not overwrite each other.
+
+``key`` is a volunteer's id, but ``month.key`` is YYYY-MM. ``month.reseat`` rebuilds the seats in
+memory from the given entries and stores nothing. A seat ``takes_place`` unless it is being removed
+or has a problem. ``cell.missing`` counts the free places. ``change_month`` runs ``change`` in one
+transaction, and returns None without running it if the command is a retry.
 """
 
 from dataclasses import dataclass
@@ -139,12 +144,14 @@ def assign(request: SeatRequest, repeat: Repeat, *, context: Context) -> None:
         entries.delete([*undone, *(entry for entry in additions if entry not in cover)], session)
         month.reseat([entry for entry in month.entries if entry not in undone])
         # No addition is needed if the new standing assignment, an exchange or a sign-up seats her.
+        # A standing assignment skips a cell that she gave up or was taken off (``has_left``).
         is_covered = repeat != "once" and not month.has_left(key, cell)
         if not (is_covered or cover or (seat and seat.sign_up_id)):
             new.append(build_change("addition", month, key, cell, context))
         if repeat != "once":
             new += _stop_standing(month, key, cell, context, session)
             rule = {"slot": cell.slot, "weeks": _WEEKS[repeat], "first_day": cell.day.isoformat()}
+            # ``month`` marks the assignment as a draft. Confirming that month clears it.
             rule |= {"last_day": None, "month": month.key}
             new.append(build_entry("standing", month, key, context, **rule))
         entries.put(new, session)
@@ -166,6 +173,7 @@ def unassign(request: SeatRequest, *, onwards: bool, context: Context) -> None:
         cover = [row for row in month.list_drafted("addition", key, cell) if "exchange_id" in row]
         entries.delete(_with_their_exchanges(cover, month), session)
         if not onwards:
+            # If an exchange put her here, deleting it has already removed her.
             if not (cover or month.list_drafted("removal", key, cell)):
                 entries.put([build_change("removal", month, key, cell, context)], session)
             return
@@ -175,6 +183,7 @@ def unassign(request: SeatRequest, *, onwards: bool, context: Context) -> None:
                 is_later = other.slot == cell.slot and other.start >= cell.start
                 if is_later and _needs_removal(part, key, other):
                     removal = build_change("removal", part, key, other, context)
+                    # ``drafted_in`` ties a later month's removal to this month's draft.
                     new.append(removal | {"drafted_in": None if part is month else month.key})
         entries.put(new, session)
 
@@ -214,6 +223,9 @@ def _stop_standing(
     """Return the person's standing assignments to the cell's slot, ended before its day.
 
     The caller saves them. One that this month drafted and that would never apply is deleted here.
+
+    The end is only drafted: ``stops`` holds it under this month's key, and confirming the month
+    makes it the ``last_day``.
     """
     day = cell.day.isoformat()
     stopped = []
@@ -266,7 +278,12 @@ def _propose(
     *,
     is_filling: bool = False,
 ) -> Drafted:
-    """Draft the proposals that still fit: somebody may have edited the month meanwhile."""
+    """Draft the proposals that still fit: somebody may have edited the month meanwhile.
+
+    ``proposed`` has (cell id, volunteer id) pairs, which were worked out from ``seen`` without the
+    lock. Only automatic filling marks its entries ``is_proposed``, so the next filling replaces
+    those but keeps what was copied from last month.
+    """
 
     def change(month: Month, session: ClientSession) -> Drafted:
         if is_filling:

@@ -54,17 +54,21 @@ def create_duty(fields: Mapping[str, Any], by: Identity, *, context: Context) ->
     those of ``pattern``.
     """
     store = context.store
+    # A retried request derives the same id, and so finds the duty that it created.
     duty_id = command_id()
     path = organisation_path(fields["organisation_id"], by, store)
     by.must_reach("organiser", path)
     if existing := store.duties.get(duty_id):
         return existing
+    # An API key is no person, and cannot be the default person in charge.
     if by.key and "person_in_charge_id" not in fields:
         raise PersonInChargeNeeded(field="person_in_charge_id")
     defaults = {**_DEFAULTS, "person_in_charge_id": by.volunteer_id, "starts_on": context.today}
     duty = _merge({}, {**defaults, **fields}, new_id(), by, context) | {
         "_id": duty_id,
         "organisation_path": path,
+        # ``months`` lists the months whose days exist. ``calendar`` identifies the holidays that
+        # those days follow, so that a background job notices when they change.
         "months": [],
         "calendar": store.calendar.days().fingerprint(),
         "created_by": by.volunteer_id,
@@ -107,6 +111,8 @@ def change_duty(
         seen = periods.settings_on(old, seen_day or first_day)
 
         def edit(settings: Duty) -> Duty:
+            # This runs for each period from ``first_day`` on. Only the edited times and weekdays
+            # are carried over: dropping Monday keeps a Saturday that starts later.
             adapted = periods.adapt_edit(fields, seen, settings)
             return _merge(settings, adapted, edit_id, by, context)
 
@@ -115,6 +121,7 @@ def change_duty(
         replaced = periods.settings_on(old, first_day)["times"]
         if replaced == periods.settings_on(new, first_day)["times"]:
             return new
+        # A time that is put back later gets its old id from here, which restores its shifts.
         former = shift_times.remember_times(old.get("former_times", ()), replaced)
         return new | {"former_times": former}
 
@@ -164,6 +171,7 @@ def _merge(
     if any(duty.get(name) != old.get(name) for name in ("starts_on", "ends_on")):
         pattern.check_last_day(duty, context.today)
     before = cast(Activity, old)  # a duty has the same keys for person in charge and location
+    # This is the check for activities, which expects teams. A duty has none.
     check_references({**duty, "team_ids": []}, by, context.store, before=before)
     duty["address"] = with_venue_details(duty, before, context.store).get("address", "")
     if not duty["address"]:

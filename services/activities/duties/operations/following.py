@@ -138,6 +138,7 @@ def _apply(
     if changes := {name: value for name, value in new.items() if old.get(name) != value}:
         store.duties.save(old["_id"], cast(Duty, changes), session)
     if old.get("calendar") != calendar.fingerprint():
+        # Record which holidays the days now follow, so that ``follow_calendar`` skips the duty.
         store.duties.note_calendar(old["_id"], calendar.fingerprint(), session)
     restored_ids = {effect.activity["_id"] for effect in effects if effect.outcome == "restored"}
     for day, plan in plans:
@@ -170,6 +171,7 @@ def _catch_up(day: Activity, context: Context) -> ActivityChanges:
     Its person in charge may have gone, or its organisation may have closed.
     """
     person = context.store.people.get(day["person_in_charge_id"])
+    # ``charge_ended`` means that she lost the role through which she was in charge.
     is_gone = bool(day.get("charge_ended") or (person and person["status"] != "active"))
     changes: ActivityChanges = {"in_charge_gone": is_gone}
     host = context.store.copies.final_successor(day["organisation_id"])
@@ -188,7 +190,13 @@ def _measure(duty: Duty, edits: list[Edit], effects: list[Effect], context: Cont
 
 
 def _list_lost_drafts(duty: Duty, edits: list[Edit], context: Context) -> list[SeatImpact]:
-    """Return the unconfirmed assignments to the shifts that the edits cancel."""
+    """Return the unconfirmed assignments to the shifts that the edits cancel.
+
+    Standing assignments store no entry per shift, so the draft has to be worked out. This builds a
+    ``Month`` of only the lost cells (a cell is one role of one shift), whatever their months. It is
+    marked as editable, also by the True for ``build_cells``, since drafts appear only in such
+    cells.
+    """
     store = context.store
     cells = [
         cell
@@ -223,11 +231,14 @@ def _save_day(
 ) -> None:
     """Save a day. Its sign-ups follow through the usual events, without messages of their own."""
     store = context.store
+    # ``own_keys`` names values that staff set for this day alone but that now equal the duty's.
+    # Without it, they would follow the duty's next edit.
     if plan.own_keys != old.get("own_keys", []):
         store.duties.set_own_keys(old["_id"], plan.own_keys, session)
     if not plan.changes:
         return
     revision = old["revision"] + 1
+    # The event's handler sends no messages of its own for the ``summarised_revision``.
     changes = plan.changes | {"summarised_revision": revision}
     new = store.activities.apply(old, changes, context.clock(), _announce(old, changes), session)
     store.places.set_places(new, revision, session)  # conflicts with a concurrent sign-up
@@ -236,6 +247,7 @@ def _save_day(
 
 
 def _announce(old: Activity, changes: ActivityChanges) -> Announcement | None:
+    """Return the day's event, or None for an edit of a day that stays cancelled."""
     if changes.get("status", old["status"]) == "published":
         names = (name for name in ("status", *FIELDS_BY_NAME) if name in changes)
         return Announcement.of_changes(*names)
@@ -248,15 +260,19 @@ def _note_effect(
     effect: Effect, notices: Notices, context: Context, session: ClientSession
 ) -> None:
     """Add the effect to its volunteer's message, and store the requirements that she now fails."""
+    # ``target`` has the sign-up's fields after the edit. ``outcome`` is None if nothing changes
+    # that she is notified of.
     row, outcome, day, shift, target = effect
     if outcome == "cancelled":
         notices.add("removed", row, day, shift)
         return
+    # A waitlisted person or a family gets a separate message, as "you are on duty" may be false.
     if outcome == "restored" and edit_effects.has_own_restoration_notice(row):
         return
     person = context.store.people.require(row["volunteer_id"])
     if outcome:
         notices.add("added" if outcome == "restored" else "changed", row, day, shift)
+        # A restored sign-up is still stored as cancelled, so check the status that it will have.
         held: SignUp = {**row, "status": status_unless_cancelled(row)}
         if edit_effects.overlap_event_data(held, target, person):
             notices.add("clashing", row, day, shift)

@@ -83,7 +83,11 @@ def build_entry(
 def build_change(
     kind: EntryKind, month: Month, volunteer_id: str, cell: Cell, context: Context
 ) -> Entry:
-    """Build an addition or a removal."""
+    """Build an addition or a removal.
+
+    ``basis`` records the state of her sign-up. The entry applies only while that is unchanged, so a
+    draft never overrules her own later sign-up or withdrawal.
+    """
     basis = month.basis(volunteer_id, cell)
     return build_entry(
         kind, month, volunteer_id, context, month=month.key, cell_id=cell.id, basis=basis
@@ -108,6 +112,7 @@ def enrol(
     new_ids = [key for key in dict.fromkeys(volunteer_ids) if key not in month.members]
     if new_ids and len(month.members) + len(new_ids) > MAX_PEOPLE:
         raise TooManyMembers(limit=MAX_PEOPLE)
+    # No weekdays means her profile's availability, and no limit means the duty's limit.
     fields: Entry = {
         "weekdays": [],
         "monthly_limit": None,
@@ -170,6 +175,7 @@ def change_member(
     """Set a member's ``weekdays`` and ``monthly_limit``. Raises NotAMember."""
 
     def change(month: Month, session: ClientSession) -> None:
+        # Editing a member who joined through a draft makes her a lasting one.
         member = require_member(month, volunteer_id) | fields | {"month": None}
         entries = month.entries_of("member", volunteer_id)
         # A merge of profiles leaves several entries. The edited one overrides the others.
@@ -245,12 +251,13 @@ def _give_back(leave: Entry, month: Month, returned: Returned, context: Context)
         and cell.is_open
         and month.find_leave(key, cell)
     ]
+    # Work out the month again, in memory, as it will be without this leave.
     month.reseat([entry for entry in month.entries if entry["_id"] != leave["_id"]])
     additions = []
     for cell in taken:
         if month.find_leave(key, cell):  # other leave covers it too
             continue
-        if cell.find_seat(key):  # by her standing assignment
+        if cell.find_seat(key):  # her weekly or fortnightly assignment drafts her again
             returned.drafted += 1
         elif cell.missing:
             additions.append(build_change("addition", month, key, cell, context))
@@ -285,4 +292,8 @@ def _change(
     change: Callable[[Month, ClientSession], Result],
     context: Context,
 ) -> Result | None:
+    """Run ``change`` under the duty's lock. A retried command skips it and returns None.
+
+    Members and leave belong to no month, so the current one serves to load them.
+    """
     return change_month(duty_id, context.today.replace(day=1), by, change, context)

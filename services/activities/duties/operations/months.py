@@ -64,6 +64,8 @@ def open_month(duty_id: str, first: date, by: Identity, *, context: Context) -> 
     duty = find_duty(duty_id, context)
     if by.reaches("organiser", duty["organisation_path"]):
         _create_days(duty, first, context)
+    # The caller is no organiser, so ``must_reach`` raises unless she is in charge of a day.
+    # ``holder_id`` is her id, or None in a session that may not see other people's data.
     elif not context.store.series.has_in_charge(duty_id, by.holder_id):
         by.must_reach("organiser", duty["organisation_path"])
     month = load_month(duty, first, by, context)
@@ -75,6 +77,8 @@ def open_month(duty_id: str, first: date, by: Identity, *, context: Context) -> 
 def _log_read(month: Month, people_count: int, by: Identity, context: Context) -> None:
     """Log that the caller sees who is on duty in the month."""
     duty = month.duty
+    # ``number`` is the caller's volunteer number, ``form`` the output format, and ``whole_phones``
+    # the count of unmasked phone numbers shown.
     entry = {
         "number": by.number,
         "scope": duty["organisation_path"],
@@ -163,6 +167,7 @@ def load_month(
     if len(sign_ups) > MAX_SEATS:
         raise MonthTooLarge(limit=MAX_SEATS)
     key = pattern.month_key(first)
+    # Entries are the duty's members, their leave and the unconfirmed draft.
     entries = store.duty_entries.list_for_month(duty["_id"], key) if can_edit else []
     ids = {*also, *(row["volunteer_id"] for row in entries)}
     return Month(
@@ -189,9 +194,13 @@ def _find_closed_days(
     usual_days = days if has_usual_days else ()
     for day in usual_days:
         off = find_day_off(duty, day, calendar)
+        # The cause is "holiday", "closure" or "settings". The last means that the day is outside
+        # the duty's weekdays or dates, which needs no explanation.
         if off and off.cause != "settings":
             reasons[day] = holiday_on(day, calendar) if off.cause == "holiday" else off.reason
     for activity in activities:
+        # A reason that staff gave for cancelling the day wins. ``is_dropped`` means that the duty
+        # cancelled it, which the loop above has explained.
         if activity["status"] == "cancelled" and not activity.get("is_dropped"):
             for shift in activity["shifts"]:
                 reasons[shift["start"].astimezone(context.zone).date()] = activity["reason"] or ""

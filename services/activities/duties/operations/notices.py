@@ -1,4 +1,9 @@
-"""Send each person one message about all of her shifts that a command changes."""
+"""Send each person one message about all of her shifts that a command changes.
+
+A duty (值班) stores each of its days as an activity, which is ``day`` here. An effect is the name
+of a list in the event. "clashing" means that the shift now overlaps another of hers, and
+"ineligible" that she no longer meets its requirements. One shift can be in several lists.
+"""
 
 from collections import defaultdict
 from typing import Literal, NamedTuple
@@ -79,4 +84,5 @@ class Notices:
 def _find_reason(item: _Item) -> str | None:
     """Return why a shift was cancelled, unless that says no more than the message does."""
     cancellation = get_cancellation(item.day, item.shift)
+    # A cancellation is (reason, time). DUTY_CHANGED is the standard reason after any edit.
     return cancellation[0] if cancellation and cancellation[0] != DUTY_CHANGED else None

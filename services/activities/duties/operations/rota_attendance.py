@@ -6,6 +6,9 @@ attendance, with one tick box (a *place*) per person and shift. A *mark* is an a
 have already submitted for a place.
 
 If Li was planned for 4 May but the rota names only Wang, Li is unticked and Wang is added, ticked.
+
+An entry's ``listing`` is "listed" (the rota names her), "unlisted" (it names only others) or
+"excused" (it shows her leave). It becomes the note beside her box.
 """
 
 from collections import defaultdict
@@ -26,7 +29,9 @@ def add_listed(sheet: Sheet, month: Month, context: Context) -> Sheet:
     if not waiting:
         return sheet
     shift_ids = [*{cell.shift_id for cell, _ in waiting}]
+    # A batch is one submission of the form, so there are no marks without one.
     marks = context.store.back_entries.list_marks(shift_ids) if sheet.batches else []
+    # The sort lets the latest mark of each place win.
     marked = {
         (mark["shift_id"], mark["volunteer_id"]): mark["at"]
         for mark in sorted(marks, key=lambda mark: mark["at"])
@@ -42,6 +47,11 @@ def add_listed(sheet: Sheet, month: Month, context: Context) -> Sheet:
 
 
 def _tick(row: ShiftSheet, entries: list[Entry]) -> ShiftSheet:
+    """Apply the entries to one shift, unless a ``refusal`` says that it cannot be recorded.
+
+    Only an "open" place changes: the others are attended, awaiting approval or still to come. A
+    person who is recorded as absent is ticked if the rota names her, but keeps the note "absent".
+    """
     if row.refusal is not None:
         return row
     places = {place.volunteer_id: place for place in row.places}
@@ -52,6 +62,7 @@ def _tick(row: ShiftSheet, entries: list[Entry]) -> ShiftSheet:
         place = places.get(volunteer_id, extra if came else None)
         if place is None or place.state != "open" or (place.note == "absent" and not came):
             continue
+        # An entry has ``times`` only if she served a part of the shift.
         check_in_at, check_out_at = entry.get("times") or (None, None)
         places[volunteer_id] = replace(
             place,

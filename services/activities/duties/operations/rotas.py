@@ -8,6 +8,14 @@ month can be passed on to it, as a *part* that is an import of its own.
 
 Coming shifts go into the draft, and past ones wait on the attendance page. So an import notifies
 nobody and credits nothing. Each change is one transaction under the duty's lock.
+
+The import's results are planning records (*entries*) that carry its ``rota_id``: "member" (she
+joined the duty), "addition" and "removal" (drafted), "listed" (attendance to confirm) and
+"imported" (confirmed, with its earlier kind in ``change``). ``is_settled`` keeps an entry out of
+the draft. A *cell* is one role of one shift.
+
+An answer is stored under ``question_key(kind, subject, detail)``, whose last two parts may be
+empty. The answer THERE passes turns on to their month, and SKIP leaves them out.
 """
 
 from collections.abc import Callable, Iterator
@@ -82,6 +90,7 @@ def import_rota(
             _id=rota_id,
             duty_id=duty_id,
             month=month.key,
+            # A part gets another ``month`` but keeps this, which leads back to its source.
             read_for=month.key,
             at=context.clock(),
             file_name=file_name,
@@ -124,6 +133,7 @@ def _place(
         entries.append(trace | {"change": "addition", "is_settled": True})
     entries += _build_listings(rota, plan.attendance, month, context)
     context.store.duty_entries.put([entry | {"rota_id": rota["_id"]} for entry in entries], session)
+    # A later pass skips these, and so does not undo what staff change by hand meanwhile.
     for position, cell_id in plan.done:
         rota["turns"][position]["done"].append(cell_id)
     context.store.duty_rotas.put(rota, session)
@@ -135,7 +145,11 @@ def _place(
 def _build_listings(
     rota: Rota, rows: list[Placement], month: Month, context: Context
 ) -> Iterator[Entry]:
-    """Yield the attendance to confirm. An answer can tick a place, but never untick one again."""
+    """Yield the attendance to confirm. An answer can tick a place, but never untick one again.
+
+    The ``listing`` "listed" ticks a person on the attendance page. "unlisted" and "excused" untick
+    her.
+    """
     existing = {entry["_id"] for entry in month.entries}
     for row in rows:
         key = id_from(rota["_id"], row.cell.id, row.volunteer_id)
@@ -212,6 +226,7 @@ def answer_question(
         if issue is None:
             raise rotas.QuestionClosed()
         _check_answer(issue, value, search)
+        # An empty value deletes the answer, which opens the question again.
         rota["answers"] = {k: v for k, v in (rota["answers"] | {key: value}).items() if v}
         if other_month:
             copy = _copy_for(rota, issue.subject, plan, context)
@@ -249,6 +264,7 @@ def _check_answer(issue: Issue, value: str, search: NameSearch) -> None:
 def _copy_for(rota: Rota, month: str, plan: RotaChanges, context: Context) -> Rota:
     """Return another month's part as an import of its own, with the answers so far."""
     turns = [store_turn(load_turn(rota["turns"][at])) for at in sorted(plan.elsewhere[month])]
+    # Whether to replace people, and whether date or weekday is right, is asked again there.
     own_keys = [rotas.question_key(kind, "", "") for kind in ("replace", "weekday")]
     answers = {key: value for key, value in rota["answers"].items() if key not in own_keys}
     copy = rota.copy()
@@ -289,6 +305,8 @@ def undo_rota(request: RotaRequest, *, context: Context) -> Result:
         own = [entry for entry in month.entries if entry.get("rota_id") == rota["_id"]]
         entries.delete((entry for entry in own if entry["kind"] != "member"), session)
         entries.put([_reverse(entry, month, context) for entry in result.notified], session)
+        # A member has a ``month`` until her joining is confirmed. She leaves the duty again unless
+        # she has served through this import or has other entries.
         joined = [entry for entry in own if entry["kind"] == "member" and entry["month"]]
         kept_ids = {entry["volunteer_id"] for entry in result.kept}
         entries.release_members([e for e in joined if e["volunteer_id"] not in kept_ids], session)

@@ -57,7 +57,7 @@ class PrintedShift(NamedTuple):
 
     day: str
     times: str
-    rows: list[tuple[str, str]]
+    rows: list[tuple[str, str]]  # (name, note in the signature cell)
 
 
 def pages(context: Context) -> Pages:
@@ -66,6 +66,8 @@ def pages(context: Context) -> Pages:
     @routes.route("/duties/<string:duty_id>/attendance", methods=["GET", "POST"])
     @allow("organiser")
     def record_month(duty_id: str) -> Response:
+        # Without JavaScript, photos of the paper sheet arrive here. A redirect sends them to the
+        # hours service, which stores them and sends the form back.
         if upload := send_photos_to_hours():
             return upload
         return _record(duty_id, labels.chosen_month(context), context)
@@ -111,9 +113,11 @@ def _record(duty_id: str, first: date, context: Context) -> Response:
     form = SheetForm(context)
     if form.sent and sheet.shifts:
         form.read_sheet(sheet, _list_included_shift_ids(sheet, form, context))
+        # "check" only previews whom the typed names match, and saves nothing.
         if form.value("do") == "check":
             form.look_up(sheet.shifts[0].activity, sheet.shifts[0].shift["shift_id"])
         elif form.attempt(lambda: form.submit(form.prepare())):
+            # An imported duty sheet may have pre-filled these boxes, and must not do so again.
             settle_listed(month, sheet, form.decided_keys, context)
             return done(labels.attendance_url(duty_id, first), *describe_result(form.result))
     return _show(month, sheet, form, context)
@@ -140,6 +144,7 @@ def _show(month: Month, sheet: Sheet, form: SheetForm, context: Context) -> Resp
     view.suggestions = sorted({*view.suggestions, *members.values()})
     weekdays, weeks = _build_weeks(view.shifts, form)
     can_record = any(shift.is_open for shift in view.shifts)
+    # With no colleague to approve the attendance, the caller may approve it herself.
     decides_alone = can_record and is_alone(by, month.duty["organisation_path"], context)
     shown_day = context.today if pattern.month_key(context.today) == month.key else month.first
     return show(
@@ -203,6 +208,7 @@ def _build_printed_shift(row: ShiftSheet, sheet: Sheet, context: Context) -> Pri
     namesakes = labels.distinct_names(sheet.people[key] for key in sheet.shared_names)
     rows = []
     for place in row.places:
+        # A stand-in's place names the planned person in ``replaces_id``, who is printed instead.
         if place.is_planned or place.replaces_id:
             key = place.replaces_id or place.volunteer_id
             ending = sheet.people[key]["number"][-NUMBER_DIGITS:]

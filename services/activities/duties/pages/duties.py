@@ -1,4 +1,9 @@
-"""The list of duties, and the form that creates or edits one."""
+"""The list of duties, and the form that creates or edits one.
+
+A duty (值班) is a weekly pattern of shifts. Its settings can change from a chosen day on, and
+``settings_on`` returns the duty as it applies on one day. The list also shows weekly series, which
+are ordinary activities that were repeated.
+"""
 
 from datetime import date, datetime
 from typing import Any
@@ -42,6 +47,7 @@ def pages(context: Context) -> Pages:
         store = context.store.duties
         paths = current().paths("organiser")
         today = context.today
+        # Each row is (the duty with today's settings, the phrases that describe it).
         rows = [
             (settings_on(duty, today), _describe_for_list(duty, today))
             for duty in store.list_within(paths)
@@ -63,6 +69,7 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def create_duty() -> Response:
         organisations = organisation_options(current(), context.store)
+        # The options are (id, name). A single one is chosen in advance.
         only = {"organisation_id": organisations[0][0]} if len(organisations) == 1 else {}
         form = Form({"times": [{"start": "09:00", "end": "11:30"}], "places": 2, **only})
 
@@ -108,6 +115,8 @@ def pages(context: Context) -> Pages:
             duties.change_duty(duty_id, changes, current(), consent, context=context, **days)
 
         url = labels.month_url(duty_id, month)
+        # An edit that affects volunteers is not saved at first. The form comes back with a
+        # ``summary`` of the effects, and confirming that supplies the ``consent``.
         is_saved, summary = save_or_ask(form, save, context)
         if is_saved:
             return done(url, "值班已保存。", "The duty has been saved.")
@@ -138,6 +147,7 @@ def _find_next_start(activity: Activity, now: datetime) -> datetime:
 
 
 def _month_to_plan(duty: Duty, today: date) -> date:
+    """Return a day of the month to open after the duty is created."""
     first = max(today, date.fromisoformat(duty["starts_on"]))
     following = pattern.add_months(first, 1)
     goes_on = (duty["ends_on"] or "9999") >= following.isoformat()

@@ -3,6 +3,9 @@
 The calendar's forms post to the page itself, and their ``do`` field selects one of ``_ACTIONS``.
 Changes to who serves go into the month's *draft*, of which nobody is notified until "confirm".
 A *seat* is a person in one role of one shift, and ``first`` is the first day of the month.
+
+A *rota* in ``rotas`` is an office's own duty sheet that was imported. The month is open to any
+volunteer, because a person in charge needs no role: ``open_month`` checks her access.
 """
 
 from collections.abc import Callable
@@ -42,6 +45,7 @@ class _Edit:
     context: Context
 
     def done(self, zh: str, en: str, shift_id: str = "", *, is_refusal: bool = False) -> Response:
+        """Redirect to the month with a notice. ``is_refusal`` only styles it as a problem."""
         url = labels.month_url(self.duty_id, self.first) + (f"#s-{shift_id}" if shift_id else "")
         return done(url, zh, en, is_refusal=is_refusal)
 
@@ -102,9 +106,11 @@ def _show(duty_id: str, form: Form, context: Context) -> Response:
         return make_response(redirect(labels.month_url(duty_id, first_day)))
     editor = build_editor(month, args, context)
     url = labels.month_url(duty_id, month.first)
+    # The page's script sends ``part`` to fetch only the editor of the selected place.
     if args["part"] and editor:
         return fragment("duties/editor.html", month=month, editor=editor, url=url)
     view = build_view(month, months.read_gaps(month, caller, context), context.today)
+    # The number of people that "add everyone" would add. With 0, the page does not offer it.
     everyone = 0
     if month.can_edit and not month.members:
         everyone = len(members.list_everyone(month.duty, caller, context))
@@ -121,10 +127,12 @@ def _show(duty_id: str, form: Form, context: Context) -> Response:
         url=url,
         editor=editor,
         rotas=[row for row in imports if row.is_open or row.rota_id == request.args.get("rota")],
+        # By cell id, the names that an import adds to past shifts and that await confirmation.
         waiting=rotas.name_waiting(month, view.names),
         new_volunteer_url="/office/people" if is_coordinator else "",
         lacks_schedule=months.lacks_holiday_schedule(month, context),
         months_ahead=MONTHS_AHEAD if months.is_too_far_ahead(month.first, context) else None,
+        # "confirm" sends this back, and is refused if the draft has changed since.
         version=confirmation.draft_version(month),
         everyone=everyone if everyone <= MAX_PEOPLE else 0,
         adults_url=f"{ADULTS_URL}?then={quote(url, safe='')}" if is_coordinator else "",

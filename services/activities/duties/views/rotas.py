@@ -6,6 +6,10 @@ has an ``Issue``: either a question for staff, which has a ``key``, or only a re
 
 Turns with the same issue form one ``Group``, so an unknown name on four days is asked about once.
 The last of a question's ``options`` is always "skip"; ``options[:-1]`` are the real choices.
+
+An issue's ``subject`` depends on its kind. It is a name for "person", YYYY-MM for "month" and
+"moved", and otherwise the sheet's own words. The choices of "person" are the ids of namesakes,
+those of "week" are ISO dates of Mondays, and those of a shift look like "08:30-11:30 志愿者".
 """
 
 from collections import defaultdict
@@ -28,6 +32,7 @@ from shared.pages.words import short_date
 from shared.people.namesakes import Namesakes
 from shared.web.problems import language
 
+# Groups are listed in the order in which the kinds are declared, with questions first.
 _ORDER = [*get_args(rotas.QuestionKind), *get_args(rotas.NoteKind)]
 # Kinds of issue that leave out a turn which the rota does mean as duty.
 _LOSSES = ("no_day", "unread", "bad_day", "no_shift", "refused")
@@ -35,6 +40,7 @@ _ASIDES = ("leader", "role", "signer", "note", "off", "moved")  # no shift can b
 _SAFER_WITHOUT = ("role", "remark", "mark")  # questions that offer "skip" first
 _MAX_SEARCHED = 30  # names for which similar ones are offered at once
 _MAX_QUOTED_NAMES = 20
+# By kind of issue. {} and {0} are its subject, and {1} the names that it concerns.
 _QUESTIONS = {
     "months": Bilingual(
         "表上有几个月份，这些日期没写是哪个月。是本月的吗？",
@@ -181,6 +187,8 @@ class RotaWording:
             rows[issue.kind, issue.key or subject, issue.is_skipped].append(row)
         groups = [self._build_group(listed) for listed in rows.values()]
         questions = [group for group in groups if group.key and not group.is_skipped]
+        # A turn's ``done`` lists the places that have its person, also those that had her before.
+        # They are reported as unchanged only if the import itself changed nothing.
         done = sum(len(turn["done"]) for turn in rota["turns"])
         placed = sum(
             entry.get("rota_id") == rota["_id"] and _is_placed(entry)
@@ -294,6 +302,10 @@ class RotaWording:
 
 
 def _is_placed(entry: Entry) -> bool:
+    """Return whether an import's entry changes a shift or says that somebody came.
+
+    Only attendance has a ``listing``, and any other than "listed" says that she did not come.
+    """
     return entry["kind"] != "member" and entry.get("listing", "listed") == "listed"
 
 
@@ -330,12 +342,14 @@ def _name_month(key: str) -> str:
 def _build_item(row: Unplaced) -> Item:
     turn = row.turn
     slot = turn.slot
+    # ``where`` is a line number for pasted text, and a cell such as "C4" for a spreadsheet.
     where = t(f"第{turn.where}行", f"Line {turn.where}") if turn.where.isdecimal() else turn.where
     if turn.role in ("signer", "note"):
         return Item(where, turn.name, "")
     if row.day:
         parts = [short_date(row.day, row.day)]
     else:
+        # No date was worked out, so quote the sheet. A month that it does not state is 0.
         written = (day for day in (slot.first, slot.last) if day)
         days = (
             t("{}月", "{}/").format(day.month) * bool(day.month) + t("{}日", "{}").format(day.day)

@@ -22,6 +22,7 @@ _DAY_PERIODS = {
     "晚间": (17, 24), "早": (4, 11), "晚": (17, 24), "am": (0, 11), "pm": (12, 23),
 }  # fmt: skip
 # One time of day: "9", "9:30", "0930", "9:30 pm" or "下午2点半", but not "noon" or "12345".
+# ``(?!\d)`` stops "0930" from being read as the hour 09 with "30" left over.
 _CLOCK = re.compile(
     rf"(?P<before>{'|'.join(_DAY_PERIODS)})?\s*"  # 下午
     r"(?:(?P<hour>\d\d?)(?:\s?[:.]\s?(?P<minute>\d\d)(?::[0-5]\d)?"  # 9:30, 9.30, 9:30:00
@@ -67,6 +68,7 @@ class _ParsedTime(NamedTuple):
     """Whether the time is unambiguous, such as 14:00, 0:30 or 02:00."""
 
 
+# Every column parser is called with ``_formats``, which this one does not need.
 def parse_times(text: str, _formats: Sequence[str] = ()) -> list[time]:
     """Return the start time, and the end time if the text gives an end or a duration.
 
@@ -114,6 +116,7 @@ def is_single_time(text: str) -> bool:
 
 def parse_duration(text: str) -> int:
     """Parse "2小时", "1个半小时", "90 min" or "2h 30min" into minutes; 0 if not a duration."""
+    # A bare "2" parses without a unit. It could be hours or minutes, and so is no duration.
     has_unit = number_in(text) is None
     return round(number_in(text, MINUTES) or 0) if has_unit else 0
 
@@ -185,7 +188,10 @@ def _resolve_single(clock: _ParsedTime) -> int:
 
 
 def _resolve_range(first: _ParsedTime, second: _ParsedTime) -> tuple[int, int]:
-    """Resolve a range to start and end minutes. Raises TimesUnclear."""
+    """Resolve a range to start and end minutes. Raises TimesUnclear.
+
+    The end may exceed 24:00 or lie before the start. Both mean the next day, as in 22:00-6:00.
+    """
     start = first.minutes
     end = second.minutes
     if first.has_period and not second.has_period and end <= _HALF_DAY:

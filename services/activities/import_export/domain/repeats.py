@@ -9,6 +9,11 @@ Those older activities are recognised by having no "key" in ``imported``.
 For example, number 17 was imported, and a later file has a number 17 too. If its filled cells
 agree, it is a *repeat*. With another title it is a new activity. If only a detail such as the
 description differs, ActivityDiffers is raised.
+
+A repeat is skipped. A past activity is imported as an *archive*: it is closed and was never
+published. If only its month or year is known, ``held_in`` has the first and last, such as
+["2024-03", "2024-05"], and ``starts_at`` is the beginning of the first. ``head_counts`` are the
+numbers of volunteers that the rows state, as [{start, count}].
 """
 
 import json
@@ -19,6 +24,7 @@ from typing import Any
 from services.activities.programme.domain.records import Activity, Record, required
 from shared.refusal import Conflict
 
+# The fields that are compared, with their Chinese and English names for the error.
 _LABELS = {
     "title": ("名称", "title"),
     "starts_at": ("日期", "date"),
@@ -56,8 +62,12 @@ class ActivityDiffers(Conflict):
 
 
 def fingerprint(given: Record) -> str:
-    """Serialise what the rows say, without blank values or any that depend on today's date."""
+    """Serialise what the rows say, without blank values or any that depend on today's date.
+
+    Stored ids derive from this text, so a change to it stops exact repeats from matching by id.
+    """
     stated = {name: value for name, value in given.items() if value not in ("", [], False)}
+    # The shifts or ``held_in`` already state the dates, and an unfinished month ends "now".
     dated = ["starts_at", "ends_at"] if given["shifts"] or "held_in" in given else []
     for name in ("status", "ended_at", *dated):
         stated.pop(name, None)
@@ -77,6 +87,8 @@ def is_repeat(new: Activity, stored: Activity, *, has_unique_key: bool) -> bool:
         differing -= _unread_by_release(new, stored)
     if not differing or _was_edited_into(stored, new, differing):
         return True
+    # A planned activity with another date or address has probably been moved. That is reported as a
+    # conflict, whereas a past one on another date is imported as a new activity.
     is_rescheduled = new["status"] == "draft" and _is_near(new, stored)
     subject = _SUBJECT - ({"starts_at", "address"} if is_rescheduled else set())
     if has_unique_key or subject.isdisjoint(differing):
@@ -97,6 +109,7 @@ def _unread_by_release(new: Activity, stored: Activity) -> set[str]:
 def _was_edited_into(stored: Activity, new: Activity, differing: set[str]) -> bool:
     """Return whether edits explain how an earlier release's import differs from its rows."""
     origin = stored.get("imported")
+    # Newer imports are recognised by their id even after an edit. Revision 1 was never edited.
     if origin is None or "key" in origin or stored["revision"] == 1:
         return False
     if stored["published_at"] is None and stored["status"] != "draft":
@@ -136,8 +149,10 @@ def _differs(name: str, new: Mapping[str, Any], stored: Mapping[str, Any]) -> bo
         case "ends_at":
             if "held_in" in new:
                 return bool(new["held_in"] != stored.get("held_in"))
+            # Shifts are compared separately. An earlier end may only mean fewer rows.
             return not new["shifts"] and (not stored[name] or value > stored[name])
         case "organisation_id":
+            # ``handed_over_from`` is the organisation that had the activity before a merger.
             return value not in (stored[name], stored.get("handed_over_from"))
         case "shifts":
             return not _roles(new) <= _roles(stored)
@@ -152,6 +167,7 @@ def _to_minute(time: datetime) -> datetime:
 
 
 def _roles(activity: Record) -> set[tuple[object, ...]]:
+    """Return (start, end, name, places, credit type) for each role of each shift."""
     return {
         (
             *map(_to_minute, (shift["start"], shift["end"])),

@@ -2,6 +2,12 @@
 
 Each row is one role in one shift, and an activity's rows are consecutive. A past activity is
 accepted only if marked for archiving, and becomes a closed record flagged ``imported``.
+
+A row (``Values``) has the parsed cells by column name, with None for a blank. The MOMENT_COLUMNS
+each hold a ``Moment``. ``places`` is the number of people wanted, ``fewest_places`` the minimum,
+and ``volunteers`` the number who came. ``gives`` is what a role earns: service, training or
+nothing. ``map`` names the coordinate system. ``parallel_shift`` numbers separate shifts with equal
+times.
 """
 
 from collections.abc import Mapping, Sequence
@@ -186,6 +192,7 @@ def _describe_untimed(rows: Sequence[Values]) -> dict[str, Any]:
     fields: dict[str, Any] = {}
     periods = [period for row in rows for period in row["periods"]]
     if not all(map(is_day, periods)):
+        # Pages and reports show these months or years instead of an invented day.
         fields["held_in"] = [min(periods), max(periods, key=last_day)]
     day_parts = {row["day_part"] for row in rows}
     if len(day_parts) == 1 and all(day_parts):
@@ -216,7 +223,12 @@ def _have_ended(rows: Sequence[Values], zone: tzinfo, now: datetime) -> bool:
 
 
 def _parse_schedule(row: Values) -> dict[str, Any]:
-    """Extract a row's date, end date and times from whichever columns hold them."""
+    """Extract a row's date, end date and times from whichever columns hold them.
+
+    The result replaces the row's cells of the same names. From then on, ``date`` and ``end_date``
+    are dates, and ``times`` is [start], [start, end] or None. ``periods`` keeps the one or two
+    dates as precise as they were written, such as ["2024-03"].
+    """
     begins = [row[name] or Moment() for name in _START_COLUMNS]
     ends = [row[name] or Moment() for name in _END_COLUMNS]
     first = _agreed_period([moment.first for moment in begins])
@@ -268,6 +280,8 @@ def _agreed_times(starts: Sequence[str], ends: Sequence[str]) -> list[time] | No
     readings = []
     for text in starts:
         start = text
+        # A single start is parsed only together with its end: "2:00" alone is unclear, but not in
+        # "2:00-下午4点".
         if not ends or not is_single_time(text):
             readings.append(parse_times(text))
             start = f"{readings[-1][0]:%H:%M}"

@@ -1,6 +1,10 @@
 """Export activities as a table that another installation can import.
 
 Past shifts are marked for import as archived activities, and future ones as drafts.
+
+A row is a dict by the names of the importer's COLUMNS. The importer joins the rows of one
+``external_id`` into an activity, and ``source`` tells it that Kindhours wrote the file. A duty
+(值班) is a weekly pattern of shifts, each of whose days is an activity with a ``duty_id``.
 """
 
 from collections import Counter
@@ -56,6 +60,7 @@ _ENTRY_LABELS = {"member": ("值班人员", "member"), "leave": ("请假", "leav
 
 def build_exporter(context: Context) -> Exporter:
     store = context.store
+    # These columns are only other ways for an office's own sheet to state dates and locations.
     columns = without(COLUMNS, "starts", "ends", "map", "year")
 
     def files(scope: ExportScope) -> Iterator[ExportTable | ExportFile]:
@@ -151,6 +156,8 @@ def _rows(path: str, names: _Names, context: Context) -> Iterator[Cells]:
                 yield {
                     **common,
                     **_role_cells(activity, shift, role, zone),
+                    # The suffix makes these rows a second activity. The importer cuts it off at "/"
+                    # to recognise an activity of its own installation.
                     "external_id": f"{activity['_id']}/planned",
                 }
 
@@ -162,9 +169,12 @@ def _held_rows(
     zone = context.settings.zone
     if activity["status"] == "draft":
         return
+    # An imported activity has no sign-ups, only the numbers of volunteers that its file stated.
     imported: Counter[datetime] = Counter()
     for session in activity.get("head_counts", ()):
         imported[session["start"]] += session["count"]
+    # The first and last day, month or year. ``day_part`` is a word such as "morning", which is
+    # written with its Chinese label.
     if dates := get_held_dates(activity, zone):
         part = activity.get("day_part")
         yield {
@@ -175,6 +185,7 @@ def _held_rows(
         }
     until = (activity.get("cancelled_at") or now) if activity["status"] == "cancelled" else now
     for shift in activity["shifts"]:
+        # A duty's shift counts as held only if somebody attended it.
         if "duty_id" in activity and shift["shift_id"] not in activity.get("staffed_shift_ids", ()):
             continue
         if shift["end"] > until or shift["cancelled"]:
@@ -206,5 +217,6 @@ def _role_cells(activity: Activity, shift: Shift, role: Role, zone: tzinfo) -> C
         "places": role["places"],
         "gives": role.get("gives", "service"),
         "fewest_places": role.get("minimum"),
+        # Without this number, the importer would join shifts with equal times into one.
         "parallel_shift": parallel.index(shift) + 1 if len(parallel) > 1 else None,
     }

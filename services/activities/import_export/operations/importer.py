@@ -1,6 +1,11 @@
 """Import activities from a spreadsheet: future ones as drafts, past ones as closed records.
 
 Importing a file again creates no duplicates; see domain/repeats.py.
+
+The import framework calls ``interpret`` once, ``group_of`` for each row, and ``entry`` for each
+group. It skips the entries with a key that ``known`` returns, and passes the rest to ``write``. An
+error that is ``asking`` a question shows it on the review page, and the next run finds the answer
+in ``row.answers``. ``external_id`` is the activity's number in the file.
 """
 
 from collections.abc import Sequence
@@ -77,8 +82,10 @@ class _Scope:
         path = job["organisation_path"]
         self.names = OrganisationNames(store.copies.within([path]), job["organisation_id"])
         self.settings = SettingCells(store, self.names, path, context.today)
+        # The ids of the activities that were imported earlier, by the ``key`` built in ``entry``.
         self.imported_ids = index_imported(store.database)
         self.undone_ids = list_undone_ids(store.database)
+        # The stored activities that rows of this file have matched exactly so far.
         self.repeated_ids: set[str] = set()
 
 
@@ -98,6 +105,7 @@ class ImportActivities(Importer):
         self._first_lists: dict[tuple[str, str], tuple[str, str]] = {}
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
+        """Ignore a year in a sheet's name or title unless the table's dates lack their own."""
         forget_unneeded_years(layouts, MOMENT_COLUMNS, may_stand_alone=False)
 
     def group_of(self, row: ParsedRow) -> object:
@@ -128,6 +136,7 @@ class ImportActivities(Importer):
         source = values[0]["source"] or ""
         external_id = values[0]["external_id"]
         zone = values[0]["timezone"] or self._settings.zone
+        # Kindhours' own exports name themselves in the column ``source``.
         is_exported = source == OWN_SOURCE
         try:
             given = activity_from_rows(values, zone, now)
@@ -136,9 +145,11 @@ class ImportActivities(Importer):
                 return None
             # Attach the question only if neither the file nor the user has answered it.
             raise error.asking(*[_ASK_ABOUT_PAST] * (not values[0]["past"])) from None
+        # Chinese maps use shifted coordinates. ``map`` names the one that these came from.
         system = given.pop("map", None)
         if point := given.get("point"):
             point["latitude"], point["longitude"] = to_wgs84(**point, system=system)
+        # ``home`` is the organisation that the sheet's title names, if the user accepted it.
         organisation = scope.names.find(values[0]["organisation"] or rows[0].home)
         given |= scope.settings.read(values, zone) | {"organisation_id": organisation["_id"]}
         if given["status"] == "closed":
@@ -149,6 +160,7 @@ class ImportActivities(Importer):
         }
         activity = self._build_activity(with_defaults(defaults | given), is_exported=is_exported)
         name = external_id or f"{activity['title']}|{activity['starts_at']:%Y-%m-%dT%H:%M%z}"
+        # Files reuse their numbers, so several activities can share a key. The id adds the content.
         key = id_from("imported activity", job["organisation_id"], source, name)
         activity |= {
             "_id": id_from(key, fingerprint(given)),
@@ -168,6 +180,7 @@ class ImportActivities(Importer):
             activity["_id"] = id_from(activity["_id"])
         earlier_ids = scope.imported_ids.get(key, [])
         if is_exported and external_id:  # an export adds nothing to its own installation
+            # An export's number is the activity's id, with "/planned" for its future shifts.
             earlier_ids = [*earlier_ids, external_id.partition("/")[0]]
         stored_id = self._find_repeat(activity, earlier_ids, scope, is_exported=is_exported)
         # The second key starts with the stored activity's id, so ``known`` reports it as existing.
@@ -204,6 +217,7 @@ class ImportActivities(Importer):
         values = {**row.values, "past": row.values["past"] or row.answers.get(_PAST)}
         for name in MOMENT_COLUMNS:
             values[name] = read_with_year(row, name, parse_date_cell, self._context.today.year)
+        # A row without a date is dated by its own year cell, but not by a year from the title.
         if not any(values[name] for name in MOMENT_COLUMNS) and "year" not in row.captioned:
             values["date"] = Moment(get_year(row) or "")
         return values
@@ -229,7 +243,8 @@ class ImportActivities(Importer):
         )
         if "starts_at" in fields:  # an archived activity may have dates but no shifts
             activity |= {"starts_at": fields["starts_at"], "ends_at": fields["ends_at"]}
-        # An export divides an activity into its past and future, each with fewer places.
+        # Check-in by location needs ``location_people`` places. An export is exempt, because it
+        # divides an activity into its past and future, each with fewer places.
         min_places = 0 if is_exported else self._settings.location_people
         try:
             validation.validate_activity(activity, self._settings.longest_shift_hours, min_places)
@@ -244,6 +259,7 @@ def _describe(activity: Activity, zone: tzinfo) -> tuple[str, str]:
     start = f"{required(activity['starts_at']).astimezone(zone):%Y-%m-%d %H:%M}"
     dates = " – ".join(dict.fromkeys(get_held_dates(activity, zone) or [start]))
     results = activity.get("results") or {}
+    # Each is (value, Chinese template, English template). A fen is 0.01 yuan.
     figures = (
         (len(activity["shifts"]), "{} 个场次", "shifts: {}"),
         (

@@ -1,4 +1,8 @@
-"""Read and write the cells with a past activity's results and summary."""
+"""Read and write the cells with a past activity's results and summary.
+
+Results are {"guests": people reached, "goods": {name: quantity}, "fen": money in 0.01 yuan}.
+``is_exported`` means that Kindhours wrote the file, so its exact format for goods is tried first.
+"""
 
 import re
 from collections import Counter
@@ -18,6 +22,7 @@ from shared.refusal import Invalid
 _ITEM = re.compile(r"(.{1,30}?)\s*[×*]\s*(\d[^×*]*)|([^\d×*]{1,30}?)[\s:：]*(\d\S*)")
 # The comma of "1,000" separates no items.
 _ITEM_SEPARATOR = re.compile(r"(?:[、;；\n]|[,，](?!\d{3}))\s*")
+# One item of "大米×20、米,面×3". A name with × or an opening quotation mark (OPENING) is quoted.
 _EXPORTED_ITEM = re.compile(rf"({QUOTED}|[^×]{{1,30}})×(\d{{1,9}})(?:、|\Z)")
 
 
@@ -59,6 +64,7 @@ def read_results(rows: Sequence[Mapping[str, Any]], *, is_exported: bool) -> Act
 
 
 def _total(rows: Sequence[Mapping[str, Any]], name: str) -> str:
+    """Return the column's only filled cell, or "". Nothing is added up. Raises TotalRepeated."""
     texts = [row[name] for row in rows if row[name]]
     if len(texts) > 1:
         raise TotalRepeated(field=name)

@@ -39,10 +39,12 @@ from shared.storage.mongo import Document
 _PREFIX = "setting_"
 _REQUIRED = "必答"
 _OPTIONAL = "选答"
+# The activity's fields that go into a cell, and come back, without conversion.
 _PLAIN = (
     *("bodily_risk", "insurance", "bring", "mode", "withdrawal_minutes"),
     *("minimum_age", "maximum_age", "qualifications", "co_hosts"),
 )
+# The times at which sign-up opens and closes.
 _MOMENTS = ("opens_at", "closes_at")
 
 
@@ -55,6 +57,8 @@ class NotMovedIn(Invalid):
 
 
 def _texts(most: int, longest: int) -> Parse:
+    """Build a parser for a list of up to ``most`` texts, each of up to ``longest`` characters."""
+
     def parse(text: str, _formats: Sequence[str]) -> list[str]:
         items = parse_list(text)
         if len(items) > most or any(len(item) > longest for item in items):
@@ -94,6 +98,7 @@ def _parse_questions(text: str, _formats: Sequence[str] = ()) -> list[SignUpQues
             )
         wording = {"text": items[0], "options": items[1:], "required": mark == _REQUIRED}
         rows.append(wording | {"question_id": None, "option_ids": []})
+    # Against an empty form, every question and option gets a new id, derived from its text.
     return build_questions(rows, get_form({}))
 
 
@@ -177,6 +182,7 @@ class SettingCells:
     ) -> None:
         self._find_person = cache(store.people.get)
         self._directory = Directory(store.people.rows, [path], today)
+        # A limit of 0 loads all. The "" is a team leader's id: nobody's own teams are added.
         self._teams = _Labels(
             (team["_id"], team["name"], names.label(team["organisation_path"]))
             for team in store.copies.teams_within([path], "", limit=0)
@@ -195,6 +201,7 @@ class SettingCells:
         cells = {
             **{name: stored.get(name) for name in _PLAIN},
             **{name: _format_moment(stored[name], zone) for name in _MOMENTS},
+            # These fill the columns location and radius, and qualification, share and months.
             **activity["check_in"],
             **(activity.get("course") or {}),
             "team_ids": [teams[key] for key in activity["team_ids"] if key in teams],
@@ -228,11 +235,13 @@ class SettingCells:
             location = given.get("location", False)
             radius = given.get("radius")
             fields["check_in"] = {"location": location, "radius": radius}
+        # Any one of a course's terms (qualification, share, months) brings defaults for the rest.
         if given.keys() & DEFAULT_TERMS.keys():
             fields["course"] = {
                 name: given.get(name, DEFAULT_TERMS[name]) for name in DEFAULT_TERMS
             }
         if text := given.get("agreement"):
+            # The list has one text per version. Only the current one moves, as version 1.
             fields["agreements"] = [text]
         questions = given.get("questions", [])
         contact = given.get("emergency_contact", "off")

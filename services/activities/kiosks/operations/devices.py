@@ -5,6 +5,10 @@ receives a lasting token in return.
 
 A kiosk names only its venue. Its status and staff therefore follow the venue through a move, a
 village merger or a closure.
+
+A venue is a *case* of the kind PLACE: a record that is replicated from the registers service into
+``store.copies``. Pairing codes and tokens are stored only as hashes. A pairing code is derived from
+the kiosk's id and the current secret, ``code_keys[0]``, so it can be shown again.
 """
 
 from collections.abc import Sequence
@@ -49,6 +53,7 @@ class Device(NamedTuple):
 
 def list_venues(by: Identity, *, context: Context) -> list[CaseReplica]:
     """Return the venues at which the caller may add a kiosk."""
+    # A limit of 0 loads all. The result also has the venues of organisations above the caller's.
     venues = context.store.copies.open_cases(PLACE, by.paths("organiser"), limit=0, below=True)
     return [venue for venue in venues if by.reaches("organiser", venue["organisation_path"])]
 
@@ -59,6 +64,7 @@ def add_kiosk(place_id: str, name: str, by: Identity, *, context: Context) -> Ki
     kiosk_id = command_id()
     if venue := store.copies.case(place_id):
         by.must_reach("organiser", venue["organisation_path"])
+    # The () allows no venue of a higher organisation, and "place_id" is the field to blame.
     check_case(venue, [PLACE], by.paths("organiser"), (), "place_id")
     key = context.settings.code_keys[0]
     store.kiosks.insert_if_missing(
@@ -110,10 +116,12 @@ def pair_kiosk(pairing_code: str, address: str, *, context: Context) -> str:
     kiosk = kiosks.get_by_pairing_hash(domain.hash_digits(key, pairing_code))
     if kiosk and now >= kiosk["created_at"] + domain.PAIRING_LIFETIME:
         kiosk = None
+    # The token is random, except that a request with the same idempotency key gets the same one.
     token = domain.derive_token(key, kiosk["_id"] if kiosk else "", command_key.get())
     token_hash = domain.hash_token(token)
     if kiosk and kiosk.get("token_hash") == token_hash:  # a retry
         return token
+    # The attempt counts towards the limit only if this block raises.
     with count_guess(id_from("pairing", address), context):
         if kiosk is None or not kiosks.pair(kiosk["_id"], token_hash, now):
             raise domain.PairingCodeWrong(field="pairing_code")

@@ -45,8 +45,8 @@ class Confirmation(TypedDict):
     at: datetime
     is_repeat: bool
     choices: list[ScanChoice]  # the answers, if a question remains
-    rescan_choice: ScanChoice | None
-    needs_back_entry: bool
+    rescan_choice: ScanChoice | None  # the answer that scanning again gives
+    needs_back_entry: bool  # some of her hours have to be entered afterwards
 
 
 def record_scan(
@@ -75,19 +75,26 @@ def _record_scan(
         raise domain.NotAKioskCode
     is_kiosk_code = len(digits) == domain.CODE_DIGITS and digits.isdecimal()
     person = _identify(digits if is_kiosk_code else code, context, is_kiosk_code=is_kiosk_code)
+    # Her sign-ups within a day of now. Check-in runs from ``opens_at``, check-out to ``closes_at``.
     rows = store.attendance.list_around([person["_id"]], now, now) if person else []
     scan, activities = _build_scan(rows, kiosk, context)
     readings = scans.read_scan(scan)
     offered = [] if choice else scans.list_choices(readings)
+    # A retried request gets its first response again, and not "you already checked in".
     if person and (row := find_retried(rows)):
         return _confirm(person, scans.confirm_stored(row), offered, now) | {"is_repeat": False}
+    # The attempt counts as a wrong guess if this block raises. An unknown code and a valid one
+    # without a shift here get the same error, so that a guess reveals nothing.
     with count_guess(kiosk["_id"], context) if is_kiosk_code else nullcontext():
         if person is None or all(row["closes_at"] < now for row in scan.rows):
             raise domain.NoShiftAtKiosk
+    # Whoever set up the kiosk may not use it, also under a profile that was merged into hers.
     if kiosk["created_by"] in (person["_id"], *person.get("merged_ids", ())):
         raise domain.OwnKiosk
     reading = _choose(readings, choice, scan, context)
-    if reading.choice == "continue":  # this scan was the answer
+    # "continue" is going on to her next shift. It comes first only when she scans again after
+    # checking out, which itself answers the question.
+    if reading.choice == "continue":
         offered = []
     if reading.moves:
         activity = activities[reading.row["activity_id"]]
@@ -96,6 +103,7 @@ def _record_scan(
         at = record_reading(reading, scan, claim, is_presumed=bool(offered), context=context)
         reading = reading._replace(at=at)
         store.kiosks.mark_used(kiosk["_id"], now)
+    # Until she answers, the roster flags the shifts whose hours depend on that answer.
     store.attendance.flag_unanswered(scans.list_at_stake(readings), is_unanswered=bool(offered))
     return _confirm(person, reading, offered, now)
 
@@ -127,6 +135,11 @@ def _identify(code: str, context: Context, *, is_kiosk_code: bool) -> VolunteerR
 
 
 def _find_kiosk_code_owner(code: str, context: Context) -> str | None:
+    """Return the id of the code's owner, or None if the code is unknown or has ended.
+
+    An account's *generation* is a number that rises to revoke its codes. If the replica of those
+    numbers is out of date, a revoked code might pass, so KioskCodesPaused is raised for all.
+    """
     store = context.store
     keys = context.settings.code_keys
     if store.generations.is_stale(domain.MAX_REVOCATION_DELAY):
@@ -147,6 +160,7 @@ def _build_scan(
     now = context.clock()
     rules = get_check_in_rules(context.settings)
     rows = [row for row in rows if rules.day(row["opens_at"]) <= rules.day(now)]
+    # She is checked in, and has been for too long for this scan to be a repeat or an answer.
     is_leaving = scans.is_settled_in(rows, now)
     activities = {
         key: activity
@@ -167,6 +181,7 @@ def _build_claim(row: SignUp, activity: Activity, method: str, context: Context)
     shift_id = row["shift_id"]
     settings = context.settings
     early = timedelta(minutes=settings.check_in_opens_minutes)
+    # Whether the daily limit on check-ins has to be counted across several shifts.
     shared_day = shares_a_day(shift_id, activity["shifts"], early, get_check_in_rules(settings))
     return PresenceClaim(
         row["volunteer_id"], proof=Proof(shift_id, method, shared_day, at_kiosk=True)

@@ -2,6 +2,10 @@
 
 The outcome of a scan is a notice after a redirect, so no page holds a code or can be resubmitted.
 A question crosses the redirect in a cookie, which the page that asks it deletes.
+
+A kiosk is a venue's shared check-in tablet. Pairing gives it a *token*, which is its credential. If
+a scan has several meanings, such as leaving or staying for the next shift, the likeliest is
+recorded and the volunteer is asked. The *ticket* carries that question until she answers.
 """
 
 from flask import Response, request
@@ -34,6 +38,7 @@ def pages(context: Context) -> Pages:
     @routes.get("")
     @allow("public")
     def show_kiosk() -> Response:
+        # A browser on which somebody is signed in must not serve as a public kiosk.
         if current_or_none():
             return _show_setup(Form())
         token = cookies.get(cookies.KIOSK) or ""
@@ -86,6 +91,7 @@ def _show_tablet(venue: str, token: str, context: Context) -> Response:
         ticket=ticket,
         question=question and questions.word_question(choices, language()),
         labels=questions.word_answers(choices, language()),
+        # The answer that scanning the same code again gives, for a kiosk without keys.
         rescan_choice=question and question.rescan_choice,
     )
     if ticket:
@@ -104,6 +110,8 @@ def _with_token(response: Response, token: str) -> Response:
 
 
 def _confirm(confirmation: Confirmation, ticket: str) -> Response:
+    # The scan is recorded, but the notice is styled as a problem because she has more to do: answer
+    # the question, or have missing hours entered afterwards (a back-entry).
     is_unfinished = bool(ticket) or confirmation["needs_back_entry"]
     response = done(_PATH, *_describe(confirmation), is_refusal=is_unfinished)
     if ticket:
@@ -121,6 +129,8 @@ def _describe(confirmation: Confirmation) -> tuple[str, str]:
     at = clock(confirmation["at"])
     action = confirmation["action"]
     verb = "签到" if action == "in" else "签退"
+    # She may have stayed on from an earlier shift and be leaving now, so the notice must not say
+    # that she has checked in.
     if "stayed_out" in confirmation["choices"]:
         notice = questions.UNFINISHED_NOTICE
         return f"{name}，{notice['zh']}", f"{name}: {notice['en']}"

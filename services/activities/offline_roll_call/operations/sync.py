@@ -89,9 +89,11 @@ def sync_taps(batch: Batch, *, context: Context) -> SyncResult:
         context.settings.code_keys, lambda key: read_roster_token(batch.prepared, key)
     )
     download.check_matches(batch.shift_id, batch.by.volunteer_id)
+    # The server's and the phone's times, at the download and now, give the phone's clock error.
     clocks = ClockReadings(download.at, batch.phone_prepared_at, now, batch.phone_sent_at)
     early = timedelta(minutes=context.settings.check_in_opens_minutes)
     rules = get_check_in_rules(context.settings)
+    # This becomes ``sync.shared``: the daily limit on check-ins spans several shifts.
     shared_day = shares_a_day(batch.shift_id, activity["shifts"], early, rules)
     sync = SyncContext(
         context.store,
@@ -106,6 +108,7 @@ def sync_taps(batch: Batch, *, context: Context) -> SyncResult:
     deadline_error = SentTooLate(hours=context.settings.offline_hours) if now > deadline else None
     outcomes: dict[str, TapResult] = {}
     taps_by_sign_up: dict[str, list[tuple[Tap, datetime]]] = {}
+    # A tap that is in the batch twice is applied once, and both copies get its result.
     for tap in {tap.tap_id: tap for tap in batch.taps}.values():
         at = None
         try:
@@ -142,6 +145,8 @@ def _sync_visit(
 def _apply_with_retries(
     sign_up_id: str, visit: Visit, sync: SyncContext, deadline_error: Refusal | None
 ) -> tuple[Outcome, Outcome | None]:
+    """Return the outcomes of the visit's first tap and of its check-out, if any. Raises Busy."""
+
     def work(session: ClientSession | None) -> tuple[Outcome, Outcome | None] | None:
         # A merge of profiles since the download may have given the sign-up another id.
         row = sync.store.sign_ups.get(sign_up_id, session) or sync.store.sign_ups.get(
@@ -170,6 +175,8 @@ def resolve_tap(
     Raises PersonalCodeNotOurs, PersonalCodeOver, NotSignedUp, NoSuchVolunteer and, for a walk-in,
     the errors of sign_up.
     """
+    # A tap names its person by a scanned personal QR code, a volunteer id, a sign-up id or a
+    # volunteer number. Only a number or a walk-in needs the roll call's look-up below.
     volunteer_id = read_personal_code(tap.code, at, context) if tap.code else tap.volunteer_id
     sign_up_id = id_from(sync.shift_id, volunteer_id) if volunteer_id else tap.sign_up_id
     if tap.sign_up_id and tap.sign_up_id != sign_up_id:
@@ -195,6 +202,8 @@ def read_personal_code(code: str, at: datetime, context: Context) -> str:
     Raises PersonalCodeNotOurs, PersonalCodeOver.
     """
     settings = context.settings
+    # A code signs its account's generation, a number that rises to revoke it. Any generation that
+    # has been current since ``at`` is accepted.
     generations = partial(context.store.generations.list_since, at=at, now=context.clock())
     return read_with_any_key(
         settings.code_keys,

@@ -6,6 +6,10 @@ The server may have checked the volunteer out meanwhile: if it did so at 12:00 a
 11:30, the tap corrects that interval.
 
 LaterRecord is raised if the sign-up already has later attendance.
+
+An outcome is "done" (this tap is recorded, now or by an earlier upload), "repeated" (something else
+had already recorded the same) or "refused". OFFLINE is both the stored method of a check-in or
+check-out and a roster flag. ``recorder`` is the organiser's id.
 """
 
 from dataclasses import dataclass
@@ -97,6 +101,8 @@ def apply_offline_check_out(
     last = row["intervals"][-1] if row["intervals"] else None
     if row["open"] and at < row["open"]["at"]:
         raise LaterRecord()
+    # Staff who end a shift by hand check everybody out, and a tap may only shorten that. A
+    # check-out by the "system" is a guess, which a tap may move either way.
     left_earlier = last and is_closed_by_ending(last) and at < last["check_out_at"]
     if not row["open"] and last and (last["checked_out_by"] == "system" or left_earlier):
         return _correct_auto_check_out(tap, at, row, last, sync, session)
@@ -137,8 +143,10 @@ def _correct_auto_check_out(
 def previous_outcome(tap: Tap, row: SignUp, sync: SyncContext) -> Outcome | None:
     """Return the outcome of a tap that has already been applied, or None."""
     command = tap_command_id(tap, sync)
+    # Every write adds the current ``command_key`` to ``commands``, which keeps the latest ones.
     if command not in row.get("commands", ()):
         return None
+    # A check-in's key is also its attendance id; see ``_build_check_in``.
     if tap.action == "in":
         for interval in row["intervals"]:
             if interval["attendance_id"] == command:
@@ -194,6 +202,11 @@ def _check_in(
     deadline_error: Refusal | None,
     session: ClientSession | None,
 ) -> VisitOutcomes:
+    """Apply a check-in and its check-out, if any.
+
+    A new pair is saved in one write, so both taps succeed or fail together. If she is already
+    checked in, the check-out is applied alone and has its own outcome.
+    """
     existing = previous_outcome(visit.tap, row, sync) or _outcome_if_checked_in(visit, row)
     if existing is None:
         _validate_check_in(visit.at, row, sync, deadline_error, session)
@@ -257,7 +270,7 @@ def _build_check_in(visit: Visit, row: SignUp, sync: SyncContext) -> CheckInUpda
         sign_up_id=row["_id"],
         opened=new_check_in(command, visit.at, OFFLINE, sync.recorder),
         day=sync.rules.day(visit.at),
-        pairs_a_day=sync.rules.pairs_a_day,
+        pairs_a_day=sync.rules.pairs_a_day,  # the daily limit on check-ins
         marks=(OFFLINE, "walk_in") if visit.tap.walk_in else (OFFLINE,),
         command=command,
         offline=True,

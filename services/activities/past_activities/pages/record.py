@@ -6,6 +6,11 @@ new activity is validated but not saved.
 
 The *host* is the organisation that held the activity. A *twin* is another of its activities with
 the same title and time. It counts as a duplicate unless it has different results.
+
+On a ``SheetForm``, PASTED is the text area of names, ``written`` the names read from it, and
+``outcomes`` the people whom they match. ``attempt`` puts its action's value in ``result``, or an
+error in ``errors`` (for a field) or ``trouble`` (for the form). ``is_alone`` means that no
+colleague could approve the hours, so the caller may do so herself.
 """
 
 from datetime import timedelta
@@ -50,6 +55,8 @@ def pages(context: Context) -> Pages:
 
         An empty ``shift_id`` lists the shifts to choose from. ``?number=`` is a volunteer to add.
         """
+        # Without JavaScript, photos of the paper sheet arrive here. A redirect sends them to the
+        # hours service, which stores them and sends the form back.
         if upload := send_photos_to_hours():
             return upload
         if "shift_id" not in request.args:
@@ -78,6 +85,7 @@ def _log_new_activity(context: Context) -> Response:
     if host and form.value(PASTED).strip() and not form.outcomes:
         if not form.written:
             form.read_pasted(host, None)
+        # The shift id is empty, since the activity does not exist yet.
         form.look_up(host, "")
     return _show_activity_form(form, host, is_from_start_now, context)
 
@@ -116,6 +124,7 @@ def _save_activity(form: SheetForm, context: Context) -> Response | Activity | N
             ),
         )
         return duplicate
+    # An activity that is logged here has one shift.
     form.read_pasted(past.activity, past.activity["shifts"][0])
     if _needs_review(form):
         return None
@@ -126,7 +135,10 @@ def _save_activity(form: SheetForm, context: Context) -> Response | Activity | N
 
 
 def _needs_review(form: SheetForm) -> bool:
-    """Return whether the pasted names differ from those that the page has shown."""
+    """Return whether the pasted names differ from those that the page has shown.
+
+    The page sends back their digest as ``reviewed``. An empty digest means that there are no names.
+    """
     return form.pasted_digest not in ("", form.value("reviewed"))
 
 
@@ -140,6 +152,7 @@ def _store_activity(
     zh = "已补录，并计入台账和总结。"
     en = "Activity logged and included in registers and reports."
     if prepared:
+        # Photos are too large for the transaction, in which ``submit`` also inserts the activity.
         past.stage_photos()
         batch = form.submit(prepared)
         url = f"{RECORD_URL}?shift_id={batch['shift_ids'][0]}"

@@ -49,6 +49,7 @@ def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> set[str]
     """
     store = context.store
     involved = store.merges.involving(volunteer_ids)
+    # The events of a chain's profiles arrive in any order. ``align`` makes their chains agree.
     sign_ups = {
         merge: _list_sign_ups(merge, context) for merge in map(store.merges.align, involved)
     }
@@ -61,6 +62,7 @@ def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> set[str]
     for merge, rows in sign_ups.items():
         _update_activities(rows, merge, context)
     for merge in involved:
+        # This moves the documents of other collections, which only need a new owner.
         store.merges.move_rows(merge)
     return {key for merge in sign_ups for key in merge.holders}
 
@@ -72,6 +74,7 @@ def _list_sign_ups(merge: Merge, context: Context) -> list[SignUp]:
 
 def _filter_misplaced(rows: list[SignUp], merge: Merge, context: Context) -> list[SignUp]:
     # The lessons of a revoked pass stay behind: they would earn the holder a new pass.
+    # ``earned`` has her course results. After an undo (no chain), everything moves back.
     results = context.store.people.require(merge.origin).get("earned", ()) if merge.chain else ()
     revoked = {result["activity_id"] for result in results if result.get("revoked")}
     return [
@@ -143,6 +146,7 @@ def _move_sign_up(move: _Move, context: Context, transaction: TransactionContext
         if merge.origin in parts:  # a late back-entry made a second row for the origin
             part = profile_changes_domain.join(parts[merge.origin], part)
         parts[merge.origin] = part
+    # One sign-up cannot hold attendance of two types, such as service and training, so both stay.
     if not profile_changes_domain.can_combine(parts):
         return []
     activity = store.activities.require(source["activity_id"], session)
@@ -178,6 +182,7 @@ def _move_sign_up(move: _Move, context: Context, transaction: TransactionContext
 
 
 def _check_out_if_both_in(part: SignUp, target: SignUp | None, now: datetime) -> SignUp:
+    """Close the part's check-in if the target is checked in too: a sign-up can have only one."""
     if target and target["open"] and (interval := close_interval_early(part, now, MERGED)):
         return with_closed_interval(part, interval)
     return part
@@ -190,7 +195,12 @@ def _profile_ids(merge: Merge) -> tuple[str, ...]:
 def _move_children(
     source: SignUp, moved: SignUp, merge: Merge, part: SignUp, transaction: TransactionContext
 ) -> list[SignUp]:
-    """Hand the origin's children to the holder; return those whose sign-ups come back with it."""
+    """Hand the origin's children to the holder; return those whose sign-ups come back with it.
+
+    While a guardian is merged, her child's ``guardian_id`` is the holder and ``guardian_origin``
+    her own profile. Suppose that A, who brings a child, is merged into B, and B withdraws, which
+    ends the child's sign-up too. Undoing the merge restores A's place, and with it the child's.
+    """
     store = transaction.store
     session = transaction.session
     previous_id = source["volunteer_id"]
@@ -202,6 +212,7 @@ def _move_children(
     )
     restored = []
     for child in store.families.list_children(source, session, live=False):
+        # Skip a child who had withdrawn before the merge, or who came with another profile.
         ended_before = child["status"] == "withdrawn" and not child.get("guardian_origin")
         if ended_before or (child.get("guardian_origin") or previous_id) != merge.origin:
             continue
@@ -209,6 +220,7 @@ def _move_children(
             "guardian_id": merge.holder,
             "guardian_origin": merge.origin if merge.chain else None,
         }
+        # After an undo, the child must not keep the answers and contact that the other person gave.
         if child.get("answered_by") == previous_id and previous_id not in _profile_ids(merge):
             fields |= {**questions.get_responses(part), "answered_by": merge.origin}
         person = store.people.require(child["volunteer_id"], session)
@@ -285,7 +297,11 @@ def _replace(
     activity: Activity,
     transaction: TransactionContext,
 ) -> SignUp | None:
-    """Replace a person's sign-up with the combination of any ``parts``; update their busy times."""
+    """Replace a person's sign-up with the combination of any ``parts``; update their busy times.
+
+    ``source`` is the sign-up that parts came from, so that their attendance is published as moved
+    and not as new. Without parts, None is returned and the caller deletes ``old``.
+    """
     store = transaction.store
     session = transaction.session
     now = transaction.now

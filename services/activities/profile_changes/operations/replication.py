@@ -2,6 +2,9 @@
 
 A volunteer who is suspended or leaves is withdrawn from their shifts. Lifting a suspension, or
 taking back a recorded death, restores the sign-ups. Leaving is final, even for someone who returns.
+
+A profile's ``status`` is "active", "suspended" or "left". A recorded death is "left" with
+``closed`` set to "deceased". A duplicate profile names the one that is kept in ``merged_into``.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -45,6 +48,7 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
     nothing.
     """
     context.store.people.keep(states)
+    # The replica ignores a stale event, but a death must be remembered even if already undone.
     context.store.people.note_deaths(states)
     # A new volunteer has no sign-ups to update. One who is known only by name may have, since this
     # service can create such a replica ahead of its first event.
@@ -54,11 +58,14 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
         if state["revision"] == 1 and state.get("identified", True)
     }
     existing_ids = {state["volunteer_id"] for state in states} - new_ids
+    # Move the sign-ups of merged profiles first, so that the rest applies to their new owner.
     existing_ids |= follow_merges(existing_ids, context=context)
     people = _copy_to_sign_ups(existing_ids, context)
     active = {key for key, person in people.items() if person["status"] == "active"}
+    # Somebody who lost a staff role stops being in charge of that organisation's activities.
     follow_roles(people.values(), context)
     context.store.activities.flag_inactive_in_charge(sorted(set(people) - active), sorted(active))
+    # The replica stores no reason, so it is known only if this batch has the current revision.
     reasons = {(state["volunteer_id"], state["revision"]): state.get("reason") for state in states}
     for key, person in people.items():
         if person.get("died_on"):
@@ -66,6 +73,7 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
         if person["status"] != "active" and not person.get("merged_into"):
             reason = reasons.get((key, person["revision"]))
             is_deceased = person.get("closed") == "deceased"
+            # The cause "death" keeps the sign-ups restorable, which LEAVING alone would not.
             termination = Termination(
                 "withdrawn",
                 _CAUSES[person["status"]],
@@ -76,9 +84,11 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
             if person["status"] == "left" and not is_deceased:
                 context.store.transaction(partial(_give_up_shifts, key, context))
     restored_ids = _restore_sign_ups(people.values(), context)
+    # A recorded death stops all messages. After its undoing, she is told of her coming shifts.
     for person in filter(has_missed_messages, people.values()):
         announce = partial(announce_after_undone_death, person["_id"], restored_ids, context)
         context.store.transaction(announce)
+    # Recheck the activities' requirements, and then who must accept a service agreement.
     recheck_people(active, context=context)
     follow_profiles(existing_ids, context=context)
 
@@ -110,6 +120,7 @@ def _withdraw_from_shifts(
         )
 
     unfinished = context.store.sign_ups.list_unfinished(person["_id"], context.clock())
+    # One transaction per weekly series or course lets one message cover all its dates.
     for sign_up_ids in group_by_series(unfinished, context.store):
         context.store.transaction(partial(work, sign_up_ids))
 

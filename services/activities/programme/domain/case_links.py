@@ -64,9 +64,11 @@ def apply_venue(venue: Record, fields: Record, before: Activity) -> dict[str, An
     merged = dict(fields)
     if venue["address"] and merged.get("address", "") in ("", before.get("address", "")):
         merged["address"] = venue["address"]
+    # A venue's ``place`` is {latitude, longitude, radius in metres}, or None.
     if location := venue["place"]:
         if not merged.get("point") or merged["point"] == to_coordinates(before.get("point")):
             merged["point"] = {name: location[name] for name in ("latitude", "longitude")}
+        # ``check_in["location"]`` allows check-in by location. A venue never switches that on.
         check_in = merged.get("check_in") or {"location": False, "radius": None}
         if check_in["radius"] in (None, before.get("check_in", {}).get("radius")):
             merged["check_in"] = {**check_in, "radius": location["radius"]}

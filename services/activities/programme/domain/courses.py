@@ -1,4 +1,8 @@
-"""A course's terms and lessons: the shifts of an activity that have a training role."""
+"""A course's terms and lessons: the shifts of an activity that have a training role.
+
+A learner signs up for all upcoming lessons at once. Each lesson's roles have their own ids, so the
+same role is recognised by its name. A shift's ``cancelled`` is the reason, or None.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime

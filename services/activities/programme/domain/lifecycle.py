@@ -5,6 +5,11 @@ An activity is published, then cancelled or ended, then closed. An undo has a ti
 An *ending* records that staff ended shifts by hand, as at 10:30 instead of the planned 11:00. It
 can also close the activity, and has its own undo. An edit's undo uses the old values, which the
 activity stores in ``before``. The *archive* is the activity's summary and photos.
+
+An ending has ``at`` (the actual end), ``planned_ends`` (by shift id), ``undo_until`` and ``closed``
+(it also closed the activity). A shift's ``cancelled`` is the reason, or None. ``closes_at`` is the
+sign-up deadline. "voided" is no stored status: such an activity was annulled afterwards, and has
+the key ``voided``.
 """
 
 from collections.abc import Collection
@@ -229,7 +234,10 @@ class NothingToTakeBack(Conflict):
 def undo_snapshot(
     old: Activity, changes: ActivityChanges, now: datetime, minutes: int
 ) -> ActivityChanges:
-    """Return the undo snapshot to store with ``changes``: the old values and their expiry."""
+    """Return the undo snapshot to store with ``changes``: the old values and their expiry.
+
+    ``revision`` is the one that this edit produces, so any later change makes the snapshot invalid.
+    """
     before = select_fields(old, changes)
     until = now + timedelta(minutes=minutes)
     return {"before": {"fields": before, "revision": old["revision"] + 1, "until": until}}
@@ -240,6 +248,7 @@ def undo_deadline(activity: Activity, now: datetime) -> datetime | None:
     before = activity.get("before")
     if not before or before["revision"] != activity["revision"] or before["until"] < now:
         return None
+    # The end that the undo would restore must still lie ahead.
     ends_at = before["fields"].get("ends_at", activity["ends_at"])
     until: datetime = before["until"]
     return until if ends_at and ends_at > now else None
@@ -249,13 +258,17 @@ def is_over(activity: Activity, now: datetime) -> bool:
     """Return whether the last shift has ended and no undo could restore a later one."""
     ends_at = activity["ends_at"]
     ending = undoable_ending(activity, now)
+    # An ending that closed the activity counts as final here, although it can be undone.
     if ending and not ending["closed"] and any(e > now for e in ending["planned_ends"].values()):
         return False
     return bool(ends_at and ends_at <= now) and undo_deadline(activity, now) is None
 
 
 def fields_before(activity: Activity, now: datetime, minutes: int) -> ActivityChanges:
-    """Return the field values from before the last edit. Raises NothingToTakeBack."""
+    """Return the field values from before the last edit. Raises NothingToTakeBack.
+
+    ``minutes`` is only for the error's text. The deadline is stored in the snapshot.
+    """
     if undo_deadline(activity, now) is None:
         raise NothingToTakeBack(minutes=minutes)
     return required(activity["before"])["fields"].copy()

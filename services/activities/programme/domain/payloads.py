@@ -26,9 +26,10 @@ PUBLISHED_FIELDS: Final = frozenset(
         "co_hosts",
     }
 )
-"""The fields from which the payload is built."""
+"""The fields from which the payload is built. The store refuses to write them without an event."""
 
 _MAX_BYTES = 360  # 120 Chinese characters, or about as much in English
+# A sentence's end with its closing quotes. A Latin stop needs a space after it, unlike in "3.5".
 _SENTENCE_END = re.compile(r"(?:[。！？]+|[.!?]+(?=\s))[”’）)]*|$")
 # A short line without sentence punctuation, such as "一、活动概况".
 _HEADING = re.compile(r"[^。！？.!?，,]{0,30}$")
@@ -36,17 +37,26 @@ _PERSONAL_NUMBER = re.compile(r"\d(?:[ -]?\d){6}")  # seven digits, such as "841
 
 
 def activity_data(activity: Activity, **extra: Any) -> dict[str, Any]:
-    """Build an activity event payload (ActivityState) from the activity about to be saved."""
+    """Build an activity event payload (ActivityState) from the activity about to be saved.
+
+    An imported past activity may have no shifts. ``held_at`` then dates it, and ``head_counts`` are
+    the numbers of volunteers that its file stated. ``place`` is the coordinates, ``place_id`` the
+    venue, and ``belongs_to`` the ids of plan items and projects.
+    """
     if counts := activity.get("head_counts"):
         extra["head_counts"] = [{**row, "start": format_timestamp(row["start"])} for row in counts]
+    # If no day is known, this has the first and last month or year, such as ["2024-03", "2024-05"].
+    # The event dates the activity by the first.
     if periods := activity.get("held_in"):
         extra["held_in"] = periods[0]
     if excerpt := summary_excerpt(activity.get("summary") or ""):
         extra["summary_excerpt"] = excerpt
     if co_hosts := activity.get("co_hosts"):
         extra["co_hosts"] = co_hosts
+    # On a day of a standing duty, only the shifts that somebody attended count as held.
     if duty_id := activity.get("duty_id"):
         extra |= {"duty_id": duty_id, "staffed_shift_ids": activity.get("staffed_shift_ids", [])}
+    # By shift id, {"gives": ["service", "training"]} or the like; {} if every role is service.
     credit_types = role_credits.credit_types_by_shift(activity["shifts"])
     return {
         "activity_id": activity["_id"],

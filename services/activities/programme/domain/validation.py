@@ -2,6 +2,10 @@
 
 The fields are those of the stored activity (see ``records.Activity``). Shifts and roles may not
 have ids yet.
+
+A shift's ``cancelled`` is the reason, or None. ``origin`` links a repeated shift or role to its
+original, so that an edit of the series finds it. A role's ``places`` is its capacity, and
+``minimum`` the people that it needs. ``opens_at`` and ``closes_at`` are the sign-up window.
 """
 
 from collections.abc import Callable, Sequence
@@ -93,6 +97,7 @@ def role_without_id(role: Record) -> dict[str, Any]:
         "name": role["name"],
         "places": role["places"],
         **minimum,
+        # This adds ``gives`` ("training" or "nothing"), unless the role earns service hours.
         **role_credits.credit_type_field(role),
     }
 
@@ -156,6 +161,7 @@ def _check_location(activity: Activity, location_people: int) -> None:
         if shift["cancelled"] is None
         for role in shift["roles"]
     )
+    # Places are added up over all shifts. A draft without shifts is checked once it has some.
     if activity["shifts"] and places < location_people:
         raise TooFewForLocation(field="check_in", people=location_people)
 

@@ -152,7 +152,10 @@ def find_repeated_role(role: Role, shift: Shift) -> Role | None:
 
 
 def exceptions_after(old: Activity, new: Activity, *, whole_series: bool) -> list[str]:
-    """Return a week's exceptions after an edit of that week alone, or of its series."""
+    """Return a week's exceptions after an edit of that week alone, or of its series.
+
+    An edit of the series makes the edited values the usual ones, so they stop being exceptions.
+    """
     before = _overridable_values(old)
     after = _overridable_values(new)
     edited = {key for key in before | after if before.get(key) != after.get(key)}
@@ -180,7 +183,12 @@ class _Merge:
         return fields
 
     def _choose(self, field: str, key: str, old: Any, new: Any, own: Any) -> Any:
-        """Return the edited value, unless the week's own value is an exception."""
+        """Return the edited value, unless the week's own value is an exception.
+
+        ``key`` is the value's name in ``exceptions``: a field such as "title" or "check_in.radius",
+        "location", a shift's id for its times, or "<role id>.places". It must agree with
+        ``_overridable_values``. ``field`` is the activity's field to report in ``kept``.
+        """
         if new in (old, own):  # not edited, or the week already has the new value
             return own
         is_exception = "exceptions" not in self.week or key in self.week["exceptions"]
@@ -209,9 +217,12 @@ class _Merge:
     def _location(self) -> dict[str, Any]:
         old, new, own = map(_location, (self.old, self.new, self.week))
         chosen = self._choose("address", "location", old, new, own)
+        # The result is the input of an edit, which takes latitude and longitude and not GeoJSON.
         return {**chosen, "point": to_coordinates(chosen["point"])}
 
     def _match_shifts(self) -> dict[str, Shift]:
+        """Return the later week's shift for each shift of the edited week, by the latter's id."""
+
         def slot_and_roles(shift: Shift) -> Hashable:
             return self._slot(shift), frozenset(role["name"] for role in shift["roles"])
 
@@ -232,6 +243,7 @@ class _Merge:
             monday_of(required(activity["starts_at"]), self.zone)
             for activity in (self.old, self.week)
         )
+        # False sorts first, so this takes the first distance that is a whole number of weeks.
         return min(distances, key=lambda days: days.days % 7 != 0, default=later - first)
 
     def _shifts(self) -> list[Record]:
@@ -245,6 +257,8 @@ class _Merge:
             own = self.counterparts.get(old["shift_id"])
             if new == old:
                 continue
+            # This week lacks the shift, so a change to it is reported as not applied. So is a
+            # removal in a week from an earlier release, where the match may have failed.
             if own is None or own["cancelled"] is not None:
                 if new or "exceptions" not in self.week:
                     self.kept.add("shifts")
@@ -289,6 +303,7 @@ class _Merge:
     def _roles(
         self, before: Sequence[Role], after: Sequence[Role], current: Sequence[Role]
     ) -> list[Record]:
+        """Merge one shift's roles. A removed role is removed here too, even if it was edited."""
         counterparts = _match(before, current, _origin, lambda role: role["name"])
         edited = {_id(role): role for role in after}
         merged: dict[str, Record] = {_id(role): role for role in current}

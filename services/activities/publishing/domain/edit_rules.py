@@ -1,4 +1,9 @@
-"""Rules for editing a published activity."""
+"""Rules for editing a published activity.
+
+A *counter* has one role's stored capacity (``places``) and its accepted sign-ups (``taken``).
+``place_id`` is a counter's id here, and not a venue's. ``mode`` is the sign-up method: first come,
+or chosen by the organiser.
+"""
 
 from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta
@@ -122,6 +127,7 @@ def check_change(
     # An activity that was started on site may lack a description, but must still be able to get
     # another person in charge.
     changed = {name for name, value in new.items() if old.get(name) != value}
+    # ``exceptions`` is only a weekly series' record of what was edited in this week alone.
     if changed - {"exceptions"} != {"person_in_charge_id"}:
         check_complete(new)
     for name in ("mode", "organisation_id"):
@@ -156,6 +162,7 @@ def _check_credit_types(old: Activity, new: Activity) -> None:
         key: role_credits.get_credit_type(role) for key, (_, role) in _roles_by_counter(old).items()
     }
     for key, (field, role) in _roles_by_counter(new).items():
+        # A new role has no old type, and is compared with itself.
         if old_credit_types.get(
             key, role_credits.get_credit_type(role)
         ) != role_credits.get_credit_type(role):

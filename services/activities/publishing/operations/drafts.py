@@ -1,6 +1,11 @@
 """Create a draft activity, from scratch or as a copy, or delete it.
 
 Only organisers can see drafts, so nobody is notified.
+
+A *case* is a record that is replicated from the registers service: a plan item (TASK), a project or
+a venue (PLACE). An activity links to the first two in ``belongs_to``, and to its venue in
+``place_id``. A *shelter* is a venue whose location is secret. ``by.key`` is the caller's API key,
+if any, and has nothing to do with ``message.key``.
 """
 
 from collections.abc import Mapping
@@ -140,14 +145,20 @@ def build_draft(message: DraftActivity, context: Context) -> Activity:
         "revision": 1,
     }
     if message.key:
+        # A preset id does not show which command created the draft. A retry of "repeat weekly"
+        # reads this to tell its own weeks from those that existed before.
         activity["drafted_under"] = command_key.get()
     if copied:
+        # If the person in charge has lost her role, the copy must not give her access again.
         activity |= inherited_charge(copied, activity["person_in_charge_id"])
     if copied and "sign_up_form" in copied:
         activity["sign_up_form"] = copied["sign_up_form"]
     if copied and (agreement := get_agreement(copied)):
+        # The list has one text per version. The copy starts with the current one as version 1.
         activity["agreements"] = [agreement.text]
     if message.series:
+        # ``exceptions`` will list the values that are edited in this week alone. The key must
+        # exist: without it, an edit of the series treats every difference as one.
         activity |= {"series": message.series, "exceptions": []}
     return activity
 
@@ -244,6 +255,7 @@ def _check_cases(fields: Mapping[str, Any], by: Identity, store: Store, before: 
         case_id for case_id in ids_by_field.values() if case_id not in existing_ids
     )
     paths = by.paths("organiser")
+    # The cases of the organisations above the caller's may be linked too.
     lineage = store.copies.lineage(paths) if cases else []
     for field, case_id in ids_by_field.items():
         kinds = [case_links.PLACE] if field == "place_id" else [TASK, case_links.PROJECT]
@@ -268,6 +280,7 @@ def discard_draft(message: DiscardDraft, *, store: Store) -> str:
     def work(session: ClientSession) -> None:
         if not store.activities.discard(draft, session):
             raise Changed()
+        # Empty bytes delete the picture.
         store_picture(draft["_id"], b"", store, session)
 
     store.transaction(work)

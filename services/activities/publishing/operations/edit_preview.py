@@ -1,4 +1,9 @@
-"""Preview which volunteers an edit to an activity would affect."""
+"""Preview which volunteers an edit to an activity would affect.
+
+A sign-up (``row``) holds a copy of its activity's details, and ``target`` is that copy after the
+edit. ``unmet`` names the requirements that she fails, such as "too_young". A person's ``busy``
+lists the times of her accepted shifts.
+"""
 
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
@@ -74,6 +79,7 @@ def preview_activity_edit(
     errors of change_activity, except those specific to published activities.
     """
     old = get_activity_in_scope(message.activity_id, message.by, context.store)
+    # An earlier attempt of this request has saved the edit, so nothing is left to confirm.
     if is_retry(old):
         return Effects()
     weeks = [validate_edit(old, message, context)]
@@ -90,6 +96,8 @@ def preview_activity_edit(
         filters = {"activity_id": old["_id"], "list": "clashes"}
         log_look_up(ids, "page", filters, old, message.by, context)
     people: dict[str, Affected] = {}
+    # Those with newly unmet requirements come first, then the earliest shifts. Each person is
+    # listed once, with her first sign-up in that order. Clashes are counted per sign-up.
     for row, unmet, _ in sorted(effects, key=lambda effect: (not effect[1], effect[0]["start"])):
         affected = Affected(row["_id"], row["name"], row["start"], unmet)
         people.setdefault(row["volunteer_id"], affected)
@@ -118,6 +126,7 @@ def _effects_on(
         if edit_effects.changes_to_notify(row, target) or unmet != before:
             newly_unmet = [name for name in unmet if name not in before]
             yield {**row, **target}, newly_unmet, _new_overlap(row, target, new, people)
+    # A course's learners are enrolled in an added lesson, and notified of that.
     if learners := learners_to_enrol(new, context=context):
         yield from (
             (row, [], None) for row in context.store.sign_ups.list_for_course(new["_id"], learners)
@@ -134,6 +143,7 @@ def _fields_after_edit(row: SignUp, new: Activity, settings: ActivitySettings) -
         if role["role_id"] == row["role_id"]
     ]
     if not roles:
+        # ``changes_to_notify`` needs this key, which sign-ups from earlier releases lack.
         return {"withdrawal_minutes": 0, **row}
     shift = lifecycle.find_shift(new, row["shift_id"])
     return payloads.fields_from_activity(new, shift, roles[0], settings.window)
@@ -142,6 +152,7 @@ def _fields_after_edit(row: SignUp, new: Activity, settings: ActivitySettings) -
 def _new_overlap(
     row: SignUp, target: SignUpChanges, new: Activity, people: Mapping[str, VolunteerReplica]
 ) -> BusyTime | None:
+    """Return the shift that would clash after the edit, unless she already has a clash."""
     person = people.get(row["volunteer_id"])
     if row["status"] != "accepted" or person is None:
         return None

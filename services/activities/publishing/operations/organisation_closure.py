@@ -2,6 +2,9 @@
 
 After a merger, those that have not started pass to the successor instead, and the rest carry on.
 Sign-ups follow through the usual events, which notify everyone affected.
+
+``final_successor`` follows an organisation's mergers to the one that remains. For an organisation
+that was never merged, it returns that one itself.
 """
 
 from collections.abc import Iterable
@@ -35,6 +38,7 @@ def follow_closures(organisation_ids: Iterable[str] | None = None, *, context: C
     by_series: dict[str, list[str]] = {}
     for activity in activities:
         # ``by_closure`` marks an activity that was cancelled because its organisation closed.
+        # The two differ if the activity has yet to be cancelled, or to be restored.
         if _is_closed(organisations.get(activity["organisation_id"])) != bool(
             activity.get("by_closure")
         ):
@@ -62,6 +66,7 @@ def _is_closed(organisation: Document | None) -> bool:
 def _hand_over(activity_id: str, context: Context, session: ClientSession) -> None:
     """Give the activity to its organisation's successor, or back after a revoked merger."""
     old = context.store.activities.require(activity_id, session)
+    # ``handed_over_from`` keeps the first owner through any number of mergers.
     origin = old.get("handed_over_from") or old["organisation_id"]
     owner = context.store.copies.final_successor(origin)
     if owner is None or owner["_id"] == old["organisation_id"]:
@@ -94,5 +99,6 @@ def _cancel_or_restore(activity_id: str, context: Context, session: ClientSessio
     if is_closed:
         announcement = Announcement(ActivityCancelled, {"reason": organisation_closure.REASON})
     new = store.activities.apply(old, changes, now, announcement, session)
+    # Recount now, so that restored sign-ups keep their places until the event has reached them.
     store.places.set_places(new, new["revision"], session)
     store.places.set_counts(activity_id, store.sign_up_sync.counts(new, session), session)

@@ -2,6 +2,9 @@
 
 Each week is a draft or published copy. A course is extended instead, by repeating its first week's
 lessons in later weeks.
+
+An *exception* is a value that was edited in one week alone, which an edit of the series keeps.
+``consent`` is the effect on volunteers that the caller has accepted, and ANY_IMPACT accepts all.
 """
 
 from collections.abc import Collection
@@ -155,6 +158,7 @@ def _repeat_in_week(
         return WeekOutcome(week.starts_at, "refused", None, error)
     if not message.publish or activity["status"] != "draft":
         # A week that an earlier attempt of this same command created still counts as "done".
+        # ``drafted_under`` is the idempotency key of the command that created the draft.
         already_existed = existing is not None and existing.get("drafted_under") != (
             command_key.get() or None
         )
@@ -169,6 +173,7 @@ def _repeat_in_week(
 def _draft_for_week(old: Activity, week: Week, by: Identity, context: Context) -> Activity:
     fields = validation.fields_for_copy(old)
     fields["shifts"] = weekly_series.repeated_shifts(old, week.number, context.zone)
+    # Plan items belong to a year, so a week in the next year links to that year's items.
     fields["belongs_to"] = links_for_date(old.get("belongs_to", ()), week.starts_at, context)
     fields |= weekly_series.move_window(old, week.number, context.zone)
     series = context.store.series.find_series_id(old)
@@ -235,6 +240,7 @@ def cancel_series(message: CancelActivity, *, context: Context) -> list[WeekOutc
                 outcomes.append(WeekOutcome(week["starts_at"], "done", edits[-1].after))
             except Refusal as refusal:
                 outcomes.append(WeekOutcome(week["starts_at"], "refused", week, refusal))
+        # This raises if the caller has not accepted the effect, which rolls back every week.
         message.consent.check(lambda: measure_edits(edits, context))
         return outcomes
 
@@ -268,6 +274,7 @@ def add_lessons(message: RepeatWeekly, *, context: Context) -> Activity:
         for lesson in weekly_series.copy_shifts_to_week(first_week, number, context.zone)
         if lesson["start"] not in existing_starts
     ]
+    # A retry finds its own lessons there, and must still succeed.
     if not added and not is_retry(old):
         raise LessonsThere()
     fields = {"shifts": [*shifts, *added]}

@@ -1,4 +1,9 @@
-"""The lists of upcoming, unclosed and past activities. A person in charge needs no role."""
+"""The lists of upcoming, unclosed and past activities. A person in charge needs no role.
+
+A ``Stage`` selects activities in the database, and "finished" covers "closed" and "cancelled". The
+``stage`` in ``_build_row`` is a badge's key instead, with "published" for "coming" and "ended" for
+"to_close". An activity's ``numbers`` are its totals over the shifts that are not cancelled.
+"""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
@@ -40,8 +45,8 @@ class _Tab(NamedTuple):
     label: Bilingual
     empty_text: Bilingual
     stage: Stage
-    choices: tuple[Stage, ...] = ()
-    leading: tuple[tuple[Stage, int], ...] = ()
+    choices: tuple[Stage, ...] = ()  # the options of the status filter
+    leading: tuple[tuple[Stage, int], ...] = ()  # (stage, most rows)
 
 
 _UPCOMING = _Tab(
@@ -81,7 +86,7 @@ class Row(NamedTuple):
     href: str
     days: str
     hours: str
-    badges: list[tuple[object, str]]
+    badges: list[tuple[object, str]]  # (label, colour class)
     actions: list[Action]
 
 
@@ -118,9 +123,11 @@ def _render(tab: _Tab, context: Context) -> Response:
     caller = current()
     queries = context.store.organiser_queries
     args = request.args
+    # Refuse a session that may not see other people's data, such as one without a password.
     caller.require_powers()
     now = context.clock()
     paths = caller.paths("organiser")
+    # A database filter for the activities that the caller is in charge of or created.
     owner = queries.owner_filter(caller.holder_id, None)
     if not paths and tab is not _PAST and not queries.has_any(owner):
         # The caller is neither an organiser nor in charge of any activity.
@@ -264,6 +271,7 @@ def _describe_time(activity: CountedActivity) -> tuple[str, str]:
 def _pending_tasks(activity: CountedActivity) -> list[Action]:
     url = f"/organise/{activity['activity_id']}"
     numbers = activity["numbers"]
+    # Each is (count, URL suffix, Chinese, English). ``agree`` keeps "[s]" only for a plural.
     tasks = (
         (
             numbers["applied"],

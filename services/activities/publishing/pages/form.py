@@ -39,10 +39,12 @@ _LOCAL_TIME_FORMAT = "%Y-%m-%dT%H:%M"
 MAX_SHIFTS = 40
 MAX_ROLES = 12
 _MULTI_VALUE_FIELDS = ("team_ids", "belongs_to")
+# Submitted fields that steer the request, and are no values of the activity.
 _CONTROL_FIELDS = ("csrf", "command", "form", "do", "boxes", "revision")
 
 Option = tuple[str, str]
 _MAX_OPTIONS = 300
+# The labels of the cancellation deadlines, by minutes before a shift's start.
 _DEADLINES = {
     0: Bilingual("开始前均可", "Until it starts"),
     120: Bilingual("开始前2小时", "2 hours before"),
@@ -55,6 +57,7 @@ _NOT_A_PHONE = Bilingual(
     "请填写可以拨打的电话号码，例如 0575-8412 3456。",
     "Enter a phone number that can be dialled, such as 0575-8412 3456.",
 )
+# The fields that pre-fill the form. The nested ones are added below ``_ROW_ACTIONS``.
 _EDITABLE_FIELDS = {field.name for field in FIELDS if field.kind not in ("person", "other")}
 
 
@@ -100,6 +103,7 @@ class ActivityForm(Form):
         The caller must then save nothing.
         """
         if upload := request.files.get("picture"):
+            # Call the base class, so that the edit form does not check for concurrent edits again.
             is_valid = Form.attempt(self, lambda: prepare_picture(upload.read()))
             picture = self.result
             self.result = None
@@ -165,6 +169,7 @@ class ActivityEditForm(EditForm, ActivityForm):
 
     def attempt(self, action: Callable[[], Any]) -> bool:
         succeeded = super().attempt(action)
+        # EditForm has merged a colleague's concurrent edit into ``submitted``, so display that.
         if self.has_conflict:
             self._show_submitted()
         return succeeded
@@ -242,6 +247,7 @@ def map_errors_to_rows(
         (shift["start"], str(shift.get("shift_id") or "~"), index)
         for index, shift in enumerate(submitted)
     ]
+    # A cancelled shift has no row (-1), but takes up a position among the stored ones.
     rows += [
         (shift["start"], shift["shift_id"], -1)
         for shift in stored
@@ -369,6 +375,7 @@ def plan_and_project_options(
     options = {}
     for kind in (TASK, PROJECT):
         rows = store.copies.open_cases(kind, paths, _MAX_OPTIONS)
+        # TASK is a plan item. One that is already chosen stays on offer after it has closed.
         rows += [case for case in selected.values() if case["kind"] == kind and case not in rows]
         likely = {row["_id"] for row in rows if (row["organisation_id"], row["title"]) in used}
         options[kind] = sorted(
@@ -419,6 +426,7 @@ def activity_form_values(activity: Mapping[str, Any], store: Store) -> dict[str,
     values["co_hosts"] = join_list(activity.get("co_hosts", []), t("、", ", "))
     person = store.people.get(activity["person_in_charge_id"])
     values["in_charge"] = person["number"] if person else ""
+    # ``gives`` is what a role earns. The default, service, is not stored but must be selected.
     values["shifts"] = [
         {name: value for name, value in shift.items() if name != "cancelled"}
         | {"roles": [{**role, "gives": get_credit_type(role)} for role in shift["roles"]]}

@@ -106,7 +106,10 @@ def _create_activity(
 def _move_to_first_day(
     form: ActivityForm, shifts: list[JsonDict], context: Context
 ) -> list[JsonDict]:
-    """Move all of a copy's shifts by as many days as the organiser moved its first date."""
+    """Move all of a copy's shifts by as many days as the organiser moved its first date.
+
+    ``shown_day`` is the date that the form began with. Only a copy's form has the two fields.
+    """
     try:
         chosen_day = date.fromisoformat(form.value("first_day"))
         shown_day = date.fromisoformat(form.value("shown_day"))
@@ -128,6 +131,9 @@ def complete_fields(
 
     ``before`` is the activity that is being edited or copied, if any.
     """
+    # ``form.first`` has the submitted texts, and ``form.boxes`` the names of the page's checkboxes.
+    # The schema omits a group that was left blank. If the page had that group, it is cleared here,
+    # or the copied or stored value would survive.
     fields = dict(loaded)
     if "point.latitude" in form.first:
         fields.setdefault("point", None)
@@ -165,6 +171,7 @@ def _initial_values(copied: Activity | None, context: Context) -> JsonDict:
             "withdrawal_minutes": settings.withdrawal_minutes,
             "weeks": "0",
         }
+        # The options are (id, name). A single one is chosen in advance.
         organisation = {"organisation_id": organisations[0][0]} if len(organisations) == 1 else {}
         return {**defaults, **organisation, **default_shift()}
     week_offset = (
@@ -179,6 +186,7 @@ def _initial_values(copied: Activity | None, context: Context) -> JsonDict:
     first = min((shift["start"] for shift in moved["shifts"]), default=None)
     day = first.astimezone(settings.zone).date().isoformat() if first else ""
     year = int(day[:4] or context.today.year)
+    # Plan items belong to a year, so link the copy to those of the year in which it takes place.
     moved["belongs_to"] = context.store.copies.open_case_ids_for_year(
         year, moved.get("belongs_to", ())
     )
@@ -189,6 +197,7 @@ def _initial_values(copied: Activity | None, context: Context) -> JsonDict:
 def render_form(
     form: ActivityForm, activity: Activity | None, copied: Activity | None, context: Context
 ) -> Response:
+    """Render the form. ``activity`` is the one being edited, and ``copied`` a new one's source."""
     caller = current()
     store = context.store
     title = t("修改活动", "Edit activity") if activity else t("发布活动", "New activity")

@@ -29,6 +29,7 @@ from shared.web import allow, current
 from shared.web.problems import language
 
 _DEFAULT_WEEKS = 4
+# The label and colour class for each status of a WeekOutcome.
 _WEEK_BADGES: Mapping[str, tuple[Bilingual, str]] = {
     "done": (Bilingual("已创建", "Created"), "success"),
     "repeated": (Bilingual("已存在，未重复创建", "Already exists"), "secondary"),
@@ -45,6 +46,8 @@ def pages(context: Context) -> Pages:
         activity = get_managed_activity(activity_id, current(), store=context.store)
         times_input = request.values.get("times", str(_DEFAULT_WEEKS))
         form = Form({"times": times_input, "publish": request.args.get("publish") == "1"})
+        # A course can get more lessons in the same activity, instead of a new activity per week.
+        # ``times`` is the number of weeks on offer, and ``weeks`` the numbers of those ticked.
         lessons = request.form.get("as") == "lessons"
 
         def submit() -> Any:
@@ -54,6 +57,7 @@ def pages(context: Context) -> Pages:
             )
             return (add_lessons if lessons else repeat_weekly)(message, context=context)
 
+        # Weekly copies do not redirect: the page is shown again with each week's outcome.
         if form.sent and form.attempt(submit) and lessons:
             url = f"/organise/{activity_id}"
             return done(url, "课次已添加。", "Lessons added to the course.")
@@ -86,6 +90,7 @@ def pages(context: Context) -> Pages:
     def cancel_remaining_weeks(activity_id: str) -> Response:
         activity = get_activity_in_scope(activity_id, current(), context.store)
 
+        # ``confirm_cancellation`` shows who is affected, and ``consent`` is what was accepted.
         def run(reason: str, consent: Consent) -> Response:
             message = CancelActivity(activity_id, reason, current(), consent)
             zh, en = summarise_weeks(cancel_series(message, context=context))

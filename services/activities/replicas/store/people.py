@@ -47,6 +47,8 @@ INDEXES = [
     IndexModel([("agreement_requests", ASCENDING)], sparse=True),
     IndexModel([("merged_into", ASCENDING)], partialFilterExpression=_IS_MERGED),
 ]
+# The keys that are copied from the volunteers service's events; VolunteerReplica explains them. Any
+# other key, such as ``earned`` (course results), is written by this service.
 _FIELDS = (
     "number",
     "name",
@@ -129,6 +131,7 @@ class People(TypedReplica[VolunteerReplica]):
             query = {
                 "$or": [{"_id": {"$in": ids}}, {"merged_into": {"$in": ids, "$type": "string"}}]
             }
+            # The "$type" above repeats the partial index's filter, so that MongoDB can use it.
             rows = self.rows.find(query, {"outbox": 0}, session=session)
             people |= {row["_id"]: cast(VolunteerReplica, row) for row in rows}
             queried |= wanted
@@ -147,7 +150,10 @@ class People(TypedReplica[VolunteerReplica]):
     def set_agreement_requests(
         self, keys_by_person: Mapping[str, Iterable[str]], session: ClientSession
     ) -> None:
-        """Replace people's open requests. This takes their locks even if nothing changes."""
+        """Replace people's open requests. This takes their locks even if nothing changes.
+
+        Each key stands for a sent request to accept a service agreement.
+        """
         writes = [
             UpdateOne(
                 {"_id": key}, {"$set": {"agreement_requests": sorted(keys)}, "$inc": {"turn": 1}}
@@ -201,6 +207,8 @@ class People(TypedReplica[VolunteerReplica]):
         for row in rows:
             person = people.get(row["person_in_charge_id"], {"name": "", "phone": None})
             name = person["name"]
+            # ``contact`` is the activity's public number, which stays unless it is her own.
+            # ``charge_ended`` means that she lost the role through which she was in charge.
             phone = row["contact"] or person["phone"]
             is_gone = person.get("status", "active") != "active" or row.get("charge_ended")
             if is_gone or ("_id" in person and is_left_off(person, left_off_ids)):
@@ -248,11 +256,18 @@ class People(TypedReplica[VolunteerReplica]):
                 self.rows.update_one({"_id": state["volunteer_id"]}, change)
 
     def mark_reopened(self, person: VolunteerReplica, session: ClientSession) -> None:
+        """Record that she was told of her sign-ups after a mistaken death was undone.
+
+        That message is due while ``death_revision`` is greater than ``reopened_revision``.
+        """
         change = {"$set": {"reopened_revision": person["revision"]}}
         self.rows.update_one({"_id": person["_id"]}, change, session=session)
 
     def rotate_calendar_key(self, volunteer_id: str) -> bool:
-        """Rotate the calendar key, once per command. Return False if the volunteer is unknown."""
+        """Rotate the calendar key, once per command. Return False if the volunteer is unknown.
+
+        Her calendar subscription link signs ``calendar_turn``, so raising that revokes the link.
+        """
         command = command_key.get()
         if command and self.rows.count_documents(
             {"_id": volunteer_id, "calendar_command": command}
@@ -266,6 +281,7 @@ class People(TypedReplica[VolunteerReplica]):
         return self.rows.update_one({"_id": volunteer_id}, change).matched_count == 1
 
     def record_calendar_fetch(self, person: VolunteerReplica, fetch: CalendarFetch) -> None:
+        """Store the calendar link's latest use, unless it was rotated since ``person`` was read."""
         same_key = {"_id": person["_id"], "calendar_turn": person.get("calendar_turn")}
         self.rows.update_one(same_key, {"$set": {"calendar_fetch": fetch}})
 
@@ -273,6 +289,8 @@ class People(TypedReplica[VolunteerReplica]):
         """Record that the volunteer displayed a shift's check-in code.
 
         A concurrent sign-up conflicts with this write, retries and sees it.
+
+        Whoever displayed a code may not check in with it.
         """
         self.rows.update_one(
             {"_id": volunteer_id, "shown": {"$ne": shift_id}},
@@ -303,7 +321,10 @@ class People(TypedReplica[VolunteerReplica]):
     def replace_busy_times(
         self, moves: Iterable[tuple[VolunteerReplica, Sequence[BusyTime]]]
     ) -> None:
-        """Replace people's busy times, skipping anyone whose times changed since they were read."""
+        """Replace people's busy times, skipping anyone whose times changed since they were read.
+
+        The caller finds those who were skipped by reading them again, and retries.
+        """
         writes = [
             UpdateOne(
                 {"_id": person["_id"], "turn": person["turn"]},

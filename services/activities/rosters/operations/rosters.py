@@ -1,4 +1,9 @@
-"""Read a page of a roster or export it as CSV or Excel, masking phones and logging the access."""
+"""Read a page of a roster or export it as CSV or Excel, masking phones and logging the access.
+
+A roster is a filtered list of sign-ups. ``authorise_roster`` returns its ``query``, limited to what
+the caller may see, and ``whole_phone(row)``, which says whether that phone is shown unmasked.
+``log_roster_access`` takes the output format, the number of rows and the number of unmasked phones.
+"""
 
 from collections.abc import Iterator
 from datetime import timedelta
@@ -89,6 +94,7 @@ def read_own_people(
     access = authorise_roster(criteria, by, context=context)
     people, is_complete = context.store.rosters.list_people(access.query)
     shown = people[part]
+    # The caller manages all these sign-ups, so every phone counts as unmasked.
     log_roster_access(criteria, access, by, "page", len(shown), len(shown), context)
     return OwnPeople(shown, len(people), is_complete)
 
@@ -154,6 +160,7 @@ def _export_rows(
         is_unmasked = access.whole_phone(row)
         counts.rows += 1
         counts.whole_phones += is_unmasked
+        # An answer is matched by the wording that was answered. Merged profiles may have several.
         answers = [
             " / ".join(
                 item["answer"] for item in row.get("answers", ()) if item["question"] == text

@@ -1,4 +1,7 @@
-"""The rota of a series: one row per person, one column per shift."""
+"""The rota of a series: one row per person, one column per shift.
+
+A series is an activity that is repeated weekly, and each *week* is an activity of its own.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -20,7 +23,7 @@ from shared.refusal import Conflict
 from shared.security.auth import Identity
 from shared.spreadsheets import write_csv, write_xlsx
 
-MAX_ROTA_WEEKS = 27
+MAX_ROTA_WEEKS = 27  # an activity and the 26 repeats that can be created at once
 MAX_CELLS = 50_000
 _STATUSES = (*ACTIVE_STATUSES, "no_show")
 
@@ -51,7 +54,7 @@ class RotaPerson:
     volunteer_id: str
     number: str
     name: str
-    name_key: str
+    name_key: str  # the name's pinyin, for sorting
     cells: list[RotaCell | None]  # in the order of the rota's shifts
     total: int = 0  # shifts with a place
 
@@ -104,9 +107,11 @@ def read_rota(activity_id: str, by: Identity, form: str = "page", *, context: Co
             if len(people) * len(shifts) > MAX_CELLS:
                 raise RotaTooLarge(limit=MAX_CELLS)
         people[key].cells[column] = RotaCell(row["role"], row["status"])
+        # A no-show had a place. Applicants and the waitlist are shown, but not counted.
         if row["status"] in ("accepted", "no_show"):
             people[key].total += 1
             shifts[column].taken += 1
+    # The whole rota is logged as one read of this activity's roster, with 0 unmasked phones.
     criteria = Criteria(activity_id=activity_id)
     access = authorise_roster(criteria, by, context=context)
     log_roster_access(criteria, access, by, form, len(people), 0, context)

@@ -1,4 +1,9 @@
-"""Office pages to search and export rosters, save views and read the access log."""
+"""Office pages to search and export rosters, save views and read the access log.
+
+A roster is a filtered list of sign-ups. ``filters`` holds texts by FILTER_NAMES, except that
+``status`` is a list. ``q`` is the search text, and ``phone_tail`` the end of a phone number. A
+saved view stores its filters as ``words``. The path "/" means a role for the whole site.
+"""
 
 from datetime import date, datetime, time, timedelta
 from typing import Any, NamedTuple
@@ -63,6 +68,7 @@ _STATUS_TONES = {
     "waitlisted": "warning",
     "no_show": "danger",
 }
+# The labels for an access-log entry's ``form``, which features all over this service write.
 _LOGGED_ACTIONS = {
     "page": Bilingual("在线查看", "Viewed"),
     "csv": Bilingual("导出 CSV", "Exported as CSV"),
@@ -229,7 +235,7 @@ class _Chips(NamedTuple):
 
     periods: list[Link]
     removable: list[Link]  # the filters in use that have no chip of their own
-    has_hidden_error: bool
+    has_hidden_error: bool  # a filter in the folded part of the form is invalid
 
 
 def _build_chips(
@@ -284,6 +290,7 @@ def _summarise(page: RosterPage) -> str:
         return ""
     total = sum(counts.values())
     text = t(f"共 {total} 人次", agree(f"{total} sign-up[s]", total))
+    # Counting stops at 10,000 rows.
     if not page["counted_all"]:
         text += t("以上", " or more")
     parts = [f"{t(*STATUS_LABELS[status])} {count}" for status, count in sorted(counts.items())]
@@ -424,6 +431,11 @@ def _name_rosters(logged: list[dict[str, Any]], store: Store) -> list[str]:
 
 
 def _name_roster(filters: dict[str, Any]) -> str:
+    """Name a logged list that has no activity title, from the keys that its feature logged.
+
+    ``code_of`` is the number of a volunteer whose kiosk code was opened, and ``month`` is a duty's
+    month as YYYY-MM.
+    """
     if number := filters.get("code_of"):
         return t(f"志愿者（编号{number}）", f"Volunteer no. {number}")
     if month := filters.get("month"):

@@ -2,6 +2,10 @@
 
 The *board* is the grid, with one *card* per shift, and *chips* are its filter buttons. A *short*
 shift needs more people. ``?shift=`` opens one shift in a side panel.
+
+A ``Selection`` is the period and filters in the URL. A ``Scope`` has the caller's organisations by
+path: ``tops`` are her highest ones, and ``roots`` those that the page shows, whose children are the
+grid's rows.
 """
 
 from collections.abc import Mapping, Sequence
@@ -66,7 +70,7 @@ class Chips(NamedTuple):
     """The filters' current values and options."""
 
     form: Form
-    kept: dict[str, str]
+    kept: dict[str, str]  # query parameters that stay when a filter changes
     short_count: int
     organisations: list[tuple[str, str]]
     teams: list[tuple[str, str]]
@@ -88,8 +92,8 @@ class Board:
     weeks: list[list[grid.Day | None]]
     rows: list[grid.Row]
     timeline: Timeline | None  # only for a day, like the next two
-    now_x: float | None
-    names: dict[str, list[str]]  # by shift id
+    now_x: float | None  # the position of the present time on the timeline
+    names: dict[str, list[str]]  # the volunteers' names, by shift id
     is_empty: bool
     is_filtered: bool
     earlier_days: int  # the past days that a phone folds away
@@ -251,6 +255,7 @@ def _build_roster_query(
     params = {"from": str(selection.first), "to": str(selection.last), "sort": "start"}
     if selection.organisation_id:
         params["organisation_id"] = selection.organisation_id
+    # The roster requires a caller with a site-wide role ("/") to name an organisation.
     elif "/" in caller.paths("organiser") and scope.tops:
         params["organisation_id"] = scope.organisations[scope.tops[0]]["_id"]
     team = teams.get(selection.shift_filter.team_id or "")

@@ -7,6 +7,9 @@ into. It counts only while its signer could give it: see ``Consents.is_valid``.
 For example, a guardian accepts for a girl of 17. If the girl turns 18 before the activity is over,
 that acceptance *lapses*, and she is *pending* until she accepts herself. A *paper* is an acceptance
 that an organiser recorded from a signed sheet.
+
+``activity["agreements"]`` lists the texts from version 1 on. Removing the agreement appends "", so
+version numbers are never reused.
 """
 
 from collections.abc import Iterable, Mapping
@@ -23,6 +26,7 @@ MAX_LENGTH = 5000
 MAX_VERSIONS = 50
 PENDING = "agreement_pending"
 """The roster flag of someone who has not accepted the current version."""
+# The sign-up statuses to which the agreement applies.
 BOUND_STATUSES = ("applied", "accepted", "waitlisted", "no_show")
 Method = Literal["self", "guardian", "paper"]
 
@@ -102,6 +106,7 @@ def require_current(activity: ActivityBase, version: int | None) -> Agreement:
 
 
 def needs_guardian_consent(person: VolunteerReplica, now: datetime, zone: tzinfo) -> bool:
+    """Return whether she may be under 18, which includes an age that is not known well enough."""
     return age_of(person, now.astimezone(zone).date()).may_be_under(ADULT_AGE)
 
 
@@ -160,6 +165,8 @@ class Consents:
         self._now = now
         self._zone = zone
         self.acceptances = [row for row in acceptances if row["volunteer_id"] in people]
+        # The guardians' ids by child, both after merges. A child who never had a link is absent,
+        # whereas one whose links were all removed has an empty set.
         self._guardians: dict[str, set[str]] = {}
         for key, person in people.items():
             if "guardian_ids" in person:
@@ -225,6 +232,7 @@ class Consents:
         """
         person = self.people[self.holder_id(row["volunteer_id"])]
         signer = row.get("signed_by", row["method"])
+        # Somebody else gave this acceptance, while wrongly holding the signer's account.
         if row.get("is_disowned"):
             return False
         # The person is erased, or it is not known who signed the paper: the last verdict stands.

@@ -21,7 +21,10 @@ Response = tuple[str, object]
 
 
 def note_edit(row: SignUp, edited: SignUpChanges, *, by_child: bool) -> SignUpChanges:
-    """Add to an edit which responses the child was the last to change."""
+    """Add to an edit which responses the child was the last to change.
+
+    ``by_child`` means that the sign-up's own volunteer edited it. For an adult, nothing is added.
+    """
     if is_guardian(row) or not (row.get("guardian_id") or row.get("answered_by")):
         return edited
     before = list(_responses(row))
@@ -44,13 +47,17 @@ def without_guardians_responses(
         """Return the responses in this part that the guardian gave."""
         author = part.get("signed_up_by")
         responses = list(_responses(part))
+        # The child signed up by herself, so she gave these responses.
         if author == part.get("origin", row["volunteer_id"]):
             return []
         if has_answered or (author in guardian_ids and part.get("guardian_id") in guardian_ids):
             return responses
         # No author is recorded if an organiser moved the child before release 0.4.
+        # A response then counts as the guardian's if her own sign-up has the same.
         return [item for item in responses if item in shared and not row.get("answered_by")]
 
+    # Clean each merged profile's part first. The row shows all parts' responses together, and keeps
+    # whatever is left in a part or was last changed by the child.
     originals = [_remove(part, list_hers(part).__contains__) for part in row.get("originals", ())]
     kept = [response for part in originals for response in _responses(part)]
     hers = [response for part in row.get("originals") or [row] for response in list_hers(part)]

@@ -10,13 +10,13 @@ from typing import NamedTuple, TypedDict
 
 
 class ReportedOffer(TypedDict):
-    change: str  # offered | applied
+    change: str  # "offered", or "applied" once a stand-in awaits the organiser's approval
     recipient_id: str
 
 
 class Vacancy(TypedDict):
     expected: int  # the places that were taken before anyone dropped out
-    count: int
+    count: int  # how many of those are empty now
     recipient_id: str | None  # None until it is reported
 
 
@@ -37,8 +37,8 @@ class RoleState(NamedTuple):
 
 
 class Review(NamedTuple):
-    cover: Cover | None
-    changes: list[str]  # to report
+    cover: Cover | None  # None if there is nothing to remember
+    changes: list[str]  # one message each: offered, applied, offer_ended, vacant or filled
 
 
 def review(reported: Cover | None, state: RoleState) -> Review:
@@ -72,6 +72,7 @@ def review(reported: Cover | None, state: RoleState) -> Review:
         cover["vacancy"] = {"expected": expected, "count": count, "recipient_id": recipient_id}
     if recipient_id is None:  # keep the record until somebody is in charge again
         return Review(cover, [])
+    # Making an offer reports and records it. This only follows those that are already recorded.
     cover["offers"] = {
         key: {"change": change, "recipient_id": recipient_id}
         for key, change in state.offers.items()

@@ -2,6 +2,9 @@
 
 ``target`` holds the field values that a sign-up should have after the edit. A volunteer's *busy
 times* are copies of the times of her accepted shifts, which are used to find clashes.
+
+On a sign-up, ``open`` is a check-in without a check-out, and ``opens_at`` the time when check-in
+opens. ``withdrawal_minutes`` is the cancellation deadline before the start, so more means earlier.
 """
 
 from collections.abc import Sequence
@@ -18,6 +21,7 @@ from shared.contracts.activity_fields import ON_ROSTER
 from shared.fields import field_values
 from shared.language import stored_texts
 
+# The results of ``decide_outcome``. UPDATED copies ``target`` and keeps the status.
 UPDATED = "follows"
 CANCELLED = "cancelled"
 RESTORED = "restored"
@@ -25,6 +29,7 @@ RETRY_LATER = "later"
 _TYPO_SIMILARITY = 0.75
 POSTPONED_REASON = stored_texts.POSTPONED
 
+# The sign-up's field, and the name that the event gives to its change.
 _NOTIFIED_FIELDS = {
     "activity_title": "title",
     "address": "address",
@@ -42,6 +47,7 @@ def changes_to_notify(row: SignUp, target: SignUpChanges) -> list[str]:
     names = [
         name for field, name in _NOTIFIED_FIELDS.items() if row.get(field) != target.get(field)
     ]
+    # ON_ROSTER are the further activity fields that are declared to be copied to sign-ups.
     names += [
         name for name, value in field_values(ON_ROSTER, row).items() if value != target.get(name)
     ]
@@ -72,6 +78,8 @@ def original_end(row: SignUp, target: SignUpChanges) -> datetime | None:
     """Return the shift's original end if it has to be recorded on an open check-in.
 
     ``open.until`` is set only the first time the end moves, so check-in need not write it.
+
+    It caps her automatic check-out, so extending a shift adds no hours if she forgets to check out.
     """
     opened = row["open"]
     if not opened or "until" in opened or row["end"] == target["end"]:
@@ -145,6 +153,7 @@ def decide_outcome(
         return RESTORED
     if row["status"] != "accepted" or person is None:
         return UPDATED
+    # The caller has just moved the busy times. If they are still old, its write was skipped.
     own_entries = [entry for entry in person["busy"] if entry["sign_up_id"] == row["_id"]]
     if any(
         (entry["start"], entry["end"]) != (target["start"], target["end"]) for entry in own_entries

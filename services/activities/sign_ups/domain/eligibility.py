@@ -2,6 +2,9 @@
 
 Work must suit a volunteer's age, ability and health (Regulations, article 15), and some work needs
 a qualification (article 16). Each activity sets its own limits.
+
+An error's ``for_staff`` is its Chinese and English wording for an organiser who acts for the
+volunteer. A *walk-in* is somebody who comes to a shift without a place.
 """
 
 from collections.abc import Iterator
@@ -123,6 +126,8 @@ def check_walk_in(activity: Activity, shift: Shift, now: datetime, early: timede
     They are not allowed sooner because they bypass the sign-up window and waitlist. A walk-in
     recorded offline may be synced after the activity has ended. Raises NotOpen.
     """
+    # ``endings`` records that staff ended shifts by hand, which can close the activity before a
+    # phone has synced. For such a walk-in, ``now`` is the time when she came.
     was_ended = activity["status"] == "closed" and activity.get("endings")
     if activity["status"] != "ended" and not was_ended:
         check_shift_active(activity, shift)
@@ -245,7 +250,8 @@ def check_active(person: VolunteerReplica) -> None:
 
 def is_team_waived(row: SignUp) -> bool:
     """Return whether an organiser admitted the volunteer from outside the activity's teams."""
-    # Without the key, assume so for a walk-in and for anybody whom an organiser added (``word``).
+    # Without the key, assume so for a walk-in and for anybody whom an organiser added. Only the
+    # latter has ``word``, which records how she agreed to come. ``marks`` are the roster's flags.
     return bool(row.get("team_waived", "word" in row or "walk_in" in row.get("marks", ())))
 
 

@@ -1,4 +1,14 @@
-"""Rules for signing up to a course's lessons, and the qualifications that a volunteer holds."""
+"""Rules for signing up to a course's lessons, and the qualifications that a volunteer holds.
+
+A *lesson* is a shift with a training role, and a learner has one sign-up (row) per lesson. A
+*walk-in* came to a lesson without enrolling. A course's ``share`` is the percentage of lessons
+needed to pass.
+
+A volunteer's ``earned`` lists her course results, each with its ``qualification`` (or None) and
+``until``, its last valid day. A result is ``void`` if it no longer counts as a pass, and
+``revoked`` if the office took it away. ``qualifications`` are those that staff attested, with any
+end dates in ``qualification_expiry``.
+"""
 
 from collections.abc import Collection, Iterable
 from datetime import date, datetime
@@ -28,6 +38,7 @@ def enrolment_status(rows: Iterable[SignUp], now: datetime) -> str:
         (row for row in rows if "walk_in" not in row["marks"]), key=itemgetter("start")
     )
     relevant_rows = [row for row in sign_ups if row["start"] > now] or sign_ups[-1:]
+    # Neither missing a lesson nor its cancellation ends the enrolment.
     statuses = {
         "accepted" if row["status"] == "no_show" else status_unless_cancelled(row)
         for row in relevant_rows
@@ -51,6 +62,7 @@ def lessons_added_since_enrolment(
 
     The list is empty if the learner has left the course.
     """
+    # ``left_course`` marks a lesson that stayed active because it was too late to cancel.
     if not enrolment_status((row for row in rows if not row.get("left_course")), now):
         return []
     shift_ids = {row["shift_id"] for row in rows}

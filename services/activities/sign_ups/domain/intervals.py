@@ -45,6 +45,7 @@ from services.activities.sign_ups.domain.witnesses import (
 )
 from shared.refusal import Conflict, Forbidden
 
+# Roster flags: she never checked out, or did not answer whether she stayed for her next shift.
 FORGOTTEN = "forgotten_check_out"
 UNANSWERED = "scan_unanswered"
 
@@ -143,7 +144,11 @@ def reopen_check_in(interval: Interval, attendance_id: str) -> OpenCheckIn:
 
 
 def origins_after_reopening(row: SignUp, old_id: str, new_id: str) -> SignUpChanges:
-    """Return the change that keeps a reopened check-in with the profile that it was made for."""
+    """Return the change that keeps a reopened check-in with the profile that it was made for.
+
+    After two profiles were merged, ``attendance_origins`` names the duplicate profile for each of
+    its attendance ids. Undoing the merge gives those back.
+    """
     origins = row.get("attendance_origins", {})
     if old_id not in origins:
         return {}
@@ -199,7 +204,8 @@ def close_interval(
     recorders_key = key_name if recorder else opened.get("api_key")
     if recorders_key:
         interval["api_key"] = recorders_key
-    # Whoever undid the ending is the reason why the system closes it this late.
+    # ``reopened_by`` undid an ending, and so answers for the later automatic check-out. Recorders
+    # matter because the hours service credits nothing that the volunteer recorded for herself.
     departure_recorder = opened.get("reopened_by") if by == "system" else recorder
     return with_recorders(interval, [opened["recorded_by"]], [departure_recorder])
 
@@ -306,6 +312,8 @@ def list_arrivals(row: SignUp) -> list[datetime]:
 
 def is_closed_by_ending(interval: Interval) -> bool:
     """Return whether the check-out time is only that at which the activity was ended."""
+    # An ending leaves this trace, whose ``was`` is "open" if she was still checked in. It checks
+    # her out as "roll_call", so another method means that the time has been replaced since.
     trace = interval.get("ending")
     return bool(
         trace
@@ -316,7 +324,11 @@ def is_closed_by_ending(interval: Interval) -> bool:
 
 
 def journal_number(interval: Interval) -> int:
-    """Return the number of the latest journal: even for a credit, and odd for its reversal."""
+    """Return the number of the latest journal: even for a credit, and odd for its reversal.
+
+    A journal is a posting in the hours service's ledger, and its id ends in "-<number>". An
+    interval without one gives 0.
+    """
     return int(interval.get("journal_id", "0").rpartition("-")[2])
 
 
@@ -381,10 +393,12 @@ def attendance_data(row: SignUp, interval: Interval) -> dict[str, Any]:
     }
     if others := [key for key in all_recorders(interval) if key != interval["recorded_by"]]:
         data["also_recorded_by"] = others
+    # False means that only the person's name is known. A missing key means True.
     if row.get("identified") is False:
         data["identified"] = False
     if origin := row.get("attendance_origins", {}).get(interval["attendance_id"]):
         data["merged_from"] = origin
+    # How often merges and their undos have moved this attendance between profiles.
     if "reassignments" in row:
         data["reassignments"] = row["reassignments"].get(interval["attendance_id"], 0)
     return data

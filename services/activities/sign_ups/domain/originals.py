@@ -13,6 +13,12 @@ it is separated:
 The holder is the profile that was kept, and *responses* are the answers and emergency contact.
 Suppose that B (accepted) is merged into A (waitlisted), and A then withdraws. Both places end, but
 B's gets ``ended_for`` A, so that undoing the merge can restore it.
+
+``queue`` is the waitlist number, and ``gives`` the role's credit type. ``ended`` records who ended
+a sign-up (ACTIVITY for a cancelled shift), with the status (``was``) and ``queue`` to restore.
+``bound_at`` is when she got the place or was last notified of a change. ``children_along`` counts
+children who come without a place. ``left_course`` marks a lesson of a course that she has left.
+``shared_with``, from earlier releases, names a profile that may have edited the responses.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -119,6 +125,7 @@ def separate(row: SignUp) -> Originals:
     best = best_origin(row)
     originals = _by_origin(row)
     current = record(row, holder)
+    # An ordinary sign-up, which no merge has touched.
     if best not in originals:
         return {holder: current}
     parts = {
@@ -130,6 +137,7 @@ def separate(row: SignUp) -> Originals:
         parts[holder] |= own
     elif any(own.values()) or (has_changed(row) and row["status"] != "no_show"):
         # The holder has treated the sign-up as their own, and keeps a record of that.
+        # She brought no place, so "withdrawn" only gives her responses a row to stay in.
         ended: SignUp = {"status": "withdrawn", "queue": None, "reason": None, "ended": None}
         parts[holder] = {**current, **ended, **own, "guardian_id": None}
     return parts
@@ -173,6 +181,7 @@ def _follow(original: SignUp, current: SignUp, best: SignUp, origins: Collection
     # The row has ended since the merge, which also ends the other places that were active.
     ended = required(current["ended"])
     if original is not best:
+        # The shift was cancelled at the merge. Start from the status before that.
         if terminations.ended_by(part) == ACTIVITY:
             part |= terminations.restored_fields(part)
         if part["status"] not in ACTIVE_STATUSES:
@@ -227,5 +236,6 @@ def _by_origin(row: SignUp) -> Originals:
 
 
 def _unvoided(row: SignUp) -> SignUp:
+    """Return the row with the status that it had before its activity was annulled (voided)."""
     voided = row.get("voided")
     return {**row, "status": voided["status"], "reason": voided["reason"]} if voided else row

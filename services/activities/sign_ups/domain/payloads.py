@@ -25,6 +25,8 @@ _SIGN_UP_FIELDS: Final = (
     "volunteer_id",
     "revision",
 )
+# Event keys that make a message personal: requirements that she fails, a clash with another of her
+# shifts, and the undoing of her recorded death.
 _PERSONAL_DETAILS: Final = frozenset(("unmet", "overlaps", "reopened_revision"))
 
 
@@ -48,6 +50,7 @@ def fields_from_activity(
         "organisation_id": activity["organisation_id"],
         **organisation_fields(activity["organisation_path"]),
         "role": role["name"],
+        # This adds ``gives`` ("training" or "nothing"), unless the role earns service hours.
         **role_credits.credit_type_field(role),
         **_roster_fields(OF_ACTIVITY, activity),
         "start": shift["start"],
@@ -75,10 +78,12 @@ def fields_from_volunteer(person: VolunteerReplica) -> SignUpChanges:
         "number": person["number"],
         "name": person["name"],
         "pinyin": list(person["pinyin"]),
+        # Rosters sort by this. ``pinyin`` lists every reading of the whole name.
         "name_key": (person["pinyin"] or [person["name"]])[0],
         "phone": person["phone"],
         "team_ids": list(person["team_ids"]),
         "person_revision": person["revision"],
+        # False while only the person's name is known.
         "identified": person.get("identified", True),
         **_roster_fields(OF_PERSON, person),
     }

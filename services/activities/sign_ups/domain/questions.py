@@ -26,7 +26,7 @@ MAX_QUESTIONS = 10
 MAX_ANSWERS = 100  # in one request, which may repeat those to removed questions
 MAX_OPTIONS = 20
 CONTACT_MODES = ("off", "optional", "required")
-CONTACT_RETENTION = timedelta(days=7)
+CONTACT_RETENTION = timedelta(days=7)  # after the shift's end, when the contact is deleted
 FORM_FIELDS: Final = ("answers", "emergency_contact")
 """The keys of a sign-up that hold responses. Erasure drops them; merges keep them private."""
 REMARK_ID: Final = "0" * 24
@@ -149,6 +149,7 @@ def revise_responses(
     if "answers" in parts:
         answers = _revise_answers(form, row, responses)
     if "emergency_contact" in parts:
+        # A contact that is no longer asked for may be kept or removed, but not changed.
         if form["emergency_contact"] == "off" and responses.emergency_contact not in (
             None,
             contact,
@@ -187,6 +188,8 @@ def _revise_answers(form: SignUpForm, row: SignUp, responses: Responses) -> list
             stored[0]["answer"],
             current_wording(stored[0], question),
         )
+        # ``question`` is None if it was removed from the form, and ``text`` if it was not sent.
+        # Where no branch applies, the answer is deleted.
         if is_unchanged or (question is None and text is None):
             answers += stored
         elif question and text:
@@ -219,6 +222,9 @@ def apply_edit(row: SignUp, before: SignUp, after: SignUp) -> SignUpChanges:
     """Return the responses of ``row`` with only what changed from ``before`` to ``after``.
 
     If the edit settled on an answer that only another profile gave, ``row`` keeps its own.
+
+    This carries an edit from one sign-up to another, such as from a guardian's to her child's. If
+    she changes only the shirt size, the child gets that size and keeps her other answers.
     """
     old = before.get("answers", [])
     new = after.get("answers", [])
@@ -264,6 +270,7 @@ def form_for_editing(form: SignUpForm, row: SignUp) -> SignUpForm:
             by_id[key] = {
                 **question,
                 "options": [*question["options"], text],
+                # The empty id only keeps both lists equally long.
                 "option_ids": [*question["option_ids"], ""],
             }
     return {**form, "questions": list(by_id.values())}

@@ -2,6 +2,10 @@
 
 Phone numbers are masked for anyone who does not run the activity, because personal information may
 not be disclosed without consent (Regulations, article 20).
+
+Labels are (Chinese, English). On a sign-up, ``open`` is a check-in without a check-out,
+``intervals`` are the completed ones, and ``marks`` the stored flags. ``gives`` is what the role
+earns: service, training or nothing.
 """
 
 from collections.abc import Mapping, Sequence
@@ -72,6 +76,8 @@ FLAG_LABELS = {
     "stand_in": ("替班", "stand-in"),
     "agreement_pending": ("尚未同意协议", "agreement not yet accepted"),
 }
+# The flag for each value of ``unrecorded``: nobody has recorded the shift's attendance, hers was
+# entered afterwards and awaits approval, or an approved entry names a stand-in for her.
 _UNRECORDED_FLAGS = {
     "waiting": "unrecorded",
     "submitted": "awaits_approval",
@@ -132,9 +138,9 @@ class RosterRow(TypedDict):
     signed_up_at: datetime
     answers: list[Answer]
     guardian: str | None  # the guardian's name, for a family sign-up
-    children_along: int
+    children_along: int  # children who come with her, and take no place
     marks: list[str]
-    removed: bool
+    removed: bool  # "declined" by an organiser after she was accepted or waitlisted
     present: bool
     check_in_at: datetime | None
     minutes_present: int
@@ -182,6 +188,7 @@ def get_unrecorded(row: SignUp) -> Unrecorded | None:
 def roster_flags(row: SignUp) -> list[str]:
     """Return the sign-up's flags, those of its offer and, while active, unmet requirements."""
     flags = [*row["marks"], *(row.get("unmet", ()) if row["status"] in ACTIVE_STATUSES else ())]
+    # Any of these has since settled whether she stayed on, although the flag is still stored.
     if UNANSWERED in flags and {"stayed_on", "corrected", "back_entry"}.intersection(flags):
         flags.remove(UNANSWERED)
     if is_offered(row):
@@ -252,7 +259,7 @@ def _serialise_open_interval(opened: OpenCheckIn | None) -> list[RosterAttendanc
             "check_out_at": None,
             "checked_out_by": None,
             "void": False,
-            "revision": 0,
+            "revision": 0,  # an attendance gets revision 1 at its check-out
         }
     ]
 

@@ -140,6 +140,7 @@ def check_can_sign_up_again(row: SignUp | None, *, walk_in: bool = False) -> Non
     if row["status"] != "declined":
         raise AlreadySignedUp()
     ended = row.get("ended")
+    # ``again`` means that the organiser who declined her allowed another sign-up.
     if not (ended and ended.get("again")):
         raise WasDeclined()
 
@@ -162,6 +163,8 @@ def has_attendance(row: SignUp) -> bool:
 
     Void intervals and those from before a postponement are ignored.
     """
+    # ``opens_at`` is when check-in opens, and moves with the shift. An interval that ended before
+    # it therefore belongs to the shift's old time.
     opens = row.get("opens_at")
     return row["open"] is not None or any(
         not interval["void"] and (opens is None or interval["check_out_at"] >= opens)
@@ -170,13 +173,19 @@ def has_attendance(row: SignUp) -> bool:
 
 
 def check_application(row: SignUp) -> None:
-    """Raise NotAnApplication unless the sign-up is pending, or declined and not given up."""
+    """Raise NotAnApplication unless the sign-up is pending, or declined and not given up.
+
+    A declined sign-up is given up once the volunteer or her family withdraws, or she leaves.
+    """
     if row["status"] != "applied" and not (row["status"] == "declined" and is_restorable(row)):
         raise NotAnApplication()
 
 
 def was_added_by_organiser(row: SignUp) -> bool:
     """Return whether an organiser, not the volunteer or her guardian, put her on this shift."""
+    # ``signed_up_by`` keeps its id when profiles are merged, so earlier ids count too:
+    # ``guardian_origin`` for the guardian, ``merged_from`` and ``originals`` for the volunteer.
+    # ``answered_by`` is a guardian who filled in the form.
     family = (row.get("guardian_id"), row.get("guardian_origin"), row.get("answered_by"))
     merged = (original["origin"] for original in row.get("originals", ()))
     own = (row.get("volunteer_id"), row.get("merged_from"), *merged)

@@ -21,8 +21,9 @@ from shared.refusal import Conflict
 
 STAND_IN = "stand_in"
 """The roster flag of someone who took, or applied for, an offered place."""
+# The states of an offer that is not yet taken. "applied": a taker awaits the organiser's approval.
 OPEN_STEPS = ("offered", "applied")
-MAX_CLAIMS = 10
+MAX_CLAIMS = 10  # the most people on the waitlist who get a first claim
 MAX_OFFERS = 3  # each one notifies the waitlist, possibly by SMS
 _TURN = timedelta(minutes=15)
 _LONGEST_CLAIMS = timedelta(hours=1)
@@ -81,6 +82,7 @@ def renewed_offer(row: SignUp, restored: SignUpChanges) -> SignUpChanges:
     Otherwise the shift would look covered by a volunteer who has said that she cannot come.
     """
     after: SignUp = {**row, **restored}
+    # Restoring sets a new ``bound_at``, so test the offer against the old one.
     was_offered = is_offered({**after, "bound_at": _bound_at(row)})
     if not was_offered or (after["start"], after["end"]) != (row["start"], row["end"]):
         return {}
@@ -105,6 +107,7 @@ def build_offer(
     row: SignUp, new_id: str, generation: int, queues: Sequence[int], now: datetime
 ) -> StandInOffer:
     """Build an offer. The claims take at most half the time left. Raises OfferedTooOften."""
+    # ``times`` counts her offers of this place. It restarts for another profile or generation.
     earlier = row.get("stand_in_offer")
     if earlier and not (
         earlier["offered_by"] == row["volunteer_id"] and _is_current(earlier, generation)

@@ -1,4 +1,9 @@
-"""End a sign-up early, recording who did it, why, and the state needed to restore it."""
+"""End a sign-up early, recording who did it, why, and the state needed to restore it.
+
+The record is the sign-up's ``ended``, in which ``was`` and ``queue`` are the earlier status and
+waitlist number. ``cause`` adds a detail on which something later depends: "leave" from a duty,
+"cover" (a one-off swap), "death" or "excuse" (from a lesson).
+"""
 
 from dataclasses import dataclass
 from typing import Any
@@ -17,12 +22,16 @@ from shared.language import stored_texts
 ACTIVITY = "activity"
 SUSPENSION = "suspension"
 LEAVING = "leaving"
-"""System causes. Sign-ups are restored when a cancellation or suspension is undone."""
+"""Values of ``by``: the shift was cancelled, or the volunteer was suspended or has left.
+
+Sign-ups are restored when a cancellation or suspension is undone.
+"""
 FAMILY = "family"
 """The cause when one member of a family drops out. These sign-ups are never restored."""
 
 VOLUNTEER = "volunteer"
 
+# A move to another shift withdraws the old sign-up. Only this stored reason identifies it.
 MOVED_REASON = stored_texts.MOVED
 
 
@@ -102,6 +111,7 @@ def final_fields(row: SignUp, by: str) -> SignUpChanges:
 
     ``by`` must be VOLUNTEER, LEAVING or FAMILY, which ``is_restorable`` treats as final.
     """
+    # A sign-up without the record is treated as a declined application.
     ended = row.get("ended") or {
         "by": by,
         "name": None,
@@ -110,6 +120,7 @@ def final_fields(row: SignUp, by: str) -> SignUpChanges:
         "queue": None,
     }
     final: TerminationDetails = {**ended, "by": by}
+    # The cause "death" would keep it restorable.
     final.pop("cause", None)
     return {"ended": final}
 
@@ -138,6 +149,7 @@ def termination_event_data(
 ) -> dict[str, Any]:
     """Return the extra event data: previous status, who ended the sign-up, and check-out time."""
     data: dict[str, Any] = {"was": row["status"], "again": termination.again}
+    # FAMILY is not among the values that the event allows for ``done_by``.
     data |= {"family": True} if termination.by == FAMILY else {"done_by": termination.by}
     if termination.dates > 1:
         data["dates"] = termination.dates

@@ -50,14 +50,17 @@ def report_cover(*, context: Context) -> None:
 
 
 def _report(place_id: str, context: Context, session: ClientSession) -> None:
+    """Save the review and send its messages. ``place_id`` is the counter's id."""
     store = context.store
     if (counter := store.places.get(place_id, session)) is None:
         return
     activity = store.activities.require(counter["activity_id"], session)
     offers = _list_open_offers([counter], context, session)[place_id]
     review = _review(counter, activity, offers, context)
+    # This also clears ``taken_before``. A cover of None stops the counter from being watched.
     store.places.save_cover(place_id, review.cover, session)
     for data in _event_data(review, counter, activity):
+        # OPEN_STEPS are "offered" and "applied". The rest are "vacant", "filled" and "offer_ended".
         contract = StandInChanged if data["change"] in stand_ins.OPEN_STEPS else CoverChanged
         event = outbox_entry(contract, activity["_id"], data, at=context.clock())
         store.people.push_events([(data["volunteer_id"], event)], session)
@@ -66,6 +69,7 @@ def _report(place_id: str, context: Context, session: ClientSession) -> None:
 def _review(
     counter: PlaceCounter, activity: Activity, offers: dict[str, str], context: Context
 ) -> cover.Review:
+    """Return what to store and report. Removed roles, begun shifts and lessons are dropped."""
     if (place := _find_role(counter, activity)) is None:
         return cover.Review(None, [])
     shift, role = place
@@ -107,6 +111,7 @@ def _list_open_offers(
         return offers
     rows = store.sign_ups.list_givers_and_applicants(shift_ids, session)
     applied_for = {stand_ins.get_offer_id(row) for row in rows if row["status"] == "applied"}
+    # An account's generation is a number that rises to revoke its links, and so its offers.
     generations = store.generations.get_many(row["volunteer_id"] for row in rows)
     for row in rows:
         if stand_ins.is_open(row, now, generations.get(row["volunteer_id"], 0)):
@@ -128,7 +133,7 @@ def _event_data(
             "role": role["name"],
             "start": format_timestamp(shift["start"]),
             "end": format_timestamp(shift["end"]),
-            "volunteer_id": activity["person_in_charge_id"],
+            "volunteer_id": activity["person_in_charge_id"],  # the message's recipient
             "change": change,
             **(
                 {"vacant": required(review.cover)["vacancy"]["count"]} if change == "vacant" else {}

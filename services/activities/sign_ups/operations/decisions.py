@@ -3,6 +3,9 @@
 A course has one sign-up per lesson, and a family one per member. Deciding one application decides
 the others too, so a later request for one of those succeeds without a change. A *giver* is a
 volunteer who has offered her place: accepting her stand-in ends her own sign-up.
+
+The status "declined" also covers a volunteer whom an organiser took off the shift or its waitlist
+(``was_removed``). ``is_retry`` means that this same request has already written the row.
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
@@ -101,7 +104,9 @@ def accept(message: Accept, *, context: Context) -> SignUp:
                 return row
             rules.check_application(row)
         family = context.store.sign_ups.list_family(row, session)
+        # ``family`` starts with ``row``. ``together`` lets a child be accepted before her guardian.
         together = {member["volunteer_id"] for member in family}
+        # ``reserve`` returns a person's booked times with this shift added, or raises on a clash.
         reserve = partial(reserve_time, organiser=message.by, context=context)
         _accept_relatives(family[1:], together, activity, transaction, reserve)
         others = _other_lessons(row, activity, transaction)
@@ -167,7 +172,11 @@ def _accept(
     reserve: _ReserveTime,
     together: Collection[str] = (),
 ) -> SignUp:
-    """Accept one sign-up. Its notification covers ``lessons`` lessons; 0 sends none."""
+    """Accept one sign-up. Its notification covers ``lessons`` lessons; 0 sends none.
+
+    ``lessons`` is 1 for a shift that is no part of a course. A lesson's refusal is caught without
+    ending the transaction, so its checks must come before its writes.
+    """
     store = transaction.store
     session = transaction.session
     now = transaction.now
@@ -190,9 +199,11 @@ def _accept(
         **guardian,
         "marks": marks,
         "status": "accepted",
+        # From now she has a grace period to cancel, even if the deadline has passed.
         "bound_at": now,
         "reason": None,
         "ended": None,
+        # The requirements were checked above, so none is unmet.
         "unmet": [],
     }
     extra: dict[str, Any] = {"restored": True} if row["status"] == "declined" else {}
@@ -250,6 +261,7 @@ def decline(message: Decline, *, context: Context) -> SignUp:
         termination = Termination("declined", "organiser", message.reason, name, may_reapply)
         family = context.store.sign_ups.list_family(row, session)
         others = _other_lessons(row, activity, transaction)
+        # ``release`` also ends the family's sign-ups, and fills freed places from the waitlist.
         declined = release([row, *others], termination, transaction)[0]
         _record_decision([*family, *others], "declined", message.by, transaction)
         return declined
@@ -272,6 +284,7 @@ def _record_decision(
 def _current_decision(row: SignUp) -> Decision | None:
     """Return the decision that gave the sign-up its status, unless something else did."""
     decision = row.get("decision")
+    # Signing up again reuses the document, which may still have the earlier decision.
     if decision and decision["status"] == row["status"] and decision["at"] >= row["signed_up_at"]:
         return decision
     return None

@@ -109,6 +109,8 @@ def _recheck(sign_ups: Iterable[SignUp], context: Context) -> None:
         and _corrections(row, person, requirements[row["activity_id"]], context)
     }
     if outdated:
+        # Each group is one volunteer's active sign-ups in one weekly series or course. It is
+        # updated as a whole if any of them is outdated.
         live = [*store.sign_up_sync.list_live_for_people({*outdated.values()}, context.clock())]
         for sign_up_ids in group_by_series(live, store):
             if volunteer_id := next(filter(None, map(outdated.get, sign_up_ids)), None):
@@ -128,7 +130,9 @@ def _recheck_child(sign_up_id: str, context: Context, session: ClientSession) ->
     row = context.store.sign_ups.get(sign_up_id, session)
     if not row or not _is_expected_child(row, transaction.now):
         return
-    # A place given before any guardian was linked rests on the promise of an adult's company.
+    # A child who signed up before any guardian was linked comes with an adult unknown to us. She
+    # joins a guardian who is on the shift, but otherwise keeps her place. That does not apply to
+    # a sign-up that was combined from merged profiles, which has ``originals``.
     was_promised = not row.get("guardian_id") and not row.get("originals")
     if not was_promised or find_guardian(row, row["status"], Bookings(context.store, session)):
         _keep_with_guardian(row, transaction)
@@ -148,6 +152,7 @@ def _keep_with_guardian(row: SignUp, transaction: TransactionContext) -> None:
         return_to_waitlist({**row, **fields}, activity, transaction)
         promote_next(counter_id(row["shift_id"], row["role_id"]), transaction)
     else:  # the rest of the family may still come
+        # Without ``guardian_id``, ``release`` ends only her sign-up. FAMILY makes that final.
         release([{**row, "guardian_id": None}], Termination("withdrawn", FAMILY), transaction)
 
 
@@ -201,5 +206,6 @@ def _update(
             changes.append(Change(row, fields, now, notice))
     for change in combine_notices(changes):
         saved = store.sign_ups.apply(change, session)
+        # She has just turned out to be a young child, as after a corrected birth date.
         if families.ACCOMPANIED in change.fields.get("marks", ()) and rules.may_be_released(saved):
             _keep_with_guardian(saved, TransactionContext(store, context.settings, now, session))

@@ -79,6 +79,9 @@ def build_questions(rows: Sequence[Mapping[str, Any]], form: SignUpForm) -> list
 
     New wording that also changes between a written answer and a choice is a new question.
     Raises DuplicateQuestion, OptionIdsUnmatched.
+
+    A row is {question_id, text, options, option_ids, required}. Ids are None for new items, and a
+    question without options takes a written answer.
     """
     existing = {question["question_id"]: question for question in form["questions"]}
     claims: dict[str, str | None] = {}
@@ -146,6 +149,8 @@ def save_responses(
 
     A guardian's edit covers the children for whom she answers.
     Raises NoSuchSignUp, NotLive and the errors of ``revise_responses``.
+
+    ``parts`` has "answers", "emergency_contact" or both.
     """
     store = context.store
 
@@ -159,7 +164,11 @@ def save_responses(
             raise rules.NotLive()
         form = questions.get_form(store.activities.require(row["activity_id"], session))
         fields = questions.revise_responses(form, row, responses, parts)
+        # Merged profiles may have brought further contacts. Hide those that she replaced or
+        # removed.
         own = originals.drop_contacts(row, fields, responses.removed_contacts)
+        # ``note_edit`` records what a child changed herself, so that erasing her guardian's data
+        # keeps it. It does nothing for an adult, so ``by_child`` is True for any owner.
         changes = [Change(row, authorship.note_edit(row, own, by_child=True), context.clock())]
         for child in store.families.list_children(row, session):
             if not answers_for(row, child):
@@ -256,6 +265,7 @@ def _parse_child_name(text: str, today: date, *, field: str) -> str:
         details = parse_person(text, today)
     except Invalid:
         raise ChildNameUnclear(field=field) from None
+    # The two differ if the text has anything besides the name, such as an age or a phone.
     if not details.has_clean_name or details != PersonDetails(details.words):
         raise ChildNameUnclear(field=field)
     return details.name
@@ -266,6 +276,7 @@ def choose_children(
 ) -> dict[str, str]:
     """Return the chosen children's names by id. Raises NotYourChild."""
     names = {child["volunteer_id"]: child["name"] for child in list_children(caller, context)}
+    # A session without powers lists no children, so that error is the more helpful one.
     if not names.keys() >= set(child_ids):
         caller.require_powers()
         raise NotYourChild(field="child_ids")

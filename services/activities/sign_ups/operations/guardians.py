@@ -6,6 +6,8 @@ without a link comes with an adult whom this service does not know, and is only 
 
 Whatever gives a status calls ``require_guardian`` or ``find_guardian`` first. ``release`` ends the
 children's sign-ups with their guardian's, and the eligibility recheck covers all other changes.
+
+``Bookings`` reads people and sign-ups within the caller's transaction.
 """
 
 from collections.abc import Collection
@@ -47,6 +49,8 @@ def find_guardian(
     if linked is None:  # the access token showed the link before its event arrived
         linked = [current] if current else []
     holders = [_holder_id(key, bookings) for key in linked]
+    # The present guardian is tried first, but only while she is still linked: herself, or through a
+    # merged profile. ``origin_ids`` are the profiles that her sign-up was combined from.
     for key in filter(None, dict.fromkeys([current, *linked])):
         adult = bookings.get_sign_up(id_from(row["shift_id"], key))
         profiles = {key, *(originals.origin_ids(adult) if adult else ())}
@@ -54,11 +58,17 @@ def find_guardian(
             continue
         if key in together or (adult and _can_accompany(adult, status, bookings)):
             bookings.lock_person(key)
+            # ``guardian_origin`` was the previous guardian's profile before a merge.
             return {} if key == current else {"guardian_id": key, "guardian_origin": None}
     return None
 
 
 def _can_accompany(adult: SignUp, status: str, bookings: Bookings) -> bool:
+    """Return whether the adult's sign-up lets the child have ``status``.
+
+    An accepted child needs an accepted adult, who may since be a no-show. For a child who waits or
+    applies, any active sign-up will do. A merged profile counts although it is no longer active.
+    """
     person = bookings.get_person(adult["volunteer_id"])
     if not person or (person["status"] != "active" and not person.get("merged_into")):
         return False

@@ -2,6 +2,10 @@
 
 A volunteer who is checked in is checked out of the old shift and, if its check-in is open, into the
 new one at the same moment.
+
+A sign-up's id derives from its shift and volunteer. A change of role therefore edits the sign-up,
+and a change of shift withdraws it and writes another. ``place_id`` is the id of a role's capacity
+counter.
 """
 
 from dataclasses import dataclass
@@ -46,7 +50,7 @@ from shared.refusal import Conflict
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
-_CHECK_IN_METHOD = "roll_call"
+_CHECK_IN_METHOD = "roll_call"  # as for any attendance that an organiser records
 
 
 class NothingToMove(Conflict):
@@ -97,6 +101,7 @@ def move_sign_up(message: MoveSignUp, *, context: Context) -> SignUp:
             for member in sorted(family, key=families.needs_guardian)  # the guardian first
         }
         if shift_id != row["shift_id"]:
+            # The accepted children have moved. Those who still wait would be without a guardian.
             children = context.store.families.list_children
             waiting = [child for member in family for child in children(member, session)]
             release(waiting, Termination("withdrawn", FAMILY), transaction)
@@ -173,6 +178,7 @@ def _move_to_role(
     fields: SignUpChanges = {
         "role_id": role["role_id"],
         "role": role["name"],
+        # From now she has a grace period to cancel, even if the deadline has passed.
         "bound_at": transaction.now,
     }
     fields["gives"] = role_credits.get_credit_type(role)
@@ -191,6 +197,7 @@ def _move_to_shift(
     transaction: TransactionContext,
     context: Context,
 ) -> SignUp:
+    """Move ``row`` to the shift. ``old`` is her earlier sign-up for that target shift, if any."""
     store = transaction.store
     session = transaction.session
     now = transaction.now
@@ -199,18 +206,22 @@ def _move_to_shift(
         raise rules.AlreadySignedUp()
     person = store.people.require(row["volunteer_id"], session)
     new = build_sign_up(organiser_id, activity, shift, role, person, old, now, transaction.settings)
+    # Her family and answers move with her, as does an exemption from the activity's teams.
     new |= carried_fields(row)
     new |= {"status": "accepted", "queue": None, "team_waived": eligibility.is_team_waived(row)}
     load_requirements(activity, transaction).check(person, new)
     bookings = Bookings(store, session)
+    # If she has merged profiles, keep what each brought, so that the merge can be undone.
     new |= originals.succession_fields(new, old, source=row)
     new |= require_guardian(new, "accepted", bookings)
+    # Whoever displayed a check-in code may not check in by code, and a move does not lift that.
     if row.get("shows_code"):
         new["shows_code"] = True
     interval = None
     if row["open"]:
         check_not_own_attendance(organiser_id, row["volunteer_id"])
         interval = check_out_of(row, now, _CHECK_IN_METHOD, organiser_id)
+        # The window is (check-in opens, check-out closes).
         if transaction.settings.window_of(shift)[0] <= now:
             new |= {
                 "open": new_check_in(new_id(), now, _CHECK_IN_METHOD, organiser_id),
@@ -219,6 +230,7 @@ def _move_to_shift(
     busy = reserve_time(rules.remove_busy_time(person["busy"], row), new, message.by, context)
     store.people.set_busy(person["_id"], busy, session)
     termination = Termination("withdrawn", "organiser", MOVED_REASON)
+    # The old sign-up ends without a message. The new one's notice tells her of the move.
     ended = termination_fields(row, termination)
     store.sign_ups.apply(Change(row, ended, now, closed_interval=interval), session)
     changes = ["start", "end"] + (["role"] if role["name"] != row["role"] else [])
