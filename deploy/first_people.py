@@ -32,6 +32,8 @@ from shared.parsing.identity_numbers import check_character
 from shared.refusal import Refusal
 from shared.storage.mongo import connect
 
+# FIRST_OFFICE is a JSON object with these keys: the federation's name, level and area code, then
+# the administrator's name, phone and resident ID number.
 _OFFICE_KEYS = ("federation", "level", "code", "name", "phone", "identity")
 TREE = {
     "name": "绍兴市妇联",
@@ -70,6 +72,7 @@ class Account(NamedTuple):
     identity: str = ""
 
 
+# The trial accounts. The administrator must stay first: ``_has_real_administrator`` relies on it.
 ACCOUNTS = (
     Account("administrator", "陈晓兰", "1975-03-08", "13805750001", "绍兴市妇联"),
     Account("coordinator", "周雅静", "1982-06-01", "13805750002", "柯桥区妇联"),
@@ -148,6 +151,7 @@ def check(office: str) -> None:
         name = initial.tree["name"]
         level = initial.tree["level"]
         code = parse_area_code(level, initial.tree["code"], is_district)
+        # Both records are built only for the errors that this raises, and are not stored.
         root = new_node(new_id(), name, level, code, None, context.clock())
         build_first_person(_person(initial.accounts[0], None, initial), {name: root}, context)
 
@@ -165,6 +169,7 @@ def _person(account: Account, password: str | None, initial: InitialData) -> Ini
         "phone": account.phone,
         "password": password,
     }
+    # These are (role, organisation's name) pairs. Being a volunteer needs no grant.
     roles = () if account.role == "volunteer" else ((account.role, account.organisation),)
     return InitialAccount(registration, account.organisation, roles)
 
@@ -199,6 +204,7 @@ def create_initial_accounts(passwords_json: str, office: str = "") -> str:
 
 
 def _has_real_administrator(context: Context) -> bool:
+    """Return whether there is an administrator, although the trial one does not exist."""
     trial = ACCOUNTS[0]._replace(phone=f"+86{ACCOUNTS[0].phone}")  # whatever PHONE_REGION is
     trial_id = first_person_id(_person(trial, None, InitialData(TREE, ACCOUNTS)), context)
     return context.store.people.has_administrator() and not context.store.people.find(trial_id)

@@ -8,6 +8,9 @@ typed    where a free-text answer belongs, such as ["constants", "year"]; empty 
 group    a [Chinese, English] label for questions whose first options can be accepted together
 ticks    yes-or-no questions that replace the options. Yes gives the choices in ``on``, and no those
          in ``off``. ``is_on`` is the default, but a tick that ``is_open`` has no default.
+
+``Choices`` is a mapping file in memory: the corrections that are uploaded with a spreadsheet, such
+as {"constants": {"year": "2024"}}. ``|`` combines two, and an empty one answers nothing.
 """
 
 import json
@@ -52,6 +55,7 @@ def ask_questions(questions: Questions, language: str) -> Choices:
     answers = Choices()
     confirmed = dict[str, bool]()
     for question in questions:
+        # The comparison is the index: 0 for the Chinese label, and 1 for the English one.
         label = question["group"][language != "zh"] if question.get("group") else ""
         if label and label not in confirmed:
             members = [other for other in questions if other.get("group") == question["group"]]

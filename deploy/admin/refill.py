@@ -5,7 +5,11 @@ handler's queue again. A handler's name, such as ``activities.keep_volunteer``, 
 service and is also the name of its queue.
 
 ``seen`` is the workers' last stored snapshot of their service's queues. Its ``trouble`` names the
-error if the queues could not be read.
+error if the queues could not be read. ``at`` is its time, and ``queues`` has one {handler, waiting,
+dead} for each queue, with the counts of waiting messages and of dead letters.
+
+A stored ``Message`` is a compressed ``body`` with ``count`` events of one ``type``. A type starts
+with the service that publishes it, as in "hours.hours_credited".
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
@@ -33,7 +37,7 @@ _ADDED_FIELDS = {
     "registers.keep_volunteer": ("people", "team_ids"),
     "registers.keep_organisation": ("organisations", "states"),
 }
-"""Replica fields that earlier releases did not store, by the handler that fills them."""
+"""The (collection, field) that earlier releases did not store, by the handler that fills it."""
 
 
 def refill(
@@ -57,6 +61,7 @@ def refill(
         publisher = Publisher(connection)
         for service in sorted({kind.split(".", 1)[0] for kind in subscribers}):
             event_types = [kind for kind in subscribers if kind.startswith(service + ".")]
+            # Each is (exchange, routing key, body, headers).
             messages: list[tuple[str, str, bytes, dict[str, Any]]] = []
             for kind, count, body in _rebatch(
                 _read_history(database_of(service), event_types, since)
@@ -75,6 +80,7 @@ def refill(
 
 def handlers_needing_replay(database_of: Callable[[str], Db]) -> list[str]:
     """List the handlers that need a replay: new ones, and those whose replica gained a field."""
+    # REPLAY_HANDLERS are those that also need the events from before their queue existed.
     handlers = [handler for handler in REPLAY_HANDLERS if not has_run(handler, database_of)]
     for handler, (collection, field) in _ADDED_FIELDS.items():
         replica = database_of(handler.partition(".")[0])[collection]
@@ -128,6 +134,8 @@ def lagging_handlers(database_of: Callable[[str], Db], at: datetime) -> set[str]
     for service in SERVICES:
         database = database_of(service)
         seen = bus_store.load_snapshot(database)
+        # A worker's heartbeat lists the handlers that have "stopped" after too many failures, and
+        # those that are "held": retrying an event. Either kind may be far behind.
         beats = list(database[kernel.HEARTBEATS].find())
         if seen is None or seen["trouble"] or at - seen["at"] > UNRESPONSIVE_AFTER:
             lagging |= {handler for handler in SUBSCRIPTIONS if handler.startswith(f"{service}.")}

@@ -45,6 +45,7 @@ _SAMPLERS = [
 _FREE_TEXT = {"CONSENT_VERSION", "MEMORY_LIMIT"}
 # A setting is numeric if .env.example shows a number for it ("# NAME=5"), except the two above.
 _NUMERIC = {*re.findall(r"(?m)^# ([A-Z_]+)=\d+(?:\.\d+)?$", ENV_EXAMPLE.read_text())} - _FREE_TEXT
+# For any other setting, ``_RULES`` treats an empty value as not set.
 _EMPTY_IS_AN_ERROR = ("TIMEZONE", "WEB_WORKERS", "WEB_THREADS", "METRICS_PORT")
 
 
@@ -63,6 +64,7 @@ def _is_broker_uri(text: str) -> bool:
 
 
 # Setting -> (test, what the value must be). A test fails by raising or by returning a false value.
+# Order matters: a later entry replaces the general rule for numbers.
 _RULES: Mapping[str, tuple[Callable[[str], object], str]] = {
     **dict.fromkeys(_NUMERIC, (lambda text: float(text) >= 0, "a number, 0 or more")),
     **dict.fromkeys(_POSITIVE, (lambda text: int(text) > 0, "a whole number above 0")),
@@ -143,6 +145,7 @@ def _broken_rules() -> Iterator[tuple[str, str]]:
 
 def _reader_errors() -> Iterator[tuple[str, str]]:
     readers = [import_module(f"services.{service}.settings").read for service in SERVICES]
+    # The settings that all services share are read once, under the first service's name.
     for read in (partial(settings.read, SERVICES[0]), *readers):
         try:
             read()

@@ -11,10 +11,12 @@ from deploy import layout
 from deploy.local.discovery import STATE
 from shared.settings import DEFAULT_TIMEZONE
 
+# ``_read_s3`` unpacks these in this order.
 _S3_REQUIRED = tuple(
     f"BACKUP_S3_{part}" for part in ("ENDPOINT", "REGION", "BUCKET", "ACCESS_KEY", "SECRET_KEY")
 )
 _S3_OPTIONAL = ("BACKUP_S3_PREFIX", "BACKUP_S3_ADDRESSING")
+# Setting -> (pattern for the whole value, description for the error). An empty value is not set.
 _FORMATS = {
     "BACKUP_NIGHTLY": ("yes|no", "yes or no"),
     "BACKUP_FOLDER": ("/.*", "an absolute path"),
@@ -60,6 +62,8 @@ class BackupSettings:
     folder: Path
     zone: ZoneInfo
     is_enabled: bool = True
+    # Only the default folder is created. A missing BACKUP_FOLDER may be a disk that is not mounted,
+    # so it fails the backup.
     creates_folder: bool = False
     copy_folder: Path | None = None
     s3: S3Settings | None = None
@@ -95,6 +99,8 @@ def read(values: Mapping[str, str]) -> BackupSettings:
 def backup_folder(values: Mapping[str, str]) -> Path:
     if chosen := values.get("BACKUP_FOLDER"):
         return Path(chosen)
+    # STATE is the data folder in use. On an installed server it is layout.DATA
+    # (/var/lib/kindhours), and the backups go to /var/backups/kindhours.
     return layout.BACKUPS if STATE == layout.DATA else STATE / "backups"
 
 
@@ -119,6 +125,8 @@ def find_problems(values: Mapping[str, str]) -> Iterator[tuple[str, str]]:
 
 def _read_s3(values: Mapping[str, str]) -> S3Settings:
     endpoint, region, bucket, access_key, secret_key = (values[name] for name in _S3_REQUIRED)
+    # A bucket's name can be put in front of "s3.example.com", but not of "10.0.0.5" or "minio".
+    # Those get it in the path by default.
     has_domain = re.search(r"\.[a-z][a-z0-9-]*$", urlsplit(endpoint).hostname or "")
     addressing = values.get("BACKUP_S3_ADDRESSING") or ("virtual" if has_domain else "path")
     prefix = (values.get("BACKUP_S3_PREFIX") or "kindhours").rstrip("/") + "/"

@@ -1,4 +1,18 @@
-"""``kindhours import``: import a spreadsheet through the HTTP API of a running stack."""
+"""``kindhours import``: import a spreadsheet through the HTTP API of a running stack.
+
+An upload starts a job on the server. Its JSON has these keys, with texts under "zh" and "en":
+
+state        "waiting" or "writing", then "done", "failed", or "refused" if the file needs fixing
+accepted     the number of valid rows; ``repeated``, ``refused`` and ``skipped`` count the others
+questions    what the import asks instead of guessing, such as the year of the dates
+proposals    questions for which it has assumed the first option
+unconfirmed  true if --strict stopped the import, because proposals are unanswered
+mistakes     the errors in rows
+left_out     notes on what was not read, such as hidden rows and totals
+summary      the totals of an import of hours
+
+A mapping is a file of corrections and answers that is uploaded with the spreadsheet.
+"""
 
 import json
 import time
@@ -25,6 +39,7 @@ from shared.language.english import agree
 from shared.outgoing import http
 from shared.outgoing.faults import find_fault
 
+# These take the same options. "hours" also needs --source.
 _PLAIN_KINDS = (
     "volunteers",
     "activities",
@@ -129,6 +144,7 @@ def _build_import_command(kind: str) -> click.Command:
         **options: str | bool,
     ) -> None:
         client.sign_in()
+        # The remaining options are sent as form fields of the same name. Unset flags are left out.
         form = {name: "true" if v is True else v for name, v in options.items() if v is not False}
         form["organisation_id"] = organisation or client.organisation()
         rules = mapping.read_bytes() if mapping else None
@@ -156,6 +172,7 @@ def _import_with_answers(
         except QuestionsOpen as error:
             refusal = error
         questions = refusal.questions if refusal else job.get("questions", [])
+        # Ask only while nothing is imported. Otherwise there are no answers, which ends the loop.
         is_unwritten = refusal or job["state"] == "refused" or job["dry_run"]
         asks = is_unwritten and import_questions.is_interactive()
         answers = import_questions.ask_questions(questions if asks else [], client.language)
@@ -368,7 +385,11 @@ class Client:
         return record
 
     def _poll(self, path: str, field: str, *running: str) -> Iterator[dict[str, Any]]:
-        """Yield a record until it stops running. Gives up after a minute without a change."""
+        """Yield a record until it stops running. Gives up after a minute without a change.
+
+        It is running while ``record[field]`` is one of ``running``. The finished record is always
+        yielded last, so callers can use their loop variable afterwards.
+        """
         seen = None
         deadline = 0.0
         while (record := self.json("GET", path))[field] in running:

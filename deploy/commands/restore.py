@@ -3,6 +3,13 @@
 A restore loads the databases and deletes the services' queues. ``migrate`` recreates the queues and
 replays recent events into them. Once the services have processed those, the data is verified. The
 target is the local stack, external servers (with ``MONGO_URI``), or a rehearsal's temporary stack.
+
+The old server may still be running, so a restored copy is "held": it sends no messages until it is
+confirmed as live. ``pause_endpoints`` likewise pauses its webhooks.
+
+STATE is the local data folder, which is ``layout.DATA`` on an installed server. SERVICE is the
+service whose database also holds the status of backups and checks. A backup's ``parts`` are
+streamed from the file, and can be read only once.
 """
 
 import os
@@ -168,7 +175,11 @@ def _is_verified_later(when: str | None, manifest: Manifest) -> bool:
 
 
 def _read_secrets(file: BinaryIO, backup: BinaryIO) -> tuple[dict[str, str], Header | None]:
-    """Return the file's secrets, and the backup's first line if it was read to unseal them."""
+    """Return the file's secrets, and the backup's first line if it was read to unseal them.
+
+    A "sealed" file is an administrator's encrypted download. The backup may be standard input,
+    which cannot be rewound, so the caller must pass the header on to ``decrypt_blocks``.
+    """
     content = file.read(MAX_BYTES)
     if not is_sealed(content):
         return parse_secrets(content), None
@@ -236,7 +247,9 @@ def _restore_local(
                 require_empty(client)  # no data may still need the earlier secrets
                 secret_store.adopt(STATE, new_secrets)
             _load_databases(mongo_uri, stack.run.amqp_uri, manifest, parts, console)
-            if status.load(client[f"kindhours_{SERVICE}"]):  # only an office runs `watch`
+            # A stored backup status shows that this is a real office's data, as a trial does not
+            # run `watch`. The marker keeps `kindhours run` from treating the folder as a trial.
+            if status.load(client[f"kindhours_{SERVICE}"]):
                 mark_own_office(STATE)
         finish_loading(mongo_uri)
 
@@ -311,6 +324,7 @@ def _drain_and_verify(
 ) -> bool:
     """Return whether no fault was found. With ``defer``, only account deletions are checked."""
     databases = open_databases(mongo_uri)
+    # Inbox messages expire, so the check expects none for events before the oldest one.
     since = oldest_message(databases.notifications)
     try:
         with phase(console, "processing replayed events") as on_progress:
@@ -326,6 +340,7 @@ def _drain_and_verify(
             console.print(f"✗ {finding}", soft_wrap=True, markup=False)
         console.print(_DEFERRED, soft_wrap=True)
         return not findings
+    # If every check passes (``exact``), later checks of changes can start from this point.
     target = take_checkpoint(databases, system_clock(), None)
     with phase(console, "verifying"):
         verdict = verify_with_retries(databases, amqp_uri, Evidence(since=since))

@@ -1,4 +1,10 @@
-"""``kindhours run``: run the whole stack on this machine until Ctrl-C."""
+"""``kindhours run``: run the whole stack on this machine until Ctrl-C.
+
+The data folder, STATE, holds either a trial or an "own office", which is an installation for real
+use. A trial has trial accounts and, by default, the "example": a fictional county's data. An own
+office gets its administrator from a one-time link (--setup) or from FIRST_OFFICE, and a marker file
+identifies it on later starts. Only an own office runs the "watcher", ``kindhours watch``.
+"""
 
 import os
 import signal
@@ -95,8 +101,11 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
     example_setup = ExampleLifecycle(STATE, wanted=with_example, at=at)
 
     def prepare() -> Mapping[str, str]:
+        """Return further settings. ``stack.start`` calls this, so ``stack`` exists by then."""
         _claim_folder(is_own=is_own, setup=setup)
         settings = example_setup.prepare()
+        # This start builds the example. Meanwhile visitors see a waiting page, and the
+        # notifications worker (LATE_WORKERS) stays stopped.
         if example_setup.is_pending:
             stack.keep_visitors_waiting(partial(_show_early_url, console))
             stack.postpone_workers(*LATE_WORKERS)
@@ -110,6 +119,8 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
         creates_example = with_example and not holds_data(STATE)
         with _show_progress(console, stack) as update_status:
             stack.start()
+            # If the example was just removed, put the user's own records back. This must come
+            # before any account is created.
             example_setup.restore(stack)
             sign_ins = ensure_initial_accounts(stack) if office or not is_own else []
             link = None if sign_ins else new_setup_link(stack)
@@ -118,6 +129,7 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
             stack.admit_visitors()
         if is_own and watch:
             stack.start_watcher()
+        # Until now, a signal aborted the start with exit code 130. From now on it is a normal stop.
         _on_shutdown(lambda *_: stop_requested.set())
         _report_migration(console)
         _report_port_in_use(console, stack)
@@ -150,6 +162,7 @@ def _claim_folder(*, is_own: bool, setup: bool) -> None:
 
 
 def _wait_for_stop(stop_requested: threading.Event, stack: Stack, *, has_watcher: bool) -> None:
+    """Block until a shutdown signal. Without a watcher, record the services' faults meanwhile."""
     if has_watcher:
         stop_requested.wait()
     else:

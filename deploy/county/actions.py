@@ -1,6 +1,11 @@
 """The steps that every fictional county takes, from adding organisations to correcting hours.
 
 Each takes the acting user first, and raises RequestFailed if the step is refused.
+
+Requests and results are the JSON of the public API. A write has an idempotency key made from its
+user, path and body, so repeating an identical step only returns the first response. ``keyed=False``
+sends no key. An entry or roll call has an outcome for each row, where "repeated" means that it was
+already recorded.
 """
 
 import io
@@ -123,7 +128,11 @@ def roll_call(
 
 
 def list_credits(volunteer: User) -> list[JsonDict]:
-    """Return the volunteer's credits that have not been reversed, latest first."""
+    """Return the volunteer's credits that have not been reversed, latest first.
+
+    A credit is a ledger entry that adds hours. A reversal names its ``journal_id`` in ``reverses``.
+    Only the first page of the statement is read.
+    """
     entries = volunteer.get("hours/me/statement")["items"]
     reversed_ids = {entry["reverses"] for entry in entries}
     valid = (entry for entry in entries if entry["journal_id"] not in reversed_ids)

@@ -18,6 +18,7 @@ from shared.json_types import JsonDict
 
 _SAMPLE_ROWS = 8
 _MEBIBYTE = 1024 * 1024
+# The operations whose tallies in ``county.log.counts`` go into the report under the same name.
 _COUNTED = ("back_entries", "corrections", "objections", "redemptions", "superseded")
 _LABELS = {
     "sessions": "举办场次 · sessions held",
@@ -52,6 +53,7 @@ def print_results(county: DemoCounty, console: Console) -> JsonDict:
 
 
 def _totals(county: DemoCounty) -> JsonDict:
+    """Return {items, total}: the attendances and minutes of each organisation, and their sum."""
     now = county.clock.now()
     months = f"from={county.first_day:%Y-%m}&to={now:%Y-%m}"
     scope = f"organisation_id={county.organisation_id}&by=organisation"
@@ -126,9 +128,17 @@ def _statuses(databases: Databases) -> dict[str, int]:
 def figures(
     county: DemoCounty, verdict: Verdict, sums: JsonDict, memory: list[JsonDict]
 ) -> JsonDict:
-    """Collect all of the demo's figures except its wall time."""
+    """Collect all of the demo's figures except its wall time.
+
+    ``sums`` comes from ``print_results``, and ``memory`` from ``measure_memory``. ``exact`` means
+    that no check found a fault. ``repeated`` counts the requests that the demo sent twice on
+    purpose, and ``tries_again`` the client's retries. ``journals`` counts the ledger's
+    transactions, without the hash-chain blocks in the same collection.
+    """
     log = county.log
     findings = [str(finding) for finding in verdict.findings]
+    # A finding starts with the number of its invariant. The demo checks I10 itself: a request that
+    # is sent twice must get the same response.
     findings += [f"I10 {mismatch}" for mismatch in log.contradictions]
     return {
         "exact": not findings,

@@ -17,7 +17,10 @@ SECURITY = "docs/operate/security.md"
 
 _TEST = re.compile(r"`(?:tests/)?([\w/]+\.py)::(\w+)`")
 _PATH = re.compile(r"`([\w/.]+)`")
+# Captures the article, code and tests of "| 685, 7 | requirement | `code` | `tests` |". The
+# lookahead skips the table's heading and its rule.
 _LAW_ROW = re.compile(r"^\| (?!article |--- )([^|]+) \|[^|]*\| ([^|]+) \| ([^|]+) \|$", re.M)
+# Captures the first and last cell of "| 6.2.1–5, 6.2.8 | passwords | `tests` |".
 _SECURITY_ROW = re.compile(r"^\| (\d[^|]*) \| [^|]+ \| ([^|]+) \|$", re.M)
 # Matches a requirement or a range of them: "6.2.1", "6.2.1–4" or "10.1.1–10.7.3".
 _RANGE = re.compile(r"(\d+)\.(\d+)\.(\d+)(?:–(?:(\d+)\.\d+\.)?(\d+))?")
@@ -29,6 +32,7 @@ _ARTICLES = {
 }
 # The number of level 1 and 2 requirements in each section of ASVS 5.0.0; they come first in it.
 # OAuth (10) and WebRTC (17) are assessed by whole ranges.
+# The key is the chapter: 9: (3, 4) stands for 9.1.1 to 9.1.3 and 9.2.1 to 9.2.4.
 _SECTIONS = {
     1: (2, 9, 11, 3, 2), 2: (3, 3, 4, 1), 3: (0, 2, 4, 6, 5, 0, 2), 4: (3, 1, 2, 4),
     5: (1, 3, 2, 3),
@@ -63,6 +67,8 @@ def security_problems(page: str) -> Iterator[str]:
         excused = evidence.startswith(("not applicable", "not yet, because "))
         yield from _test_problems(requirements, evidence, required=not excused)
         for chapter, section, first, last_chapter, last in _RANGE.findall(requirements):
+            # A range written in full, such as 10.1.1–10.7.3, is for the chapters that _SECTIONS
+            # leaves out, so it lists nothing.
             if not last_chapter:
                 numbers = range(int(first), int(last or first) + 1)
                 listed += (f"{chapter}.{section}.{number}" for number in numbers)

@@ -22,14 +22,19 @@ ROOT = Path(__file__).resolve().parents[2]
 HOME = {"en": "docs/README.md", "zh": "docs/README.zh.md"}
 LANGUAGE_NAMES = {"en": "English", "zh": "中文"}
 
+# Captures "a.md" in "[text](a.md#part)". A URL has a colon, and does not match.
 _LINK = re.compile(r"\]\(([^)\s#:]+)[)#]")
+# Captures the title and the path in "- [Title](page.md)".
 _ENTRY = re.compile(r"- \[([^\]]+)\]\(([^)]+\.md)\)")
+# Matches a page's own language switch: "**English** · [中文](page.zh.md)".
 _LANGUAGE_LINE = re.compile(r"^(?:[*\[]+(?:English|中文)(?:\*\*|\]\(\S+\))(?: · )?)+$", re.M)
+# Captures the terms at the start of a table row, which "、" separates.
 _GLOSSARY_TERMS = re.compile(r"^\| \[?([\w、]+)", re.M)
 _LIST_ITEM = re.compile(r"(?:-|\d+\.) ")
 # Finds "for(let j=i+1;j<" in the theme's minified search script; on_post_build makes it "<=".
 _WORD_END_LOOP = re.compile(r"(new Uint16Array.{30,60}?for\(let (\w+)=\w+\+1;\2)<(?!=)")
 
+# MkDocs' ``nav``: each item is a path, {title: path} or {title: [items]}.
 NavItems = list[dict[str, Any] | str]
 
 
@@ -50,6 +55,7 @@ def on_config(config: MkDocsConfig) -> None:
 
 def on_files(files: Files, config: MkDocsConfig) -> Files:
     """Address the manual's files by their repository paths, and add the files they link to."""
+    # Files from outside docs/, such as the theme's, are kept as they are.
     published = {file.src_uri: file for file in files if file.src_dir != config.docs_dir}
     pending = [f"docs/{file.src_uri}" for file in files if file.src_dir == config.docs_dir]
     while pending:
@@ -77,7 +83,9 @@ def on_page_context(
     """Show the navigation and the theme's labels in the page's language."""
     path = page.file.src_uri
     language = _language(path)
-    half = len(nav.items) // 2  # on_config lists the English sections, then the Chinese ones
+    # on_config lists the English sections, then the Chinese ones. The two home pages must
+    # therefore list the same number of sections.
+    half = len(nav.items) // 2
     items = nav.items[:half] if language == "en" else nav.items[half:]
     context["nav"] = Navigation(items, nav.pages)
     config.theme["language"] = language
@@ -104,6 +112,12 @@ def on_post_build(config: MkDocsConfig) -> None:
 
 
 def _site_file(path: str, config: MkDocsConfig) -> File:
+    """Give a repository file its place on the site.
+
+    "docs/guide/README.md" becomes "guide/index.html". A file outside the manual goes under
+    "source/" and loses leading dots: "deploy/.env.example" becomes
+    "source/deploy/env.example.html".
+    """
     in_manual = path.startswith("docs/")
     is_listing = not in_manual and not path.endswith(".md")
     file = (SourceListing if is_listing else File)(path, str(ROOT), config.site_dir, False)
@@ -138,11 +152,16 @@ def _section(index: str) -> NavItems:
             items.append({line.removeprefix("## "): group})
         elif (entry := _ENTRY.match(line)) and _language(entry[2]) == _language(index):
             group.append({entry[1]: _resolve(index, entry[2])})
+    # Drop the headings under which no page is listed.
     return [item for item in items if isinstance(item, str) or all(item.values())]
 
 
 def _loosen_lists(markdown: str) -> Iterator[str]:
-    """Yield the lines with the blank lines and indents that Python-Markdown's lists need."""
+    """Yield the lines with the blank lines and indents that Python-Markdown's lists need.
+
+    It needs a blank line before a list, and four spaces before an item's further lines. Under "- ",
+    those have two spaces and get two more. ``extra_indent`` is empty outside a list.
+    """
     in_code = False
     extra_indent = ""
     previous = ""

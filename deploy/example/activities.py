@@ -1,4 +1,13 @@
-"""Run the example's programme: its history, the shift in progress and the next two weeks."""
+"""Run the example's programme: its history, the shift in progress and the next two weeks.
+
+An ``event`` here is an ``ExampleActivity``, the script for one activity, while ``activity`` and
+``shift`` are API responses. ``event.day`` counts days from today, ``unit`` is the host
+organisation's name, and the first ``absent`` people on a shift never check in. People are given by
+their keys in ``example.users``: a name, or "volunteer" for the demo volunteer's account.
+
+A ``Timeline`` collects steps, and its ``run`` moves the simulated clock to each. A sign-up's id is
+``id_from(shift id, volunteer id)``. ``keyed=False`` sends a request without an idempotency key.
+"""
 
 from collections.abc import Callable, Iterable, Sequence
 from datetime import datetime, timedelta
@@ -86,6 +95,7 @@ def simulate_history(
             _schedule_results(example, timeline, event, activity)
     _schedule_course(example, timeline, rota)
     timeline.run(example.clock, on_progress)
+    # These are from the loop's last round, so the last past activity must have somebody ``absent``.
     return shift, people[0]
 
 
@@ -103,6 +113,7 @@ def _schedule_shift(
     staying = ids
     timeline.at(start, partial(roll_call, "in", ids))
     if event.title in programme.VOLUNTEER_EVENINGS:
+        # VOLUNTEER_EVENINGS maps a title to the minutes by which she leaves early.
         early = timedelta(minutes=programme.VOLUNTEER_EVENINGS[event.title])
         timeline.at(end - early, partial(roll_call, "out", ids[-1:]))
         staying = ids[:-1]
@@ -149,6 +160,8 @@ def _schedule_course(example: ExampleCounty, timeline: Timeline, rota: Rota) -> 
     people = _sign_up(example, activity["shifts"][0], ["volunteer", *rota.take(event)])
     for lesson, shift in enumerate(activity["shifts"]):
         roll_call = partial(actions.roll_call, _organiser(example, event), shift, keyed=False)
+        # Each lesson loses one more person from the end of the list. Signing up for the first
+        # lesson has enrolled them in all.
         present = people[: len(people) - lesson]
         (start, end) = actions.times_of(shift)
         ids = [id_from(shift["shift_id"], key) for key in present]
@@ -174,6 +187,8 @@ def publish_upcoming(example: ExampleCounty, rota: Rota) -> None:
     course = programme.NEXT_COURSE
     first_lesson = _publish(example, course, _lesson_days(course))["shifts"][0]
     _sign_up(example, first_lesson, rota.take(course))
+    # The DUTY shift requires the course's qualification, so wait for a pass to be stored.
+    # ``earned`` holds a person's course results, and a ``void`` one is no pass.
     passed = {"earned": {"$elemMatch": {"activity_id": {"$exists": True}, "void": False}}}
     people = example.databases.activities["people"]
     wait_for(lambda: people.count_documents(passed) > 0, "the course qualifications")
@@ -206,7 +221,11 @@ def _organiser(example: ExampleCounty, event: ExampleActivity) -> User:
 def _fill(
     example: ExampleCounty, event: ExampleActivity, shift: JsonDict, names: Sequence[str]
 ) -> list[str]:
-    """Put volunteers on a shift and return their IDs. The cadre enters those who phoned her."""
+    """Put volunteers on a shift and return their IDs, in the order of ``names``.
+
+    The volunteers of the town WILLOW have no accounts, so its one staff member (the cadre) enters
+    them as having signed up by phone.
+    """
     if event.unit != county.WILLOW:
         return _sign_up(example, shift, names)
     ids = [example.users[name].volunteer_id for name in names]
@@ -259,6 +278,7 @@ def _build_draft(example: ExampleCounty, event: ExampleActivity, days: Sequence[
         "belongs_to": list(filter(None, belongs_to)),
         "place_id": example.places.get(event.address),
         "qualifications": [event.qualification] if event.qualification else [],
+        # A pass needs 60% of the lessons, and its qualification lasts 24 months.
         "course": {"qualification": programme.FIRST_AID, "share": 60, "months": 24}
         if is_course
         else None,

@@ -5,6 +5,10 @@ used, and the writes wait in memory. The history is stored so that a restart rep
 
 bus_seen   _id "health_alerts", history (see alert_policy), has_reached: whether the last message
            went out on any channel
+
+``AlertHistory.advance`` decides when a message is due, and returns its occasion: "fault",
+"reminder" or "all_clear". Every administrator gets it in the inbox. It is also sent over each
+"route": an email address, a phone or the WeCom group. One working route is enough.
 """
 
 from collections.abc import Callable, Sequence
@@ -94,6 +98,7 @@ class Alerter:
         if self._history is None:
             return None
         if occasion := self._history.advance([check.name for check in faults], now):
+            # A new message replaces an earlier one that is still waiting for a retry.
             self._notice = _Notice(new_id(), occasion, now)
             texts = build_texts(occasion, faults, self._url)
             self._unsaved_inbox += [
@@ -102,6 +107,7 @@ class Alerter:
             ]
             self._save()  # before sending, so that a crash cannot repeat the message
         notice = self._notice
+        # A message about a fault is not retried while nothing is failing.
         if notice and notice.due_at <= now and (faults or notice.occasion == "all_clear"):
             self._send(notice, faults, now)
         self._save()
@@ -172,6 +178,8 @@ class Alerter:
         self._notice = None if is_done else retry
 
     def _describe(self) -> Check:
+        # ``sent`` holds the times of the last day's fault messages, so this warning ends a day
+        # after the last one.
         has_failed = not self._has_reached and self._history and self._history.sent
         problem = _NOT_REACHED if has_failed else None
         if not self._contacts.routes:

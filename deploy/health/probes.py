@@ -1,4 +1,9 @@
-"""The registry of checks that ``kindhours doctor`` prints and ``kindhours watch`` records."""
+"""The registry of checks that ``kindhours doctor`` prints and ``kindhours watch`` records.
+
+A status is "ok", "warning", "failing", or "unknown" if the probe raised an error. To add a check,
+write a function that returns a status with its text, and list it in ``PROBES``. ``store.SERVICE``
+is the service whose database also holds the recorded results.
+"""
 
 import os
 import shutil
@@ -135,6 +140,8 @@ def _certificate(site: Installation) -> Finding | None:
     if url.scheme != "https" or not url.hostname:
         return None
     host = url.hostname
+    # With HTTPS_MODE, this installation serves the certificate itself, and not a proxy in front.
+    # Failing to connect is then an error, which ``_run`` reports as "unknown".
     is_own = bool(os.environ.get("HTTPS_MODE"))
     if is_own:  # behind NAT, a server cannot reach its own public address
         host = os.environ.get("HTTP_ADDRESS", "").strip("[]") or "127.0.0.1"
@@ -175,6 +182,9 @@ def _desks(site: Installation) -> Finding | None:
     """Count the rights desk members who lack the two-step verification that the baseline requires.
 
     They cannot open help requests. The check fails if a desk has nobody who can.
+
+    A rights desk (权益岗) is the group that handles an organisation's help requests, and a seat is
+    one membership of it. The baseline is an optional, stricter security setting.
     """
     seats = list_desk_seats(site.database_of("volunteers")) if read_baseline(environment()) else []
     if not (members := len({seat.volunteer_id for seat in seats if not seat.has_second_factor})):
@@ -257,6 +267,7 @@ def run_checks(site: Installation) -> list[Check]:
         recorded = [database_fault(error)]
         probes = [probe for probe in PROBES if not probe.needs_database]
     checks = [check for probe in probes if (check := _run(probe, site))]
+    # Drop the recorded result of every probe, even of one that was skipped or does not apply now.
     probed = {probe.name for probe in PROBES}
     return worst_first([*checks, *(check for check in recorded if check.name not in probed)])
 

@@ -14,7 +14,10 @@ from typing import Literal, NamedTuple
 
 from deploy.install.errors import InstallError
 
+# Labels with dots between them. None starts or ends with "-", and the last is not all digits, so a
+# mistyped address such as 10.0.0.256 does not pass as a name.
 _NAME = re.compile(r"(?:(?!-)[a-z0-9-]{1,63}(?<!-)\.)*(?!-|\d+$)[a-z0-9-]{1,63}(?<!-)")
+# Captures the host and the port of "example.org" or "https://example.org.:8443/".
 _TYPED = re.compile(r"(?:https?://)?([^:/]+?)\.?(?::([0-9]{1,5}))?/?")
 _PROBE_SECONDS = 4
 
@@ -61,6 +64,7 @@ def confirm(host: str, port: int) -> bool:
         raise InstallError(
             f"{host} has no address in DNS: add an A record with this server's public address"
         ) from None
+    # ``entry[4]`` is the socket address, which starts with the IP address.
     foreign = sorted({str(entry[4][0]) for entry in entries if not _is_own(str(entry[4][0]))})
     with _serving_token(port) as token:
         answers = {address: _ask(address, port, host, token) for address in foreign}
@@ -74,6 +78,7 @@ def confirm(host: str, port: int) -> bool:
 
 
 def _is_own(address: str) -> bool:
+    """Return whether the address is on one of this machine's interfaces, by binding to it."""
     try:
         with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET) as probe:
             probe.bind((address, 0))
@@ -103,6 +108,7 @@ def _serving_token(port: int) -> Iterator[bytes]:
 
 
 def _ask(address: str, port: int, host: str, token: bytes) -> Literal["this", "other", "none"]:
+    """Return which server answers. One that connects without sending the token is "other"."""
     connection = HTTPConnection(address, port, timeout=_PROBE_SECONDS)
     try:
         connection.connect()

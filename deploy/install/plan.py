@@ -2,6 +2,9 @@
 
 A site is served in one of four ways: behind a proxy at which HTTPS ends, over plain HTTP, with the
 operator's certificate files, or with a certificate that is obtained automatically (ACME).
+
+HTTPS_MODE is "files" or "acme" for the last two, and empty for the others. HTTP_ADDRESS and
+HTTP_PORT say where this server listens, while PUBLIC_URL is what visitors open.
 """
 
 from collections.abc import Mapping
@@ -71,6 +74,7 @@ def make(options: Options, previous: Mapping[str, str], now: datetime) -> Instal
     port = site.port or usual_port
     url = f"{scheme}://{site.host}:{port}".removesuffix(f":{usual_port}")
     settings = {"PUBLIC_URL": url, "KINDHOURS_DATA": str(layout.DATA)}
+    # Start by removing every HTTPS setting. Each way below puts back those that it needs.
     settings |= dict.fromkeys(_HTTPS_SETTINGS, "")
     is_same_site = previous.get("PUBLIC_URL") == url
     keeps_previous_way = is_same_site and _count_chosen_ways(options) == 0
@@ -104,6 +108,8 @@ def make(options: Options, previous: Mapping[str, str], now: datetime) -> Instal
         settings["HTTPS_MODE"] = "files"
         settings["HTTPS_KEY"] = str(layout.CERTIFICATE_KEY)
         settings["HTTPS_CERTIFICATE"] = str(layout.CERTIFICATE)
+        # With certificate files, port 80 only redirects to 443, so a site on another port does
+        # without it. ACME always needs port 80 for its challenge.
         files = {layout.CERTIFICATE: pair.chain, layout.CERTIFICATE_KEY: pair.key}
         return InstallPlan(
             site.host, (80, port) if port == usual_port else (port,), settings, files
@@ -142,6 +148,11 @@ def _outdated(previous: Mapping[str, str], *, is_same_site: bool) -> dict[str, s
 
 
 def _behind_proxy(text: str, port: int | None, previous: Mapping[str, str]) -> dict[str, str]:
+    """Return the settings for a proxy that connects from the address or network in ``text``.
+
+    For a proxy on this machine the server listens on loopback, and otherwise on every address. An
+    earlier HTTP_ADDRESS stays if the proxy is the same.
+    """
     try:
         proxies = ip_network(text.strip())
     except ValueError:
@@ -162,6 +173,11 @@ def _behind_proxy(text: str, port: int | None, previous: Mapping[str, str]) -> d
 def _acme(
     options: Options, site: domain.Site, previous: Mapping[str, str]
 ) -> tuple[dict[str, str], dict[Path, bytes]]:
+    """Return the ACME settings, and the contents of the files to write by path.
+
+    An empty ACME_DIRECTORY means Let's Encrypt. ACME_CA names the root certificates of a private
+    authority, and is kept only while the directory stays the same.
+    """
     directory = options.acme_directory or previous.get("ACME_DIRECTORY", "")
     if directory and not (directory.startswith("https://") and directory.isprintable()):
         raise InstallError("--acme-directory must be a URL that starts with https://")

@@ -54,12 +54,14 @@ def process(
         # wait longer than the 40 seconds between an idle worker's counts of its outboxes.
         parameters["wiredTigerFileHandleCloseMinimum"] = "100"
         parameters["wiredTigerFileHandleCloseIdleTime"] = str(_IDLE_FILE_SECONDS)
-        # A changed interval applies only after the current one has passed, and a first migration
-        # can end within the usual ten seconds. ``closing_files_at_once`` sets those afterwards.
+        # Look for idle files every second from the start. ``closing_files_at_once`` needs that, but
+        # cannot switch to it in time: a new interval applies only after the current one has passed,
+        # and a first migration may be over by then. It sets the usual ten seconds when it ends.
         parameters["wiredTigerFileHandleCloseScanInterval"] = "1"
     if not expire:
         parameters["ttlMonitorEnabled"] = "false"
     program = programs.folder("mongodb", version) / "bin" / "mongod"
+    # The script runs mongod and removes user data from its log.
     command: list[str | Path] = ["bash", _SCRIPTS / "redacted.sh", program]
     command += ["--dbpath", data, "--port", str(port), "--slowOpSampleRate", "0"]
     command += ["--bind_ip", "127.0.0.1", "--nounixsocket", "--replSet", REPLICA_SET]
@@ -73,6 +75,7 @@ def process(
     # write the same index pages over and over. The journal keeps changes durable either way.
     engine += ",eviction_dirty_target=40,eviction_dirty_trigger=60"
     if small:
+        # These are percentages of the cache. This second eviction_dirty_target replaces the first.
         engine += ",eviction_target=20,eviction_dirty_target=15"
         engine += ",eviction_updates_target=8,eviction_updates_trigger=30"
     if version == programs.VERSIONS["mongodb"]:  # earlier ones only upgrade the data
@@ -155,6 +158,8 @@ def make_ready(
     """
     with connect_direct(port) as client:
         wait_until(lambda: _initiate_replica_set(client, port, durable), server)
+        # A server that has moved to another port does not find itself in its stored replica set,
+        # and would never become primary.
         if not _is_primary(client):
             _update_port(port, root)
         wait_until(lambda: _is_primary(client), server)

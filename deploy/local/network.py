@@ -66,6 +66,7 @@ class Network:
         """nginx's addresses. They always cover loopback, which operator commands use."""
         if self.address in (LOOPBACK, EVERY_ADDRESS):
             return (self.address,)
+        # "::" covers only IPv6, so every IPv4 address is added to it.
         return (EVERY_ADDRESS if self.address == "::" else LOOPBACK, self.address)
 
 
@@ -79,6 +80,7 @@ def read(values: Mapping[str, str], *, lan: bool = False) -> Network:
     port = read_port(values)
     url = _read_public_url(values)
     if values.get("HTTPS_MODE"):
+        # Caddy listens on HTTP_ADDRESS, and nginx stays on loopback behind it. ``lan`` is ignored.
         return Network(port=port, public_url=url, https=_read_https(values, url, address))
     address = address or (EVERY_ADDRESS if lan else LOOPBACK)
     parsed = ipaddress.ip_address(address)

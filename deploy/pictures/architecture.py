@@ -1,6 +1,10 @@
 """Draw the architecture diagram: the services, their connections and a check-out's path.
 
 It is 380 units wide with 12-unit text, so that a phone shows it unscaled.
+
+The rows follow SERVICES: volunteers (0), activities (1), hours (2), notifications (3) and registers
+(4). ``_service`` and ``_check_out_arrows`` use these numbers, and the six arrows match
+``labels.steps``. A ``kind`` is a CSS class of ``_STYLE``, where "road" is a check-out's red arrow.
 """
 
 from collections.abc import Iterator

@@ -6,6 +6,11 @@ one attendance, in order. A back-entry records hours afterwards, without a check
 An interval is an attendance's check-in and check-out; a correction raises its ``revision``. Merging
 duplicate profiles moves journals to another volunteer, so both sides are compared ``by_origin``:
 under the volunteer for whom they were first written. ``merged_ids`` marks a merge's journals.
+
+A check yields one message for each fault. ``merge_join`` pairs two streams that must be sorted by
+key, and yields (key, left, right) with None for a missing side. Here the key is a volunteer's id,
+and each side is a dict by attendance id. The "active" credit is a chain's last journal, unless that
+is a reversal.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Set
@@ -43,6 +48,8 @@ def check_attendances_credited(
     reversed; if it is empty, any reversal is accepted.
     """
     missing = set(acknowledged)
+    # The revision, by attendance id, that waits uncredited until staff confirm who the volunteer
+    # is.
     held = unidentified_attendances(databases)
     for _, intervals, chains in merge_join(
         _intervals(databases), journals(databases, by_origin=True)
@@ -125,6 +132,7 @@ def _find_unsupported_credits(
         if any(journal["attendance_revision"] > interval["revision"] for journal in chain):
             yield f"attendance {attendance_id} is credited in a revision it never had"
         credit = active_credit(chain)
+        # A credit of an older revision is reported by ``check_attendances_credited``.
         if credit and credit["attendance_revision"] == interval["revision"]:
             yield from _differences(credit, interval)
 

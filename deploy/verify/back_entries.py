@@ -1,7 +1,12 @@
 """Check that each back-entry has proof, and a submitter and approver other than the volunteer.
 
-A back-entry records hours afterwards for a volunteer who did not check in. A step that is
-marked as decided alone needs no other person.
+A back-entry records hours afterwards for a volunteer who did not check in. An office of one may
+do without the other person: ``decided_alone`` on the entry lets the volunteer submit it herself,
+and on its ``decision`` lets the submitter or the volunteer approve it.
+
+A ``chain`` is the ledger transactions (journals) of one back-entry, in order. The first has
+``evidence``, a copy of who submitted and approved which proof. ORIGIN is the volunteer for whom a
+record was written, before any merge of duplicate profiles.
 """
 
 from collections.abc import Iterator, Mapping
@@ -79,6 +84,7 @@ def find_back_entry_fault(
         return "its submitter or approver differs from the back-entry"
     if not (proof := entry["proof"]) or evidence.get("proof_sha256") != proof["sha256"]:
         return "the back-entry has no proof, or not the approved proof"
+    # A proof with ``text`` is a written statement, and has no file. A "sealed" file is encrypted.
     if "text" not in proof:
         file = files.get(str(proof.get("file_id")))
         if file is None or file["metadata"]["sha256"] != proof["sha256"]:
@@ -91,6 +97,7 @@ def find_back_entry_fault(
 
 def _find_mismatch(chain: list[Document], entry: Document) -> str | None:
     credit = active_credit(chain)
+    # The entry was reversed, so no credit is left to compare.
     if not credit:
         return None
     if credit.get("checked_in_by") != BACK_ENTRY:

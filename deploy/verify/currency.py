@@ -6,6 +6,15 @@ double-entry transaction between wallets (stored as "purses"). ``verifier`` list
 A "credit" here is a journal of the hours ledger. An earning names its credit in ``refers`` and has
 the id earn:<credit id>. It moves minutes to the volunteer from the organisation's "minted:" wallet,
 which may therefore be negative.
+
+A journal's ``lines`` are {purse, minutes}, with positive minutes going into the wallet. A credit
+has two lines: the volunteer's account, then the organisation's "issued:" account. A credit that a
+merge of duplicate profiles moved names the first profile in ``merged_from``, and the original
+credit in ``continues``.
+
+``databases.scope`` may limit a check to what has changed. Its ids are None if everything is
+checked, and ``among`` then gives an empty filter. ``merge_join`` pairs two streams that must be
+sorted by key, and yields (key, left, right) with None for a missing side.
 """
 
 from collections import Counter
@@ -20,7 +29,9 @@ from deploy.verify.scope import among
 
 _SUMS = ("minutes", "journals", "earned", "received", "spent")
 _EARNED = ("earn", "earn_reversal")
+# "give_back" refunds a cancelled reward. "carry" brings in a balance from another system.
 _RETURNING = ("give_back", "carry_reversal")
+# Like "earn_reversal", these may leave the wallet that they take from below zero.
 _OVERDRAWING = ("merge", "carry", "carry_reversal")
 _BATCH_SIZE = 2_000
 
@@ -35,6 +46,10 @@ def check_earnings(databases: Databases) -> Iterator[str]:
 
 
 def _credits(databases: Databases) -> Iterator[tuple[str, Document]]:
+    """Yield (id, journal) for the hours that can earn, in id order.
+
+    Those are ordinary credits, and imported hours whose ``earning_id`` is their own id.
+    """
     projection = dict.fromkeys(("kind", "volunteer_id", "merged_from", "continues", "lines"), 1)
     new = among("_id", databases.scope.currency_ids)
     ids = databases.hours["currency_journals"].distinct("refers", new) if new else None
@@ -142,6 +157,10 @@ def _journal_totals(databases: Databases) -> Iterator[tuple[str, Counter[str]]]:
 
 
 def _sums(group: Iterator[Document]) -> Counter[str]:
+    """Recount one wallet's _SUMS from its rows, of which there is one per kind and direction.
+
+    The extra key "reversals" is only a flag: if it is not zero, the wallet may be overdrawn.
+    """
     totals: Counter[str] = Counter()
     for row in group:
         kind = row["_id"]["kind"]

@@ -3,6 +3,10 @@
 A group is one volunteer's rows in one import. A chain is the journals of one row, in order.
 A journal is one ledger transaction. Credits and reversals alternate, so ``chain[::2]`` is the
 credits. A credit is "withheld" if a merge of duplicate profiles moved it with zero minutes.
+
+A group's id is "<import id>:<volunteer id>", with the volunteer from before any merge (ORIGIN). A
+row's ``key`` identifies it, and its journals' ids end in -000, -001 and so on. ``merge_join`` pairs
+two streams that must be sorted by key, and yields (key, left, right) with None for a missing side.
 """
 
 from collections.abc import Iterator
@@ -30,6 +34,7 @@ def check_imports_posted(databases: Databases) -> Iterator[str]:
     for key, group, chains in merge_join(_groups(databases), _chains(databases, "kind")):
         if group is None:
             continue
+        # The comparison is the index into ("import", "import_reversal").
         expected = IMPORTED_KINDS[group["status"] == "reversed"]
         for row in group["rows"]:
             chain = (chains or {}).get(row["key"])
@@ -40,6 +45,7 @@ def check_imports_posted(databases: Databases) -> Iterator[str]:
 @check("I2")
 def check_imports_counted_once(databases: Databases) -> Iterator[str]:
     """Check that no volunteer holds the same row twice."""
+    # The first line is the volunteer's: 1 for a credit, -1 for a reversal, and 0 if withheld.
     sign = {"$cmp": [{"$first": "$lines.minutes"}, 0]}
     pipeline: list[Document] = [
         {"$match": IMPORTED | databases.scope.imported_journals},
@@ -72,6 +78,9 @@ def _find_fault(credit: Document, row: Document | None, group: Document | None) 
     is_changed = any(credit[name] != row[name] for name in _COPIED_FIELDS)
     if is_changed or not (is_withheld or minutes_of(credit) == row["minutes"]):
         return "differs from the approved row"
+    # Neither the submitter nor the holder may approve, except in an office of one
+    # (``decided_alone``). A withheld credit gives its new holder nothing, so she may be the
+    # approver.
     interested = {
         credit["submitted_by"],
         group["volunteer_id"] if is_withheld else credit["volunteer_id"],
@@ -79,6 +88,7 @@ def _find_fault(credit: Document, row: Document | None, group: Document | None) 
     is_involved = credit["approved_by"] in interested and not group.get("decided_alone")
     if credit["approved_by"] != group["approved_by"] or is_involved:
         return "was not approved by a second person"
+    # After a merge, any of the profiles in ``merged_ids`` may hold the credit.
     if credit["volunteer_id"] not in credit.get("merged_ids", [group["volunteer_id"]]):
         return "is credited to another volunteer"
     return None

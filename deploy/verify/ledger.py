@@ -3,6 +3,14 @@
 A journal is one double-entry transaction: a credit of hours or its reversal. It moves minutes
 between an organisation's ``issued:`` account and a volunteer's account. A chain is the journals of
 one attendance, in order. ``verifier`` lists the invariants.
+
+A journal has two ``lines`` of {account, minutes}: the volunteer's, then the issuer's. ``journals``
+yields (volunteer id, chains by attendance id), without imported hours. The "active" credit is a
+chain's last journal, unless that is a reversal.
+
+``databases.scope`` may limit a check to what has changed. Its ids are None if everything is
+checked, and ``among`` then gives an empty filter. ``merge_join`` pairs two streams that must be
+sorted by key, and yields (key, left, right) with None for a missing side.
 """
 
 from collections import Counter, defaultdict
@@ -26,6 +34,8 @@ from deploy.verify.scope import among
 
 _ACCOUNT_FIELDS = ("minutes", "back_minutes", "imported_minutes", "journals", "attendances")
 _HAS_FULL_DATE = {"$regexMatch": {"input": "$date", "regex": r"^\d{4}-\d\d-\d\d$"}}
+# An imported row is no attendance if it has only a month or a year, or is ``supplementary``:
+# honorary hours that add to another row's attendance.
 _IMPORTED_ATTENDANCES = {
     "$cond": {
         "if": {"$and": [_HAS_FULL_DATE, {"$not": "$supplementary"}]},
@@ -39,6 +49,8 @@ _IMPORTED_ATTENDANCES = {
 @check("I2")
 def check_no_double_counting(databases: Databases) -> Iterator[str]:
     """Check that no minute is credited twice through duplicate events, intervals or overlaps."""
+    # Merging duplicate profiles splits a chain between volunteers, and ``by_origin`` reunites it.
+    # Overlaps are then checked under the volunteer who holds the hours now.
     for _, chains in journals(databases, by_origin=True):
         for attendance_id, chain in chains.items():
             if fault := find_sequence_fault(attendance_id, chain):
@@ -81,7 +93,11 @@ def _same_interval_twice(volunteer_id: str, active_credits: Iterable[Document]) 
 
 
 def _find_overlaps(volunteer_id: str, active_credits: Iterable[Document]) -> Iterator[str]:
-    """Yield a fault where overlapping credits add up to more than the time they cover."""
+    """Yield a fault where overlapping credits add up to more than the time they cover.
+
+    Credits for 9:00 to 11:00 and 10:00 to 12:00 may have 180 minutes together. ``begin`` and
+    ``end`` span the current run of overlapping credits.
+    """
     begin = end = None
     counted = 0
     windows = (
@@ -147,6 +163,8 @@ def check_balances(databases: Databases) -> Iterator[str]:
         _accounts(databases, "volunteer"), ((row[0], row[1:]) for row in both_kinds)
     ):
         chains, imported = posted or (None, None)
+        # In a partial check, ``issued`` is already complete, so this side of the count is
+        # discarded.
         own = _recount_totals(chains or {}, issued if is_whole else defaultdict(Counter))
         own.update(imported or {})
         yield from _differences(f"volunteer:{volunteer_id}", account, own)
@@ -190,7 +208,11 @@ def _accounts(databases: Databases, kind: str) -> Iterator[tuple[str, Document]]
 
 
 def _recount_totals(chains: Chains, issued: defaultdict[str, Counter[str]]) -> Counter[str]:
-    """Return a volunteer's totals, and add the organisations' side to ``issued``."""
+    """Return a volunteer's totals, and add the organisations' side to ``issued``.
+
+    Several check-ins to one shift on one day are one attendance. ``back_minutes`` is the part of
+    the minutes that was entered afterwards, without a check-in.
+    """
     own: Counter[str] = Counter()
     attended = set()
     for chain in chains.values():

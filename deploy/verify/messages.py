@@ -5,6 +5,10 @@ volunteer's inbox, and its ``kind`` is its event's type without the service's na
 
 A merge joins two profiles of one person and can be undone. What it moves names the original profile
 in ``merged_from``, and the ledger events that it causes have ``merged_ids``.
+
+With a ``checkpoint``, ``databases.scope`` covers only what has changed since then. Otherwise its
+ids are None, and ``among`` gives an empty filter. ``merge_join`` pairs two streams that must be
+sorted by key, and yields (key, left, right) with None for a missing side.
 """
 
 from collections.abc import Iterator
@@ -58,7 +62,11 @@ def check_inboxes(databases: Databases, since: datetime | None = None) -> Iterat
     since = max(filter(None, starts), default=None)
     expected = 0
     for events in _in_batches(_notified_events(databases, since, closed)):
+        # Events of TRANSIENT_TYPES are later deleted from the history, so neither they nor their
+        # messages are counted.
         expected += sum(event["type"] not in TRANSIENT_TYPES for event in events)
+        # If one of two merged profiles is closed, the message may exist but is not required.
+        # ``expected`` is therefore only an upper limit.
         certain = [event for event in events if _recipients(event).isdisjoint(closed)]
         yield from _find_message_faults(certain, databases.notifications)
     stored = databases.notifications["messages"].count_documents(
@@ -99,6 +107,7 @@ def _notified_events(
 
 def _from_checkpoint(at: datetime) -> Document:
     """Return a filter for the messages of the events that ``published_events`` yields."""
+    # An event's id starts with its time, except for UNDATED types, which are always read in full.
     undated = [name.split(".", 1)[1] for name in outbox.UNDATED]
     return {"$nor": [{"event_id": {"$lt": outbox.first_id_at(at)}, "kind": {"$nin": undated}}]}
 
@@ -122,10 +131,11 @@ def check_sign_up_events(databases: Databases) -> Iterator[str]:
     stored = ((row["_id"], row) for row in rows.sort("_id", ASCENDING))
     for key, published, row in merge_join(iter(sorted(last.items())), stored):
         revision = row and row["revision"]
-        # Up to 0.4, a back-entry raised the revision without an event,
+        # Up to release 0.4, a back-entry raised the revision without an event, so such a sign-up
+        # may be ahead of its last event. ``marks`` are its roster flags.
         has_entry = key in shared or (row and BACK_ENTRY in row.get("marks", ()))
         entered = row and has_entry and row["revision"] >= (published or 0)
-        # and the later lessons of a course stayed at revision 0.
+        # Revision 0 needs no event: up to 0.4, the later lessons of a course stayed there.
         if (published or 0) != revision and not entered and key not in rewritten:
             yield f"sign-up {key} is at revision {revision}, {published} was published last"
 
@@ -138,9 +148,12 @@ def _find_merged_back_entries(databases: Databases) -> set[str]:
     merged = databases.volunteers["people"].find(
         {"merge_targets.0": {"$exists": True}}, ["merge_targets"]
     )
+    # ``merge_targets`` lists every profile that this one was ever merged into. Those and the
+    # profile itself are the ``holders``, which may have its sign-ups.
     holders = {person["_id"]: Merge.from_person(person).holders for person in merged}
     involved = list({key for keys in holders.values() for key in keys})
     entries = databases.hours["journals"].find(
+        # ``volume`` is the month under which a journal is indexed, or 0 for imported hours.
         {"volume": {"$gt": 0}, "volunteer_id": {"$in": involved}, "checked_in_by": BACK_ENTRY},
         {"shift_id": 1, "origin": ORIGIN},
     )
@@ -189,6 +202,8 @@ def check_organisation_totals(databases: Databases) -> Iterator[str]:
             {"$group": {"_id": "$organisation_id", "minutes": {"$sum": "$minutes"}}},
         ]
     )
+    # An organisation's accounts give the minutes, so they are negative. A journal's first line,
+    # summed above, is the volunteer's side.
     totals = {row["_id"]: -row["minutes"] for row in accounts}
     for key in sorted(credited.keys() | totals.keys()):
         if credited.get(key, 0) != totals.get(key, 0):

@@ -3,7 +3,11 @@
 Records are streamed one volunteer at a time, so memory use does not grow with the ledger.
 
 A journal is one ledger transaction: a credit of hours or its reversal. A chain is the journals of
-one attendance, in order.
+one attendance, in order. Their ids are "<attendance id>-000", "-001" and so on. A journal has two
+``lines`` of {account, minutes}: the volunteer's, then the organisation's.
+
+A scope limits the readers to what has changed since its ``checkpoint``, the point up to which the
+data is verified. Without a checkpoint, its filters are empty and everything is read.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -41,7 +45,11 @@ IMPORTED = {"kind": {"$in": list(IMPORTED_KINDS)}}
 """A filter for the journals of imported hours, which have no attendance."""
 _BATCH = 2_000
 _MESSAGE_SPAN = timedelta(days=1)
-"""A message has the id of its first event, and holds later ones if its relay was delayed."""
+"""How long before a checkpoint the reading of a history starts.
+
+Events are stored in batches under the first one's id, so an earlier batch can hold later events.
+"""
+# The only fields that ``journals`` reads. Add a field here before using it in a check.
 _JOURNAL_FIELDS = (
     "attendance_id",
     "attendance_revision",
@@ -120,6 +128,7 @@ def published_events(databases: Databases, types: Iterable[str]) -> Iterator[Eve
     wanted = list(types)
     for service in SERVICES:
         own = [kind for kind in wanted if kind.startswith(f"{service}.")]
+        # An event's id starts with its time, except for UNDATED types, which are read in full.
         if undated := [kind for kind in own if checkpoint is None or kind in outbox.UNDATED]:
             yield from outbox.history(databases.of(service), undated)
         if checkpoint and (dated := [kind for kind in own if kind not in undated]):
@@ -175,7 +184,7 @@ def minutes_of(journal: Document) -> int:
 
 
 EARNS_HOURS: Document = {"gives": {"$in": [None, "service"]}}
-"""A filter for sign-ups whose role earns hours."""
+"""A filter for sign-ups whose role earns hours. A missing ``gives`` means "service"."""
 
 
 def attendances(databases: Databases) -> Iterator[tuple[str, dict[str, Document]]]:

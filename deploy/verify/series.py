@@ -12,6 +12,9 @@ sheet     the sums of the sessions and courses held in a year or a month
 subject   the ledger's amounts for one year of a volunteer, an activity or an organisation
 
 Places and the ids of series, sheets and subjects start with their year, which ``[:4]`` reads.
+
+A ``Tally`` is a Counter of the amounts that the series should hold. ``merge_join`` pairs two
+streams that must be sorted by key, and yields (key, left, right) with None for a missing side.
 """
 
 from collections import Counter
@@ -51,6 +54,7 @@ def check_histories(databases: Databases) -> Iterator[str]:
     presences = presences_by_volunteer(database["lines"], scope.of_volunteers("who"))
     stored = database[HISTORIES].find(scope.of_volunteers("_id")).sort("_id")
     for key, rows, actual in readers.merge_join(presences, ((row["_id"], row) for row in stored)):
+        # Start from an empty history, and add each row. The 1 is its sign.
         days = with_rows({}, ((1, row) for row in rows or ()), locate)
         if actual != {"_id": key, "places": sorted(days), "days": days}:
             yield f"volunteer {key}: the history of service is not what its rows give"
@@ -63,6 +67,8 @@ def check_service_series(databases: Databases) -> Iterator[str]:
 
     def recount(tally: Tally, year: str) -> None:
         for row in histories.find({"places": {"$regex": f"^{year}"}}, ["days"]):
+            # The services count changes from an old state to a new one. A recount, here and below,
+            # passes an empty old state.
             add_change(tally, {}, row["days"], year)
 
     if not databases.scope.checkpoint:
@@ -107,6 +113,7 @@ def check_held_sums(databases: Databases) -> Iterator[str]:
             for row in sheets.find({"_id": in_year}, ["slots"])
             if Counter(_flatten({"slots": row["slots"]})) != Counter(expected.pop(row["_id"], {}))
         ]
+        # Each stored sheet was popped from ``expected``, so those that remain are missing.
         for key in (*wrong, *expected):
             yield f"sessions {key}: the sums are not what its rows give"
 
@@ -140,6 +147,8 @@ def check_ledger_counts(databases: Databases) -> Iterator[str]:
     """Recount the totals' subjects from the journals, and their series from the subjects."""
     if databases.scope.checkpoint:
         return
+    # The positions say how far the worker has counted the ledger. If they move during a comparison,
+    # its findings may be false, so it is repeated.
     positions = databases.hours[POSITIONS]
     for _ in range(_ATTEMPTS):  # the worker counts the last journals a few seconds after them
         before = list(positions.find())
@@ -149,7 +158,8 @@ def check_ledger_counts(databases: Databases) -> Iterator[str]:
             findings = [f"totals cannot be recounted: {error!r}"]
         if not findings or before == list(positions.find()):
             break
-    if findings and not chain.check_hash_chains(databases):  # which names the cause
+    # If the ledger itself is damaged, the hash chains' check reports that, and these are left out.
+    if findings and not chain.check_hash_chains(databases):
         yield from findings
 
 
@@ -157,6 +167,8 @@ def _compare_ledger_counts(database: Db) -> Iterator[str]:
     counts = LedgerCounts(database)
     subjects = database[SUBJECTS]
     places = subjects.distinct("places")
+    # The amounts, by subject id, of the journals that the worker has not counted yet. Added to the
+    # stored amounts, they must equal the recount. A new subject may exist only here.
     latest = counts.count_latest({})
 
     def of_year(year: str) -> Iterable[Document]:
@@ -183,6 +195,8 @@ def check_head_counts(databases: Databases) -> Iterator[str]:
     """Recount each organisation's registered and new volunteers."""
     if databases.scope.checkpoint:
         return
+    # Keys are (organisation id, "new.2026") or (organisation id, "growth.2026"). After the stored
+    # counts are subtracted, each must be zero.
     heads = count_heads(databases.hours[REGISTRATIONS].find())
     for row in databases.hours[HEAD_COUNTS].find():
         key = row.pop("_id")
@@ -218,6 +232,10 @@ def _compare(
 
 
 def _flatten(series: Document) -> dict[str, int]:
+    """Turn {"own": {"minutes": {"0305": 60}}} into {"own.minutes.0305": 60}.
+
+    A series has the extents "subtree" and "own": with and without the organisations below.
+    """
     return {
         f"{extent}.{name}.{slot}": amount
         for extent, counts in series.items()

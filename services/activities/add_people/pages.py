@@ -3,6 +3,11 @@
 Each line, such as "Mary Li f 62", is shown again with radio buttons for whom it means. The form
 sends the line as ``row.<n>`` and the choice as ``who.<n>``: a volunteer's id, "new", "skip", or ""
 to match the line's text again.
+
+An outcome's status is "done", "repeated" (already listed), "choose" (among ``candidates``),
+"unknown" (no match, and too few details for a new person) or "refused". Its ``details`` are the
+name, sex, age and phone parsed from the line, or None if it was not parsed. An ``obstacle`` is the
+reason why those details cannot register a new person.
 """
 
 from collections.abc import Sequence
@@ -97,6 +102,7 @@ def build_rows(
     people: Sequence[PersonLine], entries: Sequence[LineOutcome], context: Context
 ) -> list[Row]:
     """Describe each line. Without ``entries`` the form was refused, and the lines stay as typed."""
+    # Without a refusal or details, "unknown" is only a placeholder, and shows no error.
     outcomes = entries or [LineOutcome("unknown")] * len(people)
     return [
         _build_row(index, line, entry, context)
@@ -158,7 +164,11 @@ def _list_options(
 
 
 def can_confirm_adult(outcome: LineOutcome, context: Context) -> bool:
-    """Check whether the refused person lacks an adult statement that the user may make."""
+    """Check whether the refused person lacks an adult statement that the user may make.
+
+    If nothing is known about somebody's age, a coordinator may state that she is an adult, which is
+    stored as ``adult``. ``stated_age`` is the age that a guardian gave for a child.
+    """
     if not (isinstance(outcome.refusal, AgeUnknown) and outcome.refused_id):
         return False
     person = context.store.people.get(outcome.refused_id)

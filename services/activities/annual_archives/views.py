@@ -21,7 +21,12 @@ _DATA = ("status", "kind", "organisation_id", "starts_at", "ends_at", "results",
 
 
 def list_entries(scope: Scope, *, context: Context) -> Iterator[Entry | Notice]:
-    """List activities under the day on which they ended."""
+    """List activities under the day on which they ended.
+
+    An activity that is "ended" has yet to be closed by its organiser, and is only counted in a
+    notice. One that was cancelled after it began is listed. Entries of other years may be yielded
+    too, because the archive selects by ``day``. ``load`` builds an entry's content on demand.
+    """
     store = context.store
     unclosed = 0
     path = store.copies.known_organisation(scope.organisation_id)["path"]
@@ -58,6 +63,7 @@ def _content(activity_id: str, host: str, context: Context) -> Content:
     activity = store.activities.require(activity_id)
     start = required(activity["starts_at"])
     end = required(activity["ends_at"])
+    # An imported activity without times has only a first and a last day, month or year.
     dates = get_held_dates(activity, context.zone) or (_local(start, context), _local(end, context))
     details = {
         "主办单位": host,
@@ -88,6 +94,10 @@ def _content(activity_id: str, host: str, context: Context) -> Content:
 
 
 def _results(activity: Activity) -> Section:
+    """Describe the results: ``guests`` are the people reached, and 100 ``fen`` are one yuan.
+
+    ``head_counts`` are the numbers of volunteers that an imported register gave without names.
+    """
     imported = sum(session["count"] for session in activity.get("head_counts", ()))
     values: dict[str, object] = {"志愿者人次（导入）": imported or None}
     if results := activity.get("results"):
@@ -118,6 +128,10 @@ def _shifts(activity: Activity, context: Context) -> Section:
 
 
 def _roster(activity_id: str, context: Context) -> Section:
+    """List each check-in with its check-out, in the columns of _ROSTER.
+
+    ``gives`` is what the role earns. ``credited`` is missing until the ledger reports the minutes.
+    """
     attendances = (
         (sign_up, interval)
         for sign_up in list_attendees(context.store.database, activity_id)

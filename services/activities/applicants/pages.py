@@ -1,4 +1,9 @@
-"""The organiser's page for an activity: view shifts, decide on sign-ups and send messages."""
+"""The organiser's page for an activity: view shifts, decide on sign-ups and send messages.
+
+``get_managed_activity`` admits an organiser of the host organisation, and the activity's person in
+charge. ``manages`` is true only for the organiser. ``form.attempt`` runs a function and returns
+whether it succeeded, leaving its value in ``form.result`` or its errors in the form.
+"""
 
 from datetime import datetime
 from typing import Any
@@ -83,6 +88,7 @@ def pages(context: Context) -> Pages:
             if "people" in form.errors:
                 form.errors["people"] = [t("请先勾选人员。", "Select at least one person.")]
             return render_page(activity_id, form, context)
+        # ``count`` people were decided. ``refused`` has a (name, error) for each failure.
         verdict, (count, refused) = form.result
         return _report_decision(activity_id, verdict, count, refused)
 
@@ -184,7 +190,9 @@ def render_page(activity_id: str, form: Form, context: Context) -> Response:
         shift_options=[(shift["shift_id"], when(shift["start"])) for shift in activity["shifts"]],
         totals=sum_places(activity),
         running=running,
+        # The time until which the last edit of the activity can be undone.
         undo_deadline=undo_deadline(record, now) if manages else None,
+        # ``needs_somebody`` means that the activity needs a new person in charge.
         can_take_over=activity["needs_somebody"] and manages and not has_ended,
         labels=labels,
     )
@@ -233,6 +241,7 @@ def _pending_filters(activity: ActivityView) -> JsonDict:
 
 
 def _load_roster(activity_id: str, args: JsonDict, context: Context) -> RosterPage:
+    """Validate the filters with the API's schema, and read one page of this page's own size."""
     schema = RosterArgs()
     loaded = schema.load(form_to_json(schema, MultiDict(args)))
     loaded.pop("limit")

@@ -42,6 +42,7 @@ def sum_places(activity: ActivityView) -> Staffing:
 
 
 def build_shift_rows(activity: ActivityView, *, manages: bool, now: datetime) -> list[ShiftRow]:
+    """Build the rows. ``manages`` is false for a person in charge who is not an organiser."""
     rows = []
     for shift in activity["shifts"]:
         is_held = not shift["cancelled"] and activity["status"] in ("published", "ended")
@@ -56,11 +57,18 @@ def build_shift_rows(activity: ActivityView, *, manages: bool, now: datetime) ->
             )
             for role in shift["roles"]
         ]
+        # The three flags are can_take_attendance, can_add_people and can_cancel.
         rows.append(ShiftRow(shift, roles, is_held, is_open, manages and is_open))
     return rows
 
 
 def build_person_rows(rows: Sequence[RosterRow], *, store: Store, now: datetime) -> list[PersonRow]:
+    """Decide what the organiser can do with each sign-up.
+
+    ``present`` means checked in now. Only somebody without attendance can be selected for a
+    decision. She can be moved until she has checked out. A back-entry, which is attendance entered
+    afterwards, cannot be corrected here, because its approval belongs to the hours service.
+    """
     clashes = find_double_bookings(rows, store=store, now=now)
     return [
         PersonRow(
@@ -84,7 +92,10 @@ def build_person_rows(rows: Sequence[RosterRow], *, store: Store, now: datetime)
 def find_double_bookings(
     rows: Sequence[RosterRow], *, store: Store, now: datetime
 ) -> dict[str, str]:
-    """Map the id of each double-booked sign-up to the title of the conflicting activity."""
+    """Map the id of each double-booked sign-up to the title of the conflicting activity.
+
+    A person's ``busy`` lists the times of her accepted sign-ups in all activities.
+    """
     accepted = [row for row in rows if row["status"] == "accepted" and row["end"] > now]
     people = store.people.get_many({row["volunteer_id"] for row in accepted}) if accepted else {}
     conflicts = {

@@ -1,4 +1,9 @@
-"""Activity browsing for volunteers: upcoming activity cards, the calendar and district filters."""
+"""Activity browsing for volunteers: upcoming activity cards, the calendar and district filters.
+
+``store.copies`` holds replicas of other services' records; venues are among its "cases". An
+organisation's path lists the ids from the top, as in "/city/county/town/". A shift's ``cancelled``
+is the reason or None. A "counter" has the numbers of places and sign-ups of one role in one shift.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -69,6 +74,7 @@ class Viewer:
         )
 
     def is_busy_during(self, shift: ShiftBase) -> bool:
+        # ``busy`` lists the times of her accepted sign-ups in all activities.
         busy = self.person["busy"] if self.person else ()
         return any(row["start"] < shift["end"] and shift["start"] < row["end"] for row in busy)
 
@@ -222,6 +228,7 @@ def _build_card(
         ),
         "more": len(upcoming) - 1,
         "series": series_of(item),
+        # ``build_cards`` sets this, once it has grouped the cards.
         "weekly": 0,
     }
 
@@ -229,6 +236,10 @@ def _build_card(
 def _availability(
     item: ActivityView, shift: ShiftView, viewer: Viewer, now: datetime
 ) -> Availability:
+    """Return the first state that applies. This order is separate from the ranking in _RANKS.
+
+    The activity's ``opens_at`` and ``closes_at`` limit the time for signing up.
+    """
     if viewer.has_booked(shift):
         return "booked"
     if shift["start"] <= now or (item["closes_at"] is not None and item["closes_at"] <= now):
@@ -259,6 +270,8 @@ def shifts_by_day(first: date, context: Context) -> CalendarMonth:
     )
     unlisted: list[date] = []
     if len(rows) > _MAX_PER_MONTH:
+        # The rows come by shift start, so the month is complete only before the day of the last
+        # row. That day and the later ones are reported as unlisted, and not shown in part.
         starts = (shift["start"] for shift in rows[-1]["shifts"] if shift["start"] >= begin)
         cut = min(starts).astimezone(context.zone).date()
         unlisted = [cut + timedelta(days=count) for count in range((end.date() - cut).days)]

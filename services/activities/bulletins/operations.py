@@ -4,6 +4,11 @@ A bulletin (简报) is an office's report on activities. Its text is generated, 
 what the office typed instead. "Issuing" a draft gives it a number within a year, so only an issued
 bulletin has the key ``year``. It also takes over the "house style" of the latest one: the masthead,
 issuer and recipients. ``Paper`` is the finished content.
+
+A shelter's location is secret. ``shelter_ids`` records the sections that were at a shelter when the
+choices were saved, so that text typed before a venue became one can be dropped. A duty (值班) has
+one activity for each day, and any of them stands for its whole month. ``is_retry`` is true if an
+earlier attempt of this same request has already written the record.
 """
 
 from collections.abc import Mapping, Sequence
@@ -58,6 +63,7 @@ def start_bulletin(
         if not store.bulletin_sources.list_reported(activity, month, context.clock(), context.zone):
             raise NothingToReport(title=activity["title"])
     issuer = _choose_issuer(activities, organisation_id, by, context)
+    # The same selection gives the same id, and ``add`` leaves an existing bulletin as it is.
     bulletin_id = id_from("bulletin", issuer["_id"], month or "", *sorted(chosen))
     store.bulletins.add(
         {
@@ -94,6 +100,8 @@ def _choose_issuer(
         own = [*filter(has_all_hosts, by.paths("organiser"))]
         if not own:
             raise NotUnderIssuer(field="activity_ids")
+        # A path such as "/county/town/" ends with its organisation's id. The longest is the
+        # nearest.
         organisation_id = max(own, key=len).strip("/").rpartition("/")[2]
     issuer = context.store.copies.known_organisation(organisation_id)
     by.must_reach("organiser", issuer["path"])
@@ -140,6 +148,7 @@ def _save_numbered(
     year = int(choices["issued_on"][:4])
     for _ in range(_ATTEMPTS):
         free = bulletins.next_number(bulletin["organisation_id"], year)
+        # A number in ``choices`` overrides the free one. ``update`` returns False if it is taken.
         numbered = {"number": free, **choices}
         if bulletins.update(bulletin, fields | {"choices": numbered, "year": year}):
             return
@@ -203,6 +212,7 @@ def prepare_news(
         text=paper.body,
         about=photo.caption[:MAX_ABOUT] if photo else "",
         picture=stored["data"] if stored else b"",
+        # ``news_id`` names an item to edit, and ``key`` is the id for a new one.
         news_id=news_id if published else None,
         key=news_id,
         place_ids=place_ids,
@@ -214,8 +224,11 @@ def publish_prepared_news(
 ) -> str:
     """Publish the result of ``prepare_news`` and return the news item's id."""
     news_id = write_news(message, by=by, context=context)
+    # Publishing again removes an earlier picture if none is chosen, and brings back a withdrawn
+    # item.
     if not message.picture:
         context.store.news.set_picture(f"news/{news_id}", None)
     set_news_withdrawn(news_id, False, by=by, context=context)
+    # This comes last, so that ``is_retry`` skips only a publication that was completed.
     context.store.bulletins.note_command(bulletin["_id"])
     return news_id

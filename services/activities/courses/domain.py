@@ -2,6 +2,14 @@
 
 A learner passes by attending a set share of the lessons and may then earn a qualification. Lessons
 held before the learner joined count towards the total but are not marked as absences.
+
+A lesson is an uncancelled shift with a TRAINING role, and ``row`` is a learner's sign-up for it. A
+sign-up's ``open`` is its current check-in, or None, and its ``intervals`` are the finished
+attendances. A ``void`` interval no longer counts.
+
+Two thresholds apply: ``min_percent`` of a lesson's minutes to have attended it, and the share of
+lessons in the course's ``terms`` to pass. The terms also name the ``qualification``, if any, and
+the ``months`` for which it is valid. Without months, it never expires.
 """
 
 from collections.abc import Iterable
@@ -44,6 +52,9 @@ def attendance_status(lesson: Shift, row: SignUp, now: datetime, grace: timedelt
     """Return "present", "late", "early", "excused", "absent", or "" if not yet known.
 
     A learner who cancelled the sign-up is excused.
+
+    "early" means that she left early, and "late" wins if both apply. The status is only displayed:
+    passing depends on ``has_attended``.
     """
     if row["status"] == "withdrawn":
         return "excused"

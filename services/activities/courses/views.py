@@ -1,6 +1,11 @@
 """Course views: a learner's progress and the organiser's attendance sheet (出勤簿).
 
 ``standing`` is a learner's attendance status at a lesson, such as "present" or "excused".
+
+A lesson is a shift of a course, and ``row`` is a learner's sign-up for it. Her course results are
+in her replica's ``earned``, with ISO days in ``date`` and ``until`` (the expiry, or None). A result
+is ``void`` if she did not pass, and ``revoked`` if the office took the pass back. A void interval,
+in contrast, is an attendance that was struck out.
 """
 
 from collections import defaultdict
@@ -71,7 +76,11 @@ def my_courses(volunteer_id: str, *, context: Context, now: datetime) -> JsonDic
 def _course_progress(
     activity: Activity, rows: Iterable[SignUp], context: Context, now: datetime
 ) -> JsonDict | None:
-    """Return the learner's progress in a course, or None if they have no lessons left."""
+    """Return the learner's progress in a course, or None if they have no lessons left.
+
+    ``whole`` counts all its lessons, even those before she joined, and ``needed`` those required to
+    pass. ``been`` counts those that she attended for at least ``lesson_percent`` of their length.
+    """
     by_shift = {row["shift_id"]: row for row in rows}
     lessons: list[LessonView] = [
         {
@@ -123,6 +132,7 @@ def attendance_sheet(activity: Activity, *, context: Context, now: datetime) -> 
         for entry in person.get("earned", ())
         if entry["activity_id"] == activity["_id"] and entry.get("revoked")
     }
+    # The store returns the sign-ups by name, and grouping keeps that order.
     for volunteer_id, rows in by_volunteer.items():
         by_shift = {row["shift_id"]: row for row in rows if row["status"] != "declined"}
         pairs = [(lesson, by_shift.get(lesson["shift_id"])) for lesson in lessons]

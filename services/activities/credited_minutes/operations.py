@@ -1,6 +1,11 @@
 """Replicate credited minutes from the hours service onto the roster.
 
 A back-entry's credit also adds the attendance, and a sign-up if the volunteer had none.
+
+A back-entry is attendance that was entered and approved afterwards. A journal is one ledger
+transaction. An attendance's journals have the ids "<attendance id>-000", "-001" and so on, so later
+ones sort higher. Even numbers are credits, and odd ones reverse them. A credit ``stands`` unless it
+is reversed or void. Raising ``Hold`` makes the event consumer try again later.
 """
 
 from collections.abc import Iterable, Sequence
@@ -55,6 +60,7 @@ def _apply_to_holder(credit: Credit, context: Context) -> None:
         _apply_back_entry(credit, None, context)
     elif find_interval(row, credit.attendance_id)["checked_in_by"] == BACK_ENTRY:
         _apply_back_entry(credit, row, context)
+    # Try again under the sign-up's volunteer. A non-empty result means that it has moved again.
     elif context.store.credits.apply_credits([replace(credit, volunteer_id=row["volunteer_id"])]):
         raise Hold(f"attendance {credit.attendance_id} is being moved")
 
@@ -81,6 +87,8 @@ def _parse_credit(event: Event) -> Credit:
     attended = check_out.timestamp() // 60 - check_in.timestamp() // 60
     return Credit(
         **{name: data[name] for name in names},
+        # After a merge of duplicate profiles, use the profile that earned the credit.
+        # ``follow_merges`` then moves its sign-up to the one that was kept.
         volunteer_id=data.get("merged_from") or data["volunteer_id"],
         check_in_at=check_in,
         check_out_at=check_out,
@@ -124,6 +132,7 @@ def _new_sign_up(credit: Credit, context: Context) -> SignUp | None:
         **payloads.fields_from_activity(activity, shift, role, context.settings.window),
         **payloads.fields_from_volunteer(person),
         "status": "accepted",
+        # The status to return to if the entry is reversed. "cancelled" stands for no sign-up.
         "status_before_back_entry": "cancelled",
         "queue": None,
         "marks": [],

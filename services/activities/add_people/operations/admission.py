@@ -6,6 +6,10 @@ behind. A preview runs that transaction and rolls it back.
 Existing volunteers are matched by name, phone or volunteer number. A name that resembles a listed
 one is a question, and the office's answer is remembered. Others are registered by name, and their
 hours are held until staff confirm their identity.
+
+A ``person`` is this service's replica of a volunteer. A ``Match`` has either one certain ``person``
+or ``candidates`` to choose from. An organisation's path lists the ids from the top, as in
+"/county/town/", so a prefix is an organisation above it.
 """
 
 from collections import Counter
@@ -182,7 +186,10 @@ class Admission:
     def process(
         self, line: PersonLine, index: int, enter: Callable[[Document], str]
     ) -> LineOutcome:
-        """Identify the line's person and pass them to ``enter``, which returns the outcome.
+        """Identify the line's person and pass them to ``enter``, which returns the status.
+
+        That is "done" or "repeated". ``index`` is the line's position. A new person's id is derived
+        from it, so it must be the same when the request is retried.
 
         Unless this is a preview, the line's choice is remembered once ``enter`` has returned.
         """
@@ -193,6 +200,7 @@ class Admission:
                 return entry
             status = enter(entry.person)
         except _ConcurrentRegistration:
+            # The other request's person is stored now, so a second pass matches her.
             return self.process(line, index, enter)
         except Refusal as refusal:
             if entry.person and entry.is_remembered:  # this line may mean someone else
@@ -258,6 +266,12 @@ class Admission:
             log_search(shift_id, "", ids, self._activity, self._by, self._context)
 
     def _identify(self, line: PersonLine, index: int) -> LineOutcome:
+        """Find or build the line's person, without storing anything.
+
+        The first that applies wins: the organiser's choice, a volunteer number, the person whom an
+        earlier attempt of this request registered, a match, and a new person. "done" here only
+        means identified; ``process`` sets the final status.
+        """
         if self._by.key:
             return self._identify_for_key(line)
         if line.volunteer_id:
@@ -286,6 +300,7 @@ class Admission:
         """Find the line's person, or ask who is meant. Return None for a new person."""
         match = _narrow_by_village(self._match(details), details, line, self._context)
         written = _written_name(line, details)
+        # "Unlisted" means that nobody matched, and no candidate has exactly this name.
         if not line.is_literal and written.is_unlisted(match):
             return self._find_similar(line, written, match)
         if line.doubt == "coming" or (line.doubt and not match.person):
@@ -353,6 +368,7 @@ class Admission:
         return LineOutcome("done", people[0])
 
     def _match(self, details: PersonDetails) -> Match:
+        """Match stored volunteers first, then the people on this preview's earlier lines."""
         match = self._directory.match(details)
         if match.person or match.candidates:
             return match
@@ -372,6 +388,10 @@ class Admission:
         ]
 
     def _new_person(self, person_id: str, details: PersonDetails, line: PersonLine) -> Document:
+        """Build a provisional replica, which has no volunteer number yet.
+
+        The volunteers service creates the real profile from the event that ``_register`` stores.
+        """
         born = check_new_person(details, self._context.today, is_adult=line.is_adult)
         village = (
             self._store.copies.organisation(line.village_ids[0])

@@ -45,6 +45,7 @@ class EnterPeople:
 def enter_people(message: EnterPeople, *, context: Context) -> list[LineOutcome]:
     """Return one outcome per line, in order. Raises NoSuchShift, OutOfScope."""
     activity = get_managed_activity_by_shift(message.shift_id, message.by, context.store)
+    # ``key`` is set if the caller is a program with an API key.
     if message.here and message.by.key and "attendance:write" not in message.by.key.permissions:
         raise PermissionMissing(field="here", permission="attendance:write")
     admission = Admission(activity, message.shift_id, message.by, context, dry_run=message.dry_run)
@@ -72,7 +73,12 @@ def enter_people(message: EnterPeople, *, context: Context) -> list[LineOutcome]
 def _sign_up(
     person: Document, line: PersonLine, message: EnterPeople, admission: Admission, context: Context
 ) -> str:
-    """Sign the person up, and check them in if they are on site."""
+    """Sign the person up, and check them in if they are on site.
+
+    Returns "done", or "repeated" if there was nothing to change. With ``here``, that is the result
+    of the check-in, so somebody who already had a place can still be "done". In a preview,
+    ``give_place`` rolls its writes back.
+    """
     check_not_own_attendance(message.by.volunteer_id, person["_id"])
     request = SignUpRequest(
         shift_id=message.shift_id,
@@ -84,9 +90,11 @@ def _sign_up(
         over_places=message.over_places,
     )
     before = context.store.sign_ups.get_for_shift(message.shift_id, person["_id"])
+    # A place from an earlier attempt of this same request is reported as "done" again.
     had_place = before is not None and before["status"] == "accepted" and not is_retry(before)
     if before is None or before["status"] != "accepted":
         admission.give_place(person, request, context.clock() if message.here else None)
+    # ``open`` is her current check-in, so attendance without one means that she has checked out.
     has_left = before is not None and has_attendance(before) and not before["open"]
     if message.dry_run or not message.here or (has_left and message.keeps_check_outs):
         return "repeated" if had_place else "done"

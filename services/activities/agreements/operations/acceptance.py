@@ -3,6 +3,11 @@
 Each edit adds a version, which the people signed up must accept again. A "paper" is an acceptance
 that was signed on paper and recorded by an organiser. A "date" or "week" is one activity of a
 repeating series: accepting for 4 May also covers a sign-up for 11 May, if its text is the same.
+
+An activity's ``agreements`` are its texts from version 1, with "" where the agreement was removed.
+BOUND_STATUSES are those of the sign-ups that need an acceptance: applied, accepted, waitlisted and
+no_show. ``update_requests`` messages the people who now owe one, and closes settled requests.
+``is_retry`` is true if an earlier attempt of this same request has already written the record.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -88,6 +93,7 @@ def accept_agreement(
     It covers their other coming dates of the series that have the same text.
     Raises NoSuchActivity, NotYourChild, GuardianMustAccept, NotSignedUp, AgreementChanged.
     """
+    # Called only to refuse anybody who is not the caller's child.
     choose_children({*volunteer_ids} - {caller.volunteer_id}, caller, context)
     person = context.store.people.require(caller.volunteer_id)
     if agreements.needs_guardian_consent(person, context.clock(), context.zone):
@@ -151,6 +157,7 @@ def _record(
             if agreements.get_text(date) == agreement.text
             and (not on_paper or can_manage_activity(by, date))
         } | {activity_id: activity}
+        # These (activity id, volunteer id) pairs get an acceptance each.
         covered = {(activity_id, key) for key in signed_up} | {
             (row["activity_id"], row["volunteer_id"])
             for row in store.agreements.list_upcoming_sign_ups(signed_up, now, session)
@@ -159,6 +166,7 @@ def _record(
         people = store.people.get_many(signed_up, session)
         acceptances = []
         for date_id, key in sorted(covered):
+            # The same text can have another version number on another date.
             current = required(agreements.get_agreement(dates[date_id]))
             acceptance = agreements.build_acceptance(
                 dates[date_id], current, key, by.volunteer_id, now, on_paper=on_paper
@@ -166,6 +174,8 @@ def _record(
             if on_paper:
                 acceptance = agreements.with_paper_signer(acceptance, people[key], context.zone)
             acceptances.append(acceptance)
+        # First flag the earlier acceptances that no longer count, such as a guardian's for somebody
+        # who has turned 18.
         note_lapses(signed_up, context, session)
         if store.agreements.add(acceptances, session):
             update_requests(signed_up, context, session)
@@ -174,7 +184,10 @@ def _record(
 
 
 def flag_pending(rows: Iterable[SignUp], context: Context) -> Iterator[SignUp]:
-    """Yield the sign-ups, flagging those whose volunteer has not accepted the current version."""
+    """Yield the sign-ups, flagging those whose volunteer has not accepted the current version.
+
+    The flag is added to a copy's ``marks``, which the roster displays. It is not stored.
+    """
     remaining = iter(rows)
     while batch := list(islice(remaining, _BATCH_SIZE)):
         pending = _find_pending(batch, context)

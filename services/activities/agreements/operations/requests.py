@@ -3,7 +3,8 @@
 A person "owes" an acceptance while signed up for a coming activity without a valid acceptance of
 its current agreement. A "request" is the message that asks for it, and its "topic" is the series
 and the text. Signing up for ten Saturdays with one text therefore causes one message. For a minor,
-the guardians get one too. An acceptance has "lapsed" if ``Consents.is_valid`` no longer counts it.
+the guardians get one too. An acceptance has "lapsed" if it no longer counts, as when a guardian
+gave it and the volunteer has since turned 18.
 
 What is owed is derived from the current sign-ups, profiles and acceptances, so it does not matter
 how it came about, and events may repeat or arrive in any order. A recipient's replica holds the
@@ -134,7 +135,11 @@ def update_requests(
 def _cover_duty_days(
     volunteer_ids: Collection[str], context: Context, session: ClientSession
 ) -> None:
-    """Extend these families' acceptances to the duty days that they were given afterwards."""
+    """Extend these families' acceptances to the duty days that they were given afterwards.
+
+    A duty is a weekly pattern of shifts, and each of its days is an activity of its own.
+    ``carry_over`` copies an acceptance from a day with the same text, or returns None.
+    """
     store = context.store.agreements
     now = context.clock()
     family = {*volunteer_ids, *context.store.people.list_child_ids(volunteer_ids, session)}
@@ -176,6 +181,12 @@ def _follow(volunteer_ids: Iterable[str], context: Context) -> None:
 
 
 def _plan(volunteer_ids: Collection[str], context: Context, session: ClientSession | None) -> _Plan:
+    """Work out the open requests and new messages of these people and their guardians.
+
+    The first loop keeps the stored keys that are still owed. The second adds a key and a message
+    for what is owed but not sent yet. In both, ``key`` is a person's id and ``name`` is a request's
+    key. After a merge of duplicate profiles, the "holder" is the profile that was kept.
+    """
     people = context.store.people.get_with_merged(volunteer_ids, session)
     guardian_ids = {key for person in people.values() for key in person.get("guardian_ids", ())}
     people |= context.store.people.get_with_merged(guardian_ids - people.keys(), session)
@@ -229,6 +240,7 @@ def _list_owed(
             if key in recipients and agreements.can_sign(recipients[key], now, zone):
                 requests[key] = _Request(activity, "guardian")
         for key, request in requests.items():
+            # The sign-ups come earliest first, so a request names its earliest date.
             owed[key].setdefault(request.key, request)
     return owed
 

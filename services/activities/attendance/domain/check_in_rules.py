@@ -4,6 +4,12 @@ The store enforces the same rules in the filter of one conditional write; these 
 why that write was refused. A test keeps the two consistent.
 
 A "pair" is one check-in with its check-out; their number per day is limited.
+
+``row`` is a sign-up. Its ``open`` is the current check-in or None, ``opens_at`` is when check-in
+opens, ``pairs`` counts check-ins by local date, and ``tries`` is the {count, since} of wrong codes.
+The store's filter is ``CheckInUpdate.filter`` in attendance/store/updates.py.
+
+An error's ``for_staff`` is its (Chinese, English) text when an organiser acts for the volunteer.
 """
 
 from collections.abc import Iterable
@@ -112,8 +118,10 @@ def check_in_refusal(
     if row is None:
         return NotSignedUp()
     status = row["status"]
+    # "cancelled" means that the shift was called off. A volunteer who cancels is "withdrawn".
     if status == "cancelled":
         return ShiftCancelled()
+    # A no-show is recorded only once the shift is over.
     if status == "no_show" or (status == "accepted" and now >= row["end"] and not row["open"]):
         return TooLate(end=format_local_time(row["end"], rules.zone))
     if status != "accepted":
@@ -128,7 +136,10 @@ def check_in_refusal(
 
 
 def own_code_refusal(row: SignUp) -> Refusal | None:
-    """Return OwnCode if this volunteer has displayed the shift's check-in code."""
+    """Return OwnCode if this volunteer has displayed the shift's check-in code.
+
+    She can see that code from anywhere, so it does not prove that she is on site.
+    """
     return OwnCode() if row.get("shows_code") else None
 
 

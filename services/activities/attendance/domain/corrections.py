@@ -7,6 +7,9 @@ check-in window (see Order 67 of 2021, articles 12 and 13). Earlier revisions st
 ``row`` is a sign-up, and an interval is one of its check-ins with the check-out. The "recorders" or
 witnesses are the staff who vouch for its arrival and departure. If one of them turns out to be the
 volunteer, as after a merge of duplicate profiles, somebody else must confirm the interval.
+
+``checked_in_by`` and ``checked_out_by`` are methods, such as "qr", while ``recorded_by`` and the
+argument ``by`` are a person's id. ``row["open"]`` is a check-in without a check-out yet.
 """
 
 from collections.abc import Collection
@@ -132,7 +135,9 @@ def apply_correction(
         raise EnteredAfterwards()
     begin = correction.check_in_at or interval["check_in_at"]
     end = correction.check_out_at or interval["check_out_at"]
+    # A correction without ``void`` also reinstates an interval that was void.
     new: Interval = {**with_times(interval, begin, end), "void": correction.void}
+    # This comes before the revision check, so that sending a correction twice is no conflict.
     if new == interval:
         return None
     if correction.revision not in (None, interval["revision"]):
@@ -201,6 +206,7 @@ def _check_order_and_overlap(
         raise CheckOutBeforeCheckIn(field="check_out_at")
     if end > now:
         raise NotOverYet(field="check_out_at")
+    # After a merge, this maps an attendance's id to the duplicate profile that it came from.
     origins = row.get("attendance_origins", {})
     for other in row["intervals"]:
         if origins.get(other["attendance_id"]) != origins.get(attendance_id):
@@ -224,6 +230,7 @@ def revise_interval(
     before: dict[str, object] = {field: interval[field] for field in _HISTORY_FIELDS}
     in_changed = new["check_in_at"] != interval["check_in_at"]
     out_changed = new["check_out_at"] != interval["check_out_at"]
+    # If a program recorded the old revision, its key's name moves into the history.
     before |= key_used(interval.get("api_key"))
     revised: Interval = {
         **new,

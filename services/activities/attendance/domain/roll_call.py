@@ -1,4 +1,10 @@
-"""Roll-call entries and their outcomes, and the rules for undoing one recorded by mistake."""
+"""Roll-call entries and their outcomes, and the rules for undoing one recorded by mistake.
+
+In a roll call, an organiser checks volunteers in or out. ``row`` is a sign-up. A sign-up's ``open``
+is its current check-in, or None, and its ``intervals`` are the finished attendances. A ``void``
+interval no longer counts. A check-in's ``by`` and an interval's ``checked_out_by`` are methods, not
+people.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -15,6 +21,7 @@ from services.activities.sign_ups.domain.records import Interval, SignUp
 from shared.language import stored_texts
 from shared.refusal import Conflict, NotFound, Refusal
 
+# A walk-in came without signing up. OFFLINE is a roll call that a phone sent later.
 ORGANISER_METHODS = ("roll_call", "walk_in", OFFLINE)
 REASON = stored_texts.TAPPED_BY_MISTAKE
 
@@ -116,7 +123,11 @@ class NothingToUndo(Conflict):
 
 
 def undoable_action(row: SignUp, now: datetime, minutes: int) -> str | None:
-    """Return which action can be undone: "in", "out" or None."""
+    """Return which action can be undone: "in", "out" or None.
+
+    Only an organiser's action of the last ``minutes`` can be. A check-out must also be uncorrected
+    (revision 1), and the shift must still accept check-outs (``closes_at``).
+    """
     since = now - timedelta(minutes=minutes)
     if opened := row["open"]:
         return "in" if opened["by"] in ORGANISER_METHODS and opened["at"] >= since else None

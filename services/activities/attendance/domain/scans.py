@@ -5,6 +5,8 @@ not say whether she is arriving or leaving, so ``read_scan`` works that out from
 the time. This module writes nothing; attendance/operations/scans.py records the result.
 
 - A *row* is one of her sign-ups. ``row["open"]`` is its check-in, while she is checked in.
+  ``intervals`` are its finished attendances, which are *valid* unless they were voided. Check-in is
+  possible from ``opens_at`` to the shift's ``end``, and check-out until ``closes_at``.
 - A *reading* is one possible meaning of the scan. If there are several, she is asked to choose.
 - A *move* is one write that a reading needs, such as a check-out from one shift.
 - A *bridge* keeps her checked in for a shift's last minutes, after she has scanned for the next.
@@ -254,6 +256,7 @@ def _retract(row: SignUp, rules: CheckInRules) -> SignUp:
     """Return the sign-up without its open check-in. ``pairs`` counts its check-ins per day."""
     opened = required(row["open"])
     pairs = dict(row.get("pairs", {}))
+    # A bridge does not count towards the daily limit, so there is nothing to give back.
     if not opened.get("is_bridge"):
         day = rules.day(opened["at"])
         pairs[day] = pairs.get(day, 1) - 1
@@ -352,6 +355,7 @@ def _read_after_check_out(scan: Scan) -> list[ScanReading]:
         left = [other for other, interval in ends if interval["check_out_at"] == at]
         if onward := _go_on(scan, left, at):
             return [repeat, onward] if elapsed < RESCAN_PAUSE else [onward, repeat]
+    # She confirmed a shift's code with a button, so this is no accident: read it as a new scan.
     if scan.shift_id is not None:
         return []
     # The organiser has just checked her out by ending the activity, and she scans on her way out.
@@ -410,7 +414,11 @@ def _is_next(first: SignUp, second: SignUp, at: datetime) -> bool:
 
 
 def _was_waiting(row: SignUp, scan: Scan, at: datetime) -> bool:
-    """Return whether she was here well before the shift, so that a scan may mark its start."""
+    """Return whether she was here well before the shift, so that a scan may mark its start.
+
+    She checks in at 8:20 for the morning, and scans again at 9:00. That may mean "I am starting" as
+    well as "I am leaving". Had she come at 8:50, within MARGIN, it could only mean leaving.
+    """
     if row["status"] != "accepted" or abs(at - row["start"]) > MARGIN or scan.now >= row["end"]:
         return False
     if any(each["shift_id"] == scan.shift_id and not list_arrivals(each) for each in scan.rows):
@@ -493,6 +501,8 @@ def _list_unscanned(last: SignUp, scan: Scan) -> list[SignUp]:
     rows = []
     for row in scan.rows:
         is_missed = row["status"] in ("accepted", "no_show") and not row["intervals"]
+        # She would have scanned at ``handover``. Until MARGIN after it, a scan is an ordinary
+        # change of shifts: the afternoon counts as unscanned at 12:20, but not at 12:10.
         handover = end if row["start"] - end <= MARGIN else row["start"]
         is_under_way = scan.now > min(handover + MARGIN, row["end"])
         if is_missed and is_under_way and end <= row["start"] <= end + gap:
@@ -557,6 +567,7 @@ def _is_unfinished(row: SignUp) -> bool:
     if row["open"]:
         return True
     last = list_valid_intervals(row)[-1]
+    # She was checked out automatically, or with everybody else when the organiser ended the shift.
     return last["checked_out_by"] == "system" or is_closed_by_ending(last)
 
 

@@ -2,6 +2,15 @@
 
 Large events check in thousands within minutes, so the normal path verifies the code in memory and
 puts every rule in the write's filter. The sign-up is read only to explain a refusal.
+
+A claim is what the volunteer sent, and a ``Proof`` is the verified claim. ``by_code`` means that
+she used the shift's code, and ``by_digits`` that she typed it, so that the limit on wrong guesses
+applies. ``at_kiosk`` means that she showed her own code instead. ``marks`` are flags for the
+roster.
+
+A sign-up's ``open`` is its current check-in, or None, and its ``intervals`` are the finished
+attendances. A ``void`` interval no longer counts. ``pairs_a_day`` is the daily check-in limit. The
+"command" is the request's idempotency id, which the write stores in the sign-up.
 """
 
 from datetime import datetime
@@ -89,6 +98,7 @@ def _build_check_in(
     return CheckInUpdate(
         sign_up_id=id_from(proof.shift_id, claim.volunteer_id),
         opened={
+            # None is the recording organiser: the volunteer checks herself in.
             **new_check_in(new_id(), now, proof.method, None),
             **build_device_data(claim, proof, settings),
         },
@@ -117,7 +127,11 @@ def build_device_data(claim: PresenceClaim, proof: Proof, settings: ActivitySett
 
 
 def _check_in_with_lock(entry: CheckInUpdate, store: Store) -> tuple[bool, int | None]:
-    """Check in under the volunteer's lock, when the daily limit spans several sign-ups."""
+    """Check in under the volunteer's lock, when the daily limit spans several sign-ups.
+
+    Returns whether she was checked in, and her earlier check-ins to the activity that day. The
+    count is None without a sign-up.
+    """
 
     def work(session: ClientSession) -> tuple[bool, int | None]:
         row = store.sign_ups.get(entry.sign_up_id, session)

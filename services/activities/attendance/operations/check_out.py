@@ -1,6 +1,18 @@
 """Check a volunteer out, closing the interval and storing its outbox event in one write.
 
 Concurrent check-outs share the read and the round trip of their writes.
+
+``batches.submit`` returns this request's result from the batch, or raises its error. A ``Call`` is
+one request's ``item`` with its context. ``call.run`` uses that context, so that ``is_retry`` sees
+that request's idempotency key.
+
+A claim is what the volunteer sent, and a ``Proof`` is the verified claim. ``by_code`` means that
+she used the shift's code, and ``by_digits`` that she typed it, so that the limit on wrong guesses
+applies. ``at_kiosk`` means that she showed her own code instead. ``marks`` are flags for the
+roster.
+
+A sign-up's ``open`` is its current check-in, or None, and its ``intervals`` are the finished
+attendances. A ``void`` interval no longer counts.
 """
 
 from collections.abc import Sequence
@@ -87,6 +99,7 @@ def _check_out_batch(
             continue
         if isinstance(decision, CheckOutUpdate):
             writes[index] = Call(decision, call.context)
+            # Assume that the write will succeed. If it does not, this is replaced below.
             decision = serialise_interval(decision.row, decision.interval)
         outcomes.append(decision)
     if writes and not context.store.attendance.check_out(list(writes.values())):

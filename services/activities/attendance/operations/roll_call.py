@@ -8,6 +8,11 @@ a check-out, the interval is voided and the check-in reopened at its original ti
 automatic check-out is capped at the undone one's time, so undoing never adds minutes.
 
 A search for a walk-in is recorded in the access log, and in those of the people found.
+
+A walk-in is somebody who came without signing up. ``row`` is a sign-up. A sign-up's ``open`` is its
+current check-in, or None, and its ``intervals`` are the finished attendances. A ``void`` interval
+no longer counts. ``is_retry`` is true if an earlier attempt of this same request has already
+written the record.
 """
 
 from collections.abc import Sequence
@@ -65,8 +70,10 @@ from shared.storage.mongo import Busy
 from shared.storage.repeats import is_retry
 
 _ATTEMPTS = 3
+# A walk-in with one of these statuses is not signed up again. She has a place, or the check-in
+# rules will say that the shift is over or cancelled.
 _NO_SIGN_UP_NEEDED = ("accepted", "no_show", "cancelled")
-AttendanceWrites = dict[str, CheckInUpdate | CheckOutUpdate]
+AttendanceWrites = dict[str, CheckInUpdate | CheckOutUpdate]  # by sign-up id
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,6 +94,8 @@ def call_roll(roll: Roll, *, context: Context) -> list[Outcome]:
     processor = _RollCallProcessor(
         context.store, activity["_id"], roll.shift_id, roll.by, context.clock(), rules
     )
+    # The daily check-in limit covers the whole activity. With another shift on the same day, it
+    # spans several sign-ups, and so needs a transaction.
     if shares_a_day(roll.shift_id, activity["shifts"], early, rules):
         return context.store.transaction(
             lambda session: processor.apply(roll.calls, resolved_ids, session)
@@ -118,6 +127,7 @@ class _RollCallProcessor:
             outcomes = self._plan_writes(calls, resolved_ids, writes, written, session)
             if not writes or self.store.attendance.write(list(writes.values()), session):
                 return outcomes
+            # Some write did not match, but the others are stored. Plan again from fresh sign-ups.
             written |= {
                 outcome.attendance["attendance_id"] for outcome in outcomes if outcome.attendance
             }
@@ -135,6 +145,7 @@ class _RollCallProcessor:
         ids = [resolved_id for resolved_id in resolved_ids if isinstance(resolved_id, str)]
         rows = self.store.attendance.get_many_in_shift(self.shift_id, ids, session)
         check_in_counts = self._count_check_ins(rows, session)
+        # The action and outcome of each sign-up's first entry, for people who are listed twice.
         first: dict[str, tuple[str, Outcome]] = {}
         outcomes = []
         for call, resolved_id in zip(calls, resolved_ids, strict=True):
@@ -230,6 +241,8 @@ def resolve_roll_call(
     walk_ins = [index for index, call in enumerate(calls) if call.walk_in and call.action == "in"]
     if not walk_ins:
         return resolved
+    # An entry that is already an error gives a text that matches no sign-up. It has no volunteer id
+    # either, so the loop skips it.
     walk_in_ids = [str(resolved[index]) for index in walk_ins]
     rows = context.store.attendance.get_many_in_shift(shift_id, walk_in_ids)
     for index in walk_ins:
@@ -306,6 +319,7 @@ def undo_call(message: UndoCall, *, context: Context) -> SignUp:
     action = undoable_action(row, now, context.settings.undo_minutes)
     if action is None:
         raise NothingToUndo(minutes=context.settings.undo_minutes)
+    # Undoing a check-in lowers that day's count. An empty ``day`` stands for undoing a check-out.
     day = (
         get_check_in_rules(context.settings).day(required(row["open"])["at"])
         if action == "in"

@@ -3,6 +3,24 @@
 attendance/domain/scans.py lists a scan's possible meanings (*readings*), each with the writes that
 it needs (*moves*), and has examples. A reading with one ordinary move goes to ``check_in`` or
 ``check_out``. Any other, such as leaving one shift and entering the next, is one transaction.
+
+Besides "in" and "out", a move is one of these:
+
+unsure   a check-in of somebody who may really be leaving
+resume   a check-in that takes back a check-out
+bridge   the same for a shift's last minutes, as she stays for the next; it ends with the shift
+hold     her open check-in becomes such a bridge
+stayed   a check-in backdated to the shift's start, because she says that she stayed on
+lapse    the automatic check-out of a check-in that she forgot
+retract  the removal of a *presumed* check-in: one recorded by default, before she answered
+
+The first reading is the default. ``flag_unanswered`` shows the organiser the sign-ups whose hours
+depend on a missing answer.
+
+A claim is what the volunteer sent, and a ``Proof`` is the verified claim. ``by_code`` means that
+she used the shift's code, and ``by_digits`` that she typed it, so that the limit on wrong guesses
+applies. ``at_kiosk`` means that she showed her own code instead. ``marks`` are flags for the
+roster.
 """
 
 from collections.abc import Sequence
@@ -86,6 +104,7 @@ def record_reading(
             if proof.at_kiosk and _check_out_as_read(reading, proof, context):
                 return reading.at
             return check_out(claim, context=context)["check_out_at"]
+        # ``check_in`` cannot mark a check-in as presumed, so that case takes the transaction below.
         if not is_presumed:
             return check_in(claim, context=context)["check_in_at"]
     if proof.by_code:
@@ -143,6 +162,7 @@ class _Recorder:
         row = move.row
         if move.kind == "retract":
             opened = required(row["open"])
+            # ``day`` is the date whose check-in count is lowered. A bridge was never counted.
             day = None if opened.get("is_bridge") else scan.rules.day(opened["at"])
             return store.on_site.undo_check_in(row, day, scan.now, session)
         if move.kind == "lapse":
@@ -287,6 +307,8 @@ def record_digits(claim: PresenceClaim, action: Action, *, context: Context) -> 
         # Record nothing yet. The scan page shows her what the code would do.
         must_ask = True
     else:
+        # There is nothing to ask. Do what the button says, which raises the fitting error if it is
+        # not possible.
         record_explicit(claim, action, context=context)
     context.store.attendance.flag_unanswered(scans.list_at_stake(readings), is_unanswered=must_ask)
     if not must_ask:

@@ -1,6 +1,14 @@
 """Self-service check-in and check-out by six-digit code or location (/c) or QR code (/c/<token>).
 
 GET requests change nothing: the volunteer confirms each step with a button.
+
+A code does not say whether she is arriving or leaving. ``read_scan`` returns its possible meanings
+("readings"), the default first, and with several the page asks her to choose. ``row`` is a sign-up,
+whose ``open`` is the current check-in or None.
+
+``allow("volunteer")`` admits anyone who is signed in. ``provisional`` also admits a user whose
+password was set with an unconfirmed code, so it is only for actions that give an impersonator
+nothing.
 """
 
 from functools import partial
@@ -94,6 +102,7 @@ def _add_code_routes(routes: Pages, context: Context) -> None:
         form = Form()
 
         def move() -> ScanResult:
+            # The browser has sent her location instead of a code.
             if "latitude" in request.form:
                 return _record_form(form, way, context)
             claim = PresenceClaim(current().volunteer_id, by=current(), **form.load(DigitsInput()))
@@ -166,6 +175,7 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
         refusal = check_in_refusal(row, now, scan.rules) or own_code_refusal(required(row))
         return page(
             row=row,
+            # No rule objects if she is still checked in, but check-out has closed.
             refusal=(refusal or CheckOutForgotten()).text(language()),
             activity=None if row else store.activities.get_by_shift(shift_id),
         )

@@ -5,6 +5,9 @@ Mei". Lan is then the stand-in, and ``replaces_id`` is Mei's id. A "seat" is a s
 
 A "mark" is the stored form of a line that was submitted earlier. While it awaits approval it counts
 like recorded attendance, so that the same time cannot be submitted twice.
+
+A ``row`` is a sign-up. A person is "planned" if she held a place before anything was back-entered;
+only then can she be absent or replaced. Only roles of the credit type SERVICE earn hours.
 """
 
 from collections import defaultdict
@@ -123,6 +126,7 @@ class LineChecker:
         attendance_ids = list_attendance_ids(rows)
         pending = [mark for mark in marks if is_pending(mark, attendance_ids)]
         self._pending = {(mark["shift_id"], mark["volunteer_id"]) for mark in pending}
+        # The (shift id, start, end) of each attendance, by volunteer id.
         self._served: dict[str, list[tuple[str, datetime, datetime]]] = defaultdict(list)
         for volunteer_id, shift_id, start, end in _list_served(rows, pending):
             self._served[volunteer_id].append((shift_id, start, end))
@@ -130,6 +134,8 @@ class LineChecker:
     def check(self, lines: Sequence[Line]) -> Checked:
         """Check all the lines, so that every faulty one is named at once."""
         checked = Checked()
+        # Lines that ``may_repeat`` come from typed or pasted names. They are checked last, so that
+        # a person's ticked line is kept and her typed name is the repeat.
         named = {(line.shift_id, line.volunteer_id) for line in lines if line.may_repeat}
         seen: set[tuple[str, str]] = set()
         for line in sorted(lines, key=lambda line: line.may_repeat):
@@ -209,6 +215,7 @@ class LineChecker:
     def _find_status_problem(self, line: Line, shift: Shift) -> Problem | None:
         """Refuse service after a death. Service before a death or a suspension can be confirmed."""
         day = line.interval(shift)[0].astimezone(self._zone).date()
+        # An unmet condition either ``blocks`` the hours, or is a warning that staff can overrule.
         for unmet in hours_conditions(self._people[line.volunteer_id], day.isoformat()):
             if unmet.blocks or not line.despite_status:
                 return Problem(unmet.reason, can_be_confirmed=not unmet.blocks)
@@ -228,6 +235,10 @@ class LineChecker:
         checked.lines = [line for line in checked.lines if line.key not in checked.problems]
 
     def _check_overlaps(self, checked: Checked) -> None:
+        """Refuse both of a person's lines if they overlap, as when she is listed twice.
+
+        They stay in ``checked.lines``. That is safe, because any problem refuses the whole batch.
+        """
         by_person = defaultdict(list)
         for line in checked.lines:
             if not line.is_absent:

@@ -4,6 +4,11 @@ Each row is a *place*: one person at one shift. It combines her sign-up with her
 what an earlier batch of back-entries said about her: present, absent or replaced. For example, a
 volunteer who checked in is "attended", one whose mark awaits approval is "pending", and one who was
 planned but has neither is "open", so that the organiser can tick her.
+
+A place is "coming" until its shift is over. A mark's ``state`` is "submitted", "approved", "struck"
+(rejected alone) or "returned" (its whole batch was withdrawn, rejected or reversed). A replaced
+person's mark names her stand-in's mark in ``follows``. ``row`` is a sign-up, with the current
+check-in in ``open`` and finished attendances in ``intervals``.
 """
 
 from collections.abc import Collection, Iterable, Sequence
@@ -18,6 +23,9 @@ from services.activities.sign_ups.domain.roster_rows import valid_intervals
 from shared.ids import id_from
 
 PlaceState = Literal["attended", "pending", "open", "coming"]
+# Why an open place starts ticked or unticked. "reversed" means that her hours were taken back. The
+# last three are set by duties/operations/rota_attendance.py: an imported duty sheet names her,
+# names only others, or records her leave.
 Note = Literal["", "unscanned", "absent", "struck", "reversed", "listed", "unlisted", "excused"]
 _PLANNED_STATUSES = ("accepted", "no_show")
 
@@ -58,6 +66,8 @@ def is_planned(row: SignUp | None) -> bool:
     """Return whether the person held a place for service before anything was back-entered."""
     if row is None or get_credit_type(row) != SERVICE:
         return False
+    # A back-entry makes a sign-up "accepted". This key keeps the earlier status, which is
+    # "cancelled" if she had no sign-up.
     return row.get("status_before_back_entry", row["status"]) in _PLANNED_STATUSES
 
 
@@ -163,7 +173,12 @@ def _as_reversed(place: Place) -> Place:
 
 
 def _reopen(place: Place, mark: Mark, stand_in: Mark | None) -> Place | None:
-    """Return the open place after a decision, or None if there is nothing to show."""
+    """Return the open place after a decision, or None if there is nothing to show.
+
+    ``stand_in`` is the mark of the person who replaced her. If Lan stood in for Mei and the batch
+    is returned, Mei's place comes back with Lan filled in, and Lan gets none unless she was
+    planned.
+    """
     if mark["state"] == "returned":  # the form starts from what was submitted
         if stand_in:
             return replace(_as_marked(place, stand_in), stand_in_id=stand_in["volunteer_id"])

@@ -23,6 +23,8 @@ from shared.contracts.activities_sign_ups import NoShowMarked
 from shared.contracts.envelope import Event
 from shared.ids import id_from
 
+# The hours service's status -> the mark's state. "filed" means awaiting approval. Its other
+# statuses are "declined", "withdrawn" and "reversed".
 _STATES: dict[str, MarkState] = {"filed": "submitted", "approved": "approved"}
 
 
@@ -37,6 +39,7 @@ def follow_batches(events: Sequence[Event], *, context: Context) -> None:
 
 def _follow(data: Mapping[str, Any], context: Context, session: ClientSession) -> None:
     repository = context.store.back_entries
+    # Ignore a repeated or outdated event.
     if not repository.advance_batch(data["batch_id"], data["status"], data["revision"], session):
         return
     lines = {line["back_entry_id"]: line for line in data["lines"]}
@@ -74,6 +77,12 @@ def update_sign_ups(marks: Iterable[Mark], context: Context, session: ClientSess
 
 
 def _build_change(row: SignUp, mark: Mark, context: Context) -> Change:
+    """Build the change for somebody who held a place, but has no attendance.
+
+    ``unrecorded`` says why she is "accepted" and not a no-show: the shift is "waiting" to be
+    recorded, her line is "submitted", or she was "replaced" by a stand-in. An approved presence
+    stays "submitted": its attendance arrives with the credit, and the key then has no meaning.
+    """
     status = row["status"]
     unrecorded: Unrecorded = "submitted"
     if mark["state"] in ("struck", "returned"):
@@ -87,6 +96,7 @@ def _build_change(row: SignUp, mark: Mark, context: Context) -> Change:
     fields: SignUpChanges = {"status": status}
     if status == "accepted":
         return Change(row, fields | {"unrecorded": unrecorded}, context.clock())
+    # Notify her only if this approval is what makes her a no-show.
     is_news = row["status"] == "accepted" and mark["state"] == "approved"
     notice = Notice(NoShowMarked) if is_news else None
     return Change(row, fields, context.clock(), notice, unset=("unrecorded",))

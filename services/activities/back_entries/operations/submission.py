@@ -6,6 +6,10 @@ those of the people present go to the hours service for approval.
 
 For example, "Lan came in place of Mei" gives Lan a "present" mark, and Mei a "replaced" mark that
 ``follows`` Lan's. Its ``was`` keeps the status of Mei's sign-up, in case the batch is rejected.
+
+``Naming`` turns written names into lines with ids. It registers new people inside the transaction,
+and afterwards remembers whom the organiser chose for unclear names. A batch is SENT until the hours
+service answers. A mark is "returned" if its batch was withdrawn, rejected or reversed.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -92,6 +96,7 @@ class PreparedBatch:
         self._submission = submission
         self._context = context
         self._new_activity = new_activity
+        # A retry of the request gets the same id, and so finds the batch that it stored.
         self._id = command_id()
         lines = [*submission.lines, *(row.line for row in submission.written)]
         if not lines:
@@ -169,6 +174,7 @@ class PreparedBatch:
             raise
 
     def _check(self) -> tuple[LineChecker, list[Mark], Checked]:
+        """Return the checker, these people's earlier marks and the valid lines, or raise."""
         context = self._context
         store = context.store
         ids = self._list_people_ids()
@@ -189,6 +195,7 @@ class PreparedBatch:
                 checked.problems[key] = Problem(outcome.refusal or refusals.PersonUnclear())
         if checked.problems:
             raise LinesRefused(checked.problems)
+        # Every line was dropped as a repeat.
         if not checked.lines:
             raise refusals.AlreadyRecorded
         if any(not line.is_absent for line in checked.lines):
@@ -196,6 +203,7 @@ class PreparedBatch:
         return checker, marks, checked
 
     def _require_proof(self) -> None:
+        """Require a reason or a photo. Somebody who approves her own batch must give a reason."""
         if len(self._submission.reason) >= _MIN_REASON_LENGTH:
             return
         if self._decides_alone():
@@ -216,6 +224,7 @@ class PreparedBatch:
         batch: SubmittedBatch = {
             "_id": self._id,
             "shift_ids": sorted({line.shift_id for line in lines}),
+            # A path such as "/county/town/" ends with the organisation's own id.
             "organisation_id": self._path.strip("/").rpartition("/")[2],
             "submitted_by": self._submission.by.volunteer_id,
             "at": context.clock(),
@@ -265,6 +274,7 @@ class PreparedBatch:
             else:
                 shift = self._shifts[line.shift_id].shift
                 mark["check_in_at"], mark["check_out_at"] = line.interval(shift)
+                # The hours service's answer overwrites this with the id under which it credits her.
                 mark["attendance_id"] = key
             marks.append((line, mark))
         return marks
@@ -276,6 +286,7 @@ class PreparedBatch:
         lines = []
         for line, mark in sorted(present, key=lambda pair: self._start_of(pair[0])):
             activity, shift, _ = self._shifts[line.shift_id]
+            # A stand-in takes the role of the person whom she replaces.
             row = checker.rows.get((line.shift_id, line.replaces_id or line.volunteer_id))
             lines.append(
                 {

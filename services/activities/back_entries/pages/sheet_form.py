@@ -11,6 +11,10 @@ sure.K        confirms the service of somebody who has since been suspended, lef
 
 ``names.K`` adds people to a shift. Each typed name gets a key from its text, so that the answer to
 "who is this?" (``who.K``) no longer applies if the text changes.
+
+The form repeats ``place`` with the key of each row that it showed as editable. Reading it gives a
+``Line`` for each person. A typed name's line has no reliable volunteer id until the name is looked
+up. With ``may_repeat``, it is dropped without an error if the shift already has that person.
 """
 
 from collections import Counter
@@ -115,6 +119,7 @@ def send_photos_to_hours() -> Response | None:
     """
     if "uploaded" in request.args or not any(request.files.getlist("sheet")):
         return None
+    # 307 makes the browser post the same form, with its files, to that URL.
     return make_response(redirect(f"{PHOTOS_URL}?then={quote_local_url(request.full_path)}", 307))
 
 
@@ -126,6 +131,7 @@ class SheetForm(Form):
         self._context = context
         self._lines: list[Line] = []
         self._written_lines: list[WrittenLine] = []
+        # Volunteer ids by the label that the page suggests, which tells namesakes apart.
         self._known_ids: dict[str, str] = {}
         self.written: list[WrittenName] = []
         self.unused_lines: list[str] = []
@@ -220,6 +226,7 @@ class SheetForm(Form):
             own_line = self._with_details(replace(line, key=key, role=entry.role), shift, source)
             if own_line is None or choice.who == SKIP:
                 continue
+            # The sheet does not ask for ages, so a new person without one counts as an adult.
             person = build_person_line(entry, choice, None, villages, is_adult=True)
             if not is_pasted and not choice.who:
                 # No preview follows, so a name that nobody has is a question.
@@ -248,6 +255,8 @@ class SheetForm(Form):
         """Add the typed times and the confirmation. Return None if a time is unreadable."""
         if shift is None:
             return line
+        # A pasted name has time fields of its own. Stand-ins and extra people use those beside the
+        # field in which they were typed (``source``).
         key = line.key if source in ("", PASTED) else source
         try:
             check_in_at = self._read_time(self.value(f"from.{key}"), shift, is_arrival=True)
@@ -278,6 +287,8 @@ class SheetForm(Form):
         if typed is None:
             raise TimeUnreadable
         first = datetime.combine(shift["start"].astimezone(zone).date(), typed, zone)
+        # In a shift from 08:00 to 08:00, "08:00" fits twice: an arrival takes the earlier, and a
+        # departure the later. A time outside the shift is returned for the line's check to refuse.
         moments = [first, first + _DAY] if is_arrival else [first + _DAY, first]
         inside = (moment for moment in moments if shift["start"] <= moment <= shift["end"])
         return next(inside, first).astimezone(UTC)
@@ -308,6 +319,8 @@ class SheetForm(Form):
         except LinesRefused as refusal:
             self.problems |= refusal.problems
         except Refusal:
+            # Show the lines' problems first. This error may only be due to those lines being left
+            # out.
             if not self.problems:
                 raise
         if self.problems:

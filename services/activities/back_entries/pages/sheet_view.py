@@ -6,6 +6,11 @@ submission of it. A "place" is one person at one shift. It is "open" (editable),
 which is the most that a batch can have; the rest are shown as "coming".
 
 Building a ``SheetView`` also adds the lines' problems to the form's errors.
+
+A place's form fields end in its key: ``came`` (the tick), ``by`` (a stand-in's name), ``from`` and
+``to`` (times), ``later`` (leave undecided) and ``sure`` (confirm somebody who has since been
+suspended, left or died). Its ``mark`` is what an earlier batch said about it. A batch is SENT until
+the hours service answers, and ``decides_alone`` if its submitter also approves it.
 """
 
 from collections import Counter
@@ -136,6 +141,8 @@ class SheetView:
             self._names[key] for key, person in people.items() if person["status"] == "active"
         )
         self._batches = {batch["_id"]: batch for batch in sheet.batches} if sheet else {}
+        # Whether the hours service is still at work. Building the shifts below can also set this,
+        # in ``_describe``.
         self.is_crediting = any(batch["status"] == SENT for batch in self._batches.values())
         self.shifts = [self._build_shift(row) for row in sheet.shifts] if sheet else []
         self.batches = [_describe_batch(batch) for batch in self._batches.values()]
@@ -222,6 +229,7 @@ class SheetView:
         view.is_planned = place.is_planned
         view.is_settled = place.note == "absent"
         view.note = str(_NOTES.get(place.note, ""))
+        # The submitted form had this place, so keep what the organiser entered.
         if key in self._shown_keys:
             view.came = form.ticked(f"came.{key}")
             view.is_later = form.ticked(f"later.{key}")
@@ -272,6 +280,12 @@ class SheetView:
         return views
 
     def _build_name(self, name: WrittenName, problem: str) -> NameView:
+        """Reuse the pasted list's preview row, whose options are (value, label) pairs.
+
+        ``who`` is the organiser's answer: a volunteer's id, "new", SKIP or "". A name that was not
+        looked up counts as "skipped". An open question has nothing preselected, and replaces the
+        error.
+        """
         outcome = self._form.outcomes.get(name.key, LineOutcome("skipped"))
         row = build_row(0, PastedLine(name.entry, name.choice, None, outcome), self._context)
         options = row.options

@@ -1,4 +1,9 @@
-"""Pages on which volunteers view and cancel their own sign-ups."""
+"""Pages on which volunteers view and cancel their own sign-ups.
+
+``allow("volunteer")`` admits anyone who is signed in. ``provisional`` also admits a user whose
+password was set with an unconfirmed code, so it is only for actions that give an impersonator
+nothing.
+"""
 
 from datetime import datetime
 from typing import Any
@@ -56,6 +61,7 @@ def pages(context: Context) -> Pages:
         return show(
             "browsing/my_shifts.html",
             title=t("我的报名", "My shifts"),
+            # The sort is stable: it only moves withdrawn and declined sign-ups to the page's end.
             items=page["items"] if past else sorted(page["items"], key=_is_given_up),
             summarise_attendance=attendance_views.summarise_attendance,
             past=past,
@@ -114,8 +120,11 @@ def _render_sign_up(sign_up_id: str, form: Form, context: Context) -> Response:
     sign_up = sign_ups_views.get_sign_up_details(
         sign_up_id, current().volunteer_id, context=context, now=now
     )
+    # The first is her own sign-up. The rest are her family's, which are cancelled with it.
     family = list_party(sign_up, context.store)[1:]
     is_waiting = sign_up["status"] in ("waitlisted", "applied")
+    # An offer is a place that its holder wants to hand over to a stand-in. Somebody who is still
+    # waiting sees those for her shift.
     offers = (
         list_offers(sign_up["activity"], sign_up["volunteer_id"], context, may_be_waiting=True)
         if is_waiting
@@ -131,6 +140,7 @@ def _render_sign_up(sign_up_id: str, form: Form, context: Context) -> Response:
         map_url=map_url(sign_up["address"], to_coordinates(sign_up["activity"]["point"])),
         phone=dial(sign_up["contact"]["phone"]) if sign_up["contact"] else "",
         family=family,
+        # Children who only come along take no place and earn no hours, unlike ``family``.
         can_bring_children=companions.can_bring_children(sign_up, now)
         and not is_minor(sign_up["volunteer_id"], context),
         max_children=companions.MAX_CHILDREN_ALONG,
@@ -139,10 +149,12 @@ def _render_sign_up(sign_up_id: str, form: Form, context: Context) -> Response:
         offered_places=[offer for offer in offers if offer.shift_id == sign_up["shift_id"]],
         now=now,
         has_form=has_form(sign_up["activity"]),
+        # Her and her children's acceptances of the service agreement.
         signers=sign_ups_views.list_own_signers(sign_up["activity"], current(), context),
         has_later_dates=has_later_dates(sign_up, sign_up["activity"], context),
         totals=attendance_views.summarise_attendance(sign_up),
         method_labels=METHOD_LABELS,
+        # The activity's requirements that she no longer meets.
         unmet=[t(*UNMET_LABELS[mark]) for mark in roster_flags(sign_up) if mark in UNMET_LABELS],
         form=form,
         state=state,

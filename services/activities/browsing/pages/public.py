@@ -1,4 +1,13 @@
-"""The public pages: home, search, monthly calendar, and an activity with its sign-up button."""
+"""The public pages: home, search, monthly calendar, and an activity with its sign-up button.
+
+A card stands for one activity, or for a whole weekly ``series``, whose other dates it counts in
+``weekly``. Cards come best first, by ``availability``: "open" means that the viewer can take a
+place, and "closed" that sign-up has ended. ACTIVE_STATUSES are applied, accepted and waitlisted.
+
+``allow("volunteer")`` admits anyone who is signed in. ``provisional`` also admits a user whose
+password was set with an unconfirmed code, so it is only for actions that give an impersonator
+nothing.
+"""
 
 from calendar import Calendar
 from collections.abc import Mapping
@@ -82,6 +91,8 @@ def home_pages(context: Context) -> Pages:
         cards = browsing_views.list_upcoming_cards(viewer, store=store, now=now, limit=_MAX_CARDS)
         cards = browsing_views.add_venue_names(cards, store=store)
         next_activity = store.activities.require(step.sign_up["activity_id"]) if step else None
+        # ``step`` is the volunteer's current or next shift. Without one, the best card is
+        # suggested.
         is_suggested = caller and not step and cards and cards[0]["availability"] == "open"
         suggestion = cards.pop(0) if is_suggested else None
         banner = news_views.get_banner_picture_id(store=store)
@@ -190,6 +201,8 @@ def _build_cards(
     if not request.args.get("cursor"):
         return cards
     since = bounds[0] if bounds else now
+    # On a later page, keep a series' card only if it is for the first date. Otherwise that date is
+    # taken to have been on an earlier page.
     first_in_series = {
         card["series"]: store.series.next_activity_id(card["series"], since)
         for card in cards
@@ -305,7 +318,10 @@ def activity_pages(context: Context) -> Pages:
         activity = sign_ups_views.get_activity_details(stored, caller, context=context, now=now)
         viewer = _load_viewer(context, now)
         upcoming = [row for row in activity["shifts"] if not row["over"] and not row["cancelled"]]
+        # ``mine`` is the caller's sign-up for the shift, in any status, or None.
         own_by_shift = {shift["shift_id"]: shift["mine"] for shift in activity["shifts"]}
+        # ``offers`` decides each role's sign-up button. ``offered_places``, below, are something
+        # else: places that their holders want to hand over to a stand-in.
         offers = Offers(
             activity,
             now,
@@ -408,6 +424,7 @@ def _lesson_counts_by_role(
                 role_credits.get_credit_type(role) == role_credits.TRAINING
                 and role["role_id"] not in counts
             ):
+                # The (shift id, role id) of this role in each of the other lessons.
                 others = courses.other_upcoming_lessons(activity, lesson["shift_id"], role, now)
                 counts |= {role["role_id"]: 1 + len(others), **{key: 0 for _, key in others}}
     return counts
@@ -425,5 +442,9 @@ def _team_names(team_ids: list[str], store: Store) -> list[str]:
 
 
 def _public_venue(key: str, store: Store) -> CaseReplica | None:
+    """Return the venue, unless it is a shelter, whose location is secret.
+
+    Venues are records ("cases") of the registers service, and ``store.copies`` has their replicas.
+    """
     venue = store.copies.case(key)
     return None if is_withheld(venue) else venue

@@ -1,4 +1,9 @@
-"""Word the dates of an activity. A year is named only if it is not the bulletin's."""
+"""Word the dates of an activity. A year is named only if it is not the bulletin's.
+
+A "period" is an ISO day, month or year: "2026-12-30", "2026-12" or "2026". ``Occasion.dates`` lists
+each day of the activity in order. With ``is_range``, it has only the first and the last period, and
+only then can those be months or years. ``year`` is the year that need not be named.
+"""
 
 from calendar import month_name
 from collections.abc import Sequence
@@ -32,13 +37,17 @@ def _chinese(period: str, known: str) -> str:
 
 
 def _english(period: str, *, has_year: bool) -> str:
+    """Write "2026-12-30" as "30 December" and "2026-12" as "December", with the year if asked."""
     year, *rest = period.split("-")
     words = [str(int(day)) for day in rest[1:]] + [month_name[int(month)] for month in rest[:1]]
     return " ".join([*words, year] if has_year or not words else words)
 
 
 def word_span(periods: Sequence[str], year: int, language: str, *, is_pair: bool = False) -> str:
-    """Word the first and the last of some sorted days, months or years: 12月28日至30日."""
+    """Word the first and the last of some sorted days, months or years: 12月28日至30日.
+
+    With ``is_pair``, they are two separate days and not a range: 12月28日、30日.
+    """
     if not periods:
         return ""
     first = periods[0]
@@ -64,6 +73,7 @@ def word_dates(occasion: Occasion, year: int, language: str) -> str:
         return span
     if language == "zh":
         return span + _DAY_PARTS[occasion.day_part]
+    # English has no "on the noon of", so only the date is given.
     if occasion.day_part == "noon":
         return span
     return span.replace("On ", f"On the {occasion.day_part} of ", 1)

@@ -1,4 +1,13 @@
-"""The facts that a bulletin states about an activity. An unknown fact is empty or zero."""
+"""The facts that a bulletin states about an activity. An unknown fact is empty or zero.
+
+A bulletin (简报) is an office's report on activities. A duty (值班) repeats on set weekdays, and
+each of its days is an activity with a ``duty_id``, which is also its ``series``. An imported
+activity may have no shifts, and ``head_counts`` ({start, count}) instead of sign-ups.
+
+A sign-up's ``open`` is its current check-in, or None, and its ``intervals`` are the finished
+attendances. A ``void`` interval no longer counts. A role's credit type is SERVICE for volunteers,
+and TRAINING for the learners of a course.
+"""
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
@@ -15,6 +24,8 @@ from services.activities.sign_ups.domain.records import SignUp
 from shared.contracts.activity_fields import is_withheld
 
 _NO_PLACE = frozenset(("无", "待定", "另行通知", "不详", "见通知", "-", "—", "/", "tbd", "tba"))
+# (name, earliest start, latest end). The first that holds the whole activity wins: 9:00 to 12:30 is
+# a morning, and 9:00 to 15:00 has no name.
 _DAY_PARTS = (
     ("morning", time(5), time(12, 30)),
     ("afternoon", time(12), time(18, 30)),
@@ -32,7 +43,7 @@ class Turnout:
     learner_ids: frozenset[str] = frozenset()
     minutes: int = 0  # credited by the ledger
     uncredited: int = 0  # volunteers with attendance that it has not credited yet
-    guests: int = 0
+    guests: int = 0  # members of the public who were reached
     goods: Mapping[str, int] = field(default_factory=dict)
     fen: int = 0  # money, in hundredths of a yuan
 
@@ -100,6 +111,7 @@ def group_dates(activities: Iterable[Activity]) -> list[list[Activity]]:
     """Put the days of a duty, and the like dates of a weekly series, together; earliest first."""
     groups: dict[tuple[str, ...], list[Activity]] = {}
     for activity in sorted(activities, key=lambda row: (str(row["starts_at"]), row["_id"])):
+        # A duty stays one group if it is renamed, but a series is split by title.
         title = "" if "duty_id" in activity else activity["title"]
         key = (activity.get("series") or activity["_id"], title, activity["organisation_id"])
         groups.setdefault(key, []).append(activity)
@@ -112,8 +124,10 @@ def describe_occasion(
     """State only what holds for all the dates. A shelter has neither a place nor co-hosts."""
     first = activities[0]
     shifts = [shift for activity in activities for shift in list_held_shifts(activity, now)]
+    # The first and last day, month or year of an imported activity without times; otherwise None.
     untimed = get_held_dates(first, zone)
     addresses = {activity["address"].strip() for activity in activities}
+    # An activity "is withheld" if it is held at a shelter, whose location is secret.
     is_secret = any(map(is_withheld, activities))
     has_place = len(addresses) == 1 and first["address"].strip().casefold() not in _NO_PLACE
     co_hosts = [

@@ -15,13 +15,18 @@ _CHILDREN = re.compile(
 )
 # An 18-character resident ID number, or a mobile number such as 138 0000 0000.
 _PERSONAL_NUMBER = re.compile(r"(?<!\d)(?:\d{17}[\dXx]|[1１]\d\d[ -]?\d{4}[ -]?\d{4})(?!\d)")
+# In characters. A name of one character would match inside ordinary words, and is not hidden.
 _MIN_NAME = 2
 
 
 def may_involve_children(
     activities: Sequence[Activity], sign_ups: Iterable[SignUp], texts: Iterable[str]
 ) -> bool:
-    """Return whether the record, or one of ``texts``, suggests that children were there."""
+    """Return whether the record, or one of ``texts``, suggests that children were there.
+
+    If so, none of the activity's photos is preselected for the bulletin. ``children_along`` counts
+    the children whom a volunteer brought with her.
+    """
     fields = ("title", "kind", "description", "address", "summary")
     wording = [*texts, *(str(row.get(name, "")) for row in activities for name in fields)]
     is_for_minors = any((row.get("maximum_age") or ADULT_AGE) < ADULT_AGE for row in activities)
@@ -30,6 +35,7 @@ def may_involve_children(
 
 
 def _name_pattern(name: str) -> str:
+    """Match "Ann" but not "Annual", and 王芳 also when it is padded as 王 芳."""
     if name.isascii():
         return rf"(?<![A-Za-z]){re.escape(name)}(?![A-Za-z])"
     return "[ \u3000]?".join(map(re.escape, name.replace(" ", "")))
@@ -48,9 +54,13 @@ class Censor:
 
     def __init__(self, hidden: Set[str], allowed: Set[str]) -> None:
         self._hidden = {_key(name) for name in hidden if len(name) >= _MIN_NAME}
+        # Allowed names that contain a hidden one are matched too, longest first, so that
+        # ``_replace`` sees 王芳芳 whole and leaves it.
         longer = {name for name in allowed if any(key in _key(name) for key in self._hidden)}
         names = [name for name in {*hidden, *longer} if len(name) >= _MIN_NAME]
         choices = "|".join(map(_name_pattern, sorted(names, key=len, reverse=True)))
+        # Group 1 is the name. A preceding 志愿者 ("volunteer") is replaced with it, as the
+        # replacement has that word already.
         self._names = re.compile(f"(?:小?志愿者)?({choices})", re.IGNORECASE) if names else None
         self.has_hidden_names = False
         self.has_hidden_numbers = False

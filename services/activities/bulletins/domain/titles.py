@@ -17,6 +17,8 @@ _VERB = re.compile("组织开展|开展|举办|举行|召开|^组织(?!生活|�
 _NOTE = re.compile("（[^（）]*）$")
 # The pause in a slogan: "情暖夕阳，爱在重阳" and "情暖夕阳 爱在重阳", but not "AI 体验".
 _SLOGAN_BREAK = re.compile("[，！？：；·|—]|(?<=[\u3400-\u9fff]) (?=[\u3400-\u9fff])")
+# The first match wins, so 座谈会 is a meeting before the last row can take its 会 for a show. A
+# title that matches none gets the general 开展…活动 ("carry out the … activity").
 _VERBS_BY_ENDING = (
     ("召开", re.compile("(?:会议|座谈会|例会|推进会|部署会|生活会)$")),  # meetings
     ("举行", re.compile("(?:仪式|典礼)$")),  # ceremonies
@@ -53,6 +55,7 @@ def _find_verb(text: str) -> re.Match[str] | None:
     """Find a verb such as 开展 that is outside quotations and has an object."""
     # Blank out the quotations at their own length, so that positions still fit ``text``.
     verb = _VERB.search(_QUOTATION.sub(lambda quotation: "_" * len(quotation[0]), text))
+    # 活动 ("activity") alone is no object: 开展活动 has no verb in this sense.
     return verb if verb and text[verb.end() :].removeprefix("活动") else None
 
 
@@ -68,6 +71,7 @@ def build_predicate(title: str, host: str) -> str:
     """
     text = tidy_title(title, host)
     verb = _find_verb(text)
+    # ``subject`` is what is held. Any words before the title's own verb are dropped.
     subject = text[verb.end() :] if verb else text
     name = _NOTE.sub("", subject) or subject
     note = subject[len(name) :]
@@ -81,7 +85,10 @@ def build_predicate(title: str, host: str) -> str:
 
 
 def build_headline(title: str, host: str) -> str:
-    """Return the host with the predicate, or a title that is a sentence already."""
+    """Return the host with the predicate, or a title that is a sentence already.
+
+    东湖村开展义诊 names who acts, and stays as it is. 义诊 becomes 县妇联开展义诊活动.
+    """
     text = tidy_title(title, host)
     verb = _find_verb(text)
     if verb and verb.start() >= _MIN_OWN_SUBJECT:

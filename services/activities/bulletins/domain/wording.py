@@ -1,4 +1,14 @@
-"""The sentences of a bulletin in Chinese and English. Each leaves out what is not known."""
+"""The sentences of a bulletin in Chinese and English. Each leaves out what is not known.
+
+A bulletin is an office's report on activities, and the ``issuer`` is that office. An ``Occasion``
+is one section's title, host, place and sorted ISO ``dates``; ``is_duty`` marks a recurring duty
+(值班). The ``overall_`` methods are for a bulletin with several sections. Dates in ``year`` are
+written without it.
+
+In a ``Turnout``, ``guests`` are the people reached, and 100 ``fen`` are one yuan. ``head_count`` is
+set only if some attendances have no names. It then includes the named ones, and is stated instead
+of the number of volunteers.
+"""
 
 import re
 from collections.abc import Sequence
@@ -108,6 +118,7 @@ class Chinese:
         if len(hosts) == 1:
             subject = occasions[0].host
         names = dict.fromkeys(titles.tidy_title(row.title, row.host) for row in occasions)
+        # Chinese puts no 、 between quoted titles. 等 means "and others", and 共 "in all".
         examples = "、".join(map(titles.quote, [*names][:_NAMED_TITLES])).replace("”、“", "”“")
         link = "等" if len(names) > _NAMED_TITLES else "共"
         predicate = f"开展了{examples}{link}{len(occasions)}项活动"
@@ -138,6 +149,7 @@ class Chinese:
             return ""
         origin = _named_village(turnout, volunteers, host)
         if len(volunteers.villages) > 1:
+            # Say "3 villages" (村), "3 urban communities" (社区), or 村（社区） for a mixture.
             kinds = {"社区" if "社区" in name else "村" for name in volunteers.villages}
             origin = (
                 f"{len(volunteers.villages)}个{'村（社区）' if len(kinds) > 1 else kinds.pop()}"
@@ -167,6 +179,7 @@ def _and(items: Sequence[str]) -> str:
 
 
 def _count(number: int, noun: str) -> str:
+    """Write a number with its noun, given as "hour[s]" or as "[person|people]"."""
     return f"{number:,} {agree(noun, number)}"
 
 
@@ -238,6 +251,7 @@ class English:
             results.append(f"handed out {_and(given)}")
         if results:
             sentences.append(f"The team {' and '.join(results)}.")
+        # Each starts with a space, because the caller appends the result directly to the opening.
         return "".join(f" {sentence}" for sentence in sentences)
 
     def _volunteers(self, turnout: Turnout, volunteers: Volunteers, host: str) -> str:

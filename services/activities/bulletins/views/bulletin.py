@@ -5,6 +5,13 @@ A bulletin (简报) is an office's report on activities. Every value, such as th
 facts for one section. ``Paper`` is the content to print, and notes are hints for the writer only.
 
 A shelter's location is secret, so nothing in the text may point to it.
+
+Only an issued bulletin has the key ``year``. A draft takes the "house style" of the latest issued
+one: its masthead, issuer and recipients. In ``Choices``, ``summaries`` are by section id and
+``captions`` by photo id. The proposed captions have a key for every photo on offer.
+
+The ``Censor`` removes personal numbers, and the names of possible minors and of people whose names
+are to be left off.
 """
 
 from collections.abc import Mapping, Sequence
@@ -97,6 +104,7 @@ def load_bulletin(
     Raises NoSuchBulletin, OutOfScope, NothingToReport.
     """
     stored = get_bulletin(bulletin_id, by, context)
+    # ``dropped`` are the titles of chosen activities that no longer count as held.
     subjects, dropped = load_subjects(stored, by, context)
     bulletin = _without_texts_about_shelters(stored, subjects)
     if unsaved:
@@ -109,6 +117,7 @@ def load_bulletin(
     values["photo_ids"] = [key for key in values["photo_ids"] if key in proposed["captions"]]
     censor = writer.people.build_censor()
     paper = writer.write(values, censor)
+    # The censor remembers what it has hidden, so this must follow ``write``.
     notes = [*list_omissions(censor, dropped)]
     for subject, section in zip(subjects, paper.sections, strict=True):
         summary = values["summaries"][subject.section_id]
@@ -118,7 +127,11 @@ def load_bulletin(
 
 
 def _without_texts_about_shelters(bulletin: Bulletin, subjects: Sequence[Subject]) -> Bulletin:
-    """Forget what was typed about a venue before it became a shelter."""
+    """Forget what was typed about a venue before it became a shelter.
+
+    The stored ``shelter_ids`` are the sections that were already shelters at the last save. For any
+    new one, this drops its summary, the headline, and the captions of photos no longer on offer.
+    """
     ids = {row.section_id for row in subjects if row.is_shelter} - {*bulletin["shelter_ids"]}
     if not ids:
         return bulletin

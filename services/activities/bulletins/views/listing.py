@@ -1,4 +1,8 @@
-"""List a month's activities to choose from, and an organisation's bulletins."""
+"""List a month's activities to choose from, and an organisation's bulletins.
+
+A bulletin is an office's report on activities, and the "issuer" is that office. A duty (值班)
+repeats on set weekdays, and each of its days is an activity with the same ``duty_id``.
+"""
 
 from collections.abc import Set
 from datetime import date, datetime
@@ -35,6 +39,7 @@ class Listed(NamedTuple):
 
 def get_issuer(organisation_id: str | None, by: Identity, context: Context) -> Document:
     """Return the organisation, by default the caller's highest. Raises OutOfScope."""
+    # A path such as "/county/town/" ends with its organisation's id. The shortest is the highest.
     own_id = min(by.paths("organiser"), key=len).strip("/").rpartition("/")[2]
     issuer = context.store.copies.known_organisation(organisation_id or own_id)
     by.must_reach("organiser", issuer["path"])
@@ -48,6 +53,7 @@ def list_candidates(issuer: Document, month: date, context: Context) -> list[Can
     groups: dict[str, list[Activity]] = {}
     for row in sorted(rows, key=lambda row: (str(row["starts_at"]), row["_id"])):
         groups.setdefault(row.get("duty_id", row["_id"]), []).append(row)
+    # A duty's first day stands for its month. The query returns only the days that were staffed.
     firsts = [group[0] for group in groups.values()]
     attended_ids = sources.find_attended(row["_id"] for row in firsts)
     hosts = context.store.copies.organisations({row["organisation_id"] for row in firsts})
@@ -56,8 +62,10 @@ def list_candidates(issuer: Document, month: date, context: Context) -> list[Can
             activity_id=first["_id"],
             title=first["title"],
             host=hosts.get(first["organisation_id"], {}).get("name", ""),
+            # An imported activity with ``held_in`` is dated only by month or year.
             starts_at=None if "held_in" in first else first["starts_at"],
             duty_days=len(group) if "duty_id" in first else 0,
+            # Proposed candidates start ticked. ``is_withheld`` means held at a shelter.
             is_proposed=(first["_id"] in attended_ids or _has_record(first))
             and not any(map(is_withheld, group)),
         )
@@ -66,6 +74,7 @@ def list_candidates(issuer: Document, month: date, context: Context) -> list[Can
 
 
 def _has_record(activity: Activity) -> bool:
+    """Return whether it has a summary, results, or imported counts of unnamed volunteers."""
     return any(activity.get(name) for name in ("summary", "results", "head_counts"))
 
 
@@ -78,6 +87,7 @@ def list_bulletins(issuer: Document, years: Set[int], context: Context) -> list[
 
 
 def _as_listed(bulletin: Bulletin, titles: dict[str, str]) -> Listed:
+    # Issuing sets ``year``. A number in a draft's ``choices`` is typed, but not taken yet.
     is_issued = "year" in bulletin
     return Listed(
         bulletin_id=bulletin["_id"],

@@ -11,6 +11,10 @@ missing  the organiser added somebody who never checked in: void the interval
 closed   the volunteer had already checked out: restore the earlier times
 
 An undo publishes a new revision, so the ledger reverses its credit and edits nothing.
+
+``row["open"]`` is a check-in without a check-out, and ``marks`` are the roster's flags. An
+interval's "recorders" are the staff who vouch for its times. It "is reversed" if its credit was
+taken back in the ledger. A back-entry is attendance that was entered and approved afterwards.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -159,6 +163,7 @@ def spare_unrecorded(outcomes: Sequence[Outcome]) -> list[Outcome]:
     spared = []
     for outcome in outcomes:
         before = outcome.before
+        # A batch that names her awaits approval ("submitted"), or says that she had a stand-in.
         is_named = before.get("unrecorded") in ("submitted", "replaced")
         is_newly_absent = (before["status"], outcome.after["status"]) == ("accepted", "no_show")
         if is_newly_absent and (is_named or before["shift_id"] not in recorded_ids):
@@ -200,7 +205,11 @@ def _add_missing(row: SignUp, times: Times | None, terms: Terms) -> Interval | N
 
 
 def _edit(row: SignUp, times: Times, terms: Terms) -> dict[str, Interval]:
-    """Return the corrected intervals by id."""
+    """Return the corrected intervals by id.
+
+    The typed arrival applies to her first interval, and the departure to her last. "Absent" voids
+    them all.
+    """
     valid = [interval for interval in row["intervals"] if not interval["void"]]
     valid.sort(key=lambda interval: interval["check_in_at"])
     edited = {}
@@ -219,7 +228,9 @@ def _edit(row: SignUp, times: Times, terms: Terms) -> dict[str, Interval]:
         if revised := apply_correction(
             row, key, correction, by=terms.by, now=terms.now, zone=terms.zone
         ):
-            if not times.check_in_at:  # counting everyone from the start vouches for nobody
+            # A correction makes its author the only recorder of a changed arrival. ``from_start``
+            # says nothing about this person, so whoever ticked her must remain a recorder too.
+            if not times.check_in_at:
                 arrival = [*arrival_recorders(interval), *arrival_recorders(revised)]
                 revised = with_recorders(revised, arrival, departure_recorders(revised))
             edited[key] = revised
@@ -243,6 +254,7 @@ def _is_back_entry(interval: Interval) -> bool:
 
 
 def _recount(row: SignUp, interval: Interval, was: str, terms: Terms) -> Interval | None:
+    """Return a new revision with the same times, if the ledger must count the interval again."""
     is_counted = not (interval["void"] or is_reversed(interval) or _is_back_entry(interval))
     if terms.recount and was == "closed" and is_counted and terms.at < row["end"]:
         return revise_interval(
@@ -287,11 +299,14 @@ def restore_attendance(row: SignUp, ending: Ending, terms: Terms) -> Outcome:
         if reopens:
             opened = _reopen(row, interval, ending, terms)
             old_id = interval["attendance_id"]
+            # If the attendance came from a merged duplicate profile, its new id must say so too.
             origins = origins_after_reopening(row, old_id, opened["attendance_id"])
         restored = _restore(interval, by, now, void=reopens or trace["was"] == "missing")
         intervals.append(restored)
         written.append(restored)
     after: SignUp = {**row, **origins, "open": opened, "intervals": intervals}
+    # Only a no-show that an ending recorded has ``absence_notice_at``. ``planned_ends`` has a key
+    # for each shift that this ending ended.
     was_marked = "absence_notice_at" in row and row["shift_id"] in ending["planned_ends"]
     if row["status"] == "no_show" and (was_marked or first_check_in_time(after, intervals)):
         after["status"] = "accepted"

@@ -2,6 +2,11 @@
 
 An early ending moves the shift's end, so every rule that compares it with the clock applies. Shifts
 that have not started are never touched.
+
+An activity goes from "published" to "ended" (its shifts are over) to "closed" (its results are
+filed). Its ``endings`` list each ending by hand, oldest first. An ``Ending`` has the check-out time
+``at``, and ``planned_ends``: the ends that an undo restores, by shift id. To void an activity is to
+annul it afterwards.
 """
 
 from collections.abc import Mapping
@@ -157,10 +162,12 @@ def decide_scope(
         for shift in shifts
         if lifecycle.find_ending(activity, shift["shift_id"]) is None
     }
+    # ``last_end`` reflects earlier endings by hand, while ``planned_end`` is the end before them.
     last_end = max(shift["end"] for shift in shifts)
     planned_end = max(lifecycle.get_planned_end(activity, shift) for shift in shifts)
     is_early_course = get_course_terms(activity) is not None and planned_end > now
     closes = can_close and not remaining and not is_early_course
+    # Shifts that are all ended can still be "ended" again, in order to close the activity.
     if not planned_ends and not closes:
         raise AlreadyEnded()
     if at and not max(shift["start"] for shift in shifts) < at <= now:
@@ -185,6 +192,7 @@ def undo_changes(activity: Activity, ending: Ending, now: datetime) -> ActivityC
     ends_at = changes["ends_at"]
     if activity["status"] == "published" or (ends_at and ends_at > now):
         return {**changes, "status": "published", "ended_at": None}
+    # The planned end has passed too, so the activity is no longer closed, but stays ended.
     return {**changes, "status": "ended", "ended_at": ends_at, "reopened_at": now}
 
 

@@ -1,6 +1,11 @@
 """Edit an activity's archive: its summary, results and photos.
 
 Photos are resized and stripped of metadata.
+
+The archive can be edited from the activity's start until it is closed, and for about 30 days more
+if ending it by hand closed it. A photo's ``place`` is its position from 0, and ``about`` its
+caption. ``is_retry`` is true if an earlier attempt of this same request has already written the
+record.
 """
 
 import hashlib
@@ -77,6 +82,7 @@ def save_activity_results(
     changes = {} if is_retry(activity) else archive_changes(activity, results, summary, seen)
     if not changes:
         return activity
+    # The results of a closed activity can be corrected at any time, unlike its summary.
     if activity["status"] != "closed" or "summary" in changes:
         lifecycle.check_archive_editable(activity, now)
     return _save(activity, changes, context)
@@ -91,7 +97,11 @@ def _save(activity: Activity, changes: ActivityChanges, context: Context) -> Act
 def archive_changes(
     activity: Activity, results: Mapping[str, Any] | None, summary: str | None, seen: int | None
 ) -> ActivityChanges:
-    """Return the updates for the results and summary, where given and changed. Raises Changed."""
+    """Return the updates for the results and summary, where given and changed. Raises Changed.
+
+    Each of the two records the activity's revision that last wrote it, which is the next one here.
+    An edit of any other field since ``seen`` is therefore no conflict.
+    """
     changes: ActivityChanges = {}
     if results is not None and results != activity.get("results"):
         _check_not_written_since(seen, activity.get("results_revision", 0))
@@ -158,6 +168,8 @@ def add_photo(message: AddPhoto, *, context: Context) -> Document:
         return existing
     data, (width, height) = resize_photo(message.data, closing_domain.LONGEST_SIDE)
     picture = {"digest": digest, "data": data, "width": width, "height": height}
+    # ``place`` is unique within an activity, which enforces the photo limit. If a concurrent upload
+    # takes it, the insert fails, and the next free one is tried.
     for _ in range(_ATTEMPTS):
         photo = _build_photo_record(message, picture, now, context)
         if context.store.photos.insert(photo):

@@ -2,6 +2,12 @@
 
 Each is one transaction, so a restart leaves all of it or nothing, and of two concurrent endings one
 is refused. The absent are notified only once the ending can no longer be undone.
+
+An ending checks out everybody who is still checked in. Its ``Scope`` has the shifts that it covers,
+the check-out time ``at``, and whether it also ``closes`` the activity, which only an organiser may
+do. An ``Outcome`` is a sign-up ``before`` and ``after``, with the attendance intervals that were
+``written``. ``is_retry`` is true if an earlier attempt of this same request has already written the
+record.
 """
 
 from collections.abc import Mapping, Sequence
@@ -45,8 +51,10 @@ _NOTICE_FIELDS = ("absence_notice_at", "is_absence_published")
 
 @dataclass(frozen=True, slots=True)
 class EndActivity:
-    """A request to end an activity. See ``domain.ending`` for ``shift_id`` and ``at``.
+    """A request to end an activity.
 
+    Without ``shift_id``, it ends the running shifts, or else the latest. ``at`` defaults to now.
+    ``from_start`` counts the people whom an organiser checked in from the shift's start.
     ``times`` are edits by sign-up id. ``fingerprint`` is that of the preview that the caller saw.
     """
 
@@ -106,6 +114,7 @@ def plan_ending(
         recount=_needs_share(activity, scope, context),
     )
     outcomes = [_complete(row, message.times.get(row["_id"]), terms, context) for row in rows]
+    # Mark nobody absent whose attendance may still be entered from a paper sheet.
     outcomes = attendance.spare_unrecorded(outcomes)
     return CheckedEnding(activity, scope, ending, outcomes, _fingerprint(scope, rows))
 
@@ -203,6 +212,8 @@ def undo_ending(activity_id: str, by: Identity, *, context: Context) -> Activity
         if is_retry(activity):
             return activity
         ending = rules.require_undoable_ending(activity, now)
+        # The activity was voided and restored. Its sign-ups are restored in the background, and the
+        # undo must wait until none is left.
         if "void_log" in activity and context.store.voiding.list_outdated(activity, 1, session):
             raise rules.StillRestoring()
         if ending["closed"]:
@@ -217,11 +228,14 @@ def undo_ending(activity_id: str, by: Identity, *, context: Context) -> Activity
         )
         outcomes = [
             attendance.restore_attendance(row, ending, terms)
+            # A limit of 0 reads them all.
             for row in context.store.endings.list_expected(ended_ids, 0, session)
         ]
         changes = rules.undo_changes(activity, ending, now)
         restored = _save(activity, changes, outcomes, None, context, session)
-        if duty_id := activity.get("duty_id"):  # its next day may have replaced it in the lists
+        # Activity lists show one day of a recurring duty, its "lead". The next day may have become
+        # the lead when this one ended.
+        if duty_id := activity.get("duty_id"):
             context.store.duties.choose_lead(duty_id, now, session)
         return restored
 
@@ -242,6 +256,7 @@ def _save(
     announcement = Announcement.of_changes("endings")
     updated = store.activities.apply(activity, changes, now, announcement, session)
     store.places.set_places(updated, updated["revision"], session)
+    # Sign-ups copy their shift's times. ``window_of`` is (check-in opens, check-out closes).
     ends: dict[str, SignUpChanges] = {
         shift["shift_id"]: {"end": shift["end"], "closes_at": context.settings.window_of(shift)[1]}
         for shift in updated["shifts"]
@@ -254,6 +269,7 @@ def _save(
         ),
         session,
     )
+    # Give the new end to the sign-ups that were not written above.
     for old, shift in zip(activity["shifts"], updated["shifts"], strict=True):
         if old["end"] != shift["end"]:
             rows = store.endings.list_with_other_end(shift, session)
@@ -274,9 +290,13 @@ def _build_change(
     unset: tuple[str, ...] = ()
     if status != outcome.before["status"]:
         if status == "no_show" and notice_at:
+            # This write already publishes the status to other services. Only the volunteer's
+            # message waits for ``publish_absences``.
             fields |= {"absence_notice_at": notice_at, "is_absence_published": True}
         else:
             unset = _NOTICE_FIELDS
+    # An interval's ``ending`` is its undo record. ``is_edited`` means that the organiser changed
+    # its times, which the roster flags as "corrected".
     traces = [interval["ending"] for interval in outcome.written if "ending" in interval]
     if any(trace["is_edited"] for trace in traces):
         fields["marks"] = [*dict.fromkeys([*after["marks"], "corrected"])]

@@ -3,6 +3,13 @@
 Ending checks out everybody who is still checked in. The page first previews the resulting hours
 (the *plan*), and lets the organiser edit people's times. A *tick* is a check-in by roll call. An
 organiser who ticked people late can choose to count them from the shift's start (``from_start``).
+
+Two hidden fields make sure that what is stored is what she saw. ``previewed`` is a digest of her
+edits, and ``fingerprint`` one of the attendance. If either is outdated, she gets a new preview.
+
+A ``Line`` is one sign-up's hours. Its state is "due" until the ledger has "credited" them, and
+``held`` is the reason why they cannot be credited yet. ``form.first`` holds a form's initial
+values.
 """
 
 from collections.abc import Mapping
@@ -149,6 +156,7 @@ def _count_edited(activity: Activity, context: Context) -> int:
     if ending is None:
         return 0
     shift_ids = [shift["shift_id"] for shift in activity["shifts"]]
+    # A limit of 0 reads all the sign-ups.
     return sum(has_edits(row, ending) for row in context.store.endings.list_expected(shift_ids, 0))
 
 
@@ -180,7 +188,8 @@ def _render(
     if activity["status"] in ("draft", "cancelled") or not activity["shifts"]:
         return _redirect_without_hours(activity, form)
     totals = context.store.organiser_queries.attendance_totals(key, context.clock())
-    # "stand" is the seconds for which the totals are cached, which is 0 below 1,000 people.
+    # A large activity first shows only its totals, unless the URL has ``?all``. "stand" serves as
+    # the test of size: it is the seconds for which the totals are cached, and 0 below 1,000 people.
     if totals["stand"] and not form.sent and "all" not in request.args:
         return _show("closing/large.html", activity, form, totals=totals)
     try:
@@ -210,6 +219,9 @@ def _is_ticked_on_entry(plan: CheckedEnding) -> bool:
     """Return whether the activity was entered after it began, and its people ticked right then.
 
     Such a tick records when the list was typed, so the preview starts from the stated start.
+
+    For example, an activity from 9:00 is entered at 10:00. This is true if somebody was ticked from
+    10:00 on, and nobody at 10:15 or later.
     """
     activity = plan.activity
     entered = plan.activity["published_at"]
@@ -278,6 +290,8 @@ def _show_preview(
     form.first["guests"] = activity.get("results", {}).get("guests") or ""
     form.first["summary"] = activity.get("summary", "")
     came = [line for line in hours.lines if line.state in ("due", "credited")]
+    # People came, but nobody would earn a minute. The times are then probably wrong, so even a tick
+    # that is one minute late is pointed out.
     is_empty = bool(came) and not any(line.minutes for line in came)
     return _show(
         "closing/end.html",
@@ -288,6 +302,7 @@ def _show_preview(
         early_minutes=_minutes_between(scope.at, scope.planned_end),
         fingerprint=plan.fingerprint,
         previewed=previewed,
+        # She pressed End, but gets another preview because of her edits.
         is_recalculated=request.form.get("do") == "end" and form.status == 200,
         is_empty=is_empty,
         is_from_start=bool(message and message.from_start),
@@ -313,7 +328,11 @@ def _is_started_at_once(activity: Activity) -> bool:
 def _find_doubtful_start(
     plan: CheckedEnding, message: EndActivity | None, *, is_empty: bool
 ) -> datetime | None:
-    """Return the shift's start if the work seems to have begun before it."""
+    """Return the shift's start if the work seems to have begun before it.
+
+    The signs are a typed arrival before the start, or an ending within 15 minutes of the start if
+    nobody earns anything or the activity was entered after it began.
+    """
     for outcome in plan.outcomes:
         times = message.times.get(outcome.before["_id"]) if message else None
         if times and times.check_in_at and times.check_in_at < outcome.before["start"]:
@@ -344,6 +363,7 @@ def _show_hours(activity: Activity, form: Form, context: Context) -> Response:
     if activity["status"] != "closed":
         shifts, _ = rules.select_shifts(activity, _shift_id(), now)
     stored = list_expected([shift["shift_id"] for shift in shifts], context)
+    # Nothing is being ended, so each sign-up is the same before and after.
     hours = load_hours(activity, [Outcome(row, row) for row in stored], None, context)
     ending = lifecycle.undoable_ending(activity, now)
     caller = current()

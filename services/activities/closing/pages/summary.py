@@ -1,4 +1,12 @@
-"""The page for an activity's photos, summary and results."""
+"""The page for an activity's photos, summary and results.
+
+The results are ``guests`` (people reached), ``goods`` and ``fen`` (money). With the summary and
+photos they form the "archive". The page has several forms, and the submitted one is recognised by
+its fields: one with "guests" carries the results.
+
+An ``EditForm`` is prefilled with the stored values, and reads the request if it is ``sent``.
+``lock_for_edit`` keeps other edits waiting until the request ends, so it must precede the read.
+"""
 
 from typing import Any
 
@@ -57,6 +65,7 @@ def render_page(activity_id: str, context: Context, *, form: Form | None = None)
         caption_form=caption_form,
         has_started=bool(activity["starts_at"] and activity["starts_at"] <= now),
         is_editable=is_editable,
+        # The results of a closed activity can be corrected at any time, unlike its summary.
         can_edit_results=is_editable or activity["status"] == "closed",
         can_close=activity["status"] in ("published", "ended") and has_ended and manages,
         max_photos=context.settings.photos,
@@ -118,6 +127,7 @@ def _add_closing_routes(routes: Pages, context: Context) -> None:
     def submit_closing(activity_id: str) -> Any:
         """Save the results and, unless the user chose only to save, close the activity."""
         form, revision = _submitted_archive_form(activity_id, context)
+        # "count" is the value of the button that saves without closing.
         save_only = request.form.get("do") == "count"
         if not form.attempt(
             lambda: _save_or_close(form, activity_id, revision, save_only, context)

@@ -5,6 +5,11 @@ after it. Minutes that the ledger has credited are shown as stored; the others a
 
 Hours are "held" while they cannot be credited: the volunteer's identity is not confirmed, or she is
 her "own witness", meaning that one of her own profiles recorded the attendance.
+
+A sign-up's ``open`` is its current check-in, or None, and its ``intervals`` are the finished
+attendances. A ``void`` interval no longer counts. An interval gains ``credited``, in minutes, once
+the ledger reports them. ``Outcome.written`` are the intervals that the ending changes, whose stored
+credit is therefore outdated.
 """
 
 from collections import defaultdict
@@ -24,6 +29,8 @@ from services.activities.sign_ups.domain.witnesses import all_recorders
 from shared.hour_counting import DAY, CountingRules
 from shared.replicas.identity_rule import HoldReason
 
+# Rules that count every attended minute. They apply while this service has no copy of the hour
+# rules (the ``book``). DAY is a day in minutes.
 _AS_ATTENDED = CountingRules(
     grace_before=DAY,
     grace_after=DAY,
@@ -117,8 +124,10 @@ def load_hours(
     people = {outcome.after["volunteer_id"] for outcome in uncredited}
     rows = [_as_published(o, at) for o in outcomes if o.after["volunteer_id"] in people]
     by_person: defaultdict[str, list[SignUp]] = defaultdict(list)
+    # Include their other sign-ups around that time, which matter for overlaps and the daily limit.
     for row in (*rows, *context.store.endings.list_nearby(rows)):
         by_person[row["volunteer_id"]].append(row)
+    # By attendance id.
     counts: dict[str, Counted] = {}
     for own_rows in by_person.values():
         counts |= count_hours(own_rows, rules_for, context.zone)
@@ -129,6 +138,9 @@ def load_hours(
     for outcome in outcomes:
         line = _build_line(outcome, counts, holds)
         if line.state == "absent" and outcome.after["status"] == "accepted":
+            # She has no attendance, but is no no-show. Her sign-up may say why: a back-entry is
+            # "submitted", or she was "replaced". Otherwise she is "waiting" if nobody at all was
+            # recorded at her shift.
             unflagged: Unrecorded | None = None if line.shift_id in recorded_ids else "waiting"
             line = replace(line, unrecorded=outcome.after.get("unrecorded", unflagged))
         if line.sign_up_id in own_witness_ids:
@@ -203,6 +215,7 @@ def _build_line(
         held=holds.get(row["volunteer_id"]) if state == "due" else None,
         adjustments=[adjustment for count in due for adjustment in count.adjustments],
         explanations=[text for interval in settled if (text := interval.get("explanation"))],
+        # A correction or an early ending gives the interval a ``reason``.
         is_forgotten=bool(last and last["checked_out_by"] == "system" and not last["reason"]),
         is_unanswered=UNANSWERED in row.get("marks", ()),
     )

@@ -2,6 +2,11 @@
 
 Training earns no service hours, so marking a learner present needs no back-entry or evidence. The
 organiser's id is recorded.
+
+A lesson is a shift of a course, and a learner has one sign-up (``row``) for each. ``Bookings``
+collects a transaction's writes until ``flush``. A person's ``busy`` lists the times of her accepted
+sign-ups. ``is_retry`` is true if an earlier attempt of this same request has already written the
+record.
 """
 
 from collections import defaultdict
@@ -46,6 +51,8 @@ from shared.refusal import Conflict
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
+# How a learner joins a new lesson, by her status in the course: an applicant applies, and a
+# waitlisted learner waits. An accepted one gets "first_come": a place if one is free.
 _PLACEMENT_MODES: dict[str, PlacementMode] = {
     "applied": "organiser_chooses",
     "waitlisted": "waitlist",
@@ -106,12 +113,16 @@ def _enrol_learner(activity_id: str, volunteer_id: str, context: Context) -> Non
         latest = [row for row in rows if row["status"] in rules.ACTIVE_STATUSES] or rows
         for shift, role in enrolment.lessons_added_since_enrolment(activity, rows, now):
             row = build_sign_up(None, activity, shift, role, person, None, now, settings)
+            # Copy her guardian and form answers from her last lesson. If she was admitted from
+            # outside the activity's teams (``team_waived``), that holds for this lesson too.
             row |= carried_fields(latest[-1])
             row["team_waived"] = any(map(eligibility.is_team_waived, rows))
             if (placement := _place_learner(row, mode, bookings)) is None:
                 continue
             row |= {"status": placement.status, "queue": placement.queue}
+            # After a merge of duplicate profiles, record whose sign-up this continues, for an undo.
             row |= originals.succession_fields(row, None, source=latest[-1])
+            # Further data for the event. A clash with another shift is reported, and not refused.
             extra: dict[str, Any] = {"done_by": "organiser"}
             extra |= {"position": placement.position} if placement.position else {}
             if placement.status == "accepted":
@@ -119,6 +130,8 @@ def _enrol_learner(activity_id: str, volunteer_id: str, context: Context) -> Non
                 person["busy"] = rules.add_busy_time(person["busy"], row, now)
             new_sign_ups.append((row, extra))
         bookings.set_busy(volunteer_id, person["busy"])
+        # The first sign-up of each status gets the number of lessons that its message covers. The
+        # others get 0, and no message.
         lessons = enrolment.lessons_per_notification(
             (row for row, _ in new_sign_ups), by_status=True
         )
@@ -140,6 +153,8 @@ def _place_learner(row: SignUp, mode: PlacementMode, bookings: Bookings) -> Plac
 
     Return None if the child needs a guardian, and none is accepted or waitlisted for the lesson.
     """
+    # The result is the fields to store: {} if no guardian is needed or she stays the same, and None
+    # if the child would be alone.
     guardian = find_guardian(row, "accepted", bookings)
     if guardian is None:
         mode = "waitlist" if mode == "first_come" else mode
@@ -163,6 +178,7 @@ def excuse_absence(sign_up_id: str, by: Identity, *, context: Context) -> SignUp
     row = get_absent_sign_up(sign_up_id, by, context=context)
     if is_retry(row):
         return row
+    # There is no status "excused": a withdrawn lesson is shown as that. "organiser" is who did it.
     fields = termination_fields(row, Termination("withdrawn", "organiser", cause="excuse"))
     return context.store.sign_ups.apply(Change(row, fields, context.clock()))
 

@@ -6,6 +6,10 @@ grants its qualification.
 
 A result is ``void`` if the learner has not passed. Such a result is stored only to replace an
 earlier one. Raising ``Hold`` makes the event consumer try again later.
+
+A volunteer's replica has one result per course in ``earned``. ``date`` and ``until`` are the ISO
+days of the last lesson and of the expiry, if any. ``lessons`` and ``attended`` count lessons.
+``recheck_people`` checks their sign-ups against the qualifications that they now have.
 """
 
 from collections import defaultdict
@@ -53,6 +57,8 @@ def update_course_results(events: Sequence[Event], *, context: Context) -> None:
     learners: defaultdict[str, set[str]] = defaultdict(set)
     closed_ids = set()
     for data in (event["data"] for event in events):
+        # An attendance event says what the role ``gives``, and affects one learner. A closure event
+        # has the ``course``, and affects them all.
         if data.get("gives") == TRAINING:
             learners[data["activity_id"]].add(data["volunteer_id"])
         elif data.get("course"):
@@ -97,6 +103,8 @@ def record_course_results(
             ),
             {},
         )
+        # Compare only the calculated keys. The others, such as ``revoked`` and ``reminded``, are
+        # carried over into the new entry.
         stored_result = {name: value for name, value in before.items() if name in (result or {})}
         if not result or result == stored_result or (result["void"] and not before):
             continue
@@ -135,6 +143,8 @@ def replicate_revocations(events: Sequence[Event], *, context: Context) -> None:
         revoked = event["type"] == TrainingRevoked.type
         volunteer_id = data["volunteer_id"]
         for entry in people.get(volunteer_id, {}).get("earned", ()):
+            # ``training_id`` is the ``pass_id`` published above. ``decision`` is a rising number,
+            # by which the store ignores an outdated event.
             if id_from("course", entry["activity_id"], volunteer_id) == data["training_id"]:
                 context.store.learners.set_revoked(
                     volunteer_id, entry["activity_id"], data["decision"], revoked=revoked
@@ -164,4 +174,6 @@ def remind_of_expiry(*, context: Context) -> None:
                 and required(next_course["starts_at"]).astimezone(context.zone).date().isoformat(),
             }
             event = outbox_entry(QualificationDue, person["_id"], data, at=now)
+            # A renewed qualification is marked too, without a message, so that it is not read
+            # again.
             context.store.learners.mark_reminded(person["_id"], entry, [] if renewed else [event])

@@ -125,6 +125,8 @@ def get_day(shift_id: str, caller: Identity, *, context: Context) -> Day:
     shift = find_shift(activity, shift_id)
     now = context.clock()
     opens_at, closes_at = context.settings.window_of(shift)
+    # The first that applies wins. The phase "closed" means that check-out has closed; an activity
+    # with the status "closed" is in the phase "ended".
     phases = {
         "draft": activity["status"] == "draft",
         "cancelled": shift["cancelled"] is not None or activity["status"] == "cancelled",
@@ -143,6 +145,10 @@ def read_list(
     """Return the list and log the access. If its version is ``known``, the people are left out.
 
     Raises OutOfScope, CursorInvalid.
+
+    ``known`` is the version that the browser already shows. An unchanged list discloses nobody, so
+    it is not logged. ``counts`` covers the whole shift, whatever the search, and is always
+    returned: "expected", "came" and "absent", and keys such as "came <role id>" for each role.
     """
     criteria = _build_criteria(day, search)
     access = authorise_roster(criteria, caller, context=context)
@@ -153,7 +159,9 @@ def read_list(
     now = context.clock()
     groups: dict[str, list[Person]] = {role["role_id"]: [] for role in day.shift["roles"]}
     groups[""] = []
+    # Two profiles are "paired" if one claims to be the same person, and staff have yet to check.
     paired = context.store.people.find_paired(row["volunteer_id"] for row in rows)
+    # ``flag_pending`` flags the people who have not accepted the service agreement.
     for row in flag_pending(rows, context):
         number = namesakes.number(row)
         is_paired = row["volunteer_id"] in paired
@@ -166,6 +174,7 @@ def read_list(
     )
     if version == known:
         return DayList({}, next_cursor, counts, version)
+    # The access log records how many rows and phone numbers were shown.
     phones = sum(bool(row["phone"]) for row in rows)
     log_roster_access(criteria, access, caller, "page", len(rows), phones, context)
     return DayList(

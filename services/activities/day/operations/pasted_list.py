@@ -1,6 +1,10 @@
 """Add the people of a pasted list to a shift, or preview that.
 
 The same text is always read into the same entries, so a choice names its entry by position.
+
+A list is often a 接龙: a WeChat message to which each person adds her name. ``read_group_note``
+splits it into ``entries``, one for each person, and ``unused`` lines. An outcome's status is "done"
+(added), "repeated" (already listed), "choose" (a question), "unknown" or "refused".
 """
 
 from collections import Counter
@@ -101,6 +105,7 @@ def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult
         for entry, choice in zip(note.entries, choices, strict=True)
     ]
     free = _count_free_places(shift, context)
+    # With several roles, only a preview proposes one. Its form sends them back as choices.
     if message.dry_run or len(roles) == 1:
         role_ids = _propose_roles(role_ids, free)
     people = {
@@ -116,7 +121,9 @@ def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult
         here=message.here,
         over_places=message.over_places,
         dry_run=message.dry_run,
-        keeps_check_outs=len(note.entries) > 1,  # the whole 接龙 is often pasted again
+        # A whole list is often pasted again, which must not check in those who have left. A single
+        # name does check that person in again.
+        keeps_check_outs=len(note.entries) > 1,
     )
     outcomes = dict(zip(people, enter_people(request, context=context), strict=True))
     lines = [
@@ -124,6 +131,8 @@ def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult
         for at, entry in enumerate(note.entries)
     ]
     added = Counter(line.role_id or "" for line in lines if line.outcome.status == "done")
+    # Subtracting Counters drops negative counts, so one role's free places offset no other's
+    # excess.
     return PastedResult(text, lines, note.unused, (added - Counter(free)).total())
 
 
@@ -150,6 +159,11 @@ def build_person_line(
 
 
 def _find_doubt(entry: Entry) -> Literal["", "name", "coming"]:
+    """Return what the organiser must be asked before the entry is added.
+
+    "coming" is always asked: the remark reads like a cancellation, or the name may be part of
+    somebody else's remark. "name" is asked only if no volunteer matches.
+    """
     if entry.withdraws or entry.is_doubtful:
         return "coming"
     return "" if is_full_name(entry.name) else "name"

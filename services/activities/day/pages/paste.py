@@ -2,6 +2,11 @@
 
 The organiser enters the text in the search box of the shift's on-site page. A preview shows whom
 each line matches, and asks about unclear lines, before anybody is added.
+
+Each line has an ``entry`` (the parsed text), a ``choice`` (the organiser's answer) and an
+``outcome``. ``choice.who`` is a volunteer's id, NEW, SKIP, or "" to accept the match. The outcome's
+status is "done" (added, or would be), "repeated" (already listed), "skipped", "choose" (among
+``candidates``), "unknown" (no match, and no valid new person) or "refused".
 """
 
 from dataclasses import dataclass, replace
@@ -59,7 +64,7 @@ class Row:
     line: PastedLine
     name: str
     details: list[str]
-    badge: tuple[str, str] | None
+    badge: tuple[str, str] | None  # its text and colour
     question: str
     options: list[tuple[str, str]]
     notes: list[str]
@@ -99,7 +104,9 @@ def pages(context: Context) -> Pages:
             return render_day(shift_id, form, context)
         result: PastedResult = form.result
         added = sum(line.outcome.status == "done" for line in result.lines)
-        known = set(form.list("refused"))  # the preview has shown why
+        # The indexes of the lines that the preview already showed as refused. Those and the
+        # finished lines are skipped from now on, so that another preview shows only the rest.
+        known = set(form.list("refused"))
         choices = {
             index: EntryDecision(SKIP)
             if line.outcome.status in _FINISHED or str(index) in known
@@ -123,6 +130,9 @@ def _read_form(day: Day) -> AddPastedList:
 
     A single typed name is taken as someone who stands before the organiser, and so is a whole list
     once the shift has begun.
+
+    ``here`` also checks the people in, which is possible only in the phase "open". ``word`` is the
+    stored text of how they agreed to come.
     """
     form = request.form
     text = form.get("text") or form.get("people", "")  # the field's name in earlier releases
@@ -160,7 +170,12 @@ def _read_form(day: Day) -> AddPastedList:
 def preview_list(
     day: Day, message: AddPastedList, context: Context, *, added: int | None = None
 ) -> Response:
-    """Show what adding would do. Its button names the adults and the excess that it confirms."""
+    """Show what adding would do.
+
+    The trial assumes that new people without an age are adults, and that the places may be
+    exceeded. The page's button states both, so the organiser confirms them by pressing it.
+    ``added`` counts the people whom this request has already added.
+    """
     form = Form()
     trial = replace(message, dry_run=True, adults=True, over_places=True)
     if not form.attempt(lambda: add_pasted_list(trial, context=context)):

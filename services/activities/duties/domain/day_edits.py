@@ -5,6 +5,15 @@ A duty (值班) repeats on set weekdays, and each of its days is stored as an ac
 
 A day follows only where it has the duty's usual value. Whatever staff set for that day alone is its
 *own*, and stays: a Tuesday that was moved to Wednesday, another address, or a third place.
+
+A day's ``duty_day`` is the date that it was created for, even if it has moved. ``dropped_for`` is
+"settings", "holiday" or "closure": days on which staff suspended the duty. ``by_closure`` is
+unrelated, and means that the day was cancelled because its organisation closed.
+
+A shift's ``origin`` links it to one of the duty's ``times``. Its ``cancelled`` is the reason or
+None, and the reasons DUTY_CHANGED and DUTY_CLOSED mark the shifts that this module may reinstate.
+``own_keys`` holds names of _FIELD_GROUPS, shift ids (for times), role ids (for places) and
+"period".
 """
 
 from dataclasses import dataclass
@@ -95,6 +104,7 @@ class DutyChange:
 
 def plan_day(day: Activity, change: DutyChange) -> DayPlan:
     """Return what the change does to a day that is not over. Nothing is written."""
+    # A day that may come back keeps following its duty. One that staff cancelled does not.
     is_planned = day["status"] == "published" or day.get("by_closure") or day.get("dropped_for")
     if not is_planned or day.get("voided"):
         return DayPlan({}, day.get("own_keys", []))
@@ -102,9 +112,12 @@ def plan_day(day: Activity, change: DutyChange) -> DayPlan:
     if required(day["starts_at"]) <= change.now:
         return DayPlan(editor.close_remaining_shifts(), day.get("own_keys", []))
     changes = editor.edit_fields() | editor.edit_shifts()
-    if changes.get("starts_at", True) is None:  # staff had cancelled the only shift that remains
+    # ``starts_at`` becomes None if no shift is left, as when staff had cancelled the only one that
+    # the duty keeps. Without ``dropped_for``, no later change brings the day back.
+    if changes.get("starts_at", True) is None:
         changes = _drop(day, DayOff("settings", DUTY_CHANGED), change.now) | {"dropped_for": None}
         return DayPlan(changes, [])
+    # The ``edit_`` methods fill ``editor.own_keys``, so it must be read after all of them.
     return DayPlan(changes | editor.edit_status(), sorted(editor.own_keys))
 
 
@@ -153,6 +166,8 @@ class _DayEditor:
     def _edit_person_in_charge(self) -> ActivityChanges:
         old_id = self.change.old["person_in_charge_id"]
         new_person_id = self.change.new["person_in_charge_id"]
+        # The day keeps its own person in charge, unless she has left, is suspended or lost her
+        # role.
         is_own = self.day["person_in_charge_id"] != old_id and not self.day.get("in_charge_gone")
         if old_id == new_person_id or is_own or self.date < self.change.first_day:
             return {}
@@ -213,6 +228,8 @@ class _DayEditor:
             shifts.append(self._edit_shift(shift, before.get(origin), after.get(origin)))
         present = {shift.get("origin") for shift in shifts}
         for origin, time in after.items():
+            # Add only the times that are new to the duty, so that a shift that staff removed stays
+            # away.
             if origin in before or origin in present:
                 continue
             added = build_shift(self.after, origin, self.date, time, self.change.zone)
@@ -262,8 +279,9 @@ class _DayEditor:
         roles = []
         for role in shift["roles"]:
             places = role["places"]
-            # Release 0.5 left the places of a full day as they were, which made them no own value.
-            # A day has the key "before", its undo snapshot, only once it has been edited.
+            # Release 0.5 did not lower the places of a full day, so they can differ from the duty's
+            # although nobody chose that. A day that staff never edited therefore counts as usual.
+            # Such a day lacks the key "before", an undo snapshot unrelated to ``self.before``.
             if "before" not in self.day:
                 places = self.before["places"]
             follows = self.follows(

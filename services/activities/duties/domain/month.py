@@ -8,6 +8,13 @@ that draft over the confirmed sign-ups, in memory.
 - An *entry* is a stored planning record, such as a member, her leave, or a drafted addition.
 - A *standing assignment* drafts a person into the same cell every week or every other week.
 - An *exchange* is a one-off swap, replacement or move. It applies as a whole or not at all.
+- A removal is *settled* once confirmed. It is kept so that nothing drafts her into the cell again.
+
+A standing assignment has a ``month`` (YYYY-MM) only while it is part of that month's draft. Its
+``stops`` are drafted ends: {"2026-05": "2026-05-10"} ends it on 10 May once May is confirmed.
+
+A *bar* is an unmet requirement, such as age. A *refusal* is a bar, leave or a clash, and stops
+staff too. An *obstacle* also covers availability and the monthly limit, which stop only proposals.
 """
 
 from collections import defaultdict
@@ -76,7 +83,7 @@ class Seat:
     sign_up_id: str | None = None
     is_standing: bool = False
     is_absent: bool = False
-    unrecorded: Unrecorded | None = None
+    unrecorded: Unrecorded | None = None  # why she has no attendance, yet is not marked absent
     is_unplanned: bool = False  # only a back-entry put her here
     problem: Refusal | None = None
     cause: EndingCause | None = None  # of a removal
@@ -199,6 +206,7 @@ class Month:
         self.sign_ups = {(row["shift_id"], row["volunteer_id"]): row for row in sign_ups}
         self.cells_by_id = {cell.id: cell for cell in cells}
         self._shift_ids = {cell.shift_id for cell in cells}
+        # If the settings change within the month, those of its last day give the title and limit.
         self._settings = settings_on(duty, add_months(first, 1) - timedelta(days=1))
         self.reseat(entries)
 
@@ -209,6 +217,7 @@ class Month:
         for entry in self.entries:
             self._entries[entry["kind"], entry["volunteer_id"]].append(entry)
         self.members = {
+            # A person can have several member entries after a merge of duplicate profiles.
             volunteer_id: combine_members(own)
             for (kind, volunteer_id), own in self._entries.items()
             if kind == "member" and self.people[volunteer_id]["status"] != "left"
@@ -312,6 +321,8 @@ class Month:
 
     def commitments(self, volunteer_id: str) -> list[tuple[datetime, datetime]]:
         """Return the times of the person's shifts elsewhere."""
+        # ``busy`` has all her accepted shifts. This month's are left out, as the draft may change
+        # them; ``_taken`` has those.
         busy = self.people[volunteer_id]["busy"]
         return [
             (row["start"], row["end"]) for row in busy if row["shift_id"] not in self._shift_ids
@@ -325,6 +336,7 @@ class Month:
         zone = cell.requirements.zone
         if refusal := cell.requirements.find_refusal(person, cell.shift):
             return refusal.word_for_staff()
+        # The only such flag is for somebody who may be younger than ``accompanied_below`` years.
         is_child = eligibility.initial_flags(cell.shift, person, zone, self._accompanied_below)
         return ChildAlone() if is_child else None
 
@@ -346,6 +358,7 @@ class Month:
         """Return whether the shift may be proposed to the person. Staff may still choose her."""
         if self.has_left(volunteer_id, cell):
             return False
+        # Her weekdays for this duty override her profile. With neither, she is always available.
         if weekdays := self.members.get(volunteer_id, {}).get("weekdays"):
             return weekday_key(cell.day) in weekdays
         availability = self.people[volunteer_id].get("availability")
@@ -427,12 +440,17 @@ class Month:
                 seat.is_unplanned = row.get("status_before_back_entry", "accepted") not in _HOLDING
                 seat.seeks_stand_in = cell.is_open and is_offered(row)
                 seat.children_along = row.get("children_along", 0)
+                # A draft cannot remove somebody who already has attendance.
                 if cell.is_open and rules.may_be_released(row):
                     self._mark_if_leaving(seat, row, cell)
                 self._seat(cell, seat)
 
     def _mark_if_leaving(self, seat: Seat, row: SignUp, cell: Cell) -> None:
-        """Mark a seat that the draft removes: by hand, or by leave recorded since its sign-up."""
+        """Mark a seat that the draft removes: by hand, or by leave recorded since its sign-up.
+
+        The cause matters later. After "cover", a one-off exchange, copying the month gives her the
+        shift back. After "leave", cancelling the leave drafts her again.
+        """
         leave = self.find_leave(seat.volunteer_id, cell)
         if removal := self.find_removal(seat.volunteer_id, cell):
             seat.state = "removing"

@@ -1,4 +1,9 @@
-"""The days and shifts that a duty's weekdays and times describe."""
+"""The days and shifts that a duty's weekdays and times describe.
+
+A duty (值班) repeats on set weekdays from ``starts_on`` to ``ends_on``, which are ISO days; the end
+may be None. Its ``times`` are each day's shifts, at least one, such as {"start": "22:00", "end":
+"06:00"} in local time. An end that is not after the start lies on the next day.
+"""
 
 import re
 from collections.abc import Mapping
@@ -109,6 +114,8 @@ def check_pattern(duty: Duty, today: date, longest_hours: int, zone: tzinfo) -> 
             raise DutyTimeUnlikely(
                 field="times", start=f"{start:%H:%M}", end=f"{end:%H:%M}", hours=longest_hours
             )
+    # Each period is (start, end). Tomorrow's first shift is added, as a night shift may run into
+    # it.
     next_morning = (periods[0][0] + _DAY, periods[0][1] + _DAY)
     if any(later[0] < earlier[1] for earlier, later in pairwise([*periods, next_morning])):
         raise DutyTimesOverlap(field="times")
@@ -123,6 +130,7 @@ def check_change_day(duty: Duty, day: date, today: date) -> None:
     """
     if not today <= day < add_months(today, MONTHS_AHEAD + 1):
         raise ChangeDayInvalid(field="from_day", months=MONTHS_AHEAD)
+    # A change from today is allowed even if the duty has already ended.
     if day > today and day.isoformat() > (duty["ends_on"] or "9999"):
         raise ChangeAfterEnd(field="from_day", last=duty["ends_on"])
 

@@ -2,6 +2,10 @@
 
 The duty's own fields are its latest settings. An edit from a later day keeps those that it replaces
 in ``earlier``, each with the last day on which they apply.
+
+A duty (值班) is a pattern of shifts on set weekdays. ``earlier`` is a list of {last_day, settings},
+oldest first, with ISO days. Its settings hold only the DATED_FIELDS; all other fields have no
+history.
 """
 
 from collections.abc import Callable, Iterator, Mapping
@@ -44,6 +48,7 @@ def change_from(duty: Duty, first_day: date, edit: Callable[[Duty], Duty]) -> Du
     """
     eve = (first_day - _DAY).isoformat()
     periods = list(duty.get("earlier", ()))
+    # Split the period that contains ``first_day``, so that the days before it keep their settings.
     if duty["starts_on"] <= eve and all(period["last_day"] != eve for period in periods):
         periods.append(Period(last_day=eve, settings=_dated(settings_on(duty, first_day - _DAY))))
     periods.sort(key=lambda period: period["last_day"])
@@ -54,6 +59,7 @@ def change_from(duty: Duty, first_day: date, edit: Callable[[Duty], Duty]) -> Du
         for period in periods
     ]
     latest = edit(duty)
+    # Drop a period whose settings equal the next one's, which then covers its days too.
     following = [*(period["settings"] for period in edited), _dated(latest)][1:]
     distinct = [
         period
@@ -74,6 +80,8 @@ def adapt_edit(fields: Mapping[str, Any], seen: Duty, settings: Duty) -> dict[st
     adapted = dict(fields)
     if "times" in fields:
         adapted["times"] = carry_edit(fields["times"], seen["times"], settings["times"])
+    # ``changed`` are the weekdays that the edit added or removed. If applying that would leave this
+    # period without any, it takes the edit's weekdays.
     if changed := set(fields.get("weekdays", seen["weekdays"])) ^ set(seen["weekdays"]):
         kept = [day for day in settings["weekdays"] if day not in changed]
         added = [day for day in fields["weekdays"] if day in changed]

@@ -5,7 +5,13 @@ somebody serves: a day (``first``), a range (to ``last``) or weekdays, with any 
 week from the headings. An unknown year or month is 0. For example, "Monday" under the title "May"
 means every Monday in May.
 
-``ask`` returns the answer that staff gave to a question, and raises NotPlaced until there is one.
+A slot's ``weekdays`` count from 0 for Monday. ``week_label`` is a week's heading as written, and
+``week`` its number: 1 for 本周 (this week), 2 for 下周 (next week), 3 for 第3周, or else 0. A
+``Day`` without a month lies ``offset`` months after the title's, as the 1 after a calendar's 31.
+
+``ask(rota, kind, subject, options)`` returns the option that staff chose, and raises NotPlaced
+until there is one. ALL means every week of the month. HERE, like "here" in names, means the month
+for which the rota was uploaded (``read_for``).
 """
 
 from collections.abc import Sequence
@@ -29,6 +35,7 @@ class Calendar:
     def __init__(self, rota: Rota, slots: Sequence[Slot]) -> None:
         self._rota = rota
         self._base = parse_month(rota["read_for"])
+        # Staff are asked only for the Monday of the lowest-numbered week. The others count from it.
         numbered = [slot for slot in slots if slot.week and not slot.first]
         self._first_week = min(numbered, key=lambda slot: slot.week, default=Slot())
 
@@ -59,6 +66,7 @@ class Calendar:
         return slot.first is None or slot.first.month in (0, self._base.month)
 
     def move_here(self, slot: Slot) -> Slot:
+        """Return the slot in the upload's month, after staff said that it is meant for that one."""
         first, last = (day and day._replace(year=0) for day in (slot.first, slot.last))
         return replace(
             slot, first=first, last=last, year=self._base.year, months=(self._base.month,)
@@ -70,10 +78,13 @@ class Calendar:
             return self._base.replace(year=slot.year or self._base.year)
         first = _nearest(slot.months[0], self._base)
         first = first.replace(year=slot.year or first.year)
+        # A title can name several months, even across New Year. The upload's is preferred.
         months = [add_months(first, (month - first.month) % 12) for month in slot.months]
         if self._base not in months:
             return first
         if months[1:] and slot.first and not slot.first.month:
+            # "The 5th" under "May and June" is ambiguous. This raises until staff confirm the
+            # month.
             ask(self._rota, "months", "", (HERE,))
         return self._base
 
@@ -97,6 +108,7 @@ class Calendar:
         ):
             answer = ask(self._rota, "week", label, options, about=str(month))
         week = _list_week(date.fromisoformat(answer) + _WEEK * (slot.week - self._first_week.week))
+        # "Week 1" of a named month stops at that month's edges, but "next week" does not.
         return [day for day in week if day in days] if slot.months and label[0] == "第" else week
 
 
@@ -113,6 +125,8 @@ def _find_first(day: Day, slot: Slot, month: date) -> date:
     """Return the first day of a written day's month."""
     if not day.month:
         return add_months(month, day.offset)
+    # If the title has a month too, its year may not be this day's: 1月2日 under "December 2026" is
+    # in 2027.
     if year := day.year or (0 if slot.months else slot.year):
         return date(year, day.month, 1)
     return _nearest(day.month, month)
