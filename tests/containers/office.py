@@ -22,6 +22,7 @@ from deploy.local.keys import DATA_KEYS
 from deploy.local.ports import free_port
 from shared.contracts.catalogue import SERVICES
 from shared.json_types import JsonDict
+from tests.containers import event_reader
 from tests.containers.commands import CommandFailed, report, run
 from tests.containers.project import Project, temporary_project
 
@@ -45,6 +46,7 @@ def check() -> None:
         api = Api(Client(f"http://127.0.0.1:{port}", connections=1))
         administrator = _set_up(project, api)
         volunteer = _register(administrator, "13857300002")
+        reader_settings = event_reader.add(project)
         earned = _work_a_shift(project, administrator, volunteer)
         backup = _back_up(project)
         _check_secrets_download(project, administrator, backup)
@@ -58,6 +60,7 @@ def check() -> None:
         sign_in = {"phone": latecomer.phone, "password": latecomer.password}
         assert api.visitor.send("POST", "sessions", sign_in).status == 401
         project.operator("verify")
+        event_reader.check_received(project, reader_settings, earned)
         _check_government_cloud(project, volunteer)
 
 
