@@ -38,12 +38,16 @@ def check() -> None:
             assert urllib3.request("GET", url).status == 200
             before = _sign_in_and_list_credits(url, output)
             assert before
-        assert project.inspect("kindhours")["State"]["ExitCode"] == 0
         report("example: keeps its data after Ctrl-C")
         with _up(project, until=_READY) as output:
             assert "creating example data" not in output
             assert _sign_in_and_list_credits(url, output) == before
             project.inside("kindhours", "kindhours", "verify")
+            # Compose 2.33 sometimes counts one Ctrl-C twice and kills the containers, whatever
+            # they run. `stop` sends them the same signal as a Ctrl-C that is counted once.
+            project.compose("stop")
+            state = project.inspect("kindhours")["State"]
+            assert (state["Status"], state["ExitCode"]) == ("exited", 0), state
 
 
 @contextmanager
