@@ -42,6 +42,9 @@ from shared.refusal import Invalid
 from shared.web import allow, current
 from shared.web.problems import language
 
+_DAY = timedelta(days=1)
+_LATE_DEPARTURE = timedelta(hours=2)
+
 
 class NotATime(Invalid):
     zh = "时间无效，请按 09:05 的格式填写。"
@@ -99,7 +102,7 @@ def pages(context: Context) -> Pages:
             pasted = read_people("more")
             is_preview = "preview" in request.args and bool(pasted.people)
             lines = _read_sheet_rows(
-                form, pasted.people, _find_shift(shift_id, store)["start"], context.zone
+                form, pasted.people, _find_shift(shift_id, store), context.zone
             )
             # In the second step, the organiser may skip every row.
             if not lines and "more" in request.form:
@@ -151,7 +154,7 @@ def _find_shift(shift_id: str, store: Store) -> JsonDict:
 
 
 def _read_sheet_rows(
-    form: Form, people: list[PersonLine], start: datetime, zone: ZoneInfo
+    form: Form, people: list[PersonLine], shift: JsonDict, zone: ZoneInfo
 ) -> list[SheetLine]:
     """Read the ticked lines, then those written below the list. Raises NotATime."""
     defaults = {name: form.value(f"usual.{name}") for name in ("in", "out")}
@@ -160,10 +163,15 @@ def _read_sheet_rows(
         check_in, check_out = (
             form.value(f"{direction}.{key}") or defaults[direction] for direction in ("in", "out")
         )
-        came_at = _parse_time(check_in, start, zone, f"in.{key}")
+        came_at = _parse_time(check_in, shift["start"], zone, f"in.{key}")
         if came_at is None:
             raise NotATime(field=f"in.{key}")
-        return {"came_at": came_at, "left_at": _parse_time(check_out, came_at, zone, f"out.{key}")}
+        left_at = _parse_time(check_out, came_at, zone, f"out.{key}")
+        # After 8:00, the nearest 21:00 is on the day before. If the shift lasts until about 21:00,
+        # the later one is meant. Otherwise it is a typing error, which is refused.
+        if left_at and left_at <= came_at and left_at + _DAY <= shift["end"] + _LATE_DEPARTURE:
+            left_at += _DAY
+        return {"came_at": came_at, "left_at": left_at}
 
     role_id = form.value("role_id") or None
     return [

@@ -194,8 +194,8 @@ def _resolve_range(first: _ParsedTime, second: _ParsedTime) -> tuple[int, int]:
     """
     start = first.minutes
     end = second.minutes
-    if first.has_period and not second.has_period and end <= _HALF_DAY:
-        # 晚上7:00-9:00 ends at the first 9:00 after the start.
+    if first.has_period and not second.has_period and end < _ONE_PM:
+        # 晚上7:00-9:00 ends at the first 9:00 after the start, and 晚上10点-12:30 at 0:30.
         return start, next(
             candidate for candidate in range(end, 3 * _DAY, _HALF_DAY) if candidate > start
         )

@@ -167,6 +167,20 @@ def test_organiser_prints_and_enters_the_sheet_on_the_pages(scenario: ShiftScena
     assert "勾选" not in complete
 
 
+@pytest.mark.parametrize("hours", [12, 14, 24])
+def test_page_records_the_whole_of_a_long_shift(service: ActivitiesService, hours: int) -> None:
+    shift = shift_fields(service)
+    end = datetime.fromisoformat(shift["start"]) + timedelta(hours=hours)
+    scenario = ShiftScenario(service, people=1, shifts=[shift | {"end": end.isoformat()}])
+    print_sheet(scenario)
+    service.clock.now = end + timedelta(minutes=5)
+    form = organiser_browser(service).get(f"/onsite/{scenario.shift_id}/paper").forms["sheet"]
+    form.fields["signed"][0].checked = True
+    form.submit()
+    [sign_up] = service.sign_ups()
+    assert [interval["check_out_at"] for interval in sign_up["intervals"]] == [end]
+
+
 def test_page_downloads_the_sheet_as_pdf(scenario: ShiftScenario) -> None:
     """The sheet includes a person without a phone."""
     body = {"people": [{"written": "王桂花 女 62岁"}], "word": "当面同意"}
