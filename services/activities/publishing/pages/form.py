@@ -288,7 +288,7 @@ def _add_shift(form_data: Mapping[str, Any], _: str) -> Values:
     for name in ("start", "end"):
         values[f"shifts.{new}.{name}"] = _day_later(str(form_data.get(f"shifts.{last}.{name}", "")))
     for role in rows[last]["roles"]:
-        for name in ("name", "places", "gives"):
+        for name in ("name", "places", "minimum", "gives"):
             old = f"shifts.{last}.roles.{role}.{name}"
             values[f"shifts.{new}.roles.{role}.{name}"] = str(form_data.get(old, ""))
     return values

@@ -113,7 +113,7 @@ def summarise_weeks(weeks: list[WeekOutcome]) -> tuple[str, str]:
     succeeded = sum(week.status == "done" for week in weeks)
     zh = f"{succeeded}次"
     en = f"{succeeded} date{'' if succeeded == 1 else 's'}"
-    if failed := len(weeks) - succeeded:
+    if failed := sum(week.status == "refused" for week in weeks):
         zh = f"{zh}（另有{failed}次未完成，请逐个查看）"
         en = f"{en} ({failed} failed; check each date)"
     return zh, en

@@ -56,6 +56,13 @@ def test_form_submitted_twice_creates_one_activity(service: ActivitiesService) -
     assert service.store.activities.rows.count_documents({}) == 1
 
 
+def test_added_shift_copies_each_role_whole(service: ActivitiesService) -> None:
+    form = fill_activity_form(organiser_browser(service).get("/organise/new"), **ACTIVITY_FORM)
+    form["shifts.0.roles.0.minimum"] = "3"
+    longer = form.submit("do", value="add_shift").forms["sheet"]
+    assert longer["shifts.1.roles.0.minimum"].value == "3"
+
+
 def test_adding_and_removing_rows_keeps_the_input(service: ActivitiesService) -> None:
     page = fill_activity_form(
         organiser_browser(service).get("/organise/new"), **ACTIVITY_FORM
