@@ -172,6 +172,7 @@ def count_all(claims: Iterable[ClaimT], days: Limits[ClaimT]) -> dict[str, Count
     counts = {}
     for claim in ordered:
         if claim.void or claim.end <= claim.start:
+            # A voided claim or an empty window earns nothing and blocks no other claim's minutes.
             counts[claim.attendance_id] = Count(0, short=_is_too_short(claim, present))
         elif _is_too_short(claim, present):
             counts[claim.attendance_id] = Count(0, short=True)
@@ -198,7 +199,11 @@ def count_one(claim: Countable, overlap: int, *, travelled: bool) -> Count:
 def _apply_daily_limit(
     claim: ClaimT, count: Count, used: dict[date, int], days: Limits[ClaimT]
 ) -> Count:
-    """Return the count with any minutes over the daily limit held for approval."""
+    """Return the count with any minutes over the daily limit held for approval.
+
+    ``used`` has the minutes credited so far by day, and is updated. Travel counts towards the
+    limit, and the whole claim belongs to one day even if it passes midnight.
+    """
     day = days.day_of(claim)
     limit = days.limit_of(claim, day)
     before = used.get(day, 0)

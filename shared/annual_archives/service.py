@@ -2,6 +2,10 @@
 
 A package is a ZIP of one organisation's records for one year, for handing to a public archive. The
 fonds number (全宗号) is the code by which that archive identifies the organisation.
+
+A *series* is a category of records, and ``retention`` maps each to how long the archive keeps it. A
+worker builds the queued packages. A *slot* has one build at a time, and a finished package replaces
+the earlier ones of its slot.
 """
 
 from collections.abc import Iterator
@@ -116,6 +120,7 @@ class Archives:
                 downloads=[],
             )
         )
+        # If the slot was busy, ``queue`` returned the running build instead of the new one.
         if (package["fonds"], package["retention"]) != (request["fonds"], retention):
             raise ArchiveInProgress
         return package
@@ -127,6 +132,7 @@ class Archives:
         return (latest["fonds"], suggested | latest["retention"]) if latest else ("", suggested)
 
     def _check_fonds(self, request: ArchiveRequest, path: str) -> None:
+        """Refuse an unconfirmed change of number, or an ancestor's. ``path`` is "/root/…/own/"."""
         *above, own = (self.last_settings(key)[0] for key in path.strip("/").split("/"))
         if request["fonds"] == own:
             return

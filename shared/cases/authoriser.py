@@ -7,6 +7,11 @@ the best level among the rules that it matches. With ``content=[{"by": user_id}]
 
 A *locked* case awaits destruction, and gives everybody metadata access at most. A *waiver* lets a
 person decide despite a conflict of interest, because no colleague could (shared/sole_decisions).
+
+The levels rise from NONE through METADATA and READ_ONLY to CONTENT, which allows changes. An
+``on_request`` rule gives METADATA, and READ_ONLY for an hour after the reader states a reason. If a
+policy ``conceals_cases``, an unreadable case looks missing. Other policies match a single case
+broadly and refuse it in their ``check_…`` methods, so ``load`` alone is no permission check.
 """
 
 from collections.abc import Callable, Sequence
@@ -74,6 +79,7 @@ class Authoriser:
         for (access, _), documents in zip(rules, results, strict=True):
             for document in documents:
                 effective = Access.METADATA if document.get("locked_at") else access
+                # The rules come best access first, so the first match of a case stays.
                 matches.setdefault(document["_id"], Match(document, effective))
             if matches and is_unique:
                 break  # the remaining rules give no better access
@@ -185,6 +191,8 @@ class Authoriser:
             identity.require_powers()
             raise RoleMissing(role=transition.role)
         waiver = None
+        # Each path, such as "checked.by", holds the ids of people who must not take this step.
+        # ``person_ids`` also has the duplicate profiles that were merged into the caller's.
         for path, error in transition.barred.items():
             barred = value_at(record, path)
             if {*self.caller.person_ids} & {*(barred if isinstance(barred, list) else [barred])}:

@@ -27,6 +27,8 @@ from shared.fields import Words
 from shared.refusal import Conflict, NotFound
 
 _DEFAULT_LAYOUT = Layout()
+# Keys that the framework uses. ``own`` holds custom fields, ``commands`` the ids of requests for
+# detecting retries, and ``standing`` a key that is unique among open cases.
 _RESERVED_NAMES = (
     *("at", "by", "status", "number", "revision", "own", "deadlines", "next_due", "access"),
     *("masked", "locked_at", "destroyed_at", "outbox", "commands", "standing"),
@@ -212,6 +214,8 @@ class CaseType:
             return {}
         if self.has_timeline:  # every record of such a type has a status
             return {"status": state}
+        # A record without a status is in the initial state if all its summaries are null or
+        # missing.
         inferred: dict[str, Any] = dict.fromkeys(self.summaries)
         if state != self.initial_state:
             inferred = {name: {"$ne": None} for name in self.summaries_leading_to(state)}
@@ -228,6 +232,11 @@ class CaseType:
         return {transition.name: transition for transition in self.transitions}[name]
 
     def sources_of(self, transition: Transition) -> tuple[str, ...]:
+        """Return the states in which a transition applies.
+
+        Unless it names them, a change of state starts from the initial state, and any other action,
+        such as a note, is possible until the case is final.
+        """
         if transition.sources or transition.target:
             return transition.sources or (self.initial_state,)
         return tuple(state for state in self.states if not self.is_final(state))

@@ -117,6 +117,11 @@ def _advance(
     """Return a deadline's state after a write, or None if it has not started or does not apply.
 
     A new state's ``due`` is a placeholder, which the caller computes.
+
+    The order of the checks matters. A met deadline stays on record even if it no longer applies,
+    and only ``started_by`` restarts it. Meeting comes before ``applies``, which the same write may
+    have made false. A deadline that ``repeats`` is never marked as met: it starts again, without
+    its extension or fixed time. ``transition`` is None for other writes, such as an edit.
     """
     started = DeadlineState(started_at=at, due=at, met_at=None, extended_days=0, fixed_due=None)
     if state and state["met_at"]:

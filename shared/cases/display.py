@@ -3,6 +3,10 @@
 The type's ``Layout`` divides a case's page into the *header* (heading, badges and subtitle), the
 *lead* (the main fields, such as the problem reported) and the *details* (the remaining fields, at
 the side if there is a lead). A *tone* is a badge's colour, such as "warning".
+
+A ``CaseView`` has only the values that the reader may see. Without ``has_content``, those are
+metadata such as the number and state. A type's ``summaries`` name the keys, such as "rejected",
+that hold who last applied a transition, when and with which inputs. Money is stored in fen.
 """
 
 import re
@@ -514,6 +518,7 @@ class CaseDisplay:
         rows = []
         for deadline in self._type.deadlines:
             state = self._case.get("deadlines", {}).get(deadline.name)
+            # A finished case has no ``next_due``, and its unmet deadlines are left out.
             if state and (state["met_at"] or self._case.get("next_due")):
                 is_late = (state["met_at"] or words.now()) > state["due"]
                 if state["met_at"]:
@@ -524,6 +529,7 @@ class CaseDisplay:
                     tone = "danger" if is_late else "warning"
                 label = t(deadline.zh, deadline.en)
                 rows.append(FieldRow(label, self._format_due(state["due"]), badge=Cell(note, tone)))
+        # A reader of metadata gets the due time, but not the deadlines' names.
         if self._type.deadlines and not rows and (due := self._case.get("next_due")):
             rows.append(FieldRow(t("办理期限", "Due"), self._format_due(due)))
         return rows
@@ -603,6 +609,7 @@ class CaseDisplay:
         rows = []
         for label in old | new:
             empty = _MASK if label in masked else t("（空）", "(empty)")
+            # Two different values can have the same mask, so a masked field is always listed.
             if old.get(label) != new.get(label) or label in masked:
                 rows.append(
                     FieldRow(label, f"{old.get(label) or empty} → {new.get(label) or empty}")

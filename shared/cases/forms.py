@@ -1,4 +1,8 @@
-"""Render and load HTML forms made of case fields."""
+"""Render and load HTML forms made of case fields.
+
+``form.first`` holds the prefilled values, and ``form.submitted`` the posted ones. A "members" field
+is a table of rows, whose inputs are named like "members.0.name".
+"""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -66,6 +70,9 @@ def fold_controls(
     """Split controls into those shown first, which include all required ones, and the groups.
 
     A group is a collapsed section, which opens if one of its fields has a value or an error.
+
+    A group that ``replaces`` a field is an alternative to it, so that field is not labelled as
+    optional. If the form has no such optional field, the group's controls are shown unfolded.
     """
     values = form.submitted.items(multi=True) if form.sent else form.first.items()
     filled = [name for name, value in values if value is not False and not is_empty(value)]
@@ -146,6 +153,8 @@ class CaseForms:
             if is_new and form.submitted.get(field.name) == "":
                 raise field.missing_error(field=field.name)
         for item in walk_values(fields, values):
+            # Replace a typed name or number with the id. ``holder`` is ``values`` or one of its
+            # rows.
             if item.field.kind == "person" and not _ID.fullmatch(item.value):
                 person = self._directory().require(item.value, item.input_name)
                 item.holder[item.field.stored_name] = person["_id"]

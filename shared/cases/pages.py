@@ -3,6 +3,10 @@
 A type with a *timeline* gives each transition its own route. Any other type is decided on the
 case's page, where the form's *verdict*, such as "rejected", selects the transition. ``key`` is the
 case's id in the URL.
+
+The repository makes every permission check. Its views have only metadata, such as number and state,
+unless ``has_content``. ``form.attempt`` runs an action and returns whether it succeeded, leaving
+the value in ``form.result`` or the errors on the form.
 """
 
 from collections.abc import Callable, Collection, Mapping, Sequence
@@ -409,6 +413,8 @@ class CasePages:
         case_type = self.case_type
         form = Form(self.initial_values())
         paths = current().paths(self._policy.create_role)
+        # Offices can hide fields and add their own. The organisation is not chosen yet, so use what
+        # the user's offices have in common; ``_after_create`` asks for the rest.
         each = [case_type.form_settings(path, self.context) for path in paths]
         settings = reduce(FormSettings.intersection, each or [FormSettings()])
 
@@ -440,11 +446,13 @@ class CasePages:
 
         def save() -> CaseView:
             values = self.forms.load(form, schemas.edit_schema(case_type, settings), editable)
+            # Fields that the office hides are not posted, and must not be reset to their defaults.
             hidden = (field.stored_name for field in editable if field not in fields)
             values |= {name: case.get(name) for name in hidden}
             return self.cases.edit(key, values, by=current())
 
         if form.sent and form.attempt(save):
+            # An edit can take away the editor's own access; ``Access.NONE`` is 0.
             url = self.case_url(case) if form.result.access else self.url
             return done(url, "已修改。", "Changes saved.")
         title = t(*case_type.label("修改", "Edit"))

@@ -197,6 +197,9 @@ class RolePolicy(Policy):
 
     The owner may also read. Staff of other organisations get OutOfScope, which confirms that the
     case exists, so confidential types cannot use this policy.
+
+    Lists are limited to the caller's organisations by ``rules``. ``single_case_rules`` matches
+    cases anywhere ({} matches all), so for a single case the ``check_…`` methods enforce the scope.
     """
 
     create_role: str = "coordinator"

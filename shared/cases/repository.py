@@ -7,6 +7,11 @@ package's docstring.
 
 Reading the content of a confidential case, as ``get`` and ``history`` do, also writes to its access
 log. Lists are not logged.
+
+Access rises from NONE through METADATA (number, state and organisation) and READ_ONLY to CONTENT,
+which allows changes. A *locked* case awaits destruction and gives METADATA at most. A *masked*
+value is shown as 李** until it is revealed. A *fact* is a dated number that a case contributes to
+statistics.
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
@@ -148,6 +153,7 @@ class CaseRepository:
                 if refusal is None:
                     allowed.append(transition)
                 elif match.access is Access.CONTENT:
+                    # Only one reason is shown: the last that is more than a lack of permission.
                     obstacle = obstacle if isinstance(refusal, _NOT_WORTH_EXPLAINING) else refusal
             elif match.access is Access.CONTENT:
                 inapplicable.append(transition)
@@ -281,6 +287,7 @@ class CaseRepository:
             filters.append(self._organisation_filter(authoriser, organisation_id))
         minimum = self._access_for(where, authoriser)
         after = ORDERS[order].position(cursor)
+        # Filtering by a concealed organisation would reveal that a case belongs to it.
         if only_readable or organisation_id in authoriser.concealed_organisations:
             minimum = Access.READ_ONLY
         matches = authoriser.select(filters, limit + 1, minimum=minimum, order=order, after=after)
@@ -548,6 +555,8 @@ class CaseRepository:
             def attempt(session: ClientSession) -> CaseView:
                 writer = CaseWriter(self.case_type, self._context, session, by, uploads)
                 document = operation(writer)
+                # An ordinary case is returned whole to whoever may write it. A concealed one is
+                # checked again, because creating it or handing it over may leave no access.
                 access = Access.CONTENT
                 if self.case_type.policy.conceals_cases:
                     access = writer.authoriser.access_to(document)

@@ -160,7 +160,11 @@ def track_closure(rules: Retention, change: CaseChange, *, is_closed: bool) -> N
 
 
 def obstacle(name: str, record: Record, person_ids: list[str], context: Any) -> Refusal | None:
-    """Return the reason why this person cannot make a decision now, if there is one."""
+    """Return the reason why this person cannot make a decision now, if there is one.
+
+    ``name`` is a key of DECISIONS. ``person_ids`` are the caller's id and those of her merged
+    duplicates, so that she cannot approve a proposal made under another profile.
+    """
     state = _state(record)
     decision = DECISIONS[name]
     # A restored backup may still have the key of a case that has since been destroyed.
@@ -187,6 +191,8 @@ def decide(rules: Retention, name: str, change: CaseChange) -> None:
     elif name == "approve":
         change.lock()
     else:
+        # "cancel", "hold" and "release" void earlier decisions and rule out automatic expiry. The
+        # caller has already unlocked the case.
         state.update({"held_by": None, "proposed_by": None, "approved_by": None})
         state["needs_approval"] = True
     if decision.actor_field:

@@ -1,4 +1,8 @@
-"""Generate a case type's API."""
+"""Generate a case type's API.
+
+The routes only require a role somewhere; the repository checks access to each case. The inner view
+functions' docstrings are published in the API reference.
+"""
 
 from collections.abc import Callable
 from dataclasses import asdict
@@ -122,6 +126,7 @@ class CaseRoutes:
         def get_cases(args: JsonDict) -> CasePage:
             """List the records that you may see, newest first."""
             state = args.pop("status")
+            # The only other value that the schema allows is "all".
             state = state if state in self._type.states else None
             return self._cases.page(by=current(), state=state, **args)
 
@@ -241,6 +246,11 @@ class CaseRoutes:
         self._add("POST", rule, post_retention, _RETENTION_DECISION, _RETENTION)
 
     def _add_transition(self, segment: str) -> None:
+        """Add one route for the transitions that share a path segment.
+
+        The body's ``verdict``, such as "rejected", selects among several. The route requires the
+        first one's role, and the repository then checks that of the selected one.
+        """
         transitions = self._type.routes[segment]
 
         def post_transition(body: JsonDict | None = None, **path: str) -> CaseView:

@@ -1,4 +1,10 @@
-"""Generate a case type's request and response schemas. Their names are published."""
+"""Generate a case type's request and response schemas. Their names are published.
+
+A field's ``blank`` is its value when empty, and ``stored_as`` its key in the record if that is not
+its name. A "members" field is a list of rows. A *summary* holds the latest use of a transition. If
+a policy ``conceals_cases``, a reader may get only part of a case, so its response has no defaults:
+a withheld value must not look like an empty one.
+"""
 
 import base64
 from collections.abc import Iterable, Mapping, Sequence
@@ -372,6 +378,8 @@ def _output(field: CaseField) -> SchemaField:
         case "file":
             return fields.Nested(CaseAttachment, allow_none=True)
         case _:
+            # With ``has_default``, a hook fills in an empty input, so its ``blank`` is not
+            # returned.
             return response_field(replace(field, blank="") if field.has_default else field)
 
 

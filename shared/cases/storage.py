@@ -10,6 +10,11 @@ case_history    _id "<collection>/<case id>/<sequence>", the fields of a History
 case_counters   _id "<collection>/<prefix><year>", last
 case_accesses   by, at, collection, case_id, action, field, encrypted (the reason),
                 destroyed_at (of the case)
+
+A *summary* holds the latest use of a transition, and ``own`` the office's custom fields.
+``commands`` and ``command`` identify requests, to detect retries. *Blind hashes* are keyed hashes
+by which encrypted values are looked up. ``_facts`` lists the case's contributions to statistics, as
+{day, indicator, category, value}. A *locked* case awaits destruction.
 """
 
 from collections.abc import Collection, Iterable, Sequence
@@ -160,6 +165,8 @@ class CaseStorage:
     ) -> Document:
         """Write the differences from ``document``. A locked case's ciphertext stays as it is."""
         if document.get("locked_at"):
+            # A locked record was never decrypted, so encrypting it again would lose its content. On
+            # destruction the ciphertext is left out, and ``$unset`` below removes it.
             retained = {name: document[name] for name in (ENCRYPTED, LOOKUPS) if name in document}
             new = self.clear_values(record) | ({} if record.get("destroyed_at") else retained)
         else:

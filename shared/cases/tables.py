@@ -158,6 +158,11 @@ class _Cells:
         )
 
     def column(self, column: ListColumn) -> list[Cell]:
+        """Return one cell for each case.
+
+        ``otherwise`` names the field that fills empty cells. ``note`` names the field for a second
+        line, which becomes the cell's text if it still has none.
+        """
         cells = self._computed(column) if column.value or column.load else self._named(column.name)
         if column.otherwise:
             pairs = zip(cells, self._named(column.otherwise), strict=True)
@@ -175,6 +180,8 @@ class _Cells:
             return True
         if column.name == "status":
             usual = t(*self._type.states[self._type.initial_state])
+            # The tone "warning" marks a state that awaits action, which is shown even if all have
+            # it.
             return cells[0].text != usual or cells[0].tone == "warning"
         is_own = self._cases[0].get(self._type.organisation.path) in self._by.paths("coordinator")
         return not (is_own and column.name in ("organisation", "organisation_id"))

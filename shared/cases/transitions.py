@@ -145,6 +145,9 @@ def by_verdict(transitions: Sequence[Transition]) -> dict[str, Transition]:
     """Key alternative transitions by target state or, where that is ambiguous, by name.
 
     The key is the *verdict* by which a form or request chooses one, such as "rejected".
+
+    Of several with one target, the first gets the target and the others their names. If keys still
+    clash, all use their names. Reordering transitions can therefore change the API.
     """
     targets = [transition.target for transition in transitions]
     names = [transition.name for transition in transitions]
@@ -160,6 +163,7 @@ def merged_inputs(transitions: Sequence[Transition]) -> list[CaseField]:
     """Merge the inputs of alternatives. An input is required only if all of them require it."""
     inputs = [field for transition in transitions for field in transition.inputs]
     required = [field.name for field in inputs if field.required]
+    # Required inputs are listed first. Of two with one name, an optional one's definition wins.
     by_name = {field.name: field for field in sorted(inputs, key=lambda field: not field.required)}
     return [
         replace(field, required=required.count(name) == len(transitions))

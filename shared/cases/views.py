@@ -82,7 +82,13 @@ class AccessLogPage(TypedDict):
 
 
 def build_view(case_type: CaseType, record: Record, access: Access, detail: Detail) -> CaseView:
-    """Reduce a decrypted record to the part that ``access`` and ``detail`` allow."""
+    """Reduce a decrypted record to the part that ``access`` and ``detail`` allow.
+
+    Below READ_ONLY, only listed keys are copied. From there up, everything is copied except keys
+    that start with "_", which are bookkeeping. Lists of confidential cases are not logged, so they
+    also omit custom values and the ENCRYPTED fields outside ``list_fields``. MASKED fields are
+    encrypted too, but stay in lists as masks.
+    """
     if access < Access.READ_ONLY:
         names = _names_without_content(case_type, access)
         return CaseView({name: record[name] for name in names if name in record}, access)

@@ -7,6 +7,10 @@ must precede ``_save``, because it puts the history's length in the record.
 
 A *command* is a request, identified by its idempotency key. The history entry stores a hash of it,
 by which ``_is_repeat`` recognises a retry.
+
+A *summary* is a key such as "rejected" that holds a transition's latest use: ``by``, ``at`` and the
+unencrypted inputs. A *locked* case awaits destruction, and hooks get it without its encrypted
+values. If a policy ``conceals_cases``, a case that the caller may not read looks missing.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -161,6 +165,8 @@ class CaseWriter:
             field.stored_name: change.values.get(field.stored_name, field.blank)
             for field in transition.inputs
         }
+        # A waiver lets someone decide despite a conflict of interest, as no colleague could. That
+        # is logged, and the summary gets {"decided_alone": True}. Without one, the mark is empty.
         mark = decide_alone(
             waiver, self._type.collection, self._type.id_of(document), self._session
         )
@@ -469,6 +475,7 @@ class CaseWriter:
         named = [self._actor, *(item.value for item in _people(fields, change.before))]
         policy = self._type.policy
         named += policy.related_people(self.authoriser.caller, change.before)
+        # When an ordinary case is created, its ``on_create`` hook must check the owner instead.
         checked_by_hook = self._type.on_create and not (change.before or policy.conceals_cases)
         for item in _people(fields, change.values):
             is_owner = item.field.stored_name == policy.owner_field

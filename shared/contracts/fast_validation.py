@@ -17,7 +17,13 @@ Validator = Callable[[Any], bool]
 
 
 def compile_validator(schema: Schema, instant: type[fields.Field[Any]]) -> Callable[[Any], bool]:
-    """Build a function that returns True if data certainly conforms to ``schema``."""
+    """Build a function that returns True if data certainly conforms to ``schema``.
+
+    ``instant`` is the field class for ISO times with a time zone. Unknown keys are ignored. A field
+    of an unsupported type always gives False. Schema-level validators, and those on a time,
+    boolean, list or nested field itself, are not run: extend this module before a contract uses
+    one.
+    """
     required: list[tuple[str, Validator, bool]] = []
     optional: list[tuple[str, Validator, bool]] = []
     for name, field in _fields(schema):

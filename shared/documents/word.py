@@ -1,6 +1,9 @@
 """Word documents in the layout of official papers (GB/T 9704).
 
 python-docx is imported on first use, because it takes 20 MB.
+
+``display_width`` counts a Chinese character as 2, so half of it times the font size is a width in
+points. Page and column widths are in python-docx's unit, the EMU (12,700 to a point).
 """
 
 import io
@@ -112,6 +115,7 @@ class OfficialDocument:
             ).paragraph_format
             label_width = display_width(label) / 2
             number_width = 1 if titles[1:] else 0
+            # In characters. The label starts 2 in, and wrapped lines align with the titles.
             hanging = number_width + (label_width if number == 1 else 0)
             layout.left_indent = Pt((2 + label_width + number_width) * _BODY_SIZE)
             layout.first_line_indent = Pt(-hanging * _BODY_SIZE)
@@ -128,6 +132,7 @@ class OfficialDocument:
         from docx.enum.text import WD_ALIGN_PARAGRAPH
         from docx.shared import Pt
 
+        # Centre the lines in a block at the right, with 4 characters on each side of the longest.
         width = Pt((max(map(display_width, lines)) / 2 + 8) * _BODY_SIZE)
         for number, line in enumerate(lines):
             space = 0 if number else 2 * _LINE
@@ -362,7 +367,11 @@ def _cell_text(value: Cell) -> str:
 def _column_widths(
     rows: Sequence[Sequence[str]], total_width: int, signature_column: int | None
 ) -> list[int]:
-    """Give each column room for its dates and numbers, and share the rest by length of text."""
+    """Give each column room for its dates and numbers, and share the rest by length of text.
+
+    ``rows`` starts with the headings, which may take two lines. ``signature_column`` is left wide
+    enough to sign in. If the minimum widths do not fit, all columns shrink in proportion.
+    """
     from docx.shared import Pt
 
     half_width = Pt(_STYLES["Cell"][1] / 2)

@@ -23,6 +23,7 @@ from shared.spreadsheets.sheets import MAX_ROWS
 
 Cells = Mapping[str, object]
 """A row's values by column name."""
+# A nameless column, only for trying a text on the list parser.
 _LIST = Column("", "", "", "", "", parse=parse_list)
 _PLAIN_NAME = re.compile(r"[^\W\d_]{2,}(?:[ ·][^\W\d_]{2,})*")
 
@@ -89,6 +90,7 @@ def write_archive(tables: Iterable[ExportTable | ExportFile], language: str) -> 
 
 
 def _split(table: ExportTable) -> Iterator[list[Cells]]:
+    """Yield each file's rows. A group's rows must be adjacent, and may exceed ``max_rows``."""
     groups = ([row] for row in table.rows)
     if key := table.group_by:
         groups = (list(rows) for _, rows in groupby(table.rows, lambda row: row[key]))
@@ -106,6 +108,7 @@ def _formatter(column: Column, language: str) -> Callable[[object], object]:
 
     @lru_cache(maxsize=1024)
     def format_text(text: str) -> str:
+        # A text that is not read back either way, such as a date, stays unquoted.
         if _reads_as(column, text, text) or not _reads_as(column, quote(text), text):
             return text
         return quote(text)

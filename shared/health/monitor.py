@@ -2,6 +2,10 @@
 
 A dead letter is an event that a handler failed to process. An administrator's request (stored as a
 "wish") either resends it or sets it aside, which moves it from the queue to the database.
+
+A request has ``wish`` ("again" or "aside"), ``handler``, which is also the queue's name, and
+``key``: one letter's ``key_of``, or None for all. A snapshot's ``trouble`` is the type of the
+broker's error, and ``unsent`` counts the records that have unpublished events.
 """
 
 import hashlib
@@ -56,6 +60,7 @@ class QueueMonitor:
         self._outboxes = outboxes
         self._connect = connect
         self._next_poll = 0.0
+        # By handler: the number of dead letters when they were last read, and their summaries.
         self._letters: dict[str, tuple[int, list[Document]]] = {}
 
     def __call__(self) -> None:
@@ -83,6 +88,7 @@ class QueueMonitor:
         key = request["key"]
         limit = dead_letters.MAX_READ if key else MAX_RESENT
         sent = dead_letters.resend(self._connect(), handler, limit, key)
+        # A letter that was set aside is resent only by its key. One without a type is no event.
         stored = bus_store.find_set_aside(self._database, handler, key) if key else []
         events = [json.loads(letter["body"]) for letter in stored if letter["type"]]
         if events:

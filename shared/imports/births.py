@@ -25,7 +25,11 @@ class BirthCell(NamedTuple):
     age: int | None = None
 
     def plausible(self, today: date) -> list[str]:
-        """Return the readings that remain once future and far-off two-digit years are dropped."""
+        """Return the readings that remain once future and far-off two-digit years are dropped.
+
+        If all lie in the future, they are kept for the caller to refuse. Of several full dates, a
+        single one between 1970 and 2069 wins: in 2026, 20年5月3日 means 2020 rather than 1920.
+        """
         past = [text for text in self.readings if text <= today.isoformat()] or [*self.readings]
         if len(past) > 1 and all(map(is_full_date, past)):
             with suppress(DayUnclear):
@@ -44,6 +48,7 @@ def parse_birth(text: str, formats: Sequence[str] = ()) -> BirthCell:
         return BirthCell((numeral_to_digits(year[1]),))
     if (short := _SHORT_MONTH.fullmatch(text)) and not formats:
         return BirthCell(tuple(f"{century}{short[1]}-{short[2]:0>2}" for century in (19, 20)))
+    # ``possible_dates`` expands 1970年5月 to all its days. Fold a whole month back into "1970-05".
     months: dict[str, list[str]] = defaultdict(list)
     for day in possible_dates(text, formats):
         months[f"{day:%Y-%m}"].append(day.isoformat())

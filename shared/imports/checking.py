@@ -3,6 +3,10 @@
 A *review* is what the preview page shows: the tables as they were read, and each row's result.
 *Choices* are the uploader's corrections (choices.py). A *proposal* is a guess, such as a column's
 meaning, that a strict import needs confirmed. jobs.py describes the keys of a job and its outcome.
+
+In an outcome, ``unmapped`` means that the file cannot be read until questions are answered, and
+``unconfirmed`` that proposals are open. Both are True or None, never False, because confirming a
+preview queries for None. ``refused`` counts the invalid rows.
 """
 
 import time
@@ -51,6 +55,7 @@ def check_file(
     if recorder:
         for doubted in find_doubted_rows(table.proposals, table.rows):
             recorder.add_doubt(*doubted)
+    # Stored with an import, so that a later upload of the identical file can reuse its choices.
     sealed = same_file.seal_choices(
         importer, job["_id"], upload.file[1], upload.mapping, upload.labels
     )
@@ -126,6 +131,7 @@ def _save_review(
     questions = validation.questions.to_json()
     is_confirmed_preview = job.get("preview") and not recorder
     if is_confirmed_preview:  # its questions can no longer be answered
+        # ``count`` is the number of rows that a question holds up.
         questions = [item for item in questions if item["is_proposal"] and not item["count"]]
     if not (recorder or questions):
         return None
@@ -162,6 +168,9 @@ def _list_edits(overview: Overview, made: Choices) -> list[Document]:
 
     The list is stored in clear, so answers, which describe candidates, are only counted.
     The values by which rows were left out may be remarks about people, and are not quoted.
+
+    A choice's ``path`` starts with its kind and key, such as ["cells", "C7"]. The kind "counted"
+    keeps or skips rows by their value in the named column.
     """
     choices = [choice for choice in overview["choices"] if choice["path"][0] not in _ANSWERS]
     listed = sorted(choices, key=lambda choice: choice["path"][0] != "cells")

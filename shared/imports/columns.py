@@ -5,6 +5,10 @@ matched to fields by their headings: 姓名, 名字 and "Full name" may all give
 also come from a *caption*, which is a sheet's name, title or section title.
 
 Every parser takes a cell's text and the date formats of the mapping file, which most ignore.
+
+An export quotes a text that would otherwise be misread, and ``unquote`` restores it.
+``option_text`` removes a survey tool's additions from an answer. ``error.asking`` attaches a
+question, with which the review page lets the uploader correct all such cells at once.
 """
 
 import re
@@ -28,8 +32,10 @@ OWN_SOURCE = "Kindhours"  # the source of rows that another installation exporte
 _MAX_COUNT = 100_000
 _YES = ("yes", "y", "true", "1", "是", "有", "同意", "已同意", "已签", "√", "✓", "✔", "☑")
 _NO = ("no", "n", "false", "0", "否", "无", "不同意", "未同意", "未签", "×", "x", "✗", "☐")
+# Only dashes, slashes or dots, or a survey tool's (空) (empty) and (跳过) (skipped).
 _PLACEHOLDER = re.compile(r"[-‐-―－/／\\、.·\s]+|[(（](?:空|跳过)[)）]")
 _NONE = re.compile(r"(?:暂?无|暂?没有|空|未填写?|不适用|n/a|none)[。.]?", re.I)
+# A sentence such as 本人已阅读并同意 (I have read and agree). The group captures 不 (not).
 _AGREEMENT = re.compile(r"是的|(?:我|本人)?(?:已经?(?:阅读|知晓|知悉|了解)[并且]?)?(不)?同意")
 _FORMULA_ERROR = re.compile(r"#(?:N/A|DIV/0!|REF!|VALUE!|NAME\?|NUM!|NULL!|SPILL!|CALC!|#+)")
 _EXACT_DIGITS = 15  # numeric precision of spreadsheets

@@ -47,6 +47,7 @@ _FORMS = {
         (r"(\d{4}) ?[-/.年] ?(\d\d?) ?月?", "ym"),
     )
 }
+# The time that spreadsheets append to a plain date: 0:00, t00:00:00z or 12:00 am.
 MIDNIGHT = re.compile(r"t?(0?0:00(:00(\.0+)?)?|12:00(:00)? ?am)(z|[+-]\d\d:?\d\d)?")
 
 
@@ -70,6 +71,9 @@ def parse_date_prefix(text: str, formats: Sequence[str] = ()) -> tuple[list[date
 
     ``formats`` (``strptime``) are tried first and are unambiguous. A weekday in the text narrows
     the candidates. Raises DayUnreadable.
+
+    The remaining text is in lower case. A time that one of the ``formats`` read is returned in it
+    as "t09:30", and a serial date's time as "9:30".
     """
     normalised = _normalise(text)
     for pattern in formats:

@@ -1,4 +1,9 @@
-"""The view models of an import job on its pages."""
+"""The view models of an import job on its pages.
+
+A job's ``state`` is "waiting" (being checked), "writing", "done", "refused" or "failed". A
+``dry_run`` stores no rows. ``accepted`` counts the new valid rows, ``refused`` the invalid ones,
+``done`` those checked so far, and ``undo_left`` the changes that an undo could not take back.
+"""
 
 import re
 from collections.abc import Sequence
@@ -83,7 +88,11 @@ def find_next_step(job: Document) -> tuple[str, Bilingual]:
 
 
 def describe_status(job: Document, is_undecided: bool, done_label: Bilingual) -> JobStatus:
-    """Return the job's badge. ``done_label`` is the importer's word for a completed job."""
+    """Return the job's badge. ``done_label`` is the importer's word for a completed job.
+
+    ``is_undecided`` marks a preview that can still be confirmed. It is tested before "refused",
+    because a preview with invalid rows has that state too.
+    """
     if job["state"] in ("waiting", "writing", "failed"):
         return _STATUSES[job["state"]]
     if job.get("discarded_at"):

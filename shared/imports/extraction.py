@@ -7,6 +7,11 @@ parses them afterwards.
 A *line* is a row of the sheet, and a *row* is a record made from it. A column's *meaning* is the
 field that it holds. A *question* must be answered before reading can go on, whereas a *proposal* is
 a guess that is already applied and only needs confirming (questions.py).
+
+A table is *mapped* if a mapping file names its columns, and *verbatim* if Kindhours exported it.
+``interpret`` is the importer's hook for correcting meanings. ``places`` are the known
+organisations. Without ``quotes_cells``, as for a confidential file, notes on skipped rows quote no
+text.
 """
 
 import re
@@ -93,6 +98,7 @@ class ExtractedTable:
     proposals: list[Question] = field(default_factory=list)
     defaults: dict[str, Reason] = field(default_factory=dict)
     unused: dict[str, str] = field(default_factory=dict)
+    # Positions in ``left_out``, by sheet, row numbers, quoted text and reason.
     _noted: dict[tuple[str, str, str, Reason], int] = field(default_factory=dict)
 
     def record_skipped(
@@ -111,6 +117,7 @@ class ExtractedTable:
         """
         rows = format_ranges(numbers)
         text = mask_numbers(mask_long_numbers(text))[:30]
+        # The label of a table that stands beside another is its sheet's name plus its columns.
         whole = split_label(sheet)[0]
         index = len(self.left_out)
         if text and whole != sheet:
@@ -250,6 +257,7 @@ def _read_within_limit(
     for sheet in iter_sheets(*file, max_rows):
         sheets.append(sheet)
         lines += len(sheet.lines)
+        # ``is_wanted`` has to find a sheet's tables, so it runs only once the file is long.
         if lines > limit:
             wanted = filter(is_wanted, sheets[checked:])
             wanted_lines += sum(not line.hidden for long in wanted for line in long.lines)

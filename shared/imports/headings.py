@@ -45,6 +45,9 @@ def is_declared(heading: Heading, column: Column) -> bool:
     """Return whether the whole heading, with its upper lines, is one that the column lists.
 
     A qualifier that may change the meaning, as in 时长（小时/次） or 电话（父/母）, makes it False.
+
+    A declared heading's meaning is normally used without asking. One that only matches in part,
+    such as 电话 under 监护人 (guardian), is a guess for the uploader to confirm.
     """
     if column.known_as and column.known_as(heading):
         return True
@@ -65,6 +68,7 @@ class HeadingIndex:
             own_names = (column.zh, column.en, column.name)
             for word in (*own_names, *column.also):
                 match = HeadingMatch(column.name, word in own_names)
+                # If two columns list the same heading, the earlier column gets it.
                 self._matches.setdefault(normalise_heading(word), match)
                 self.words.add(word)
 

@@ -1,4 +1,9 @@
-"""The import API routes, shared by every service that imports tables."""
+"""The import API routes, shared by every service that imports tables.
+
+A *preview* is a checked job whose file is kept until it is confirmed. *Choices* are the uploader's
+corrections to it. A *proposal* is a guess that is already applied, and holds up only a *strict*
+import. A question's ``count`` is the number of rows that it holds up.
+"""
 
 from collections.abc import Callable
 from typing import Any
@@ -198,6 +203,7 @@ def blueprint(
         """Download a preview's choices as a mapping file, without edits of ID numbers."""
         return mapping_response(open_review(job_id))
 
+    # Edited cells may hold ID numbers. ``secret`` stores nothing of this under an Idempotency-Key.
     @routes.post("/<job_id>/choices")
     @allow("coordinator", secret=True)
     @routes.arguments(schemas.ImportChoices())

@@ -98,6 +98,8 @@ INDEXES: Indexes = {
 
 
 class Upload(NamedTuple):
+    """A file's name and bytes, its mapping file, and the wording of the answers in that."""
+
     file: tuple[str, bytes]
     mapping: bytes | None
     labels: Mapping[str, list[str]] = MappingProxyType({})
@@ -160,6 +162,7 @@ def start(
     on_page = is_from_page(facts)
     find = partial(same_file.find_imports, importer, file[1], database[COLLECTION])
     same = ("organisation_id", "by") if importer.confidential else ("organisation_id",)
+    # Match this organisation's imports that were not undone, and if confidential only one's own.
     standing = {"name": importer.name, "undone_at": None} | {key: facts.get(key) for key in same}
     if on_page and (earlier := next(find(**standing), None)):
         facts = {**facts, "imported_at": earlier.at}
@@ -176,6 +179,7 @@ def start(
         facts = {**facts, "layout": key}
         recalled = remembered.recall(database, importer, key)
         if recalled.to_json() and not facts.get("repeats_choices"):
+            # The uploaded mapping's choices win over the remembered ones.
             choices = recalled | read_rules(mapping, importer.columns)[1]
             with suppress(BadMapping):  # they were made for an earlier release's columns
                 candidate = Upload(file, add_choices(None, choices))
@@ -183,6 +187,7 @@ def start(
                 upload = candidate
                 facts |= {"remembered": True}
     is_question = isinstance(table.problem, ColumnsMissing | FileAmbiguous)
+    # Remembered choices may be the cause of any problem, and the review can take them back.
     if table.problem and not (on_page and (is_question or facts.get("remembered"))):
         raise table.problem
     job = build_job(importer, upload, table, facts, now)
@@ -287,6 +292,7 @@ def outdate_previews(
     database: Db, name: str, session: ClientSession, *, keeps_choices: bool
 ) -> None:
     """Hold an importer's previews, after its columns changed, until they are checked again."""
+    # ``unmapped`` blocks confirmation, and the missing review makes the page check the file again.
     changes = {"review": None, "unmapped": True, "outdated": True}
     changes |= {} if keeps_choices else {"mapping": None, "labels": None}
     previews = {"name": name, "kept_until": {"$ne": None}}

@@ -1,7 +1,9 @@
 """One table of an uploaded file, and what each of its columns and lines is taken to mean.
 
-Take a sheet with the title 2025年服务时长, the header 姓名 | 时长, a line 王芳 | 2 and a line 合计
-| 2. The title is in ``above`` and the last two lines are in ``below``. Of those, 王芳's is in
+Take a sheet with the title 2025年服务时长, the header 姓名 | 时长, and the lines 王芳 | 2 and
+合计 | 2.
+
+The title is in ``above`` and the last two lines are in ``below``. Of those, 王芳's is in
 ``data`` and the total in ``skipped``. ``fields`` gives each heading its *meaning*, a field of the
 import, and ``stated`` may hold the year from the title.
 
@@ -90,9 +92,9 @@ class Layout:
     section_fields: set[str] = field(default_factory=set)
     """The fields that section titles state."""
     merged_amounts: dict[str, str] = field(default_factory=dict)
-    """ONCE or EACH by heading name. Other columns follow the general rule, or are a question."""
+    """By heading name, whether an amount merged over several rows counts "once" or in "each"."""
     blanks: dict[str, str] = field(default_factory=dict)
-    """ABOVE or EMPTY by heading name."""
+    """By heading name, whether a blank cell repeats the one "above" or is "empty"."""
     data: list[Line] = field(default_factory=list)
     """The lines that are records."""
     skipped: dict[int, Reason] = field(default_factory=dict)
@@ -230,6 +232,7 @@ class Layout:
 
     def assume(self, key: str, value: str, wording: Reason) -> None:
         """Answer a question that has only one answer, and say so among the defaults."""
+        # The right side wins, so an answer that the uploader gave is kept.
         self.choices = Choices(answers={key: value}) | self.choices
         self.assumed[key] = wording
 

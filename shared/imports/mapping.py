@@ -44,7 +44,13 @@ class TwinsDiffer(Invalid):
 
 @dataclass(frozen=True)
 class FieldMap:
-    """A column mapping. ``fields`` lists the sources to try, in order, for each import column."""
+    """A column mapping. ``fields`` lists the sources to try, in order, for each import column.
+
+    A source is a template or an {in, after, before} dict, as in the module's example. ``cells``
+    maps a row's headings to its texts. ``checks_twins`` is True exactly for a mapping file's
+    ``fields``. ``headings``, ``sheet``, ``answers`` (the uploader's) and ``findings`` (the
+    importer's notes on the table) are only carried here for the code that parses and reports rows.
+    """
 
     fields: Mapping[str, Sequence[Any]]
     values: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
@@ -176,7 +182,11 @@ def variant_fields(columns: Sequence[Column]) -> dict[str, str]:
 
 
 def add_choices(data: bytes | None, choices: Choices, removed: Sequence[Path] = ()) -> bytes:
-    """Return a valid mapping file as JSON, with further choices and without the ``removed``."""
+    """Return a valid mapping file as JSON, with further choices and without the ``removed``.
+
+    A path names one choice, such as ("cells", "C7") or ("values", "sex", "F"). Its first two parts
+    alone, ("values", "sex"), remove all choices below them.
+    """
     config = _load(data) if data else {}
     gone = set(map(tuple, removed))
     earlier = Choices(**{name: config.pop(name) for name in PARTS if name in config})

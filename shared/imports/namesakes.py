@@ -3,6 +3,10 @@
 A row may say only 王芳, and two volunteers may have that name (*namesakes*). The row's village,
 its team and any *masked* number, such as 138****8000, narrow the candidates. One answer applies to
 all rows with the same name and details, unless the uploader asks to choose row by row.
+
+``row.answers`` maps a question's key to a volunteer number, SKIP or BY_ROW. ``row.inherited`` maps
+a field to the earlier row that supplied it, as through a merged cell. ``row.captioned`` lists the
+fields that came from a title or the sheet's name.
 """
 
 import re
@@ -129,6 +133,8 @@ class Namesakes:
         if len(people) != 1 or values["identity_number"] or values["number"]:
             return False
         is_full = values["phone"] and not is_masked(values["phone"])
+        # A full phone that matched would have identified her before any question. So here, any
+        # phone in her profile counts as a different one.
         has_other_phone = people[0].get("phone") if is_full else not _fits_masks(people[0], row)
         return not has_other_phone and self._is_placed(people[0], row, may_be_above=True)
 
@@ -211,6 +217,7 @@ class Namesakes:
         if is_per_row:
             zh = f"{row.place:zh}：{zh}"
             en = f"Row {row.place}: {en}"
+        # The page answers a whole group with each question's first option: the person, or Skip.
         group: tuple[str, str] | None = None
         if self.is_certain(row):
             group = _CONFIRM_ALL

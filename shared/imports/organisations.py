@@ -3,6 +3,9 @@
 The *selected* organisation is the one chosen at upload, and the root of the subtree that is
 searched. A *place* is an organisation's name without the word for its office: 青禾村 for 青禾村妇联
 (place_names.py). A *grid* (网格) is the level below a village.
+
+A ``Node`` is an organisation's record, with ``_id``, ``name``, ``code`` (area code), ``status`` and
+``path`` ("/root id/…/own id/"). A question's option is (replacement text, Chinese, English).
 """
 
 import re
@@ -103,6 +106,7 @@ class OrganisationNames(Generic[Node]):
         self._questions: dict[tuple[str, str], Question] = {}
         self._named: dict[tuple[frozenset[str], str], list[Node]] = {}
         tree = sorted(nodes, key=lambda node: node["path"])
+        # A merger resolves a clash by appending the former parent's name: 和平村（幸福镇）.
         suffixes = {f"（{node['name']}）" for node in tree if _is_merged(node)}
         for node in tree:
             if node["status"] == "active":
@@ -266,6 +270,7 @@ class OrganisationNames(Generic[Node]):
 
     def _lies_in(self, node: Node, places: str) -> bool:
         """Return whether a text such as 柯桥区柯桥街道 names only the node's ancestors."""
+        # Strip the ancestors from the front, top down. Each may be left out or written in any form.
         rests = {places}
         for ancestor in self._nodes_on(node["path"].removesuffix(f"{node['_id']}/")):
             place = place_of(ancestor["name"])

@@ -3,6 +3,10 @@
 An upload becomes a *preview*, a job that is checked but not written. Its page, the *review*, shows
 the rows and the open questions. Submitting answers or edits there *repairs* it: a new preview
 replaces the old one, whose URL then redirects. Confirming the latest preview starts the import.
+
+In a job, ``unmapped`` and ``unconfirmed`` mark open questions and unconfirmed guesses, ``ignored``
+lists the unused columns, and ``accepted`` counts the new valid rows. ``confirms_names`` marks an
+upload on a page, where every guess must be confirmed.
 """
 
 from collections.abc import Callable, Sequence
@@ -255,6 +259,7 @@ def _confirm(config: ImportPageConfig, job: Document) -> Response:
         en = f"Nothing was imported. First tick “{offered[0].label.en}” at the foot of the page."
         return done(config.url_of(job), zh, en, is_refusal=True)
     is_answered = not (job.get("unmapped") or job.get("unconfirmed"))
+    # Pass the file on before confirming, after which the worker deletes it.
     if (sequel := config.sequel) and job["ignored"] and config.is_undecided(job) and is_answered:
         facts = {**sequel.facts(job), "by": current().volunteer_id}
         config.review(job).pass_on(sequel.config.importer, facts, sequel.has_content)
@@ -265,6 +270,7 @@ def _confirm(config: ImportPageConfig, job: Document) -> Response:
         name=config.importer.name,
         database=config.database,
         now=config.clock(),
+        # If the import finds more new rows than the page showed, it becomes a preview again.
         seen=job["accepted"],
         statements=[name for item in ticked for name in item.statements],
     )
@@ -375,7 +381,12 @@ def _repair(config: ImportPageConfig, job: Document, form: Form) -> Response | N
 
 
 def _find_next_place(review: Review, position: Position, changes: Changes) -> tuple[str, str]:
-    """Return the query and anchor to show after the form: where it asked to go, or its own."""
+    """Return the query and anchor to show after the form: where it asked to go, or its own.
+
+    A navigation button posts its target's query string as "go". In a position, ``edit`` is the row
+    being edited, ``column`` the selected column, ``ask`` the index of the question, and ``show``
+    the filter on the rows.
+    """
     if "go" in request.form:
         query = dict(parse_qsl(request.form["go"]))
         target = read_position(query, review)

@@ -2,6 +2,10 @@
 
 A number is *masked* if some digits are hidden, as in 138****8000. A field that ``repeats`` may have
 several columns, such as hours for each year, and gets one ``Part`` for each filled cell.
+
+A ``Row`` has ``cells`` (texts by heading), ``stated`` (texts by field, from titles or the sheet's
+name), ``origins`` (by heading, the earlier row that supplied a cell) and ``doubts`` (problems found
+while reading). ``stated[HOME]`` is the id of the organisation that the title names.
 """
 
 import re
@@ -176,6 +180,7 @@ def _parse_parts(
             continue
         if value is not None:
             parts.append(Part(column.name, field_map.headings[name], value))
+    # A mapping file may name a part directly, as in_2019. It gets a heading without a position.
     for name in filter(column.variants.__contains__, field_map.fields if column.variants else ()):
         try:
             value = column.value(field_map.text(name, row.cells), field_map.dates)

@@ -119,6 +119,7 @@ def read_person(values: Mapping[str, Any], today: date) -> PersonDetails:
                 cell = parse_person(f"某,{text}", today)  # the parser needs a name: 某 is "someone"
             except Invalid:
                 raise unreadable from None
+            # Any word besides 某 is text that the parser could not read as a number.
             if len(cell.words) > 1 or not getattr(cell, parts[0]):
                 raise unreadable
             details = replace(details, **{part: getattr(cell, part) for part in parts})
@@ -152,6 +153,9 @@ class PeopleOfImport:
         error: Invalid = PersonNotFound(field="name", text=text)
         if person and directory.is_in_scope(person) and person["name"] != ERASED_NAME:
             has_mask = is_masked(values["phone"]) or is_masked(values["identity_number"])
+            # A name without a complete number needs confirming, unless it is unique and the row
+            # gives her own village. A *masked* number, such as 138****8000, needs that through the
+            # API too.
             is_doubtful = (self._confirms_names or has_mask) and is_name_only(row)
             is_doubtful = is_doubtful and not self._namesakes.find_by_village(row)
             disagrees = self._namesakes.contradicts(row, person["_id"])
@@ -161,6 +165,8 @@ class PeopleOfImport:
         elif candidates := list(filter(directory.is_in_scope, match.candidates)):
             listed = ", ".join(f"{other['name']} {other['number']}" for other in candidates)
             error = PersonUnclear(field="name", text=text, candidates=listed)
+        # The uploader's answer wins if there is one. Otherwise this raises ``error`` with a
+        # question.
         return self._namesakes.choose(row, error)
 
 

@@ -27,13 +27,16 @@ DAY_PARTS = {
 }  # fmt: skip
 _NUMERAL = re.compile(r"[〇零一二三四五六七八九十]+(?=[年月日号])")
 _TO = r" ?(?:[-‐-―~〜]+|至|到|to) ?"
+# A year that is the whole text or starts a range of years: 2019年度, 2018-2019, but not 2019-03.
 _YEAR = re.compile(rf"((?:19|20|21)\d\d)(?:\.0|年度|年?全年|年)?(?=$|{_TO}\d{{4}})")
 _MONTH_RANGE = re.compile(rf"(?<=年)(\d\d?)({_TO}\d\d?月)")  # 2019年3-5月 is not 5 March
+# 3月5日, 3/5 or 3.5-3.7.
 _WITHOUT_YEAR = re.compile(
     r"(?:\d\d?|[一二三四五六七八九十]{1,2}) ?月|\d\d?[-/.]\d\d?[日号]?$"
     rf"|\d\d?\.\d\d?{_TO}\d\d?\.\d\d?$"
 )
 _MAX_READINGS = 6  # of one day: three orders in two centuries
+# The end of a range without its year: 7日, 4月2日 or 5月. The lookahead excludes 2020 and 11:30.
 _SHORT_END = re.compile(r"(?:(?P<month>\d\d?) ?[-/.月] ?)?(?:(?P<day>\d\d?) ?[日号]?)?(?![\d:])")
 _TIME_OF_DAY = re.compile(rf"\(?(?:{'|'.join(DAY_PARTS)})?\)? ?(?:t?\d\d?[:点].*)?")
 
@@ -112,7 +115,11 @@ def _parse_prefix(text: str, formats: Sequence[str]) -> tuple[str, str]:
 
 
 def _complete_end(text: str, first: str) -> str:
-    """Give the end of a range the year and month that it shares with its start."""
+    """Give the end of a range the year and month that it shares with its start.
+
+    A lone number has the start's precision: 7 is a day after "2019-03-05", but July after
+    "2019-03".
+    """
     end = _SHORT_END.match(text)
     if end is None or not end[0] or "-" not in first:
         return text

@@ -44,6 +44,7 @@ class PhoneHasNote(Invalid):
 
 
 def is_own_phone(column: Column) -> bool:
+    """Check for a phone that is saved as the row's own, rather than used to find a person."""
     is_stored = not (column.identifies or column.is_hint)
     return is_stored and column.name.endswith("phone") and column.name != "guardian_phone"
 
@@ -53,6 +54,7 @@ def own_phone(text: str, field: str, answers: Mapping[str, str], *, is_strict: b
     if not (question := _ask_about(text)):
         return text
     if (choice := answers.get(question.key)) in _LABELS:
+        # KEEP gives the numbers without the note, and SKIP gives "".
         return re.sub(r"[^\d+-]+", " ", normalise_code(text)).strip() * (choice == KEEP)
     if is_strict:
         raise PhoneHasNote(field=field).asking(question)
@@ -89,6 +91,10 @@ def _is_anothers(text: str) -> bool:
 
 
 def _ask_about(text: str) -> Question | None:
+    """Return the question about a cell's note, or None if it is harmless or has no number.
+
+    The key depends only on the words, so one answer covers all cells with the same note.
+    """
     words = _WORD.findall(_LANDLINE.sub(" ", code := normalise_code(text)))
     if all(map(_HARMLESS.fullmatch, words)) or not _NUMBER.search(code):
         return None

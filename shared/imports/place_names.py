@@ -9,6 +9,7 @@ from collections.abc import Iterator
 
 from shared.imports.columns import normalise_code
 
+# The lookbehinds leave the level in place: 青禾村委会 gives 青禾村, and 柯桥街道办 gives 柯桥街道.
 _OFFICE = re.compile(
     r"(?:妇女联合会|妇联|妇代会|妇委会|(?<=村)(?:村?民委员会|村?委会?)|居民委员会|居委会"
     r"|(?<=街道)办事处|(?<=街道)办|(?:人民)?政府|党群服务中心|women['’]?sfederation)$"

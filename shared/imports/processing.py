@@ -6,6 +6,11 @@ the staged records, one batch per transaction. One transaction for thousands of 
 MongoDB's cache and time limits. A batch that exceeds them on a busy machine is halved.
 
     imports_staged: {_id: <attempt>:<number>, job_id, attempt, keys, rows, record}
+
+``keys`` identify a record across imports, so that one already stored is skipped. ``rows`` is the
+number of the file's rows that it was built from. A *preview* is a dry run whose file is kept.
+Confirming it sets the same job to "waiting" again with ``dry_run`` False, which is why updates
+match on both fields.
 """
 
 from collections.abc import Mapping, Sequence
@@ -141,6 +146,7 @@ def _import_batch(importer: Importer, job: Document, database: Db, batch_size: i
         fresh = [row for row in batch if existing.isdisjoint(row["keys"])]
         if fresh:
             importer.write([row["record"] for row in fresh], job, session)
+        # ``written`` measures progress, so it includes the duplicates that were skipped.
         counts = {"written": sum(row["rows"] for row in batch)}
         if duplicates := counts["written"] - sum(row["rows"] for row in fresh):
             counts |= {"accepted": -duplicates, "repeated": duplicates}  # stored since validation

@@ -6,6 +6,9 @@ key are answered together. Each option is a set of choices, which the next check
 
 A proposal is a question whose first option is already applied: ``Layout.propose``. It holds up only
 a strict import, as every import on a page is.
+
+``Choices`` are the uploader's corrections, as nested dicts. A ``Path`` addresses one of them:
+("rows", "7") with the value "skip" leaves out row 7.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -83,6 +86,7 @@ def ask_with_ticks(key: str, zh: str, en: str, ticks: Sequence[Tick]) -> Questio
     """Build a proposal. Its options accept the ticks as they stand, or with one of them changed."""
 
     def choose(changed: Tick | None = None) -> Choices:
+        # Every tick keeps its guess, except that ``changed`` is flipped.
         return Choices.combine(t.on if t.is_on != (t is changed) else t.off for t in ticks)
 
     ticked = [tick for tick in ticks if tick.is_on]

@@ -2,6 +2,9 @@
 
 Reads are logged under article 20 of the Voluntary Service Regulations. A *power* is any permission
 to see or change another person's data, such as a staff role.
+
+``told`` is the type of change that the published event reports. ``is_retry`` is true if this very
+request has already written the record. ``start_generation`` signs a person out everywhere.
 """
 
 from collections.abc import Iterable, Sequence
@@ -53,6 +56,10 @@ def give_to_duplicate(
     """Give a merged profile a team or qualification. Return the kept one, which inherits it.
 
     An undo then leaves the entry with the person whom the coordinator named.
+
+    ``entry`` is a field and a value, such as ("team_ids", team_id). ``until`` is the last valid
+    day, or None for no expiry. If A was merged into B and B into C, A's ``merge_chain`` is [B, C],
+    and each profile inherits the entry from the one before it.
     """
     people = context.store.people
     source_id = None
@@ -124,6 +131,7 @@ def require_control(actor: Identity, store: Store) -> None:
     owner out and divert her alerts. Raises PasswordSignInNeeded, ConfirmationNeeded.
     """
     actor.require_password_sign_in()
+    # The caller is outside the networks allowed for administration, so this always raises.
     if actor.restriction == "network":
         actor.require_powers()
     if actor.proof != "password" and has_powers(store.people.get(actor.volunteer_id), store):

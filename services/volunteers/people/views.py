@@ -1,4 +1,8 @@
-"""Search and serialise volunteers and their access log, never with ID numbers or secrets."""
+"""Search and serialise volunteers and their access log, never with ID numbers or secrets.
+
+An access log entry has ``by`` (the reader's id), ``about`` (the ids of the people concerned),
+``what`` (such as "list", "details" or "change"), ``at`` and, for a program, ``api_key``.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -73,9 +77,9 @@ class Profile(VolunteerSummary, ProfileFields):
     merged_into: str | None
     second_factor: bool
     provisional: bool  # the password was set by code and the owner's identity is unconfirmed
-    unconfirmed: list[str]  # the steps of people/domain/evidence.py
-    evidence_version: str
-    needs_check_number: bool
+    unconfirmed: list[str]  # steps that may have put the account in other hands, such as "reset"
+    evidence_version: str  # a digest that changes with each further step
+    needs_check_number: bool  # confirming the owner needs a number that only her password shows
 
 
 def serialise_profile(person: Volunteer, settings: VolunteerSettings, at: datetime) -> Profile:
@@ -130,6 +134,8 @@ def has_closed_powers(person: Volunteer, store: Store) -> bool:
     A power is a permission over other people's data. For example, a team leader who resets her
     password with an SMS code cannot manage her team until then. See people/domain/evidence.py.
     """
+    # These steps are a password reset or a claim by code, a takeover that one coordinator accepted,
+    # and the removal of the second factor by staff.
     is_unconfirmed = evidence.has_step(person, *evidence.CLOSING_POWERS)
     return is_unconfirmed and bool(store.powers.filter_holders([person["_id"]]))
 

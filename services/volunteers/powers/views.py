@@ -89,7 +89,12 @@ def _list_labels(power: HeldPower, person: Volunteer) -> list[Bilingual]:
 
 
 def list_desk_factor_tasks(by: Identity, *, context: Context) -> list[Task]:
-    """List the members whom the security baseline locks out of desks in the caller's scope."""
+    """List the members whom the security baseline locks out of desks in the caller's scope.
+
+    A desk (权益岗) handles confidential help requests, and a *seat* is one person's membership of
+    it. The baseline is an optional, stricter configuration that requires two-step verification. A
+    task is urgent if no member of its desk has that.
+    """
     if not context.settings.baseline:
         return []
     seats = list_desk_seats(context.store.database)
@@ -125,6 +130,7 @@ def _team_tasks(merged_ids: list[str], by: Identity, context: Context) -> Iterat
     store = context.store
     for team in store.teams.list_needing_leader(by.paths("coordinator"), merged_ids):
         merged = [store.people.get(key) for key in team["leader_ids"] if key in merged_ids]
+        # A merged leader needs no replacement if her kept profile leads the team too.
         gone = [row for row in merged if row.get("merged_into") not in team["leader_ids"]]
         if gone or not team["leader_ids"]:
             yield TEAM_LEADER.task(
@@ -144,6 +150,7 @@ def _guardian_tasks(merged_ids: list[str], by: Identity, context: Context) -> It
         child = _get_kept(linked_child, store)
         linked_ids = {link["guardian_id"] for link in child.get("guardian_links", ())}
         is_child_merged = child is not linked_child
+        # A merged child needs no task if the kept profile has any guardian of its own.
         if (is_child_merged and linked_ids) or not is_minor(child, context.today):
             continue
         for link in linked_child["guardian_links"]:

@@ -7,6 +7,9 @@ either not begun or certain to finish.
 
 Each service answers a download or erasure request with an event. Its part of a download is
 encrypted with the request's public key; the private key stays in the stored ``DataRequest``.
+
+``require_owner`` accepts a password session, or one that an SMS code has just opened.
+``with_duplicates`` lists the person's own profile first, then those merged into it.
 """
 
 from contextlib import suppress
@@ -65,6 +68,7 @@ def request_download(*, actor: Identity, context: Context) -> DataRequest:
             "by": volunteer_id,
             "at": at,
             "private_key": download.new_private_key(),
+            # MongoDB deletes the request then. It goes by the machine's clock, not the context's.
             "gone_at": system_clock() + RETENTION,
             "replies": {},
             "completed_at": None,
@@ -86,6 +90,7 @@ def request_download(*, actor: Identity, context: Context) -> DataRequest:
 def own_sections(actor: Identity, context: Context) -> list[Section]:
     """Return the caller's finished download. Raises NoDownload, NotVouched."""
     require_owner(actor, context)
+    # Staff helped to set the password or phone, so the caller may not be the owner.
     if actor.provisional:
         raise NotVouched
     request = context.store.data_requests.find(actor.volunteer_id, "download")
@@ -221,6 +226,7 @@ def record_death(
             changes |= {
                 "closed": "deceased",
                 "before_death": {"status": person["status"], "team_ids": person["team_ids"]},
+                # Leaving clears the password. Keep it, so that ``undo_death`` restores the sign-in.
                 "password_hash": person["password_hash"],  # unusable until the record is undone
                 "sign_in_code": None,
             }

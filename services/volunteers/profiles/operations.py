@@ -5,6 +5,11 @@ Order 67 is the Ministry of Civil Affairs regulation on volunteer service record
 Staff may not attest their own qualifications or make themselves a guardian. The exception is a
 coordinator with no colleague who could: ``waive`` then returns a *waiver* instead of raising the
 error that it is given, and ``decide_alone`` logs the decision.
+
+``evidence.note_edits`` records that staff changed a phone, ID number or age, which stays
+unconfirmed until another coordinator checks in person. ``reached_by`` maps "sms" and "email" to
+whoever entered them. ``guardian`` is only a contact, whereas ``guardian_links`` names the accounts
+that may act for a child.
 """
 
 from collections.abc import Mapping, Sequence
@@ -163,6 +168,7 @@ def _save(
     and passes to the person's children. Changed guardian links revoke the guardians' tokens.
     """
     change_type = "qualifications" if set(changes) <= _QUALIFICATION_FIELDS else "details"
+    # This key is present exactly when the phone or email changes.
     if "reached_by" in changes:
         context.store.reset_codes.invalidate(person["_id"])
     store = context.store
@@ -205,6 +211,7 @@ def _replace_childrens_phone(
     at = context.clock()
     old = before["phone"]
     is_proved = before.get("phone_proved_at") and not evidence.needs_confirmation(before)
+    # Who counts as having entered the child's number: staff, the guardian, or None for the child.
     by = evidence.get_editor(guardian, "phone") or (None if is_proved else guardian["_id"])
     if not old:
         return

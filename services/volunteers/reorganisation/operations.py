@@ -9,6 +9,10 @@ teams and roles store a copy of the path, which a move makes stale.
 The merged organisation is closed and moved under the successor, whose staff thus reach its records
 and whose figures include it from this year on. Its volunteers, teams and open sub-organisations
 become the successor's own.
+
+``merger`` holds the successor, and the parent and status to restore. ``moved_from`` lists the old
+paths that records may still have. ``MergerQueries.candidates`` returns an organisation's own
+records and all that have a ``handover``; those already in the right place are left alone.
 """
 
 from collections.abc import Collection, Mapping
@@ -159,7 +163,9 @@ def merge_organisation(data: Mapping[str, Any], *, context: Context) -> Outcome:
         node = store.organisations.get(key, session)
         if node.get("merger_revision", 0) >= data["revision"]:
             return
+        # Store which staff invitations are void now, so that the new tree cannot revive them.
         store.invitations.mark_void(session)
+        # A change of successor is a revocation followed by a new merger.
         if merger := node.get("merger"):
             node = _revoke(node, merger, context, session)
             _place_sub_organisations(key, context, session)

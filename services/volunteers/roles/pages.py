@@ -129,6 +129,8 @@ def pages(context: Context) -> Pages:
         """Assign a role, effective from the holder's next token (within 15 minutes)."""
         candidates: list[VolunteerSummary] = []
         form = Form({"number": request.args.get("number", ""), "role": "organiser"})
+        # The organisation picker's search button posts this form too, and must grant nothing. If
+        # the name is not a unique match, ``_grant`` fails and fills ``candidates`` to choose from.
         if picker.submit_unless_search(form, lambda: _grant(form, candidates)):
             name = form.result["name"]
             role = labels.ROLES[form.value("role").strip()]
@@ -204,7 +206,11 @@ def get_filter_query() -> str:
 
 
 def _confirm_removal(person: Volunteer, next_url: str, context: Context) -> Response:
-    """Lead on to what another person still holds besides roles, if anything."""
+    """Confirm the removal, on the page of the person's remaining duties if she has any.
+
+    A *power* is any permission over other people's data. Those that are not roles, such as leading
+    a team, do not end with the role.
+    """
     kinds = {power["kind"] for power in list_powers(person, context.store)}
     if person["_id"] == current().volunteer_id or kinds <= {"role"}:
         return done(next_url, "角色已撤销。", "The role has been removed.")

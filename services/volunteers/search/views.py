@@ -19,7 +19,11 @@ from shared.security.auth import Identity
 
 
 def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
-    """Search within the organisations that the user coordinates, and log the people shown."""
+    """Search within the organisations that the user coordinates, and log the people shown.
+
+    Each query loads one row more than the limit. ``query.group`` drops that row and reports that
+    there are more, so it is not logged. ``redact`` removes ID numbers from the search text.
+    """
     store = context.store
     paths = user.paths("coordinator")
     if not paths:
@@ -81,7 +85,12 @@ def _person_hit(
     names: Mapping[str, str],
     today: date,
 ) -> Hit:
-    """Describe a person by organisation, and by the abilities that matched."""
+    """Describe a person by organisation, and by the abilities that matched.
+
+    ``names`` maps organisation ids to names. The volunteer number is shown only for namesakes.
+    Abilities need a *specific* text: two Chinese characters or three Latin letters. An exact hit,
+    which is one by number, moves its group to the top of the page.
+    """
     keywords = Keywords(words[0])
     abilities = _abilities(person, today.isoformat()) if keywords.is_specific else []
     return hit(

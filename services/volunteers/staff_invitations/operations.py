@@ -1,4 +1,10 @@
-"""Issue, revoke and accept invitations."""
+"""Issue, revoke and accept invitations.
+
+An invitation is a single-use link that gives a colleague a role. It is "open" until it is used,
+revoked, expired or void. It becomes void if the organisation closes, or the inviter loses her role,
+is suspended or signs out everywhere. The last raises her account's ``generation`` above the one
+stored in the invitation.
+"""
 
 from typing import NamedTuple
 
@@ -52,6 +58,7 @@ def invite(
     organisation = store.organisations.get_active(organisation_id, field="organisation_id")
     inviter = store.people.get_actor(actor.volunteer_id)
     roles.check_can_grant(inviter["grants"], role, organisation["path"])
+    # A retried request has the same id, and so gets the same link.
     token = store.invitations.derive_token(invitation_id)
     invitation = Invitation(
         _id=invitation_id,
@@ -117,6 +124,7 @@ def accept_invitation(token: str, *, actor: Identity, context: Context) -> Volun
     Raises InvitationInvalid, OwnInvitation, NotActive, and as ``require_powers`` and
     ``build_grant`` do.
     """
+    # Refuse a session that could not use a role, such as one opened without the password.
     actor.require_powers()
     store = context.store
 
@@ -157,6 +165,7 @@ def register_by_invitation(token: str, details: StaffDetails, *, context: Contex
         try:
             person["grants"] = [_use(offer, person, context, session)]
         except GrantorsAccount as refusal:
+            # The new account may be the inviter's own. If the phone shows that, point to its field.
             is_phone = person["phone"] == offer.inviter["phone"]
             raise (InvitersPhone(field="phone") if is_phone else refusal) from None
         check_phone(person["phone"], context)

@@ -85,10 +85,12 @@ def trace_inheritance(database: Db, progress: Progress) -> None:
             field, value = _INVITATIONS
             rows[_INVITATIONS] = Inherited(field=field, value=value, own_until=None, sources=[])
         duplicates = _find(database, {"_id": {"$in": person.get("merged_ids", [])}})
+        # ``merge_chain`` is [B, C] if a profile was merged into B and then B into C.
         direct = [row for row in duplicates if row["merge_chain"][0] == person["_id"]]
         traced = {entry: _trace(row, person, direct) for entry, row in rows.items()}
         changes: Document = {"inherited": [row for row in traced.values() if row["sources"]]}
         update: Document = {"$set": changes} if rows else {}
+        # The opt-out came with a merge, but no duplicate that is still merged has it: lift it.
         if _INVITATIONS in traced and not any(
             row.get("accepts_invitations") is False for row in direct
         ):
@@ -101,7 +103,11 @@ def trace_inheritance(database: Db, progress: Progress) -> None:
 
 
 def _trace(row: Inherited, survivor: Volunteer, duplicates: list[Volunteer]) -> Inherited:
-    """Add an entry's sources. It gets none if it has been edited since it was inherited."""
+    """Add an entry's sources. It gets none if it has been edited since it was inherited.
+
+    ``get_holdings`` maps (field, value) to an ISO expiry date, which is 9999-12-31 if there is
+    none. A duplicate is a source if its date is later than the kept profile's own, ``own_until``.
+    """
     entry = row["field"], row["value"]
     sources = [
         InheritedFrom(volunteer_id=duplicate["_id"], until=until)
@@ -122,6 +128,7 @@ def _opted_out_by_merge(database: Db, person_ids: set[str]) -> set[str]:
             accepts = data.get("accepts_invitations", True)
             merges = data.get("merged_ids", ())
             states[data["volunteer_id"]].add((data["revision"], accepts, len(merges)))
+    # States are sorted by revision, so a person's latest opt-out overwrites the earlier ones.
     came_with_merge = {
         person_id: merges_after > merges_before
         for person_id, history in states.items()
@@ -214,7 +221,11 @@ def _republish(database: Db, person: Volunteer, purpose: str, at: datetime) -> N
 
 
 def _publication(person: Volunteer, purpose: str, at: datetime) -> Document:
-    """Build the update that publishes a state under its revision. A rerun builds the same event."""
+    """Build the update that publishes a state under its revision. A rerun builds the same event.
+
+    ``purpose`` is only a part of the event's id, and must differ between migrations. ``at`` must
+    come from the record rather than the clock, or a rerun would add a second event.
+    """
     time_prefix = f"{int(at.timestamp()):08x}"  # the history is ordered by event id
     event = new_event(
         VolunteerChanged(),

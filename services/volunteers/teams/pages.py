@@ -95,9 +95,11 @@ def team_pages(context: Context) -> Pages:
     ) -> Response:
         team = get_managed_team(team_id, context.store)
         href = f"/office/teams/{team_id}"
+        # None selects the Activities tab. A failed form always returns to the Members tab.
         members = None
         if form.sent or request.args.get("tab") != "activities":
             members = _search(context.store, team_id=team_id)
+            # Leaders come first, but only within this page of members.
             members["items"].sort(key=lambda row: row["volunteer_id"] not in team["leader_ids"])
             ids = [person["volunteer_id"] for person in (*members["items"], *candidates)]
             log_list_access(ids, actor=current(), context=context)
@@ -288,6 +290,7 @@ def _add_create_route(routes: Pages, context: Context) -> None:
     def add_team() -> Response:
         """Create a team."""
         form = Form({"organisation_id": request.args.get("organisation", "")})
+        # The organisation picker's search button posts this form too, and must create nothing.
         if picker.submit_unless_search(form, lambda: _create(form)):
             return done(
                 f"/office/teams/{form.result['_id']}",
@@ -331,7 +334,7 @@ def _add_edit_routes(routes: Pages, context: Context) -> None:
             status=form.status,
             back=(f"/office/teams/{team_id}", team["name"]),
             form=form,
-            code=False,
+            code=False,  # the template also serves organisations, which have an area code
         )
 
     @routes.route("/<string:team_id>/dissolve", methods=["GET", "POST"])

@@ -4,6 +4,9 @@ They give names only, so listing them is not written to the access log. A *claim
 account with a record that staff entered earlier. An *entry* is a person whom an organiser entered
 on site. A *reset* is an account whose owner staff must confirm in person, for example after its
 password was set with a code.
+
+``TaskKind.shorten`` keeps the most urgent tasks and adds a line such as "12 more", or "12+ more"
+with ``is_capped``. An ``Action`` with values is a button that posts them; any other is a link.
 """
 
 from collections.abc import Iterator
@@ -78,6 +81,7 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
     if not (paths := by.paths("coordinator")):
         return []
     active = Search(paths=paths, status="active")
+    # These people cannot use their permissions, such as leading a team, until they are confirmed.
     closed_ids = list_with_closed_powers(paths, context.store)
     resets = replace(active, provisional=True, closed_power_ids=closed_ids, limit=MAX_PER_KIND)
     return [
@@ -97,6 +101,7 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
 def _earlier_hours_tasks(by: Identity, context: Context) -> Iterator[Task]:
     for record in reversed(list_imports(context.store, by.paths("coordinator"), "pending")):
         path = context.store.organisations.get(record["organisation_id"])["path"]
+        # Nobody approves her own import, unless there is no colleague who could.
         if by.volunteer_id not in record["submitters"] or is_alone(by, path, context):
             yield EARLIER_HOURS.task(
                 record["_id"],
@@ -137,6 +142,11 @@ def _claim_tasks(by: Identity, context: Context) -> list[Task]:
 
 
 def _claim_task(claim: claims_views.ClaimSummary, names: dict[str, str], by: Identity) -> Task:
+    """Build a claim's task. ``names`` maps the ids of those who checked claims to their names.
+
+    ``check`` is the result of meeting the claimant, and ``is_same`` says that the record is hers.
+    Only someone other than the checker is offered Accept here.
+    """
     href = f"{CLAIM.href}/{claim['claim_id']}"
     check = claim["check"]
     finding = ""

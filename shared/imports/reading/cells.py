@@ -16,6 +16,7 @@ _ADDRESS = re.compile(r"([A-Z]{1,2})([1-9]\d{0,6})")
 def remove_merged_copies(sheet: Sheet) -> None:
     """Empty the cells into which the table reader copied a vertically merged value."""
     numbers = [line.number for line in sheet.lines] if sheet.merged else []
+    # Rows count from 1 and columns from 0. Lines can be missing, so they are found by number.
     for top, left, bottom, _ in sheet.merged:
         lines = sheet.lines[bisect_left(numbers, top) : bisect_right(numbers, bottom)]
         if lines and lines[0].number == top and left < len(lines[0].cells):
@@ -27,7 +28,8 @@ def remove_merged_copies(sheet: Sheet) -> None:
 def edit_cells(sheets: Mapping[str, Sheet], edits: Mapping[str, str]) -> dict[str, str]:
     """Apply edits by address and return the texts that they replace. Raises BadMapping.
 
-    ``sheets`` are by their name in addresses.
+    An address is "2019年!C7". If the file has one sheet, it is "C7", and that sheet's key in
+    ``sheets`` is "".
     """
     replaced: dict[str, str] = {}
     if not edits:

@@ -6,6 +6,10 @@ date, ID document, area of residence, contact details, skills and service types.
 
 A profile is ``by_name_only`` while it is incomplete. It is also ``from_list`` if it came from a
 list, rather than from an organiser on site. ``standings`` is its history of status changes.
+
+``closed`` is "erased" for a deleted account and "deceased" after a death. ``merged_into`` marks a
+duplicate, and names the profile that was kept. ``grants`` are the roles held now, and
+``role_history`` has a step for each role that was "given" or "taken" (revoked).
 """
 
 from collections.abc import Mapping, Sequence
@@ -223,7 +227,13 @@ def status_reason(changes: VolunteerChanges) -> dict[str, str]:
 
 
 def event_payload(person: Volunteer) -> dict[str, Any]:
-    """Build the payload of the volunteer_registered and volunteer_changed events."""
+    """Build the payload of the volunteer_registered and volunteer_changed events.
+
+    Some keys appear only if the record has them. ``undone`` means that the undo of an import erased
+    the profile. ``claimant_ids`` are the accounts that ask to take it over. ``handed_over`` means
+    that it holds hours which only one coordinator says are its owner's. ``adult`` is a statement by
+    staff, and ``stated_age`` one by a guardian, in place of a birth date.
+    """
     return {
         "volunteer_id": person["_id"],
         **{key: person[key] for key in _PUBLISHED_FIELDS},
@@ -253,6 +263,7 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
 
 
 def _number_payload(person: Volunteer) -> dict[str, str | None]:
+    """Name the profile with which this one swapped numbers in a merge, or None once undone."""
     if "number_exchange" not in person:
         return {}
     exchange = person["number_exchange"]
@@ -313,6 +324,8 @@ def _latest_ends(ends: list[tuple[str, datetime]]) -> list[dict[str, str]]:
 def _role_losses(person: Volunteer) -> list[dict[str, Any]]:
     """List the revocations of coordinator and administrator roles, with the roles that remained."""
     held: set[tuple[str, str]] = set()
+    # The key is the lost role's organisation, and those in which a role remained. If the same loss
+    # happens again, the later time replaces the earlier.
     losses: dict[tuple[str, tuple[str, ...]], datetime] = {}
     for step in roles.history(person):
         role = (step["role"], step["organisation_id"])

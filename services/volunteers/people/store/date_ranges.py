@@ -40,6 +40,7 @@ class DateRangeSearch:
             filters, period=None, min_minutes=0, max_minutes=None, cursor=None
         )
         self._total = range_total(*period)
+        # 2025-01-01 becomes "2025", so that service dated only by that year or month is included.
         self._first = lower_bound(period.first.isoformat())
 
     def page(self) -> list[Document]:
@@ -83,6 +84,8 @@ class DateRangeSearch:
     def _minutes(self) -> dict[str, int]:
         """The minutes of everyone who served in the range and matches the other filters."""
         query = search.build_query(self._people, self._other_filters, by_path=True)
+        # ``service.last`` is the latest date of service. The index holds it with the days, status
+        # and path, so it is forced only if no other field is filtered.
         hint = None if search.fields_beyond_scope(query) else "service_days"
         query["service.last"] = {"$gte": self._first}
         total = self._total

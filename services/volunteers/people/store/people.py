@@ -6,6 +6,10 @@ records/domain/types.py describes the fields. Some methods deal with merged dupl
 - The two may swap volunteer numbers while they are merged (``number_exchange``). If an imported
   record numbered L is merged into an account numbered A, the account then *bears* L, although its
   *own* number is A. See people/domain/numbers.py.
+
+A ``path`` lists organisation ids from the root, as "/id/id/". ``grants`` are a person's roles. ID
+numbers are encrypted, and are found by *blind indexes*: keyed hashes, stored in
+``identity.indexes`` as one "version:digest" for each active key.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -178,6 +182,7 @@ class People:
         """Return the results of ``search`` and ``count``, doing their common work once."""
         plan = plan_search(self._documents, filters)
         rows, cursor = _split_page(plan.page(), filters)
+        # If this is the only page, its length is the total and no count is needed.
         return rows, cursor, plan.count() if cursor or filters.cursor else len(rows)
 
     def count(self, filters: Search, limit: int | None = None) -> int:
@@ -236,6 +241,7 @@ class People:
         Whatever is entered under a number then stays with that number if the merge is undone.
         """
         exchange = profile.get("number_exchange")
+        # The last variant is the text without spaces and hyphens, so "王芳 1234-…" matches too.
         if exchange and profile["number"] in number_variants(text)[-1]:
             return self.get(exchange["with_id"])
         return profile

@@ -36,6 +36,7 @@ from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
 from shared.storage.subtrees import in_subtrees
 
+# Staff helped to set the password, and nobody has confirmed the account's owner in person yet.
 PROVISIONAL = {"provisional_by": {"$type": "string"}}
 UNLISTED = {"$or": [{"merged_into": {"$type": "string"}}, {"erased_at": {"$type": "date"}}]}
 """Records that no longer stand for a person of their own. Their status is "left"."""
@@ -119,7 +120,7 @@ class MemberTotals:
 @dataclass(frozen=True, slots=True)
 class QualificationFilter:
     name: str | None  # None matches any
-    validity: str  # one of VALIDITIES
+    validity: str  # "valid", "expiring" (within EXPIRING_DAYS) or "expired"
     today: date
 
 
@@ -134,11 +135,12 @@ class Search:
     number: str | None = None
     status: str | None = None
     team_id: str | None = None
-    unverified: bool = False
-    incomplete: bool = False
+    unverified: bool = False  # has a placeholder instead of an ID document
+    incomplete: bool = False  # also was entered or imported by name only
     unconfirmed_entry: bool = False  # with ``incomplete``: entered on site by an organiser
     age_unknown: bool = False  # no birth date, guardian or statement of adulthood
     provisional: bool = False
+    # The people whose permissions are on hold until staff confirm them, as after a password reset.
     closed_power_ids: Sequence[str] = ()  # ``provisional`` matches these volunteers too
     sort: str = "name"
     cursor: str | None = None
@@ -357,6 +359,8 @@ def _widen(
         return condition
     for alternative in (condition, *alternatives):
         for part in alternative.get("$or", [alternative]):
+            # Each part must test one field of SCOPED_INDEXES. Repeating ``alternative`` keeps its
+            # other conditions, such as a qualification's validity.
             [field] = part
             query = {"$and": [scope, part, alternative]}
             ids.update(
@@ -410,6 +414,7 @@ def _qualification_condition(query: QualificationFilter) -> Document:
     name = query.name or {"$gt": ""}  # any name
     names = _names_valid_on(query.today)
     candidates: list[Document] = [{"qualifications": name}, {"earned.name": name}]
+    # The others end within a period: they are valid on ``first``, but no longer on ``end``.
     if query.validity != "valid":
         horizon = query.today + timedelta(days=EXPIRING_DAYS + 1)
         first, end = (

@@ -1,4 +1,8 @@
-"""The view model of a volunteer's record in the office: its header, tabs and details."""
+"""The view model of a volunteer's record in the office: its header, tabs and details.
+
+``volunteer`` is the stored record, and ``person`` its serialised profile. An *unconfirmed step* is
+one that may have put the account into other hands, until staff confirm the owner in person.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -146,6 +150,7 @@ def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Contex
         organisation_path=names["organisation"],
         can=_list_offers(volunteer, person, reader_id, context),
         is_deleted=is_deleted,
+        # ``closed`` is "deceased" or "erased", so this is also true for a deleted account.
         is_deceased=bool(volunteer.get("closed")),
         has_absorbed=bool(merges and merges[-1]["step"] == "absorbed"),
         guardian_count=len(volunteer.get("guardian_links", ())),
@@ -188,6 +193,7 @@ def _list_unconfirmed(volunteer: Volunteer, context: Context) -> list[Detail]:
         is_by_staff = step["step"] not in ("reset", "claim")
         by = f" · {_handled_by(names.get(step['by'] or ''))}" if is_by_staff else ""
         details.append(Detail(str(_UNCONFIRMED_STEPS[step["step"]]), when(step["at"]) + by))
+    # Earlier releases recorded who entered the phone, but no step and no time.
     if evidence.get_editor(volunteer, "phone") and not evidence.has_step(volunteer, "phone"):
         editor = names.get(evidence.get_editor(volunteer, "phone") or "")
         details.append(Detail(str(_UNCONFIRMED_STEPS["phone"]), _handled_by(editor)))
@@ -217,6 +223,7 @@ def _list_badges(volunteer: Volunteer, person: Profile, context: Context) -> lis
         badges.append(Badge(str(labels.INCOMPLETE), "secondary"))
     elif person["identity_kind"] == UNVERIFIED:
         badges.append(Badge(str(labels.UNVERIFIED), "warning"))
+    # Staff helped to set the password, or an unconfirmed step has put her permissions on hold.
     if person["provisional"] or has_closed_powers(volunteer, context.store):
         badges.append(Badge(t("密码待当面确认", "Password to be confirmed"), "warning"))
     if person["must_be_accompanied"]:

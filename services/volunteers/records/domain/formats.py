@@ -76,6 +76,8 @@ def name_suffixes(name: str) -> list[str]:
 
 def _normalise(text: str) -> str:
     """Apply NFKC normalisation and replace lookalike punctuation."""
+    # Translate first, since NFKC turns ． into a full stop, and again, since it can yield
+    # lookalikes.
     return unicodedata.normalize("NFKC", text.translate(_PUNCTUATION_MAP)).translate(
         _PUNCTUATION_MAP
     )
@@ -83,6 +85,7 @@ def _normalise(text: str) -> str:
 
 def _is_name_character(character: str) -> bool:
     category = unicodedata.category(character)[0]
+    # The Unicode categories L and M are letters and combining marks.
     return character in _SEPARATORS or category in "LM" or is_han(character)
 
 

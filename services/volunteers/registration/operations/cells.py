@@ -5,6 +5,7 @@ from contextlib import suppress
 
 from shared.parsing.phones import PhoneUnreadable, parse_phone
 
+# A mobile number (+86 138-0013-8000), or a landline with its area code (0575-88886666).
 _PHONE = re.compile(
     r"(?<!\d)(?:\+?86[ -]?)?1[3-9]\d[ -]?\d{4}[ -]?\d{4}(?!\d)"
     r"|(?<!\d)0\d{2,3}\)?[ -]?\d{3,4}[ -]?\d{4}(?!\d)"
@@ -17,6 +18,10 @@ def parse_phones(text: str, region: str) -> list[str]:
     """Return a cell's numbers in E.164 form, mobiles first. Raises PhoneUnreadable.
 
     The list is empty for a landline without its area code, which cannot be stored.
+
+    Beside a full number, words and runs of up to six digits are ignored: "13800138000 短号661234"
+    gives one number. Without one, leftover digits are an error, because "138 201 3800" would
+    otherwise pass for 138 and a local landline.
     """
     with suppress(PhoneUnreadable):
         return [parse_phone(text, region)]

@@ -135,9 +135,13 @@ class FormerRows:
 
 
 def list_additions(person: Volunteer, listed: Volunteer) -> VolunteerChanges:
-    """Return the details that a row adds to an incomplete profile. Nothing known is overwritten.
+    """Return the details that a row adds to an incomplete profile.
 
     A profile with a password or role is left alone, since a phone number can open its account.
+
+    ``listed`` is the row as a new profile. Blanks are filled, and a birth date or organisation may
+    become more exact: 1970 to 1970-05, or a town to its village. Only a row with a real ID document
+    overwrites the birth date and sex.
     """
     is_protected = person.get("grants") or person.get("password_hash")
     if is_protected or person["status"] != "active" or not person.get("by_name_only"):

@@ -47,6 +47,7 @@ from shared.parsing.phones import parse_phone
 from shared.refusal import Invalid
 from shared.security.auth import Identity
 
+# A part of the stored placeholder document of people who are entered on site.
 _SOURCE = "on site"
 
 
@@ -93,6 +94,7 @@ def register_volunteer(
     person = build_person(
         registration, person_id=person_id, organisation=organisation, context=context, at=at, by=by
     )
+    # ID numbers are encrypted, so a duplicate is found by its keyed hashes (blind indexes).
     holders = set(
         context.store.people.find_by_blind_indexes(person["identity"]["indexes"]).values()
     )
@@ -248,18 +250,18 @@ def parse_guardian(
 def initial_fields(at: datetime, by: str | None) -> AccountState:
     return {
         "status": "active",
-        "standings": [],
+        "standings": [],  # the history of status changes
         "team_ids": [],
         "qualifications": [],
-        "grants": [],
+        "grants": [],  # roles
         "password_hash": None,
         "sign_in_code": None,
-        "provisional_by": None,
+        "provisional_by": None,  # who helped to set the password, until the owner is confirmed
         "phone_proved_at": None,
         "revision": 1,
         "created_at": at,
         "created_by": by,
-        "reached_by": {"sms": by, "email": by},
+        "reached_by": {"sms": by, "email": by},  # who entered each; None for the owner
     }
 
 
@@ -388,14 +390,17 @@ def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
     if "stated_age" in data:
         by = data["entered_by"]
         person["stated_age"] = data["stated_age"]
+        # ``is_own_word``: only the guardian says so, and no coordinator has checked it.
         person["guardian_links"] = [
             {"guardian_id": by, "confirmed_by": by, "confirmed_at": at, "is_own_word": True}
         ]
     coordinators = context.store.people.list_coordinators_over(organisation["path"])
     if "stated_age" not in data and any(row["_id"] == data["entered_by"] for row in coordinators):
         person["entry_confirmed"] = {"by": data["entered_by"], "at": at}
-    if not data["birth_date"] and "stated_age" not in data:  # see NameEntered
+    if not data["birth_date"] and "stated_age" not in data:
+        # By the event's contract, omitting the birth date states that the person is an adult.
         person["adult"] = {"by": data["entered_by"], "at": at}
     if organisation["_id"] != host_id:  # a merged organisation's activity goes on
+        # Revoking the merger then returns the person to the activity's organisation.
         person["handover"] = {"from_id": host_id, "to_id": organisation["_id"]}
     insert_volunteer(person, at, context.store)
