@@ -80,6 +80,9 @@ class Row:
     """A table row, with its number as Excel shows it and its cell texts by heading.
 
     In a CSV file, anything to the right of the last named column is stored under "".
+
+    ``sheet`` is the table's label: "" for a file with one sheet, "2019年", or "2019年 (A:D)" for a
+    table beside another. ``field_map`` says which headings supply which fields.
     """
 
     sheet: str
@@ -125,6 +128,7 @@ class Row:
         self.origins = {**self.origins, heading: origin}
 
     def doubt(self, error: Refusal, headings: tuple[str, ...]) -> None:
+        """Attach an error to these columns' cells. Validation then refuses the row."""
         self.doubts += (CellProblem(error, headings),)
 
     def nearly_empty(self) -> bool:

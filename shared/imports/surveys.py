@@ -4,12 +4,15 @@ import re
 
 from shared.refusal import Invalid
 
+# The heading "time submitted", by which an export of Wenjuanxing (问卷星) is recognised.
 WENJUANXING_MARK = "提交答卷时间"
 WENJUANXING_CHANNEL = "来源"  # 微信 or 链接: how the form was opened, not our column of that name
 QUESTION_NUMBER = re.compile(r"q?\d{1,3}[、.．:)_]|\(\d{1,3}\)|第\d{1,3}题[、.:]?", re.I)
 _QUESTION_TYPE = re.compile(r"[(\[【](?:可?[单多]选|填空|必答|选答|必填|选填)题?[)\]】]")
+# 请填写您的 (please enter your). Headings arrive in lower case without spaces, hence "whatis".
 _OPENING = re.compile(r"^(?:请问|请(?:填写|输入|选择|留下|提供))?(?:[您你]的?)?|^(?:whatis)?your")
 _CLOSING = re.compile(r"(?:是什么|是多少|有哪些|是)$")
+# The B. of B.女. The lookahead spares the initial in "B. Smith".
 _OPTION_LETTER = re.compile(r"^[A-Z][.．、] ?(?=[^\x00-\x7f])")
 _OTHER_OPTION = re.compile(r"其[他它][^〖]*〖(.+)〗", re.S)
 

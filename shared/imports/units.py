@@ -40,7 +40,9 @@ _ENDING = re.compile(
     rf"(?:[(\[【]{_LABEL}?({_UNIT})(?:计算?)?[)\]】]|(?:[/_,-]|单位:?)({_UNIT})"
     rf"|(?:in)?({_DURATIONS}|万元|(?<=[额值款金费入价])[千亿]?元)数?)[*:]?$"
 )
+# Blocks of time that are recognised but never converted: 半小时 (half-hours), 45分钟, 天数 (days).
 _SPANS = r"半个?小时|\d+分钟|天数"
+# Up to three short unknown words before a known unit, such as 匹 in 单位:匹、元.
 _UNKNOWN_UNITS = r"(?:[^\W\d]{1,2}、){0,3}"
 # A unit in a title or note: after a label (单位:万元、人), in a rule (按分钟计), or in brackets.
 # 单位 also means an office, so 单位:青山镇 does not match.
@@ -70,6 +72,7 @@ _CONVERSIONS = (
     {"周": 7, "天": 1},
     {"课时": 1, "学时": 1},
 )
+# A column of attendances (人次) also accepts a cell such as 5人, but not the other way round.
 _ATTENDANCES = {"人次": PEOPLE, "户次": "户"}
 _PLAIN_NUMBER = re.compile(r"[-+−]?[\d,]*\.?\d+|[零一二两三四五六七八九十百]+")
 # From 6:00 to 23:59. 2:30 is taken for a duration.
@@ -127,6 +130,9 @@ def stated_units(texts: Iterable[str], native: str, heading: str = "") -> set[st
 
     A rule for special cases, as in 不足1小时的按分钟计, states none. A unit of something that the
     ``heading`` does not name is returned together with ``native``, since either may hold.
+
+    The caller uses a single convertible unit, and otherwise asks the uploader. That is why units
+    that cannot be converted, such as 天 (days) for hours, are returned too.
     """
     own: dict[object, str] = {}
     others: dict[object, str] = {}

@@ -63,7 +63,10 @@ Group = list[tuple[Row, ParsedRow]]
 
 @dataclass
 class ImportValidation:
-    """The validation state of one import. Call ``run``, then ``outcome``."""
+    """The validation state of one import. Call ``run``, then ``outcome``.
+
+    A row's ``key`` is its sheet, its number, and its position among the people of that line.
+    """
 
     importer: Importer
     job: Document
@@ -133,6 +136,8 @@ class ImportValidation:
                 self.recorder.add_result(row, "skipped", _FILTERED)
             return
         parsed, problems = self._parser.parse(row)
+        # A lone cell with several errors is probably a note. It gets one error instead, and
+        # removing it from ``_reported`` keeps the importer's ``check`` from adding more.
         is_note = len(problems) > 1 and row.nearly_empty()
         if is_note:
             questions = (question for error, _ in row.doubts for question in error.questions)
@@ -202,6 +207,7 @@ class ImportValidation:
             )
             if entry and self.importer.is_update(entry):
                 self.recorder.add_update(row)
+            # Only the first row describes the record. This text is for the rows after it.
             if entry and len(group) > 1:
                 place = first.place
                 text = masked_text(f"与{place:zh}是同一记录", f"Same record as row {place}")

@@ -50,7 +50,8 @@ def read_with_year(row: ParsedRow, field: str, parse: Parse, this_year: int) -> 
     if not isinstance(cell := row.values[field], Yearless):
         return cell
     if (year := get_year(row)) is None:
-        # The answer applies to all rows. Rows with a sheet label get the error without a question.
+        # One answer would date the whole file, so ask only if ``row.sheet`` is empty: the file has
+        # one sheet, and no tables side by side.
         raise YearMissing(field=field).asking(*[_ask_for_year(this_year)] * (not row.sheet))
     if short := re.fullmatch(r"(\d\d?)\.([123])", normalise_code(cell.text)):
         first, second = (f"{year}-{short[1]}-{short[2]}{zero}" for zero in ("", "0"))
@@ -65,6 +66,10 @@ def forget_unneeded_years(
     """Ignore the year in the captions of tables whose dates, in these fields, have their own.
 
     With ``may_stand_alone``, that year dates the rows of a table that has none of the fields.
+
+    Captions are the sheet's name and its titles. Their values are in ``layout.stated`` and, for
+    section titles, ``section_fields``. Dates in other years are pointed out before those are
+    dropped.
     """
     for layout in layouts:
         headings = [heading for name in fields for heading in layout.headings_of(name)]

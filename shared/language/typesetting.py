@@ -27,6 +27,7 @@ def to_drawable(
         plain = unicodedata.normalize("NFKC", character)
         if all(ord(part) in known for part in plain):
             return plain
+        # Other symbols, modifier symbols, invisible format characters and enclosing marks.
         is_symbol = unicodedata.category(character) in ("So", "Sk", "Cf", "Me")
         return "" if is_symbol or _EMOJI_PART.match(character) else substitute(character)
 
@@ -47,6 +48,7 @@ def wrap_text(text: str, width: float, measure: Callable[[str], float]) -> list[
             part = part.lstrip()  # noqa: PLW2901
             part_width = measure(part)
         while part_width > width:  # a word longer than a line
+            # Estimate from the average character width, less one as a margin.
             fits = max(1, int(len(part) * width / part_width) - 1)
             lines.append(part[:fits])
             part = part[fits:]  # noqa: PLW2901

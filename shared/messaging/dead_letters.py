@@ -1,4 +1,9 @@
-"""Store, list and resend dead letters: events that a handler cannot process."""
+"""Store, list and resend dead letters: events that a handler cannot process.
+
+A handler's name, such as "hours.keep_team", starts with its service and is also its queue's name. A
+message to publish is (exchange, routing key, body, headers). Functions close the connection that
+they are given, except ``open_dead_letters``.
+"""
 
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
@@ -173,6 +178,7 @@ def _iterate_queue(
         message = channel.message_to_python(raw)
         letter = _parse_dead_letter(handler, message)
         yield letter, message
+        # This runs after the caller has handled the letter, and may have acknowledged it.
         deliveries = (message.headers or {}).get("x-delivery-count", 0)
         if deliveries >= _REPUBLISH_AFTER and not message.acknowledged:
             publisher = publisher or Publisher(connection)

@@ -62,6 +62,9 @@ class Relay:
 
     ``leads`` returns whether this worker is the leader; two relays would be safe but wasteful.
     ``idle`` is True between rounds.
+
+    The order of ``collections`` therefore matters: list first the outbox whose events must not
+    wait. A *rush* is a round or a consumer's batch of at least ``_RUSH_EVENTS`` events.
     """
 
     def __init__(

@@ -58,6 +58,7 @@ def read_proxy(name: str, values: Mapping[str, str] = os.environ) -> Proxy | Non
     if not (text := given(values).get(name)):
         return None
     match = _PROXY.fullmatch(text)
+    # "http://proxy" means port 80. A bare "proxy" gets 0, and so is refused below.
     port = int(match["port"] or (80 if "://" in text else 0)) if match else 0
     if not (match and 0 < port < 65_536):
         raise BadSetting(

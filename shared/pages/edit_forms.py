@@ -189,12 +189,15 @@ class EditForm(Form):
         for group, opened in groups.items():
             stored = {field: digest(self._stored.for_field(field)) for field in opened}
             entered = {field: digest(self._entered.for_field(field)) for field in opened}
+            # A text input always posts a value, so an absent one was not offered for editing. An
+            # absent checkbox or list may have been cleared.
             is_omitted = _Field(group, "text") in opened and group not in self.submitted
             if stored in (opened, entered) or is_omitted:
                 self._unchanged.add(group)
             elif entered == opened:
                 self._adopted.add(group)
                 self._adopt(opened)
+        # A malformed revision is a conflict. So is an adopted group, which the user must see first.
         return not groups or self._unchanged != groups.keys()
 
     def _adopt(self, fields: Iterable[_Field]) -> None:

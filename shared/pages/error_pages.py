@@ -3,6 +3,10 @@
 A *refusal* is a domain error. A URL with "/parts/" is a fragment that is embedded in another page,
 so it fails with an empty body. A client that prefers JSON gets the API's problem document.
 *Confirmation* means that staff verify in person who owns an account.
+
+An account is *provisional* (NotVouched) while staff have helped to set its password or phone and
+nobody has confirmed it. An error with ``can_decide_alone`` is a two-person rule that the user may
+waive by giving a reason, because no colleague could decide.
 """
 
 from typing import Any
@@ -159,6 +163,7 @@ def _render_error(error: Exception, status: int, text: str, wait: int | None = N
         500: t("系统异常", "Something went wrong"),
     }
     is_refused_form = request.method == "POST" and status == 403
+    # The Chinese title for 403 says "may not view", which does not suit a refused action.
     if is_refused_form:
         del titles[403]
     title = titles.get(status, t("操作未完成", "There is a problem"))

@@ -39,6 +39,7 @@ _INNER_QUOTES = str.maketrans("“”", "‘’")  # as a phrase reads inside qu
 _HAN = "\u3400-\u9fff"
 # A masked name such as 王*芳, which becomes W** in English.
 _MASK = re.compile(rf"([{_HAN}])\*+[{_HAN}]?")
+# The language attribute of an element whose text has just become English.
 _NO_LONGER_CHINESE = re.compile(rf' lang="zh-CN"(?=\s*>[A-Za-z][^<{_HAN}]*</)')
 _SOURCE_LETTER = {"en": re.compile(f"[{_HAN}]"), "zh": re.compile("[A-Za-z]")}
 # A phrase is whole unless more of the same language adjoins it, as in a title that a user typed.
@@ -89,6 +90,8 @@ class Translator:
             name = _NAME.search(before + after)
             text = _replace_lines(stored, self.phrases)
             is_reversible = _replace_lines(text, self.originals) == stored
+            # Translate only what can be restored. An input with a "form" attribute is posted with
+            # another form, which lacks this one's list of translated fields.
             if text == stored or not (name and is_reversible) or ' form="' in before + after:
                 return field[0]
             if f' name="{name[1]}_en"' in form[0]:  # the English text has a field of its own
@@ -123,6 +126,7 @@ def restore_posted_form() -> None:
     """Undo the translation of a form's values, even if the language has changed since."""
     settings = current_app.extensions["kindhours"].settings
     if settings.example_texts and _TRANSLATED_FIELDS in request.form:
+        # ``example_language`` is the stored language, so a translated form was in the other one.
         shown_in = {"zh": "en", "en": "zh"}.get(settings.example_language) or language()
         translator = _load_translator(settings.example_texts, shown_in)
         request.form = translator.restore_form(request.form)

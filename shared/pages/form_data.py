@@ -1,4 +1,8 @@
-"""Convert between flat HTML form data and the nested values that schemas load."""
+"""Convert between flat HTML form data and the nested values that schemas load.
+
+Browsers send nothing for an unticked checkbox. A form therefore repeats the hidden field ``boxes``
+with each checkbox's or list's name, so that "cleared" differs from "not on this form".
+"""
 
 import re
 from collections.abc import Mapping
@@ -68,6 +72,7 @@ def _nested(field: fields.Nested, form_data: FormData, name: str) -> Any:
     if field.many:
         return _rows(field.schema, form_data, name)
     inner = form_to_json(field.schema, form_data, f"{name}.")
+    # A group with only None and False counts as not filled in. As 0 == False, so does one of zeros.
     return inner if any(value not in (None, False) for value in inner.values()) else None
 
 

@@ -3,6 +3,10 @@
 menu.py declares all sections, tabs and pages; this module filters them for one user. An *area* is
 an optional feature, such as kiosks. It is *unused* until the user's organisations have a record in
 it, and its pages are then left out of the tabs, or offered under More to those who can add one.
+
+A page's ``once_used`` names its areas, the role that can add the first record (``starter``) and the
+role that always sees it (``always_for``). ``not_for`` is a role that has a better page. A user's
+``roles`` include all lower ones. The *rights desk* handles confidential help requests.
 """
 
 import re
@@ -172,6 +176,8 @@ class Navigation:
             links.append(Link(str(back[0]), str(back[1])))
         if len(links) > 1 and links[0].label == links[1].label:  # Families, and its tab Families
             del links[0]
+        # Of several links to one path, keep the first one's place and label, and the last one's
+        # URL.
         by_href: dict[str, Link] = {}
         for link in links:
             path = link.href.partition("?")[0]  # ``back`` may add the list's filters

@@ -184,6 +184,7 @@ def current_usage() -> Usage:
 def _own_organisation_name() -> str:
     """Name the top organisation of the user's highest role, unless the site is named after it."""
     if "own_organisation" not in g:
+        # ROLES runs from the lowest, and a path is "/root id/…/own id/". The root gets no name.
         paths = next(filter(None, map(g.identity.paths, reversed(ROLES))), ["/"])
         *above, key = min((path.strip("/").split("/") for path in sorted(paths)), key=len)
         rows = current_app.extensions["kindhours"].database["organisations"]

@@ -86,9 +86,11 @@ def _before_request() -> Any:
     if request.method == "POST":
         _check_csrf()
         restore_posted_form()
+        # The user's reason for taking a decision that normally needs a second person, if any.
         set_alone_reason(request.form.get(ALONE_REASON))
         _set_command_key(request.form)
         return None
+    # A URL with a download token is answered here, without running the view.
     return downloads.serve_link()
 
 
@@ -133,6 +135,7 @@ def on_unrouted_error(error: HTTPException) -> Any:
 def _redirect_to_renewal() -> Response | None:
     """Redirect through session renewal. Status 307 preserves submitted form data."""
     is_exempt = request.path.startswith("/session/") or "/parts/" in request.path
+    # The refresh token is sent only to /session. The SIGNED cookie says that there may be one.
     if is_exempt or not cookies.get(cookies.SIGNED):
         return None
     return redirect(f"/session/renew?next={quote_local_url(request.full_path)}", 307)  # type: ignore[return-value]

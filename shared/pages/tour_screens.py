@@ -31,6 +31,7 @@ _SESSION_COOKIES = (cookies.SESSION, cookies.SIGNED, cookies.RENEWAL)
 _PAGE_COOKIES = (cookies.NOTICE, cookies.SIZE)
 SCREEN_COOKIES = (*_SESSION_COOKIES, *_PAGE_COOKIES)
 _MARKER = re.compile(rf"(^|&){_PARAMETER}=[^&]*".encode())
+# The URL of a fragment ("/parts/") that nginx will insert into the page.
 _INCLUDE = re.compile(r'(?<=<!--# include virtual=")[^"]*')
 
 
@@ -109,6 +110,7 @@ def _admit_visitor() -> str | None:
             g.identity = authenticate_token(token, kernel, request.environ)
     chosen = cookies.get_preference(cookies.LANGUAGE) or (g.identity and g.identity.language)
     page_language = (chosen or language()) if current_tour() else None
+    # Only ``current_tour`` needed the visitor. The page then uses the screen's own session.
     del g.identity
     return page_language
 

@@ -47,6 +47,7 @@ def clean_cell(text: str) -> str:
     text = clean_text(text).strip()
     if formula := _TEXT_FORMULA.fullmatch(text):
         return formula[1].replace('""', '"').strip()
+    # A CSV export puts ' before a text that would run as a formula, such as '+8613800138000.
     guarded = text.startswith("'") and text[1:].startswith(FORMULA_STARTS)
     return text[1:] if guarded or _TEXT_MARK.match(text) else text
 

@@ -64,10 +64,12 @@ _SPELLINGS = str.maketrans(
     "〇壹贰貳两兩叁參肆伍陆陸柒捌玖拾佰仟萬億圆圓", "零一二二二二三三四五六六七八九十百千万亿元元"
 )
 _DIGITS = {digit: Decimal(value) for value, digit in enumerate("零一二三四五六七八九")}
+# Largest first, because ``_read_numeral`` splits at the first of these that a text contains.
 _MULTIPLIERS = {"亿": 10**8, "万": 10**4, "千": 1000, "百": 100, "十": 10}
 _NUMERALS = "0-9." + "".join((*_DIGITS, *_MULTIPLIERS))
 _TERM = re.compile(f"([{_NUMERALS}]+)([^{_NUMERALS}]*)")
 _DECIMAL = re.compile(r"[0-9]{1,16}(?:\.[0-9]{1,20})?|\.[0-9]{1,20}")
+# Digits in groups of three (1,200 or 1 200), or of four in the Chinese way (12,0000).
 _GROUPED = re.compile(r"(?<![\d.,])[1-9](?:\d{0,2}(?:[, ]\d{3})+|\d{0,3}(?:,\d{4})+)(?!\d)")
 _CURRENCY = re.compile("^(?:人民币|rmb|cny)?¥?|(?<=[元角])(?:[整正]|人民币)$")
 _MAX_LENGTH = 60
@@ -110,6 +112,7 @@ def number_in_own_unit(text: str, unit: str) -> Decimal | None:
     words = {word for group in _SYNONYMS if unit in group for word in group}
     if not words and unit not in COUNTERS:
         return number_in(text, unit)
+    # 个 counts almost anything. 5个 fits a field of people, but 5人 does not fit a field of 个.
     if unit == _GENERAL_COUNTER:
         words -= _PEOPLE_COUNTERS
     for word in (unit, *words):

@@ -33,6 +33,7 @@ _SEXES = {
 }
 _NAME_SIGNS = {"·": "•‧・･∙⋅", "'": "’‘ʼ`´", "-": "‐‑‒–—−"}
 _SIGN_TABLE = {ord(other): sign for sign, others in _NAME_SIGNS.items() for other in others}
+# Any single character, or one of the surnames that have two.
 _SURNAME = re.compile(".|欧阳|司马|上官|诸葛|东方|皇甫|尉迟|公孙|慕容|司徒|夏侯|令狐|宇文|端木")
 
 _EMOJI_NUMBER = re.compile(r"^(?:[❶-➓㉑-㉟㊱-㊿]|(?:\d\ufe0f?\u20e3)+)")
@@ -57,6 +58,8 @@ _BIRTH = re.compile(
     r"(?<![\dA-Za-z])((?:19|20)\d\d)"
     r"(?:(\d\d)(\d\d)?|[-./年](\d\d?)(?:[-./月](\d\d?)[日号]?|月)?|年)?(?:出?生)?(?!\d)"
 )
+# 62岁, or a bare number that stands alone or follows the sex: "王芳 62" and "女62", but not
+# "王芳62".
 _AGE = re.compile(
     r"(?<![\d.])(\d{1,3}) ?(?:周?岁|years?(?: old)?)|(?<![^\s|男女])(\d{1,3})(?![^\s|])"
 )
@@ -73,6 +76,7 @@ _PHONE_NOTE = re.compile(
     rf"|(?<=\d{{4}}) ?\((?:{_OWNER})\)",
     re.IGNORECASE,
 )
+# The +1 of 戴丽萍+1, but not the start of a phone (+1 212…) or an age (+8岁).
 _COMPANIONS = re.compile(r"[+＋➕]\ufe0f? ?(\d)(?![ (-]*\d{3}|\d|周?岁)")
 _HAN_WORD = re.compile(f"[{HAN}]+")
 
@@ -205,6 +209,7 @@ class _Reader:
         if day > self.today or self.today.year - day.year > _MAX_AGE:
             raise error
         born = day.isoformat()[: 1 + 3 * len(parts)]  # 1962, 1962-03 or 1962-03-12
+        # A less exact date that agrees, such as 1962 beside an ID number, is no conflict.
         return "|" if (self.details.born or "").startswith(born) else self._set("born", born)
 
     def read_identity_number(self, match: re.Match[str]) -> str:
@@ -249,6 +254,7 @@ class _Reader:
         words: list[str] = []
         previous = ""
         for index, token in enumerate(tokens):
+            # M before another word is an initial in "Mary M Li", but the sex in "Jo Li M".
             is_initial = token in ("F", "M") and _is_alphabetic("".join(tokens[index + 1 :][:1]))
             if token.casefold() in _SEXES and not is_initial:
                 self._set("sex", _SEXES[token.casefold()])

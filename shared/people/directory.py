@@ -3,6 +3,9 @@
 A text such as "王桂花 62岁" gives a ``Match``: the one person who fits, or candidates to pick from.
 After two profiles are merged, the duplicate's ``merged_into`` names the profile that was kept, and
 that profile's ``merged_ids`` lists its duplicates.
+
+``differences`` lists the given details that a record contradicts or cannot confirm, so an empty
+list means a fit. ``paths`` are organisation subtrees, as "/id/id/".
 """
 
 import re
@@ -142,6 +145,8 @@ class Directory:
     def _find(self, query: Document, limit: int = 0) -> list[Document]:
         """Find the matching people, with the kept profile in place of each merged duplicate."""
         if not self.include_former:
+            # A merged duplicate also has the status "left", but must still lead to its kept
+            # profile.
             query = query | {"$nor": [{"status": "left", "merged_into": None}]}
         rows = list(self.people.find(query, {"outbox": 0}, limit=limit))
         rows += self._load(row["merged_into"] for row in rows if row.get("merged_into"))

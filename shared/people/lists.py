@@ -13,10 +13,12 @@ from shared.people.details import LABELS, strip_line_number
 from shared.refusal import Invalid
 
 _TAG = re.compile(r"[#＃]\s*(?:接龙|接龍|group note)", re.IGNORECASE)
+# "1. 王芳" or "①王芳". The lookahead excludes a date such as 1.15.
 _FIRST_ENTRY = re.compile(r"\s*(?:[1１]\s*[.．、)）\s](?!\d\d?(?!\d))|①)")
 _EXAMPLE = re.compile(r"(?:示?例如?|格式|e\.g\.?|example)[\s:：]", re.IGNORECASE)
 _LABEL = re.compile(LABELS, re.IGNORECASE)
 _NOTE_COLUMN = re.compile("(?:所在|所属)?(?:岗位|村|社区|村社|备注)|(?i:role|village|remarks?)")
+# Several people on one line: 王芳、李梅 or, below, a list of phone or volunteer numbers.
 _NAMES = re.compile(rf"[{HAN}]{{2,4}}(?:\s*、\s*[{HAN}]{{2,4}})+、?")
 _NUMBERS = re.compile(r"[A-Za-z]*\d{5,12}(?:\s*[,、]\s*[A-Za-z]*\d{5,12})+[,、]?")
 
@@ -97,7 +99,8 @@ def _is_header(cells: list[str]) -> bool:
 def _people_in(line: str, is_group_note: bool) -> list[str]:
     content = strip_line_number(line)
     pieces = re.findall(r"[^\s,、]+", content)
-    # A phone beside a volunteer number describes one person.
+    # Split only numbers of equal length. A phone (11 digits) beside a volunteer number (12) is one
+    # person.
     are_numbers = _NUMBERS.fullmatch(content) and len({*map(len, pieces)}) == 1
     if are_numbers or (not is_group_note and _NAMES.fullmatch(content)):
         return pieces

@@ -90,6 +90,7 @@ class TypedReplica(Generic[Row]):
     def keep(self, states: Iterable[State]) -> None:
         """Store each state unless a newer revision is already stored."""
         complete = [{**_LEGACY_DEFAULTS, **state} for state in states]
+        # Revision 1 is a new record. If the bulk insert fails part-way, all are upserted instead.
         first = [state for state in complete if state["revision"] == 1]
         if len(first) >= _MANY_NEW and not self._derived and self._insert(first):
             complete = [state for state in complete if state["revision"] != 1]
@@ -112,6 +113,7 @@ class TypedReplica(Generic[Row]):
         """Build the conditional upsert. $literal is needed as a name may begin with "$"."""
         copy = self._copy(state)
         newer = {"$gt": [state["revision"], {"$ifNull": ["$revision", -1]}]}
+        # In $mergeObjects the last value wins, and $$ROOT is the stored document.
         merged = {"$mergeObjects": [{"$literal": self._own}, "$$ROOT", {"$literal": copy}]}
         # Replaying the stored revision adds the fields that an earlier release did not copy.
         completed = {"$mergeObjects": ["$$ROOT", {"$literal": copy}, "$$ROOT"]}
@@ -280,6 +282,11 @@ class Replicas:
     def _as_in_year(
         self, paths: Sequence[str], year: int, find: Callable[[Iterable[str]], list[Document]]
     ) -> list[Document]:
+        """Return the organisations that were under ``paths`` then, each with its ``year_path``.
+
+        ``find`` loads by current path. The moved subtrees are loaded too, since a village that has
+        left a town still counts for it in earlier years.
+        """
         moved = self.moves_since(year)
         parent_paths = self._parent_paths(moved, year)
         roots = tuple(former_path(path, parent_paths) if path != "/" else path for path in paths)

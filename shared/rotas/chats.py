@@ -7,6 +7,9 @@ Such a line, a *stamp*, must not be read as a *turn*, which puts a person on dut
 
 Here 王芳 is the sender, and so the 我 (I) who takes leave on the 14th. Stamps count only if at
 least one is *certain*, for example because its minutes are no multiple of five.
+
+A cell's ``shape`` has one character for each token, with N for a name and "," for any separator.
+``row.distinct`` lists a row's filled cells. A *known* name is that of one of the office's people.
 """
 
 import re
@@ -36,6 +39,7 @@ _NOTICE = re.compile(
 )
 _RULE = re.compile(r"(?:- ?){5,}")
 _SELF = re.compile("我(?![们镇村])")  # "I", but not "we", "our town" or "our village"
+# A nickname has no day or shift, no heading such as 值班人员, and no word for leave or a change.
 _NO_SENDER = AXIS_KINDS + kinds.HEADING + kinds.REMARK_KINDS
 
 
@@ -57,6 +61,7 @@ def mark_senders(rows: Sequence[Row], names: KnownNames) -> list[Row]:
         stamps = [None] * len(rows)
     marked: list[Row] = []
     for at, (row, stamp) in enumerate(zip(rows, stamps, strict=True)):
+        # WeChat copies a quoted message as 「…」 above a line of dashes.
         is_quoted = texts[at].startswith("「") and _RULE.fullmatch("".join(texts[at + 1 : at + 2]))
         if stamp:
             marked += _start_message(row, stamp, names) if stamp.sender else ()

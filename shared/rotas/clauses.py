@@ -34,6 +34,9 @@ def split_shifts(tokens: Sequence[Token]) -> list[list[Token]]:
     )
     if not 0 <= first < shape.find(kinds.NAME) or is_whole:
         return [list(tokens)]
+    # A later shift starts a clause if it is outside brackets, and the clause before has a name or
+    # words. A time must be followed by a name, or it is a detail. Nothing splits off after 全天
+    # (all day), which includes the other shifts.
     starts = [first]
     for match in re.finditer("(?<=[ ,)N])S", shape):
         at = match.start()
@@ -51,6 +54,10 @@ def is_certain(tokens: Sequence[Token], start: int, end: int) -> bool:
     """Return whether ``tokens[start:end]`` can be taken at face value.
 
     They cannot in 可能请假 (may take leave), 未请假 (took no leave) or 王芳代签 (signed for).
+
+    A change or a qualifying word counts anywhere in the text, a negation only just before the span,
+    and any other word or number only directly after it. Callers place a stand-in or a nameless
+    leave only if it is certain.
     """
     shape = shape_of(tokens)
     words = select(tokens, kinds.WORD)

@@ -10,6 +10,10 @@ holds days and shifts as far as they are known; an unknown year or month is 0.
     WEEKDAYS     周一至周五 (Monday to Friday), 周末 (weekend), mon
     CLOCK        8:30-11:30, 8点半
     SHIFT        上午 (morning), 夜班 (night shift), a班
+
+``Day`` is (year, month, day, offset). A day without a month lies ``offset`` months after the
+title's. A slot's first arguments are its first day, its last day if it is a range, and its
+weekdays, with 0 for Monday. A shift is a word or a time, such as "上午" or "08:30-11:30".
 """
 
 import re
@@ -33,7 +37,8 @@ _D = r"(?:3[01]|[12]\d|0?[1-9])(?!\d)"
 # What follows a number that is no day: 8点 (o'clock), 3人 (people), 2号门 (gate 2).
 _NOT_A_DAY = r"(?![:点时月人名次个]|小时|号[门岗楼线]|\.\d)"
 _WEEK = "(?:星期|礼拜|周)"
-# 周三妹 is a name, and the 天 of 周一天气 no Sunday.
+# A weekday's character, unless exactly one more character ends the word: 周三妹 is a name, and the
+# 天 of 周一天气 is no Sunday. Characters that go with weekdays are exempt, as 晚 is in 周三晚.
 _SIGN = (
     rf"[一二三四五六日天](?![^\W\d一二三四五六日上下早晚全白夜中休至到和及值起周a-z](?![{HAN}]))"
 )
@@ -71,11 +76,13 @@ SHIFT = (
 )
 SHORT_SHIFTS = {"上": "上午", "下": "下午", "全": "全天", "白": "白班", "日": "白班"}
 _LATE = re.compile("下午|晚|夜|放学|afternoon|evening|pm")
+# The numeral of a date or hour, but not a weekday's: the 六 of 周六日 (Saturday and Sunday) stays.
 _NUMERAL = re.compile(
     r"(?<![周期拜第一二三四五六])(?:[二三]?十[一二三四五六七八九]?|[一二三四五六七八九])(?=[月日号点])"
     r"|二[〇零○0o][〇零○一二三四五六七八九]{2}(?=年)"
 )
 _FIRST_MONTH = re.compile(rf"(?:(?<![{HAN}])|(?<=年))元月|元月(?=\d+[日号]|份|值班[表安]|排班)")
+# 8.30-11.30 are times. Minutes must be 00 or 30 and the hours differ, so 11.2-11.6 stay dates.
 _DOTTED_TIMES = re.compile(
     rf"(?<![\d.])(\d\d?)\.([03]0)({_TO})(?!\1\.)(\d\d?)\.([03]0)(?![\d日号])"
 )
@@ -108,7 +115,7 @@ def read_date(text: str) -> Slot:
     if not re.search(r"\d", text[cut:]):
         return Slot(first)
     last = _read_day(text[cut:])
-    if not first.month and last.day < first.day <= 12:  # 11-2日
+    if not first.month and last.day < first.day <= 12:  # 11-2日 is 2 November, not a range
         return Slot(Day(0, first.day, last.day))
     return Slot(first, continue_day(last, first, is_later=True))
 

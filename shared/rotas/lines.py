@@ -6,6 +6,10 @@ Most patterns here match a line's *shape*, which has a letter for each token (se
 
 The result is *turns*: one name each, with its *slot*, the days and shifts (records.py). The lines
 "11月2日" and "上午:王芳、李娟" give two turns, which both take their day from the first line.
+
+K is a week, M a month and p a phone. ``a.over(b)`` fills in what slot ``a`` lacks from ``b``, and
+only a range has ``last``. A turn's ``role`` is "" for ordinary duty, or says why the name may not
+be on duty. A ``remark`` holds unclear words, which puts the turn in doubt.
 """
 
 import re
@@ -46,12 +50,12 @@ class LineReader:
         self._sheet_days = build_slots(sheet_name.tokens) if is_day else []
         self.days = self._sheet_days
         self.has_names = False  # since the latest title
-        self._label: Token | None = None
-        self._subheading = ""
-        self._takes_bare_names = False
-        self._is_under_names = False
+        self._label: Token | None = None  # a heading such as 带班领导 (supervisor)
+        self._subheading = ""  # a place that heads the following lines
+        self._takes_bare_names = False  # whether a line of only names gets ``days``
+        self._is_under_names = False  # whether the previous line named someone
         self._is_in_notes = False
-        self._number = 0
+        self._number = 0  # of the previous line; a gap means a blank line
         self._sender = ""
 
     def read(self, row: Row) -> Iterator[Turn]:
@@ -154,6 +158,11 @@ class LineReader:
         self.caption = stated.over(self.caption)
 
     def _set_days(self, line: Cell, slots: list[Slot]) -> None:
+        """Apply a heading's days or shifts to the lines under it.
+
+        A shift above any day joins the caption, and so holds for all the days below. Under a day it
+        holds for that day alone. Several shifts say nothing of who has which, unless with 全 (all).
+        """
         shifts = slots[0].shifts
         if re.search("W W|D D|n n", line.shape):  # the head of a table whose columns are lost
             self.days = []

@@ -68,7 +68,11 @@ class Key:
                         self._words.setdefault(_unify(mark), words[:30])
 
     def explain(self, mark: str) -> Meaning | None:
-        """Return the meaning that the key gives."""
+        """Return the meaning that the key gives.
+
+        The order matters: 请假半天 (half a day's leave) is "unknown" rather than "off", and 未到岗
+        (did not attend) is "off" although it contains 到岗. None means that the key lacks the mark.
+        """
         plain = _unify(mark)
         words = self._words.get(plain) or self._words.get(f"{plain}班")
         if words is None:
@@ -102,6 +106,7 @@ class Key:
         if all(sign in _SHORT_SHIFTS for sign in signs) and signs not in ("上午", "下午", "中午"):
             return Meaning("on", tuple(_SHORT_SHIFTS[sign] for sign in signs))
         tokens = tokenise(mark, _NOBODY)
+        # Nothing but shifts (the kind "S") and punctuation, as in 上午(8:30-11:30).
         if select(tokens, kinds.SHIFT) and all(token.kind in "S ,()" for token in tokens):
             return Meaning("on", build_slots(tokens)[0].shifts)
         return Meaning("unknown")

@@ -13,6 +13,10 @@ Patterns of Latin letters match the text's *shape*, which has a letter for each 
     D date     R stands in (替)      G signer's label   p phone
     W weekday  A changed to (改为)   H heading          f filler
     S shift    C other change        w any other word
+
+AXIS_KINDS are all tokens that say when, and REMARK_KINDS are O, R, A and C. ``a.over(b)`` fills in
+what slot ``a`` lacks from ``b``, and only a range has ``last``. A stand-in's ``replaces`` lists the
+names of which she replaces one; an empty tuple means anyone in her slot.
 """
 
 import re
@@ -30,6 +34,7 @@ ROLES: dict[str, Role] = {kinds.LEADER: "leader", kinds.SIGNER: "signer"}
 _MAX_REMARK = 60
 _LONGEST_LABEL = 8
 # Shapes whose meaning is certain. The group "on" serves, and "off" does not.
+# Each match uses up its names, so the patterns with two people must come first.
 _SETTLED = tuple(
     re.compile(pattern)
     for pattern in (
@@ -152,6 +157,11 @@ def _find_following(gaps: list[list[Token]]) -> str:
 
 
 def _continue_slots(before: list[Slot], stated: list[Token]) -> list[Slot]:
+    """Return the slots after a further day or shift in the same sentence.
+
+    A new shift keeps the days. A new day drops the earlier days and shifts, except that a weekday
+    stays within an earlier range.
+    """
     slots = build_slots(stated)
     if not select(stated, kinds.DATE + kinds.WEEKDAY):
         return [slots[0].over(slot) for slot in before]
@@ -164,6 +174,7 @@ def _continue_slots(before: list[Slot], stated: list[Token]) -> list[Slot]:
 def _drop_vacant(gap: list[Token]) -> list[Token]:
     """Drop the days and shifts that nobody has: the 上午 of 上午：无 下午：王芳."""
     kept: list[Token] = []
+    # A colon or a word closes the kinds before it. If one recurs, its first use had no name.
     closed: set[str] = set()
     for token in gap:
         if token.kind in f":{kinds.WORD}{kinds.REMARK_KINDS}":
@@ -192,6 +203,8 @@ def _assign_labels(
             gap = gap[1:]  # it belongs to the name before
         if re.search(f"[{AXIS_KINDS}Hfwv]", shape_of(gap)) and not select(gap, kinds.DIGITS):
             label = None
+        # Find the gap's label. A later heading ends it, as 值班: does in 带班领导:无 值班:王芳. A
+        # 请假 without a colon after a name is about that name, and labels nobody.
         if match := re.search(r"([LG]|OH?(?=:)|^O)[^LG]*$", shape_of(gap)):
             is_ended = gap[match.start()].kind != kinds.SIGNER and re.search("[HfS]:", match[0][2:])
             label = (

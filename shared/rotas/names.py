@@ -13,7 +13,10 @@ _MAX_RUN = 15
 
 
 class KnownNames:
-    """The names of the people whom a rota may mean."""
+    """The names of the people whom a rota may mean.
+
+    Texts must already be case-folded. Names are returned in their stored spelling.
+    """
 
     def __init__(self, names: Iterable[str]) -> None:
         self._names: dict[str, str] = {}
@@ -67,6 +70,7 @@ class KnownNames:
             key = text[start : start + length]
             if len(key) == length and key in self._names:
                 neighbours = text[start - 1 : start] + text[start + length : start + length + 1]
+                # A Latin name must be a whole word: "ann" is not found in "planning".
                 if not (key.isascii() and re.search("[a-z]", neighbours)):
                     yield length
 

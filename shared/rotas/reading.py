@@ -87,6 +87,7 @@ def read_rota(sheets: Sequence[Sheet], known_names: Iterable[str]) -> list[Turn]
     references = sum(turn.replaces is not None or bool(DITTO.match(turn.name)) for turn in turns)
     if references * len(turns) > _MAX_REFERENCE_WORK:
         raise _too_large()
+    # Dittos come first, so that a stand-in can replace someone who is listed only by a ditto.
     turns = repeat_dittos(turns, MAX_TURNS)
     if len(turns) > MAX_TURNS:
         raise _too_large()
@@ -123,10 +124,13 @@ def _split_columns(sheet: Sheet, names: KnownNames) -> Sheet:
         text = names.unpad(normalise(line.cells[0]))
         words = re.split(r"[\s|]+", text.strip("| "))
         shapes = [shape_of(tokenise(word, names)) for word in words] if len(words) > 1 else []
+        # A header has only headings, leader's labels, shifts, weekdays, dates and numbers. It needs
+        # a plain heading such as 日期, or words of one shape, as in 周一 周二 周三.
         is_header = len(shapes) > 1 and all(re.fullmatch(r"[HLSWDn()]+", s) for s in shapes)
         is_header &= "H" in shapes or len(set(shapes)) == 1
         if is_header and "\n" not in text:
             width = len(words)
+        # A label with a colon (上午:王芳) is running text. The colon of 8:30 does not count.
         fits = len(words) == width and not re.search(r"\D:", text)
         lines.append(replace(line, cells=words) if fits else line)
     return replace(sheet, lines=lines)
@@ -161,6 +165,7 @@ def _may_be_key(row: Row) -> bool:
 def _mark_lines(rows: Sequence[Row], sheet: Sheet, names: KnownNames) -> list[Row]:
     texts = {line.number: next(filter(None, line.cells), "") for line in sheet.lines}
     marked: list[Row] = []
+    # True until a table begins, and again from the next title.
     is_first = True
     for row in rows:
         row.is_line = structure.is_line(row, is_first=is_first)

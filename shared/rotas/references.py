@@ -8,6 +8,10 @@ A *turn* is one name with its *slot*, the days and shifts. There are two kinds o
   person's turn. ``seat_stand_ins`` marks that person as off duty.
 
 An unclear reference is not guessed: it gets the role "unread", or keeps its remark.
+
+A slot has ``first`` if it is dated, and also ``last`` if it is a range. ``Day`` is (year, month,
+day), with 0 for unknown. A turn's ``role`` is "" for ordinary duty. ``replaces`` is None for
+someone who is no stand-in. A ``remark`` holds unclear words, which the user is asked about.
 """
 
 import re
@@ -219,6 +223,9 @@ def _amend(listed: _Turns, at: int, change: Turn, *, remark: str) -> None:
     """Put a remark on the turn at ``at`` or, if ``remark`` is empty, mark it as off.
 
     A turn that covers more days or shifts than the change stays, and an exception is added.
+
+    If 王芳 has 2-6日 and is replaced on the 3rd, her range stays and an "off" turn for the 3rd is
+    appended.
     """
     turn = listed.rows[at]
     if turn.is_off:

@@ -22,6 +22,7 @@ _MONTH_TURN = 14  # a day that is this much lower than the one before it is in t
 def complete_days(rows: Sequence[Row]) -> None:
     """Complete the days under each stated month, read across or else down."""
     months: tuple[int, ...] = ()
+    # (column, token) by the token's identity, so that a merged cell counts once.
     found: dict[int, tuple[int, Token]] = {}
     for row in rows:
         for column, cell in row.cells.items():
@@ -41,6 +42,10 @@ def _first(token: Token) -> Day:
 
 
 def _complete(found: list[tuple[int, Token]], months: tuple[int, ...]) -> None:
+    """Complete the days in the first order that fits: row by row, or column by column.
+
+    An order fits if the days never drop, except by enough to be the start of a new month.
+    """
     down = [token for _, token in sorted(found, key=lambda pair: pair[0])]
     for tokens in ([token for _, token in found], down):
         days = _restore_tens(tokens)
@@ -56,6 +61,9 @@ def _restore_tens(tokens: Sequence[Token]) -> list[Day]:
     """Return the tokens' days, restoring a final zero where neighbouring dates suggest one.
 
     A spreadsheet shows the number 11.10 (10 November) as 11.1.
+
+    The date before decides if it is in the same month: 11.1 after 11.9 is the 10th. Otherwise the
+    next date must follow within three days, as 11.12 does.
     """
     days = [_first(token) for token in tokens]
     for at, token in enumerate(tokens):

@@ -2,6 +2,8 @@
 
 A ``Slot`` holds days of a duty rota and their shifts, as far as they are known. ``a.over(b)`` fills
 in what ``a`` lacks from ``b``: "morning" over "2 November" is the morning of that day.
+
+A dated slot has ``first``, and only a range also has ``last``.
 """
 
 from collections.abc import Sequence
@@ -61,7 +63,12 @@ def _complete(day: Slot, part: Slot) -> Slot:
 
 
 def combine(own: Sequence[Slot], general: Sequence[Slot]) -> list[Slot]:
-    """Complete slots from those of their row or heading, of which there may be several."""
+    """Complete slots from those of their row or heading, of which there may be several.
+
+    A slot without a date is repeated for each general one: 上午 under 2日、3日 gives two. One with
+    its own date is not. Under a different single day, it does not take that day's weekday. A range
+    is still applied, as it may supply the month. ``general`` must not be empty.
+    """
     slots = []
     for slot in own:
         if slot.first and len(general) > 1:

@@ -6,6 +6,11 @@ such as 日期, L a leader's label, and G a signer's label such as 制表人 (pr
 
 A *side* column gives the day or shift of its rows. A *mark* is a sign such as √ under a day.
 ``Classifier`` works in place: it sets the rows' flags and changes the kinds of their tokens.
+
+v is a place, and AXIS_KINDS are all tokens that say when. ``row.distinct`` lists the filled cells,
+a merged one once. A row that ``is_line`` is read as running text, without the columns' headings. A
+*known* name is that of one of the office's people. ``promote_words`` turns short unknown words into
+names.
 """
 
 import re
@@ -128,6 +133,8 @@ def find_name_columns(table: Sequence[Row]) -> set[int]:
                 names[column] += 1
             elif cell.has(DAYS):
                 days[column] += 1
+    # A column is a side if its heading says so, or it has three days for each name. One with a day
+    # in its header, as in a calendar, never is.
     sides = {at for at in days if at in labelled or days[at] >= 3 * names[at]} - headed
     return names.keys() - sides
 
@@ -211,6 +218,11 @@ class Classifier:
         return len(numbers) > 2 or (len(numbers) == 2 and row.is_header)
 
     def _is_header(self, row: Row) -> bool:
+        """Check whether a row without names gives days or shifts to the columns under it.
+
+        A lone cell may instead be marked as a line here. In a table of marks, a row of shifts under
+        another body row is somebody's marks, and no header.
+        """
         cells = {
             at: c for at, c in row.cells.items() if c.has(AXIS_KINDS) and not self._is_side(at)
         }
@@ -240,6 +252,7 @@ class Classifier:
                 self._dated_columns.add(column)
 
     def _read_body_numbers(self, row: Row) -> None:
+        """Read bare numbers as days in a calendar's boxes ("2 王芳"), or by their side heading."""
         is_calendar = any(re.fullmatch("n[^nD]*N[^nD]*", cell.shape) for cell in row.distinct)
         has_owner = False  # a name to the left, whose marks the numbers may be
         for column, cell in row.cells.items():

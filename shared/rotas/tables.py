@@ -11,6 +11,11 @@ the two halves of a month next to each other. Each repetition is a *block*, and 
 
 The result is *turns*: one name each, with its *slot*, the days and shifts (records.py). To *doubt*
 a turn is to put the unclear words into its ``remark``. The *key* is the sheet's legend for marks.
+
+A turn's ``role`` is "" for ordinary duty. A mention ``is_settled`` if its own cell says for certain
+whether she serves. ``replaces == ()`` marks a stand-in for someone unnamed. ``a.over(b)`` fills in
+what slot ``a`` lacks from ``b``, and only a range has ``last``. AXIS_KINDS are the tokens that say
+when, and REMARK_KINDS those for leave, stand-ins and changes.
 """
 
 import re
@@ -67,6 +72,7 @@ class TableReader:
         self._has_marks = self._find_marks()
         body = (row for row in table if not (row.is_line or row.is_header))
         self._filled = sorted({column for row in body for column in row.cells})
+        # The previous row's side cells and names, by column, which blank cells may continue.
         self._carried: Cells = {}
         self._owners: Cells = {}
 
@@ -98,6 +104,7 @@ class TableReader:
             elif row.is_header:
                 self._headers.add(row, is_continued=bool(above and above.is_header))
             else:
+                # A lone name after a blank row may not belong to the table, so it gets no day.
                 is_stray = is_apart and len(row.distinct) == 1 and not row.has(AXIS_KINDS)
                 for start, end in zip(self._starts, [*self._starts[1:], _FAR], strict=True):
                     block = {at: cell for at, cell in row.cells.items() if start <= at < end}
@@ -184,6 +191,7 @@ class TableReader:
         renewed = [
             at for at in own if any(c.has(AXIS_KINDS) for c in (own[at], carried.get(at)) if c)
         ]
+        # Carry only the cells to the left of both the first new day or shift and the first name.
         limit = min([*renewed, *(at for at in self._name_columns if at in columns), columns.stop])
         kept = {
             at: cell for at, cell in carried.items() if at < limit and not cell.has(REMARK_KINDS)
@@ -290,6 +298,7 @@ class TableReader:
             if column < at < end and self._is_mark_column(at):
                 marked = replace(turn, where=cell.where)
                 marked = replace(marked, role="hidden", label="") if cell.is_hidden else marked
+                # A cell may list days instead of a mark, such as 2日、9日 under 上午.
                 is_days = cell.has(DAYS) and not self._headers.has(at, DAYS)
                 own_slots = combine(build_slots(cell.tokens), slots) if is_days else slots
                 for slot in self._complete(own_slots, at):

@@ -55,7 +55,7 @@ DITTO = re.compile(
     rf"(?:[和与跟同](?:{_REFERENCE}|上面?)的?(?:人员?)?(?:一样|相同)"
     rf"|(?<![共陪相不合会协连如])同(?:{_REFERENCE}|[上前左])(?:人员)?|照旧)(?![{HAN}])"
 )
-"""Words that stand for the people of another shift. They are read as a name until the end."""
+"""Words that stand for the people of another shift. They are a NAME until references.py runs."""
 _APART = rf"(?:(?<![{HAN}])|(?<=[日号午天]))"  # before a word of one letter, as in 3日由王芳代班
 # The first pattern that matches wins. A key is a kind, or a name that ``_scan`` turns into one.
 _PATTERNS = {
@@ -98,7 +98,9 @@ _PATTERNS = {
 }
 _TOKEN = re.compile("|".join(f"(?P<{name}>{pattern})" for name, pattern in _PATTERNS.items()), re.S)
 _PUNCTUATION = {"joiner": ",", "opening": "(", "closing": ")", "colon": ":", "space": " "}
+# Exactly three characters, unless the last is a remark on a shorter name, as in 王芳休.
 _LONE_NAME = re.compile(rf"(?<![{HAN}])[{HAN}]{{2}}(?![替代假休换班])[{HAN}](?![{HAN}])")
+# A list number, as in "1.王芳", "1. 2日" or "1.11月2日", but not the month of the date 11.2.
 _LIST_MARKER = re.compile(r"[①-⒛]|(?<![^\s,;])\d\d?(?:[.、)] ?(?![\d\s])|\. (?=\d)|[.、](?=\d+月))")
 _PLACE = re.compile(
     r".+(?:[之微]家|[站岗点室门口村厅馆园校场屋堂区镇乡路街桥所院]|中心|妇联|街道|小学)|[东南西北前后]门"
@@ -191,6 +193,11 @@ def _join_letters(tokens: Sequence[Token]) -> list[Token]:
 
 
 def _classify_word(token: Token) -> list[Token]:
+    """Read an unknown word as a name, a place or several names, if it looks like one.
+
+    A full name wins over a place's ending. 王阿姨 (Auntie Wang) is a name, but a post such as
+    副主席 (vice-chair) is not.
+    """
     if token.kind != WORD or token.text == "小时":
         return [token]
     if is_full_name(token.text):
@@ -236,7 +243,11 @@ def make_weekday(token: Token) -> None:
 
 
 def promote_words(tokens: Sequence[Token]) -> None:
-    """Read short words as names where names stand, so that a rare surname is not lost."""
+    """Read short words as names where names stand, so that a rare surname is not lost.
+
+    That is at the start, or after a separator, day, shift or bracket. A word directly before a
+    colon, name or number is taken for a label and stays.
+    """
     for match in re.finditer(r"(?:^|(?<=[,:])|(?<=[DWS)]))[ ]?(w)(?![:Nn])", shape_of(tokens)):
         token = tokens[match.start(1)]
         is_word = NEGATION.search(token.text) or re.search(

@@ -11,6 +11,8 @@ from shared.parsing.cells import clean_cell
 from shared.spreadsheets.grid import Grid, Usage
 from shared.spreadsheets.sheets import MAX_COLUMNS, ErrorFactory, Merge, Sheet, check_area
 
+# Comments, scripts and declarations are skipped whole. Group 2 is any other tag's name, with the
+# slash of an end tag, and group 3 its attributes.
 _MARKUP = re.compile(
     r"<!--.*?(?:-->|\Z)|<(script|style|title|xml)[\s>].*?(?:</\1\s*>|\Z)|<[!?][^<>]*+>"
     r"|<(/?[a-z][\w:]*+)([^<>]*+)>",
@@ -53,7 +55,7 @@ class _Page:
         self.open_tables = 0
         self.has_cells = self.has_table_in_row = False
         self._number = self._column = 0
-        self._cell: int | None = None
+        self._cell: int | None = None  # the open cell's column; ``_column`` is the next one's
         self._is_in_row = self._row_has_text = False
         # By column, the last row that a merged cell covers. A new cell skips such columns.
         self._spanned_until = [0] * MAX_COLUMNS
@@ -67,6 +69,7 @@ class _Page:
             if _HIDDEN.search(attributes):
                 self.grid.hidden_rows.add(self._number)
         elif tag not in ("/td", "/th"):
+            # A table nested beside text cannot be flattened. One in an empty wrapper cell can.
             self.has_table_in_row |= tag == "table" and self._is_in_row and self._row_has_text
             self._is_in_row = False
             if tag != "/tr":

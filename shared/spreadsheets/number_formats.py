@@ -32,6 +32,8 @@ _MAX_CODE_LENGTH = 255  # Excel's limit
 _MAX_FORMATS = 1_000  # Excel allows about 250
 _MAX_PLACES = 40
 _MAX_EXACT = 1e15  # spreadsheets keep 15 digits
+# Quoted and escaped characters are literal; Chinese Excel also escapes with "!". _x and *x are
+# padding, and are dropped. Brackets hold a colour, locale, condition or elapsed time.
 _TOKEN = re.compile(
     r'"(?P<quoted>[^"]*)"?|[\\!](?P<escaped>.)|[_*].|\[(?P<bracket>[^\]]*)\]'
     r"|(?P<code>general|g/通用格式|e[+-]|.)",
@@ -117,6 +119,8 @@ def _read_format(code: str, is_1904: bool) -> list[_Section]:
             brackets.append(match["bracket"].lower())
         elif text := match["code"] or match["quoted"] or match["escaped"]:
             tokens.append(_Token((match["code"] or "").lower(), text))
+    # A fourth section is for text. The last one kept takes all remaining values, unless it has a
+    # condition. Of only two, the first also takes zero.
     parts = parts[:3]
     sections = []
     for index, (tokens, brackets) in enumerate(parts):
@@ -164,6 +168,7 @@ def _number_renderer(tokens: list[_Token]) -> Renderer:
         return lambda value: f"{_shift(value, 2)}%"
     unit = "" if _word(after) in _LABELS else _word(after)
     if power := _scale(body, after):
+        # 35000 in 0!.0,"万" gives "3.5万". A scale without a word here gives the full number.
         multiplier = _MULTIPLIERS.get(power, "")
         unit = _MULTIPLIER.sub("", unit)
         return lambda value: _shift(value, -power if multiplier else 0) + multiplier + unit

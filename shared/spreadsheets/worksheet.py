@@ -64,7 +64,7 @@ class WorkbookContext(NamedTuple):
     strings: SharedStrings
     format_codes: list[str]  # by style
     formats: NumberFormats
-    awaits_calculation: bool
+    awaits_calculation: bool  # the workbook asks to be recalculated when it is opened
 
 
 class SheetReader(XmlReader):
@@ -85,6 +85,8 @@ class SheetReader(XmlReader):
 
     def fill(self, part: bytes) -> None:
         """Put the part's cells into the grid."""
+        # Rows without formulas, inline texts or hidden rows are read faster without the XML parser,
+        # which then gets only the rest of the sheet, such as its merged ranges.
         if rows := find_plain_rows(part):
             self.read(rows.surroundings())
             self._put_plain_rows(rows)

@@ -14,6 +14,10 @@ Of these three requests, the second costs one query however many organisations i
 ``find``, ``find_one``, ``distinct`` and ``count_documents`` are cached. A query with a session or
 on a handle from ``with_options`` always goes to MongoDB. Replies are kept as BSON, so their size is
 known and each caller gets documents of its own.
+
+A *scope* is one request, batch of events or job. It forgets what it has read when it writes, begins
+or ends a transaction, and after a second. A *pinned* scope reads the database as of an earlier
+moment. A collection ``is_versioned`` if it has a token.
 """
 
 import time
@@ -245,6 +249,7 @@ class _Query:
             return None
         wanted = condition["_id"]
         if isinstance(wanted, str):
+            # ``find_one`` adds the limit of -1.
             return [wanted] if self._steps in ([], [("limit", (-1,))]) else None
         if self._steps or not isinstance(wanted, Mapping) or wanted.keys() != {"$in"}:
             return None

@@ -106,7 +106,12 @@ def _trust(now: ClockSample, latest_plausible: datetime | None = None) -> ClockS
 def assess(
     state: ClockState | None, now: ClockSample, confirmed: datetime | None = None
 ) -> ClockState:
-    """Return the state after a new reading. ``confirmed`` is a time that a person vouched for."""
+    """Return the state after a new reading. ``confirmed`` is a time that a person vouched for.
+
+    The accepted times start at the last trusted one, less TOLERANCE. They end at the time that the
+    uptime predicts, plus TOLERANCE, or after a reboot at MAX_DOWNTIME. That wider ``limit`` is kept
+    for the first hour of uptime, in which the machine may still correct its clock.
+    """
     if state is None:
         return _trust(now)
     last = state["trusted"]["time"]
@@ -133,6 +138,7 @@ def assess(
             "after_restart": expected is None,
             "too_late": min(filter(None, fast_times), default=None),
         }
+    # A confirmation counts only for a time that the clock has shown since its latest jump.
     if confirmed and hold["seen"]["time"] - TOLERANCE <= confirmed <= now["time"] + TOLERANCE:
         return _trust(now)
     return {**state, "hold": hold, "is_simulated": False}
@@ -213,6 +219,7 @@ class ClockGuard:
         record = _load(self.database)
         before = record.get("state")
         confirmed = record.get("confirmed")
+        # A simulated clock jumps on purpose. The real time is then recorded, and always trusted.
         state = assess(None if is_simulated else before, now, confirmed)
         state["is_simulated"] = is_simulated
         if state != before:

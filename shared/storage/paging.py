@@ -124,6 +124,8 @@ class Keyset:
         if position is None:
             return query or {}
         if self.single_scan:
+            # This needs exactly two fields. Ascending by (at, _id), it reads from the same ``at``
+            # on, and leaves out the rows of that time up to the cursor's id.
             first, last = self.fields
             onward, back = ("$gte", "$lte") if self.direction == ASCENDING else ("$lte", "$gte")
             seen = {first: position[first], last: {back: position[last]}}

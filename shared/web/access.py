@@ -1,4 +1,9 @@
-"""Authentication and role checks for routes. A route without an access policy prevents start-up."""
+"""Authentication and role checks for routes. A route without an access policy prevents start-up.
+
+An identity is ``limited`` after a sign-in without a password, and ``provisional`` while staff have
+helped to set its password or phone and nobody has confirmed the owner. Neither can use a staff
+role. The *baseline* is an optional set of idle limits and network rules for staff.
+"""
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
@@ -74,7 +79,10 @@ def _authorise(role: str, provisional: bool, is_write: bool) -> None:
 
 
 def _read_alone_reason() -> None:
-    """Pass on the reason in a JSON body. Large bodies are imports, which set their own limits."""
+    """Read from a JSON body the caller's reason for deciding without a second person.
+
+    Large bodies are not read here: they are imports, which set their own size limits.
+    """
     is_small_json = request.is_json and (request.content_length or 0) <= _MAX_DECISION_BYTES
     if is_small_json and ALONE_REASON.encode() in request.get_data():
         body = request.get_json(silent=True)

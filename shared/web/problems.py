@@ -21,6 +21,7 @@ from shared.storage.faults import is_data_error
 from shared.web.messages import TITLES, translate
 from shared.web.middleware import MAX_BODY_BYTES
 
+# The first match wins, so a subclass must precede its base: Changed is a Conflict.
 STATUS: tuple[tuple[type[refusal.Refusal], int], ...] = (
     (NotSignedIn, 401),
     (refusal.Forbidden, 403),
@@ -92,6 +93,7 @@ def on_refusal(error: refusal.Refusal) -> Response:
         wait = error.seconds
     elif status == 503:
         wait = 1
+    # An import's error may carry questions, whose answers would resolve it.
     questions = [question.to_json() for question in error.questions]
     wait = wait or error.retry_seconds
     return problem(status, error.problem_type, detail, errors, wait, questions)
@@ -100,6 +102,7 @@ def on_refusal(error: refusal.Refusal) -> Response:
 def on_http(error: HTTPException) -> Response:
     """Convert a framework error: an unknown path, invalid JSON, a size limit or invalid fields."""
     status = error.code or 500
+    # webargs attaches the field errors of a request's arguments as ``data``.
     data = getattr(error, "data", None) or {}
     errors = list(islice(flat_messages(data.get("messages", {})), 100))
     slug = re.sub(r"[^a-z]+", "-", (error.name or "problem").lower()).strip("-")

@@ -20,6 +20,7 @@ from shared.observability.daily_log import DailyLog
 from shared.observability.logs import logger
 from shared.storage.clock_guard import is_trusted
 
+# /help and the pages below it, but not a path that starts with /help-.
 HELP_PATH = re.compile(r"/+help\b(?!-)")
 _INCIDENT_PATH = re.compile(r"/(desk|api/v1)/incidents\b")
 _FILES_AND_PROBES = re.compile(r"(/[a-z]+)?/assets/|/[a-z]+/(healthz|readyz|metrics)$")
@@ -55,6 +56,7 @@ class RequestLog:
             self.files.start()
         if not _is_left_out(response):
             self._write(response.status_code)
+        # Reset it, or the next request in this thread would be logged with these accounts.
         named_accounts.set(())
         return response
 
@@ -80,6 +82,7 @@ class RequestLog:
             logger().info("access", **entry)
 
     def _get_trusted_today(self) -> date | None:
+        """Return the date by which old logs are deleted, or None if the clock may be wrong."""
         now = self._kernel.clock()
         try:
             is_sure = is_trusted(self._kernel.database, now)

@@ -29,7 +29,12 @@ _MAX_RENEWED_URL_LENGTH = 2_000
 def apply_limits(
     identity: Identity, baseline: Baseline, environ: Mapping[str, Any], at: datetime
 ) -> Identity:
-    """Return the identity that counts for this request. Raises NotSignedIn."""
+    """Return the identity that counts for this request. Raises NotSignedIn.
+
+    ``rank`` is "volunteer", "staff" or "administrator". ``active_at`` is the last recorded action
+    in Unix seconds, or 0 without an idle limit. An administrator outside the allowed networks stays
+    signed in, but has no roles for this request.
+    """
     if identity.rank is None:  # issued before the baseline was turned on
         raise NotSignedIn
     is_idle = (

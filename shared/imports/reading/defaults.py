@@ -5,6 +5,11 @@ title or an unused column names a village, the page also offers to use that inst
 offer is a ``Tick`` in ``layout.offers``, and changes nothing until the uploader accepts it.
 
 Notes and section titles that speak against importing a row are pointed out in the same way.
+
+A tick is a checkbox. ``on`` and ``off`` are the corrections that yes and no make, ``is_on`` is the
+guess, and ``is_open`` preselects neither. ``layout.headings_of("")`` lists the unused columns, and
+``covered`` the headings and fields that already have a proposal. ``stated`` holds the values that
+come from a *caption*: a title, section title or sheet name.
 """
 
 import re
@@ -46,7 +51,11 @@ _MAX_MENTIONED = 40
 
 
 def propose_home(layout: Layout, places: KnownPlaces) -> None:
-    """Propose the organisation that a title names, and set ``home`` once it is accepted."""
+    """Propose the organisation that a title names, and set ``home`` once it is accepted.
+
+    ``home`` is the id of the organisation for rows that name none. ``title_place`` is the one that
+    the title names, even before it is accepted. The root is the organisation selected at upload.
+    """
     caption = " ".join([*layout.open_titles, layout.sheet_name])
     stated = (item.text for name in _PLACES for item in layout.stated.get(name, ()))
     is_placed = any(map(layout.sample, layout.headings_of(*_PLACES)))
@@ -190,6 +199,7 @@ def _list_rivals(
         texts = layout.texts(heading)
         is_settled = name in (column.zh, column.en, *layout.choices.blanks) or all(texts)
         is_settled |= is_personal
+        # A list that writes the same value twice in a row does not use blanks to mean "as above".
         if texts[0] and not (is_settled or any(a and a == b for a, b in pairwise(texts))):
             on, off = (Choices(blanks={name: rule}) for rule in (ABOVE, EMPTY))
             above = mask_numbers(texts[texts.index("") - 1])[:_MAX_MENTIONED]
@@ -338,6 +348,11 @@ def _find_mentions(cells: set[str], texts: Sequence[str]) -> dict[str, str]:
 def _offer_rows(
     layout: Layout, text: str, rows: Sequence[Row], columns: Sequence[Column]
 ) -> Iterator[Tick]:
+    """Ask whether to import the rows that ``text`` speaks against. Declining skips them.
+
+    The guess is to keep them, unless the text suggests that they do not count, as 已退出 (has left)
+    does in a list of members.
+    """
     if (key := f"note {digest(layout.key, text)}") not in layout.answers:
         skips = {row.reference: SKIP for row in rows}
         quoted = mask_numbers(text)[:200]

@@ -3,6 +3,11 @@
 A list of volunteers may have a column 状态 (status) that no field uses, with the values 在册
 (enrolled) and 已退出 (has left). Each value with its rows is a *facet*. ``void_values`` gives it a
 ``Verdict``, ``list_facets`` asks the uploader about it, and ``keep_counted`` applies the answers.
+
+Verdicts rise from HARMLESS, which is 0 and so false. UNCLEAR and DOUBTFUL values get a checkbox
+(``Tick``) with no preselected answer (``is_open``). UNLIKELY and VOID ones are proposed to be left
+out, and VOID rows are also refused until that is answered. The answers are in ``choices.counted``,
+as {heading: {value: KEEP or SKIP}}, which all tables of a file share.
 """
 
 import re
@@ -166,7 +171,11 @@ def _was_filtered(chosen: Mapping[str, str]) -> bool:
 
 
 def _list_unknown(counts: Counter[str], judge: ColumnJudge, *, is_filtered: bool) -> list[str]:
-    """List the statuses that only a person can understand, such as 乙 among 甲."""
+    """List the statuses that only a person can understand, such as 乙 among 甲.
+
+    If no value is recognised, one that fills more than half of the rows is taken to be the normal
+    status. If earlier files were filtered by this column, every unrecognised value is listed.
+    """
     unknown = [value for value in counts if not (value in _LABELS or judge.is_fine(value))]
     if is_filtered:
         return unknown
@@ -229,6 +238,7 @@ def _ask(facets: Sequence[_Facet], ticks: Sequence[Tick], columns: Sequence[Colu
         zh, en = _word(first, columns)
         wording = f"{zh}，是否导入？", f"{en}. Import all the same?"
     question = ask_with_ticks(key, *wording, ticks)
+    # The first option accepts all guesses. Each further one flips one of the first few ticks.
     proposed, *changed = question.options
     left_out = [tick for tick in ticks if not tick.is_on]
     zh = "不导入：" + "；".join(tick.zh for tick in left_out) if left_out else "都导入"

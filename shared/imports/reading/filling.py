@@ -73,11 +73,13 @@ class RowBuilder:
             for heading in layout.headings
             if heading.name in layout.fields
         }
+        # Used columns are amounts (hours), the person's identity (name, phone) or details (date).
         self._amounts = {heading: column for heading, column in used.items() if column.unit}
         self._identity = [heading.name for heading, column in used.items() if column.identifies]
         self._details = [h.name for h, c in used.items() if not (c.unit or c.identifies)]
         self._lines = {line.number: line for line in layout.below} if layout.merges else {}
         self._merged = self._find_merged_cells()
+        # By heading, whether a blank cell is as ABOVE or EMPTY. The uploader's choice wins.
         self._blanks = {**layout.blanks, **layout.choices.blanks}
         self._blank_is_same_person = self._is_usual_to_leave_names_blank()
 
@@ -107,6 +109,10 @@ class RowBuilder:
         layout.data = [line for line in layout.data if line.number not in layout.skipped]
 
     def _stated(self, sections: Mapping[int, str]) -> dict[str, str]:
+        """Return by field the texts that the title, sheet name and open sections give a row.
+
+        The innermost section wins. The key HOME holds the id of the title's organisation.
+        """
         layout = self._layout
         stated = {name: statements[0].text for name, statements in layout.stated.items()}
         stated |= {HOME: layout.home} if layout.home else {}
@@ -144,6 +150,8 @@ class RowBuilder:
         for name, text in row.cells.items():
             is_blank = not text and name not in row.origins and self._blanks.get(name) == ABOVE
             if previous and previous.cells.get(name) and (is_blank or text in _DITTO):
+                # Leave a blank name or phone to ``_continue_person``, which checks that the row is
+                # not about someone else.
                 if name not in self._identity or not is_blank:
                     row.inherit(name, previous.origin_of(name), previous.cells[name])
             elif text in _DITTO and name in self._field_map.used:
@@ -252,7 +260,11 @@ class RowBuilder:
 
 
 def _open_section(sections: Mapping[int, str], title: str) -> dict[int, str]:
-    """Return the open titles by style. A title closes the last of its style and those below it."""
+    """Return the open titles by style. A title closes the last of its style and those below it.
+
+    A style is a kind of numbering. After 一、青山镇 and （一）青禾村, the title （二）桥头村
+    replaces only the village, and 二、幸福镇 replaces both.
+    """
     style = numbering_style(title)
     styles = list(sections)
     kept = styles[: styles.index(style)] if style in sections else styles

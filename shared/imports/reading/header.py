@@ -48,6 +48,7 @@ class HeaderFinder:
     def __init__(self, sheet: Sheet, field_of: Callable[[str], str | None]) -> None:
         self._lines = sheet.lines
         self._field_of = field_of
+        # Merged ranges by top row number (as in Excel, not an index into the lines) and column.
         self._merges: dict[int, dict[int, Merge]] = defaultdict(dict)
         for merge in sheet.merged:
             self._merges[merge.top][merge.left] = merge
@@ -97,7 +98,11 @@ class HeaderFinder:
         return best
 
     def _is_form(self, index: int) -> bool:
-        """Check for labels and their values in turn, shortly above a header of other fields."""
+        """Check for labels and their values in turn, shortly above a header of other fields.
+
+        An example is 活动名称 | 义诊 | 日期 | 3月5日 above 姓名 | 时长. The two lines may share
+        only the phone, since a form may give its contact's.
+        """
         cells = self._lines[index].cells
         own = self.fields_in(Header(index, index))
         texts = [text for text in cells if text]
@@ -169,6 +174,7 @@ class HeaderFinder:
                         end = width  # without a merge, the group runs on until the next text
                     else:
                         end = position
+                # A blank cell joins the group on its left only under the same upper headings.
                 elif position <= end and has_subheading and columns[position] == parent:
                     columns[position] += (group,)
                 if text and text not in columns[position][-1:]:
@@ -211,6 +217,7 @@ class HeaderFinder:
         if any(merge.bottom >= line.number for merge in merges):
             return True
         key = self._key_position(header)
+        # Records fill the first known column or one before it. Subheadings leave those empty.
         if any(line.cells[: key + 1]) or not texts:
             return False
         is_repeated = len(texts) > 1 == len(set(texts)) and self._field_of(texts[0])
@@ -246,7 +253,11 @@ def _has_blanks(cells: Sequence[str]) -> bool:
 
 
 def _are_labels(texts: Sequence[str]) -> bool:
-    """Check that a line has no amounts. Months or years in a run, such as 1, 2, 3, are labels."""
+    """Check that a line has no amounts. Months or years in a run are labels.
+
+    A run may restart at 1, as 11, 12, 1, 2 does. It needs four numbers unless they are as long as
+    years, so 1, 2, 3 alone are amounts. Decimals are labels only in the form 2025.3.
+    """
     numbers = [text for text in texts if re.fullmatch(r"\d+(?:\.\d+)?", text)]
     if not all(number.isdecimal() and len(number) <= 6 for number in numbers):
         return all(re.fullmatch(r"\d{4}\.\d\d?", number) for number in numbers)

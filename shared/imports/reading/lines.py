@@ -1,6 +1,11 @@
 """Separate a table's records from its totals, section titles, notes and signatures.
 
 A doubtful line counts as a record, so that it is imported or refused, and never dropped.
+
+The results go into the ``Layout``: ``data`` has the records, ``skipped`` a reason by line number,
+and ``sections`` the section titles. Lines in ``doubtful`` or ``possible_totals`` stay in ``data``,
+and are refused until the uploader says what they are. A *verbatim* table is an export of Kindhours,
+which has no totals or notes.
 """
 
 import re
@@ -162,6 +167,7 @@ class LineSorter:
 
         # Positions of columns. The subjects say whom or what a record is about.
         self._used = {item.position for item in layout.headings if layout.fields.get(item.name)}
+        # The keys are the required columns, and those that may replace one (``unless``).
         self._keys = _find_positions(layout, required)
         self._subjects = _find_positions(layout, required - amounts)
         self._names = _find_positions(layout, people)
@@ -197,7 +203,12 @@ class LineSorter:
         return rows.get(self._layout.reference(line.number)) if rows else None
 
     def _reason(self, line: Line, filled: dict[int, str], choice: str | None) -> Reason | None:
-        """Return why a line is no record, or None. ``filled`` has its texts by position."""
+        """Return why a line is no record, or None. ``filled`` has its texts by position.
+
+        The first rule that applies wins, starting with the uploader's ``choice`` for the line.
+        Totals come before lone cells, or a 合计 that is merged across the table would start a
+        section.
+        """
         if choice:
             return {SKIP: BY_CHOICE, SECTION: _SECTION, KEEP: None, HEADER: None}[choice]
         if line.hidden:
@@ -300,6 +311,7 @@ class LineSorter:
             return _SECTION
         if self._width > 1 and len(text) <= 10 and stated_year(text):
             return _SECTION
+        # A text such as 青禾村 may head a section. In a required column it may be a record too.
         if self._width > 1 and any(read(without_numbering(text)) for read in self._readers):
             if position not in self._keys:
                 return _SECTION if position not in self._used or position == 0 else None

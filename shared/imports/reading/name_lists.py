@@ -3,6 +3,11 @@
 王秀英、李桂兰 becomes two rows, where the field allows lists. 王芳（队长） (team leader) is trimmed
 to 王芳. 杨丽（已退出） (has left) and 暂缺 (vacant) become questions for the uploader. A text that
 starts with the quotation mark OPENING is taken as written.
+
+A column that ``identifies`` is used to find a stored person, rather than to create one. With
+``keeps_distinctions``, 王芳（大） stays whole. ``row.doubt`` refuses a row until its question is
+answered. A table is *mapped* if a mapping file names its columns, and *verbatim* if Kindhours
+exported it.
 """
 
 import re
@@ -171,6 +176,7 @@ class _NameColumn:
         heading = layout.headings_of(column.name)[0]
         self._heading = heading.name
         self._personal = [name for name, field in layout.fields.items() if field in _PERSONAL]
+        # Accepting the phone split stores this key in ``confirmed``, and declining in ``answers``.
         self._phone_key = f"{heading.label} (1…)"
         is_declined = self._phone_key in layout.answers
         self._takes_phones = has_phone and not (layout.is_mapped or is_declined)
@@ -262,6 +268,7 @@ class _NameColumn:
         is_shared = len(self._spellings[name]) > 1
         if column.keeps_distinctions and (is_shared or _DISTINCTION.fullmatch(remark)):
             return row
+        # Trim only a name that is one whole cell. Any answer under _REMARKS turns trimming off.
         may_trim = self._text(row) == row.cells[self._heading]
         may_trim &= _REMARKS not in self._layout.answers
         if may_trim and (not remark or (_ROLE.fullmatch(remark) and not is_shared)):
@@ -276,7 +283,8 @@ class _NameColumn:
         options = [Option(name, name, self._replacing({text: name}))] if name else []
         options.append(Option("跳过该行", "Skip the row", Choices(rows={row.reference: SKIP})))
         is_void = name and judge_text(text.partition(name)[2], self._subject) >= Verdict.DOUBTFUL
-        if is_void:  # 杨丽（已退出）
+        # "Skip them all" picks each question's first option, so Skip leads for 杨丽（已退出）.
+        if is_void:
             options.reverse()
         is_skipped = is_void or not name
         if not name or self._column.keeps_distinctions:

@@ -6,6 +6,10 @@ That raises two questions, which this module answers from the headings or puts t
 1. Which column names the person to import? Its heading is called ``own`` throughout.
 2. Whose is the phone number? The columns between one name column and the next are that name's
    *block*, and a detail in another person's block may be that person's.
+
+A heading's ``parts`` are its header lines from the top. ``layout.assign(heading, "")`` stops using
+a column unless the uploader chose its field, and adding it to ``covered`` keeps other rules from
+proposing it. A ``Tick`` is a checkbox that confirms a guess.
 """
 
 import re
@@ -232,7 +236,8 @@ def _ask_whose(
 ) -> None:
     """Guess whose the details in another person's block are, and have the guess confirmed.
 
-    ``name`` is the other person's column. ``is_looked_up`` is ``Column.identifies`` of ``own``.
+    ``name`` is the other person's column. ``is_looked_up`` means that the row only finds a stored
+    person, instead of creating one.
     """
     details, repeated = _list_unclear_details(layout, own, name, block)
     if not details:
@@ -317,6 +322,7 @@ def _assign_details(
     for heading in details:
         field = layout.fields[heading.name]
         column_key = f"{name.name} / {heading.name}"
+        # An answer equal to the field means "her own". Any other, such as _OTHER, means not hers.
         answer = confirmed.get(column_key) or confirmed.get(block_key)
         is_own = (answer == field) if answer else seems_own
         if is_own:

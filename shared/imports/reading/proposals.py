@@ -5,6 +5,11 @@ field and its whole heading is *declared* (listed by the import), *chosen* by th
 *confirmed* earlier. Any other meaning becomes a ``Tick``, a checkbox such as 奖励金 100 → 时长 100
 小时（E3）, whichever rule assigned it. So do units and values that come from a *caption*: a sheet's
 name, title or section title. All ticks form one *proposal*, the question "Is this read correctly?".
+
+A tick's ``on`` and ``off`` are the corrections that yes and no make. ``is_on`` is the guess, and
+``is_open`` preselects neither. A layout's ``covered`` headings and fields already have a proposal,
+its ``disputed`` headings await a question, and its ``uncertain`` ones need confirming even if they
+are declared.
 """
 
 import re
@@ -107,7 +112,11 @@ def _list_provided_fields(layouts: Sequence[Layout]) -> set[str]:
 
 
 def find_name_columns(layout: Layout, column: Column) -> list[Heading]:
-    """List the columns of names that may be the rows' own. One that is half empty is not."""
+    """List the columns of names that may be the rows' own. One that is half empty is not.
+
+    Most of a candidate's cells must be different full names. Headings that point to someone else,
+    such as 家长 (parent), are ruled out. One that starts with 姓名 (name) wins over the others.
+    """
     filled = {}
     for heading in layout.headings_of(""):
         texts = _sample(layout, heading)
@@ -165,7 +174,11 @@ def _sample(layout: Layout, heading: Heading) -> list[str]:
 
 
 def _check_column(layout: Layout, heading: Heading, column: Column) -> Tick | None:
-    """Return the tick that confirms a used column, or None if it needs none or gets a question."""
+    """Return the tick that confirms a used column, or None if it needs none or gets a question.
+
+    There are two possible doubts: the heading was guessed, or at least half of the values do not
+    fit. One doubt gives a tick. Both give a question that holds up the file.
+    """
     name = heading.name
     confirmed = layout.choices.confirmed
     texts = _sample(layout, heading)

@@ -64,6 +64,8 @@ def _word_heading(heading: Heading, *, is_sole: bool) -> str:
     number = QUESTION_NUMBER.match(heading.label)
     label = heading.label[number.end() if number else 0 :].strip(" *：:？?")
     # 备注（没空的时间） stays, since 周三 alone would say the opposite.
+    # A row's only remark drops any general label, such as 您想说的话. Of several, only a label that
+    # starts with 备注 or 说明 is dropped, so that they can be told apart.
     return "" if (_GENERAL if is_sole else _LEADING).fullmatch(label) else label
 
 

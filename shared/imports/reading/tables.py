@@ -3,6 +3,10 @@
 A second header further down starts a new table if its headings differ or it has its own title. A
 header that repeats from left to right, as in 姓名 | 电话 | 姓名 | 电话, gives one table for each
 *block* of columns. Each table is returned as a ``Layout``.
+
+Internally a table is a pair: the index of its first line, titles included, and its ``Header``,
+which has the indexes of the first and last header lines. Indexes are into ``sheet.lines``, and
+differ from row numbers. ``Parts`` are one column's header texts, from the top.
 """
 
 import re
@@ -129,6 +133,7 @@ def _blocks(parts: Sequence[Parts], width: int) -> list[range]:
     """Return the columns of each table if the header repeats from left to right."""
     titled = [position for position, own in enumerate(parts) if own]
     names = [tuple(map(normalise_heading, parts[position])) for position in titled]
+    # A block ends where the first heading recurs. All must be equal, with two or more columns.
     size = names.index(names[0], 1) if names and names[0] in names[1:] else 0
     if size < 2 or names != names[:size] * (len(names) // size):
         return []

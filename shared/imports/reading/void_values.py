@@ -48,6 +48,11 @@ class Subject(Enum):
 
 
 def find_subject(columns: Sequence[Column]) -> Subject:
+    """Infer what an import's rows are from its fields.
+
+    A field that ``identifies`` finds a stored person, so the row is something of hers. One that
+    only ``names_person`` makes the row the person herself.
+    """
     if any(column.unit in (HOURS, MINUTES) for column in columns):
         is_dated = any(column.identifies or column.name == "date" for column in columns)
         return Subject.SERVICE if is_dated else Subject.THING
@@ -185,7 +190,10 @@ _MAX_READ = 300
 
 
 class ColumnJudge(NamedTuple):
-    """Judges the values under one heading. Build it with ``for_heading``."""
+    """Judges the values under one heading. Build it with ``for_heading``.
+
+    ``name`` is the heading as written, and ``title`` its normalised form.
+    """
 
     name: str
     title: str
@@ -217,6 +225,13 @@ class ColumnJudge(NamedTuple):
         return bool(_FINE.fullmatch(value) or (not self._minds_leaving and _GONE.search(value)))
 
     def judge(self, value: str) -> Verdict:
+        """Return a value's verdict. The first rule that applies wins.
+
+        作废 (void) holds under any heading, so it is tested before headings about other matters are
+        dismissed. Under a heading such as 退出日期 (date of leaving), anything but a blank or a
+        "no" means that the person has left. Outside remarks and statuses, a new word must also be
+        in ``_ANY_WORD`` to have any effect.
+        """
         if not (self.is_prose or self.records_leaving or _ANY_WORD.search(value[:_MAX_READ])):
             return Verdict.HARMLESS
         if self._is_void(value):

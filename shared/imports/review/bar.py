@@ -38,6 +38,12 @@ class Bar(NamedTuple):
 def build_bar(
     job: Document, open_cards: int, declarations: Sequence[Declaration], *, lists_people: bool
 ) -> Bar:
+    """Build the bar. ``open_cards`` counts the decisions that the page still asks for.
+
+    The job's ``accepted`` counts new valid rows, and ``refused`` the invalid ones, of which
+    ``awaiting`` only need an answer. ``unmapped`` and ``unconfirmed`` mark questions and guesses
+    that hold up the whole file.
+    """
     can_import = bool(job["accepted"] and not (job.get("unconfirmed") or job.get("unmapped")))
     wrong = job["refused"] - job.get("awaiting", 0)  # rows that only await an answer are not wrong
     questions = t(f"{open_cards:,} 项待确认", agree(f"{open_cards:,} question[s]", open_cards))

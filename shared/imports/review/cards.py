@@ -80,6 +80,10 @@ def _rank(card: Card) -> tuple[int, int, bool]:
     """Rank what changes the whole file first, and a person's question before a general one.
 
     Whether 王芬 is a misspelt 王芳 must be asked before whether to add everyone who is unknown.
+
+    ``count`` is the number of rows that a question holds up, or 0 if it is about the file. The
+    order is: file questions, proposed readings, proposed row filters, row questions with the fewest
+    rows first, and questions that have a group.
     """
     question = card.question
     if question.get("is_proposal"):
@@ -118,6 +122,8 @@ def _divide(index: int, question: OpenQuestion) -> Iterator[Card]:
         proposed = [number for number in numbers if not ticks[number]["is_open"]]
         ordinary = [number for number in proposed if column and ticks[number]["is_on"]]
         doubtful = [number for number in proposed if number not in ordinary]
+        # One doubtful tick is a yes-or-no card, and several are a checklist. An undecided tick
+        # always gets its own card, because a checkbox would preselect an answer.
         if len(doubtful) == 1 or (undecided and not doubtful):
             for number in (*doubtful, *undecided):
                 yield Card("tick", index, [question], [number], ordinary, column)

@@ -3,6 +3,13 @@
 They turn a stored ``SheetRow`` (model.py) into what the import's review page draws: each cell's
 text, input and CSS classes, and the row's badge. A *position* is a column's index in the sheet, and
 an *address* names a cell as Excel does: "C7", or "2019年!C7" in a file with several sheets.
+
+A row's ``doubts`` mark the cells that an open question is about, and ``problems`` its errors.
+``inherited`` cells take their text from an earlier row, and ``spans`` are the [first, last]
+positions of merged cells. The result "unread" is a line that is no record, such as a total.
+
+An ASKED row is refused until a question is answered, a DOUBTED one is valid but may be left out,
+and a WRONG one has an error that no answer resolves. ``name_error`` needs a WRONG row.
 """
 
 import re

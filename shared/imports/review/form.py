@@ -78,6 +78,7 @@ def _read_answers(sent: MultiDict[str, str], review: Review) -> Iterator[Mapping
         if card.kind == "options":
             yield from _read_option(sent, card)
         elif decided := _read_ticks(sent, card):
+            # ``implied`` ticks are a column's ordinary values, which any answer accepts.
             for number, is_on in (dict.fromkeys(card.implied, True) | decided).items():
                 tick = card.question["ticks"][number]
                 yield tick["on"] if is_on else tick["off"]
@@ -121,7 +122,12 @@ class _Reader:
         self.removed: list[Path] = []
 
     def _read(self, name: str, shown: str, path: Path, *, blank_removes: bool = True) -> bool:
-        """Record a field's value if it has changed, and return whether it has."""
+        """Record a field's value if it has changed, and return whether it has.
+
+        ``name`` is the form field, ``shown`` its value when the page was drawn, and ``path`` the
+        choice. Emptying it removes the choice, unless ``blank_removes`` is False: then "" is the
+        choice, as for an emptied cell or an unused column.
+        """
         value = self._sent.get(name, shown).strip()
         if value.split() == shown.split():
             return False
@@ -137,6 +143,11 @@ class _Reader:
         self.removed += [choice["path"] for choice in choices if choice["zh"] in texts]
 
     def read_filters(self, table: SheetTable, filters: Mapping[str, Sequence[FilterValue]]) -> None:
+        """Read which values of a column keep their rows.
+
+        For column 2, ``filter_2`` says that its filter was shown, ``keep_2_0`` ticks its first
+        value, and ``only_2`` gives the index of the one value to keep.
+        """
         for column in (column for column in table["columns"] if column["name"] in filters):
             index = column["index"]
             if f"filter_{index}" not in self._sent:

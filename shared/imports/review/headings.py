@@ -67,6 +67,8 @@ def list_headings(
         likely = list_meanings(_rank_meanings(column, texts, fields.values(), used))
         others = [item for item in list_meanings(fields.values()) if item not in likely]
         if name in proposed and (field := fields.get(column["field"] or proposed[name])):
+            # Relabel the selected option as "Phone?". Its value stays, so that submitting the form
+            # does not answer the question.
             asking = (column["field"], t(f"{field.zh}？", f"{field.en}?"))
             likely = [
                 asking if value == column["field"] else (value, text) for value, text in likely
@@ -102,6 +104,8 @@ def _rank_meanings(
         likeness = max(sum(pair in word for pair in pairs) / len(word) for word in words)
         has_option = any(map(texts.intersection, field.choices.values()))
         is_missing = field.required and used.isdisjoint((field.name, *field.unless))
+        # The other terms normally stay below 3, so the present field leads. The score only orders
+        # the drop-down, and never assigns a field.
         return 3 * (field.name == column["field"]) + has_option + likeness + is_missing / 2
 
     return [field for field in nlargest(_MAX_LIKELY, fields, score) if score(field) > _MIN_SCORE]

@@ -41,7 +41,11 @@ def label_key(path: Sequence[str], value: str) -> str:
 
 
 def label_answers(questions: Sequence[OpenQuestion], added: Choices) -> Labels:
-    """Word the added choices that answer a question, whose values may be mere ids."""
+    """Word the added choices that answer a question, whose values may be mere ids.
+
+    Labels come from checkboxes (``ticks``), typed answers and picked options. If they share a key,
+    the last of these wins. An option counts as picked only if all its choices were added.
+    """
     chosen = {label_key(path, value) for path, value in added.items()}
     typed = {tuple(question["typed"]): question for question in questions}
     ticked = {
@@ -156,6 +160,8 @@ def _word(path: Sequence[str], value: str, columns: Mapping[str, Column], langua
     if part == "rows":
         return (f"第 {key} 行：", f"Row {key}: ")[language] + _WORDS[value][language]
     if part == "confirmed":
+        # The key is a caption and its field, as in "(title) year", or else a heading whose field is
+        # the value. The prefix UNUSUAL confirms values that do not fit. "" means declined.
         caption, _, stated = key.rpartition(" ")
         key, name = (caption, stated) if caption in CAPTIONS else (key.removeprefix(UNUSUAL), value)
         verdict = ("已确认：", "Confirmed: ") if value else ("不采用：", "Declined: ")

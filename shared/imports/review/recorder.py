@@ -36,7 +36,7 @@ _MAX_NAMES = 6
 _DOUBT = "doubt"
 _UPDATE = "update"
 _PRECEDENCE = ("refused", "new", "repeated", "skipped", "unchecked", "unread")
-"""A line that names several people shows the first of their results."""
+"""A line that names several people shows whichever of their results is earliest in this list."""
 _Page = tuple[int, int]
 
 
@@ -83,6 +83,8 @@ class ReviewRecorder:
         """Note that an open question is about some cells of a row."""
         positions = [row.field_map.headings[heading].position for heading in headings]
         table, page = self._note(row, [_DOUBT, Doubt(subject=subject, positions=positions), ()])
+        # ``subject`` identifies the question, and its concern sums up the rows that it is about.
+        # Several doubts in succession about one row count once.
         if self._last_doubted.get(subject) == row.key:
             return
         self._last_doubted[subject] = row.key
@@ -120,6 +122,7 @@ class ReviewRecorder:
     def _name_of(self, row: Row) -> str:
         """Return whom or what a row is about, or "" if it has only its number."""
         zh, en = name_row(row, self._columns)
+        # A name is the same in both languages, whereas the fallback, "row 7", is translated.
         return zh if zh == en else ""
 
     def _compress(self) -> None:

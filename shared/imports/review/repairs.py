@@ -73,7 +73,10 @@ class Review:
 
     @cached_property
     def statuses(self) -> list[str]:
-        """The statuses of each table's lines. A review that 0.5 stored has only the lines."""
+        """The statuses of each table's lines. A review that 0.5 stored has only the lines.
+
+        Each table has one text, with a letter for each line.
+        """
         if stored := self._read(STATUSES):
             return cast(list[str], stored)
         statuses = []
@@ -188,6 +191,7 @@ class Review:
         tables = [t for t in self.overview["tables"] if not t["problem"]] if self.overview else []
         used = {column["name"] for item in tables for column in item["columns"] if column["field"]}
         ticks = (tick for question in table.proposals for tick in question.ticks if tick.is_on)
+        # Accept the proposals to keep rows by a column that this import has already read.
         settled = Choices.combine(tick.on for tick in ticks if used.intersection(tick.on.counted))
         shared = ("organisation_id", "organisation_path", "dry_run", "preview", "confirms_names")
         key = {"name": to.name, "follows": job["_id"]}
@@ -195,11 +199,14 @@ class Review:
         facts |= {"same_file_jobs": [job["_id"]], "earlier_by": jobs.submitters(job)}
         upload = jobs.Upload(file, add_choices(mapping, settled))
         sequel = jobs.build_job(to, upload, table, facts, self.now)
+        # Nothing has been checked yet. "done" keeps workers away, and ``unmapped`` prevents a
+        # confirmation. Opening the page queues the check, because the job has no review.
         sequel.update(state="done", unmapped=True, kept_until=self.now + jobs.PREVIEW_LIFETIME)
         self.database[jobs.COLLECTION].update_one(key, {"$setOnInsert": sequel}, upsert=True)
 
     def _replace(self, job: Document, upload: jobs.Upload, by: str) -> Document:
         """Move the file to a preview with a new id, so that nobody confirms unseen results."""
+        # These results belong to the old preview. ``build_job`` resets the id, state and counts.
         own_fields = ("unmapped", "kept_until", "summary", "review", "edits", "outdated")
         facts = {name: value for name, value in job.items() if name not in own_fields}
         facts |= {"by": by, "earlier_by": [*dict.fromkeys([*job.get("earlier_by", ()), job["by"]])]}

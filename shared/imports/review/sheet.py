@@ -60,14 +60,18 @@ class SheetDescriber:
             "captions": [caption for caption in self._captions() if caption["text"]],
             "head": [*titles, *(self._line(line, "header") for line in layout.header)],
             "lines": len(layout.below),
-            "refused": 0,
+            "refused": 0,  # the recorder counts these once the rows are checked
             "problem": error_text(layout.problem) if layout.problem else None,
             "is_skipped": SKIP in (sheets.get(layout.sheet_name), sheets.get(layout.key)),
             "is_mapped": layout.is_mapped,
         }
 
     def row(self, line: Line, row: Row | None) -> SheetRow:
-        """Describe a line under the header, before its row is checked."""
+        """Describe a line under the header, before its row is checked.
+
+        "unread" marks a line that is no record, such as a total. ``row.origins`` maps a heading to
+        the earlier row that supplied its text, through a merged cell, a ditto or a blank.
+        """
         layout = self._layout
         reason = layout.skipped.get(line.number)
         described = self._line(line, "unread" if reason else "unchecked")
@@ -89,6 +93,7 @@ class SheetDescriber:
         return described
 
     def _mask(self, text: str, position: int) -> str:
+        """Mask a cell. In an unused column, phones are masked too, as they may be anybody's."""
         if position not in self._used:
             return mask_numbers(text)
         return mask_secret(text) if position in self._secret else mask_ids(text)

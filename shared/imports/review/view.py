@@ -4,6 +4,11 @@ The page has a tab for each table, *chips* that filter its rows by status, and t
 A side panel shows one *card*, a decision to take (cards.py), and the *bar* has the import button.
 *Choices* are the corrections made so far. A *query* is the query string of a link to another view
 of the same review, such as "table=0&page=1&show=wrong".
+
+In a ``Position``, ``show`` is the row filter, ``edit`` the number of the row being edited, ``ask``
+the index of the card, and ``each`` whether grouped questions are asked one by one. Rows refer to
+cards by their ``subjects``. ``review.statuses`` has a text for each table, with a letter for each
+line.
 """
 
 from collections.abc import Iterator, Sequence
@@ -102,6 +107,7 @@ class ReviewView:
         titles = (row["cells"] for row in self.table["head"] if row["result"] == "title")
         title = next((text for cells in titles for text in cells if text), "")
         total = job["total"] + job.get("skipped_by_choice", 0)
+        # Say "12 people" only if nobody can be counted twice, and otherwise "12 rows".
         are_distinct = self.lists_people and not (job["repeated"] or count_listed_again(job))
         count = word_count(total, lists_people=are_distinct) if total else ""
         return " · ".join(filter(None, (job["file_name"], title[:60], count)))
@@ -126,6 +132,8 @@ class ReviewView:
     def tabs(self) -> Iterator[tuple[str, str, bool, int]]:
         """Yield each table's link, label, whether it is shown, and its rows needing attention."""
         for index, table in enumerate(self.overview["tables"]):
+            # While the file has open questions, an answer may still make an unreadable table
+            # usable.
             is_undecided = self.overview["problem"] and self.cards and not table["is_skipped"]
             is_left_out = bool(table["problem"]) and not is_undecided
             label = table["title"] + t("（不导入）", " (not imported)") * is_left_out

@@ -50,7 +50,11 @@ class RecordChange(TypedDict):
 
 
 class ChangeLog:
-    """The changes of one transaction of an import."""
+    """The changes of one transaction of an import.
+
+    Nothing is written until ``save``. ``kind`` selects the code that undoes a change. ``key``
+    defaults to the record's id, and tells apart several changes of one kind to the same record.
+    """
 
     def __init__(self, job: Document, database: Db, session: ClientSession) -> None:
         self._job = job
@@ -86,7 +90,8 @@ class ChangeLog:
         return cast(RecordChange | None, stored)
 
     def save(self) -> None:
-        if "undo_until" not in self._job:  # an earlier release wrote its first rows
+        if "undo_until" not in self._job:
+            # An earlier release began this import without a log, so it cannot be undone.
             return
         if self._inserts:
             self._rows.insert_many(

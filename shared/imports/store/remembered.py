@@ -58,11 +58,13 @@ def remember(database: Db, importer: Importer, key: str, choices: Choices, now: 
         for column in filter(_names_no_person, importer.columns)
         if (kept := _without_ids(choices.values.get(column.name, {})))
     }
+    # "counted" keeps or skips rows by a column's value. Recalled values are digests already.
     counted = {
         name: {text if _DIGEST.fullmatch(text) else digest(text): use for text, use in part.items()}
         for name, part in choices.counted.items()
         if mask_ids(name) == name
     }
+    # A declined guess ("") and the acceptance of ill-fitting values (UNUSUAL) hold for one file.
     confirmed = {
         key: v for key, v in choices.confirmed.items() if v and not key.startswith(UNUSUAL)
     }
@@ -80,6 +82,7 @@ def forget(database: Db, key: str) -> None:
 
 
 def _names_no_person(column: Column) -> bool:
+    """Check that a field holds categories or groups, whose replacements are safe to store."""
     is_category = column.has_options or column.suggestions or column.holds_list
     return not (column.secret or column.identifies) and (
         bool(is_category) or column.name in _NAMES_OF_GROUPS

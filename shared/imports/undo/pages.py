@@ -2,6 +2,10 @@
 
 The preview divides the import's changes into those that would be reverted ("going") and those that
 must be kept ("staying"), such as a volunteer whom another service already refers to.
+
+``job["undo"]`` is the latest preview or undo. A preview's state goes from "checking" to
+"previewed", and an undo's from "undoing" to "done". ``awaited`` lists the replies that other
+services still owe. In a preview's counts, ``undone`` is what would be reverted.
 """
 
 from datetime import datetime

@@ -9,6 +9,11 @@ finish       count the outcomes
 A preview skips the two "again" steps. A *change* is a record that the import added or edited;
 shared/imports/store/changes.py defines it and its outcomes. A service *uses* a record if it refers
 to it, as a sign-up refers to an imported volunteer. A *reverser* undoes one kind of change.
+
+A change's outcome is "going" (a preview would revert it), "undone", "staying" (kept for its
+``reason``) or "gone" (already reverted by hand). A service's reply sets ``use`` on the changes that
+it needs, and is removed from the undo's ``awaited``. A removal that was announced to other services
+has a ``revision``. The state is "checking" during a preview, and "undoing" otherwise.
 """
 
 from collections.abc import Callable, Sequence
@@ -202,6 +207,7 @@ class _Turn:
                 check.ask(reverser.kind, {row["record_id"]: row.get("revision") for row in asked})
         undoing.events.extend(check.events)
         state: Document = {"check_id": check.id, "awaited": check.awaited, "asked_at": self._now}
+        # The next step is stored now, but ``_is_due`` holds it back while replies are awaited.
         state |= {"step": "judge_again" if is_again else "judge", "kind_index": 0, "cursor": ""}
         if not is_again:
             state["total"] = rows.count_documents(
@@ -277,6 +283,7 @@ def _decided(change: RecordChange) -> Document:
 
 
 def _count(undoing: Undoing) -> list[KindCount]:
+    """Count the outcomes by kind. A preview's "going" changes are counted as ``undone``."""
     decided = {"undo_id": undoing.job["undo"]["id"], "outcome": {"$ne": "gone"}}
     is_staying = {"$eq": ["$outcome", "staying"]}
     sums = {

@@ -91,6 +91,10 @@ def _place_picture(picture: Token, folder: str) -> None:
 def _rewrite_links(
     tokens: Sequence[Token], folder: str, edition: Edition, language: str
 ) -> Iterator[Token]:
+    """Point links at the guide's routes, and reduce those that are not served to their text.
+
+    For the latter, the opening token is dropped and ``closing`` replaces the closing one.
+    """
     closing = None
     for token in tokens:
         if token.type == "link_close" and closing:

@@ -12,10 +12,13 @@ CONTENTS = "README"
 
 _HOW_TO_FOLDER = "guide/how-to"
 _HEADING = re.compile(r"(#{1,6}) +(.+)")
+# A line such as "**English** · [中文](page.zh.md)".
 _LANGUAGE_SWITCH = re.compile(r"^(?:[*\[]+(?:English|中文)(?:\*\*|\]\(\S+\))(?: · )?)+$", re.M)
 _PICTURE = re.compile(r"!\[[^\]]*\]\([^)]*\)")
 _LINK = re.compile(r"\[([^\]]*)\]\([^)]*\)")
+# "- [Label](how-to/name.zh.md): summary". The groups are the fields of ``Entry``, in order.
 _ENTRY = re.compile(r"^- \[(.+?)\]\((?:how-to/)?([\w-]+)[.\w]+\)[:： ]*(.*)", re.M)
+# Emphasis and code marks, a table's rule, and a list's bullet or number.
 _MARKS = re.compile(r"[*`]|^[-|: ]+$|^ *(?:-|\d+\.) ")
 
 
@@ -25,7 +28,7 @@ class Section(NamedTuple):
     level: int
     heading: str
     anchor: str
-    line: int
+    line: int  # from 0, in the text of ``read_source``; the renderer places anchors by it
     text: str
 
 

@@ -3,6 +3,11 @@
 nginx collects the services' data and posts it here (shared/pages/gathering.py). A *measure* is a
 statistic such as hours or the fill rate. Each gets a headline figure, a monthly chart and a column
 in the table of *units*, which are the chosen organisation and its children.
+
+A comparison has the ``current`` and ``previous`` year's readings. A reading's ``value`` is None if
+there is no figure, and ``out_of`` is a rate's denominator. Totals run from 1 January to
+``last_day``. "retention" is the share of newcomers who return within 90 days. ``query`` has the
+page's ``organisation_id``, ``year`` and ``measure``, and the user's ``role``.
 """
 
 from collections.abc import Mapping, Sequence
@@ -64,7 +69,7 @@ class UnitBars(NamedTuple):
 
     title: str
     chips: list[tuple[str, str, bool]]
-    rows: list[tuple[str, float, str]]
+    rows: list[tuple[str, float, str]]  # the unit's name, its value, and the value as text
 
 
 def pages() -> Pages:
@@ -132,6 +137,7 @@ def _records_url(measure: Measure, query: Mapping[str, str]) -> str:
     """Return the list behind a headline figure that the user may open, if there is one."""
     year = query["year"]
     place = {"organisation_id": query["organisation_id"]}
+    # The figures page lists attendance ("presence"), and sums minutes or counts distinct people.
     if aggregate := {"hours": "sum:minutes", "volunteers": "different:who"}.get(measure["name"]):
         if query["role"] != "coordinator":
             return "/office/reports?" + urlencode({**place, "year": year})

@@ -3,6 +3,10 @@
 A *template* is a spreadsheet, such as another platform's upload form, that Kindhours is to fill.
 Its *body* is the rows to fill, and its *foot* the total, signatures and notes below them.
 *Examples* are body rows that already have content. They may name real people, so they are removed.
+
+Rows are numbered from 1 and column positions from 0. ``sheet.formulas()`` yields (row, position,
+XML node). In the XML, "f" is a formula, its "t" the type and "si" the id of a shared one. A cell's
+"s" is its style, with "0" for the default.
 """
 
 import csv
@@ -166,6 +170,7 @@ def _blank_workbook(name: str, book: Book, vocabulary: Vocabulary, hints: Hints)
             removed += len(own.example_rows)
         if is_target:
             _prepare_body(sheet, table)
+            # If the template's total leaves out an example's row, begin filling below that row.
             skip_uncounted_rows(book, sheet, table)
     remove_traces(book)
     return Blank("xlsx", book.to_bytes(), _masked(table.layout), removed, book.size)
@@ -271,5 +276,6 @@ def _prepare_body(sheet: Worksheet, table: Table) -> None:
         for number in examples:
             for position, style in styles[empty[0]].items():
                 sheet.cell(number, position).attributes["s"] = style
+    # Unformatted rows above a note are spacing. Count them as foot, so that they move down with it.
     if layout["foot_row"] and styled and layout["foot_row"] != layout["total_row"]:
         layout["foot_row"] = max(*styled, *examples, layout["first_row"]) + 1

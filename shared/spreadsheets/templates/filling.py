@@ -28,7 +28,12 @@ _BEFORE_CALCULATION = ("sheets", "functionGroups", "externalReferences", "define
 
 @giving_way()
 def fill(extension: str, content: bytes, layout: Layout, rows: Sequence[Row], totals: Row) -> bytes:
-    """Return the filled file. ``totals`` go into the empty cells of a total row."""
+    """Return the filled file. ``totals`` go into the empty cells of a total row.
+
+    The layout's rows are numbered from 1 as in the blank, and ``growth.move_row`` gives their
+    numbers after the foot has moved. A CSV blank has no body, so its rows are inserted.
+    ``giving_way`` lets other threads run more often meanwhile.
+    """
     if extension == "csv":
         return _fill_csv(CsvFile(content), layout, rows, totals)
     book = Book(content)

@@ -262,6 +262,12 @@ def _is_total(cells: Cells) -> bool:
 def _find_foot(
     sheet: SheetText, rows: Mapping[int, Cells], first_row: int, personal: Set[int]
 ) -> int | None:
+    """Return the first row with a total, a signature or a long note, if any.
+
+    ``personal`` are the columns that identify a person. A long lone text there is a name unless it
+    has punctuation. The difference matters: the body is erased, but the foot is stored.
+    """
+
     def is_foot(cells: Cells) -> bool:
         text = cells[min(cells)]
         if _is_contact(text) or _EXAMPLE_MARK.match(text):
@@ -290,7 +296,11 @@ def _check_merges(
     foot_row: int | None,
     rows: Mapping[int, Cells],
 ) -> int | None:
-    """Refuse merged cells that would hide a value. Below the last example they begin the foot."""
+    """Refuse merged cells that would hide a value. Below the last example they begin the foot.
+
+    Return the foot's first row, which may thus move up. A merge within one row that covers no other
+    column's start is allowed, as under a heading of the same width.
+    """
     for merge in sorted(sheet.merges):
         is_in_body = merge.bottom >= first_row and (not foot_row or merge.top < foot_row)
         if not is_in_body or merge.left > span[-1] or merge.right < span[0]:

@@ -12,6 +12,8 @@ from shared.spreadsheets.columns import column_index, column_name
 from shared.spreadsheets.sheets import Merge
 
 LAST_ROW = 1_048_576
+# The groups are the column's $, its letters, the row's $ and its number. They count from 1 in a
+# match, but from 0 in the tuples of ``findall``.
 _CELL = re.compile(r"(\$?)([A-Z]{1,3})(\$?)(\d{1,7})")
 _PLAIN_CELL = r"\$?[A-Z]{1,3}\$?\d{1,7}"
 _TOKEN = re.compile(
@@ -86,6 +88,7 @@ class Growth:
             area = parse_area(text)
             if area is None or (sheet or own_sheet).casefold() != self.sheet.casefold():
                 return text
+            # Fixed means that every row number has a $, as in D$4:D$13.
             is_fixed = all(cell[2] for cell in _CELL.findall(text))
             moved = self.move(area, stretches=":" in text and (is_fixed or not is_per_row))
             rows = iter((moved.top, moved.bottom))

@@ -4,6 +4,8 @@ The rows to fill (the *body*) of an uploaded template may still name real people
 cells is not enough: other files of the XLSX archive (*parts*) keep shared strings, comments and a
 thumbnail. In the XML, "c" is a cell, "f" its formula, "v" its value, "si" a shared string, "is" an
 inline one and "t" a run of text. A cell with t="s" holds the index of a shared string.
+
+``clear_cell`` removes a value, but keeps the cell's style and formula.
 """
 
 import re
@@ -50,6 +52,7 @@ def clear_body(book: Book, sheet: Worksheet, table: Table) -> None:
     span = table_span(layout)
     body = range(layout["first_row"], layout["foot_row"] or LAST_ROW + 1)
     examples = set(table.example_rows)
+    # A cell beside the table that spans several rows is the template's own note, and stays.
     notes = {(merge.top, merge.left) for merge in sheet.merges if merge.bottom > merge.top}
     for number, cells in sheet.cells.items():
         for position, cell in cells.items():
@@ -76,6 +79,7 @@ def _clear_attachments(book: Book, sheet: Worksheet, rows: set[int]) -> None:
     if links := sheet.root.child("hyperlinks"):
         ids = {link.local_attribute("id") for link in links.children if is_in_rows(link)}
         links.drop(is_in_rows)
+        # A link's target is stored apart, by id. Keep it if a remaining link shares it.
         ids -= {link.local_attribute("id") for link in links.children}
         book.relationships(sheet.path).drop(lambda link: link.attributes["Id"] in ids)
         sheet.root.drop(lambda node: node is links and not links.children)

@@ -2,6 +2,10 @@
 
 A date becomes Excel's day number in a cell with a date format, and text in any other. A number
 becomes text in a cell with a date, time or Text format.
+
+In the XML, a cell's "s" is an index into the styles ("cellXfs"), each of which names a number
+format. "v" is the value, which with t="s" is the index of a shared string ("si"). "is" is an inline
+string.
 """
 
 import re
@@ -20,6 +24,7 @@ _TEXT_FORMAT = 49  # Excel's built-in format Text, whose code is "@"
 _MAX_CELL_LENGTH = 32_767
 _EPOCH = datetime(1899, 12, 30)  # noqa: DTZ001  a workbook has no time zone
 _DAYS_TO_1904 = 1462
+# The parts of a format whose letters are no date codes, such as "days" or [Red]. [h] is kept.
 _LITERAL = re.compile(r'"[^"]*"|\\.|\[(?![hms]+\])[^\]]*\]|general|g/通用格式', re.I)
 # Excel reads _x0041_ as "A", so such an underscore is itself escaped, as _x005F_.
 _ESCAPE = re.compile(r"_(?=x[0-9A-Fa-f]{4}_)")
