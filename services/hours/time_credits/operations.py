@@ -4,6 +4,11 @@ All writes to the time-credit ledger go through ``post_time_credits``.
 
 A *journal* is one entry in it, whose lines each name a wallet in ``purse``. To *carry* a balance is
 to import it from an earlier time bank.
+
+A journal's id is derived from its cause, as in "earn:<hours entry id>", so posting it again does
+nothing. A wallet's id is "<kind>:<owner id>", and its ``minutes`` are its balance. A *pool* is an
+organisation's wallet for donations. ``store.copies`` has the replicas of people and teams, and
+``book`` gives the rules in force for an organisation on a day. A cap or expiry of 0 means none.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -92,6 +97,7 @@ def post_time_credits(
     # A merged duplicate's wallet passes every change on to the remaining profile's.
     fresh += forwarding_journals(fresh, wallets)
     deltas = validated_deltas(fresh, wallets)
+    # A block links this batch into the ledger's hash chain, and holds its events.
     block = store.time_credit_journals.append(fresh, wallets, events, at, session)
     store.wallets.add(deltas, block, session)
     return fresh
@@ -118,6 +124,8 @@ def earning_journals(
         if not minutes or f"earn:{credit['_id']}" in earned_ids:
             continue
         name = volunteer_wallet(credit["volunteer_id"])
+        # The volunteer's own organisation sets the cap and receives the excess. If she has not been
+        # replicated, the hours entry's organisation does.
         home = people.get(credit["volunteer_id"]) or credit
         cap = book.rules_for(home["organisation_path"], today).cap_minutes
         over = minutes_over_cap(balances.get(name, 0), minutes, cap)
@@ -145,11 +153,14 @@ def post_balances(
     events: Sequence[Event], context: Context, session: ClientSession, at: datetime
 ) -> None:
     """Carry the balances of approved imports, and take back those of reversed ones."""
+    # ``bank`` has the minutes deposited and spent in the earlier time bank, if there was one.
     decisions = [event["data"] for event in events if event["data"].get("bank")]
     if not decisions:
         return
     store = context.store
     people = {decision["volunteer_id"] for decision in decisions}
+    # A chain is one volunteer's carry in one import, with its later reversals. ``lasts`` has the
+    # latest journal of each.
     lasts = last_carries(store.time_credit_journals.carried_for(people, session))
     journals: list[TimeCreditJournal] = []
     for decision in decisions:
@@ -174,8 +185,10 @@ def follow_merged_balances(
     lasts = last_carries(store.time_credit_journals.carried_for(profile_ids, session)).values()
     if not lasts:
         return
+    # A balance is also withheld if a merge shows that its owner approved the import herself.
     approvers = {last["carried"]["approved_by"] for last in lasts}
     people = store.copies.people(profile_ids | approvers, session)
+    # The last id in ``merge_chain`` is the profile that remains after all merges.
     holders = {
         key: person["merge_chain"][-1]
         for key, person in people.items()
@@ -199,6 +212,7 @@ def expire_minutes(*, context: Context) -> int:
         return 0
     now = context.clock()
     expired_count = 0
+    # This cursor sorts before all volunteers' wallets, and limits the scan to that kind.
     after = volunteer_wallet("")
     while batch := context.store.wallets.list_funded_ids(after, _BATCH_SIZE):
         expired_count += context.store.transaction(partial(_expire, batch, context, now))
@@ -239,6 +253,8 @@ def _expiry_journals(
         wallet = wallets.get(name, {})
         if wallet.get("frozen"):
             continue
+        # Spending and reversals of any date use up the income from before the cutoff. Of 100 old
+        # minutes, 30 spent and 10 reversed leave 60 to expire.
         before, reversed_minutes = income.get(name, (0, 0))
         minutes = minutes_to_expire(before, wallet.get("spent", 0) + reversed_minutes)
         minutes = min(minutes, wallet.get("minutes", 0))
@@ -293,6 +309,8 @@ def donate_for_team(
     """
     team = _get_active_team(team_id, context.store)
     if not by.holds(*team["leader_ids"]):
+        # ``holds`` also fails if the session is too weak, as without a password sign-in. In that
+        # case, raise the error that tells the caller what to do.
         by.require_powers()
         raise NotTheLeader
     lines = {team_wallet(team_id): -minutes, pool_wallet(team["organisation_id"]): minutes}

@@ -30,7 +30,7 @@ from shared.web import allow, current
 from shared.web.problems import language
 
 HREF = "/hours/currency"
-# Enough for normal use, too low to enumerate volunteer numbers.
+# 30 look-ups in 600 seconds: enough for normal use, too few to enumerate volunteer numbers.
 RECIPIENT_LOOKUP_LIMIT = RateLimit("receiver", 30, 600, TooManyReceivers)
 SendGift = Callable[[dict[str, Any]], Any]
 FindRecipient = Callable[[dict[str, Any]], Receiver]
@@ -146,6 +146,10 @@ def _confirm_or_send(
     """Show the confirmation page for a submitted gift, or send the gift once confirmed.
 
     Returns None if the form should be displayed instead.
+
+    Both steps post to the same URL; the confirmation adds the field "sure". ``give`` and
+    ``find_recipient`` receive the values that ``schema`` loads. ``form.attempt`` stores a return
+    value in ``form.result``, or puts a refusal on the form and returns False.
     """
     if not form.sent:
         return None

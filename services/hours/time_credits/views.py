@@ -41,6 +41,7 @@ from shared.storage.mongo import Document
 
 _SUMS = ("minutes", "earned", "received", "spent")
 
+# "cap" is the automatic donation of the part of an earning that exceeds the wallet's limit.
 _EARNING_KINDS = ("earn", "earn_reversal", "cap")
 
 _MASK = "＊＊"
@@ -51,7 +52,10 @@ def read_wallet(volunteer_id: str, today: date, *, store: Store) -> dict[str, An
 
     ``minutes`` = earned + received - spent, and is negative if spent earnings were reversed.
     ``frozen`` is the reason for a freeze, or None. ``cap_minutes`` is None if there is no cap.
+
+    ``redeem_from`` is the total service, in minutes, needed before rewards can be redeemed.
     """
+    # A volunteer who has not been replicated yet still sees her wallet, without any teams.
     person = store.copies.person(volunteer_id) or {"organisation_path": "/", "team_ids": []}
     rules = store.rules.book().rules_for(person["organisation_path"], today)
     return {
@@ -186,6 +190,11 @@ def _explanation_details(
     names: Mapping[str, str],
     zone: tzinfo,
 ) -> dict[str, str]:
+    """Return the placeholder values for a journal's description.
+
+    ``services`` has hours entries by id, and ``names`` has owners' names by wallet id. Only
+    imported hours have a ``source``, and that key selects the wording for imports.
+    """
     details = {}
     service = services.get(journal["refers"] or "")
     if service and (source := service.get("source")):

@@ -1,6 +1,11 @@
 """A year's plans, work reports and registers as archive items.
 
 This module is in the API layer because the registers that it reads are defined there.
+
+An ``Entry`` is one item, whose content ``load`` builds later. Its ``key`` must never change,
+because its file number depends on it. ``series`` is its section of the archive, and a ``day`` such
+as "20260000" stands for the whole year. A ``Notice`` is a warning for the person who exports. The
+archive itself is always in Chinese.
 """
 
 from collections.abc import Iterator
@@ -41,6 +46,7 @@ def list_papers(scope: Scope, context: Context) -> Iterator[Entry | Notice]:
     registers = [*_registers(home, scope, context), *archive_entries(scope, context)]
     yield from registers
     for organisation in store.copies.within_year([home["path"]], year):
+        # A plan of several years is archived in its first year only.
         spans = [Span(year), *store.plans.long_spans(organisation["_id"])]
         plans = [Plan(organisation, span, scope.by, context) for span in spans if span.year == year]
         has_plan = False
@@ -54,6 +60,8 @@ def list_papers(scope: Scope, context: Context) -> Iterator[Entry | Notice]:
                 day=f"{year}0000",
                 load=partial(_plan, plan),
             )
+        # Submitted (``sent``) reports are always archived. The selected organisation also gets its
+        # annual draft, if it has a plan or registers. A ``half`` of None is the whole year.
         needs_report = organisation["_id"] == home["_id"] and (has_plan or registers)
         for half in (None, 1, 2):
             report = Report(organisation, year, half, scope.by, context)
@@ -88,6 +96,7 @@ def _registers(home: Document, scope: Scope, context: Context) -> Iterator[Entry
         rows.sort(key=lambda row: row.get("day", ""))
         table = Table(
             "",
+            # A heading is a (Chinese, English) pair.
             [column.heading(export=True)[0] for column in columns],
             [
                 [index, *(row.get(column.name) for column in register.columns)]
@@ -106,6 +115,11 @@ def _registers(home: Document, scope: Scope, context: Context) -> Iterator[Entry
 
 
 def _plan(plan: Plan) -> Content:
+    """Build a plan's text, followed by the table of its items.
+
+    ``plan.rows`` pairs each item with the progress of its targets. There, ``target`` is the
+    indicator, ``wanted`` the planned amount and ``reached`` the actual one.
+    """
     names = Names(TASKS, [item for item, _ in plan.rows], plan.context)
     fields = [field for field in TASKS.fields if field.name in _PLAN_FIELDS]
     rows = [

@@ -5,6 +5,10 @@ Only the cases that the person who started the export may read are included.
 Each case becomes an ``Entry`` in a *series*, which is a section of the archive such as "awards". An
 ordinary case's content is loaded later, through ``load``. A confidential case is listed only by its
 type, number and year of closing.
+
+An entry's ``key`` must never change, because its file number depends on it. ``restricted`` means
+that not every coordinator may know of the case, so its absence from an export is never reported. A
+``day`` such as "20260000" gives only the year. ``label()[0]`` is a type's Chinese name.
 """
 
 from collections.abc import Iterator, Sequence
@@ -49,7 +53,9 @@ def list_cases(scope: Scope, context: Context) -> Iterator[Entry]:
     for case_type, series, states in _ARCHIVED:
         where = {"organisation_id": {"$in": [*names]}, "status": {"$in": states}}
         for case in CaseRepository(case_type, context).iterate(where, by=scope.by):
+            # Skip a case of which the caller may see only the metadata.
             if case.has_content:
+                # A nomination has no title, so the honour and the nominee name it.
                 subject = case.get("title") or f"{case['honour']} {case['name']}"
                 yield Entry(
                     key=f"{case_type.name}/{case['_id']}",
@@ -74,6 +80,7 @@ def _confidential_entries(
 ) -> Iterator[Entry]:
     """List closed cases by kind and number, except those locked for destruction."""
     final = [state for state in case_type.states if case_type.is_final(state)]
+    # Querying year by year yields the year of closing without reading the case's content.
     for year in range(scope.year, context.today.year + 1):
         where = {
             "organisation_id": {"$in": organisation_ids},
@@ -99,6 +106,7 @@ def _load_content(case_type: CaseType, case_id: str, by: Identity, context: Cont
     records = [case, *(entry.values for entry in history)]
     names = Names(case_type, records, context, [entry.by for entry in history])
     values = [(field, case.get(field.stored_name)) for field in case_type.fields]
+    # Add the custom fields that the organisation has defined for this form.
     values += case_type.form_settings(case["organisation_path"], context).values_of(case)
     # Cases closed under an earlier release have an outcome, but no history.
     closing = merged_inputs(case_type.summaries.get(case["status"], []))
@@ -109,6 +117,7 @@ def _load_content(case_type: CaseType, case_id: str, by: Identity, context: Cont
     steps = []
     for entry in history:
         fields = entry_fields(case_type, entry)
+        # ``details`` is complete by now. These values are added only to collect their files.
         values += [(field, entry.values.get(field.stored_name)) for field in fields]
         steps.append(
             (

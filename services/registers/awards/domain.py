@@ -5,6 +5,10 @@ Rules only admit or exclude a nominee. Nothing here scores or ranks.
 ``award`` is a round: one selection of winners for a title at a level, such as a county's
 三八红旗手. Its ``places`` are the most winners allowed, and ``official_share`` the percentage of
 places that senior officials may take. A *held* honour is one that the nominee already has.
+
+A round takes nominations from ``starts`` to ``nominate_by``. ``until`` is the day from which a
+winning family or group may win again. All are ISO dates. ``approval`` is the reference of the
+permit that an official commendation (表彰) needs.
 """
 
 import re
@@ -18,6 +22,7 @@ from shared.refusal import Conflict, Forbidden, Invalid, NotFound, Refusal
 from shared.time.births import age_range
 
 Record = Mapping[str, Any]
+# Lowest first: ``_is_prerequisite`` ranks levels by this order.
 LEVELS = {
     "village": ("村级", "Village"),
     "town": ("乡镇级", "Town"),
@@ -47,6 +52,7 @@ FAMILY_SUFFIX = "家庭"
 """A family is named after one of its members, as in 王小梅家庭."""
 # The parts of a title that comparisons ignore: 2024年度, 第五届, or a final 荣誉称号.
 _EDITION = re.compile(r"\d{4}(年度?)?|第\w{1,3}届|(荣誉)?称号$")
+# The words by which a title names each level, as alternatives of a regular expression.
 _LEVEL_WORDS = {
     "village": "村|社区",
     "town": "乡镇|乡|镇|街道",
@@ -318,6 +324,10 @@ def _has_title(honour: HeldHonour, title: str, level: str | None) -> bool:
     """Match a title in any year and with any prefix, as in "2024年度县三八红旗手".
 
     A prefix of the wanted ``title`` is ignored only if it names ``level`` or a place at that level.
+
+    At county level, the wanted 县级三八红旗手 matches a held 三八红旗手 or 青山县三八红旗手. The
+    last test removes the level's prefix from one title, and looks for the rest, after any spelling
+    of that prefix, at the end of the other. Callers compare the levels themselves.
     """
     held, wanted = (_EDITION.sub("", comparable(text)) for text in (honour.title, title))
     if held.endswith(wanted):
@@ -339,6 +349,7 @@ def _is_same_honour(honour: HeldHonour, award: Record) -> bool:
 
 
 def _is_prerequisite(honour: HeldHonour, award: Record) -> bool:
+    # None ranks lowest: an honour without a level suffices only if no level is required.
     ranks = [None, *LEVELS]
     is_high_enough = ranks.index(honour.level) >= ranks.index(award["prerequisite_level"])
     level = award["prerequisite_level"] or honour.level

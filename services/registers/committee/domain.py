@@ -4,6 +4,10 @@ A *term* (届) is a committee's time between two elections. A *member* record is
 in one term: a post, a place as delegate, or both. It stores her name as ``title``. A *duty* is an
 entry in her record of work (履职记录). *Fact rows* are what the statistics count; None in place of
 a row deletes it. Dates are ISO strings, so "9999" stands for no end.
+
+``since`` is a member's first day in office and ``until`` her first day out of it. ``joined_on`` is
+set only if she joined after the election. The steps that end an office or a term store their date
+in ``member["left"]["day"]`` and ``term["done"]["day"]``.
 """
 
 import re
@@ -165,6 +169,7 @@ class Seat(NamedTuple):
 def parse_seat(text: str, field: str = "post") -> Seat:
     """Read posts such as 兼职副主席、代表. Of several, the highest counts. Raises PostUnknown."""
     plain = text.translate(str.maketrans("（）", "()")).casefold()
+    # Keep spaces only between English words: 副 主 席 loses them, "committee member" does not.
     plain = re.sub(r"(?<![a-z])\s|\s(?![a-z])", "", plain)
     # 兼 joins two posts in 副主席兼代表, but means part-time in 兼职 and (兼).
     parts = re.split(r"[、,，;；/]|兼(?![职)])", plain)
@@ -190,6 +195,7 @@ def term_label(ordinal: int) -> Words:
 
 
 def roster_order(member: Record) -> tuple[int, int]:
+    """Sort by post, with mere delegates last, and then in the order of entry."""
     return [*POSTS, None].index(member["post"]), member["position"]
 
 
@@ -209,6 +215,7 @@ def period_of_office(member: Record, term: Record) -> tuple[str, str | None]:
     since = member["joined_on"] or term["starts"]
     ends = [(member.get("left") or {}).get("day"), member.get("died_on"), ended_on(term)]
     until = min(filter(None, ends), default=None)
+    # An end before the start gives an empty period, in which she never holds office.
     return since, until and max(since, until)
 
 
@@ -224,6 +231,7 @@ def holds_office(member: Record, first: str, last: str = "") -> bool:
 
 
 def can_keep_in_touch(member: Record) -> bool:
+    """Check that the member still serves, so that volunteers can be assigned as her contacts."""
     return bool(
         member["status"] == "open" and not member["until"] and member["title"] != ERASED_NAME
     )
@@ -269,5 +277,6 @@ def duty_rows(duty: Record) -> Lines:
 
 
 def _row(record: Record, what: str, kind: str, day: str) -> dict[str, Any]:
+    """Build a fact row. Statistics select by ``what`` and ``kind``, and by subtree of ``path``."""
     path = record["organisation_path"]
     return {"_id": record["_id"], "what": what, "kind": kind, "day": day, "path": path, "ids": []}

@@ -1,4 +1,8 @@
-"""Format the exact and approximate numbers (约数) used in reports."""
+"""Format the exact and approximate numbers (约数) used in reports.
+
+Only the unit 元 (yuan) is written by ``format_exact`` and ``format_approximate``. The caller
+appends any other.
+"""
 
 from math import floor, log10
 
@@ -9,7 +13,11 @@ _MIN_APPROXIMATE = 100
 
 
 def format_quantity(value: float, unit: str) -> str:
-    """Format a number with its Chinese unit, in 万元 where that loses no digit."""
+    """Format a number with its Chinese unit, in 万元 where that loses no digit.
+
+    万元 has two decimals, which hold only multiples of 100: 12,300 is 1.23万元, but 12,345 stays in
+    元.
+    """
     return format_exact(value, unit, "zh") if unit == "元" and not value % 100 else f"{value}{unit}"
 
 
@@ -33,6 +41,7 @@ def format_approximate(value: float, unit: str, language: str) -> str:
     """
     if value < _MIN_APPROXIMATE or unit == "%":
         return format_exact(value, unit, language)
+    # For 1,312, ``size`` is 1,000 and ``above``, the next round number, is 2,000.
     size = 10 ** floor(log10(value))
     above = (floor(value / size) + 1) * size
     money = ""
@@ -50,6 +59,7 @@ def format_approximate(value: float, unit: str, language: str) -> str:
         return format_exact(value, unit, language)
     if language == "en":
         return f"over {below:,}{money}"
+    # 多 ("more than") precedes 万 after whole tens, as in 70多万, and otherwise follows: 12万多.
     tens = below >= 10 * _WAN and below % (10 * _WAN) == 0
     return (f"{_format_decimal(below / _WAN)}多万" if tens else f"{_format_round(below)}多") + money
 

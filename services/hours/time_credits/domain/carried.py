@@ -7,6 +7,9 @@ of the profile that the import named, from which a merge passes them on.
 A *journal* is an entry in the time-credit ledger, and a *carry* is one that adds such a balance. To
 *withhold* a balance is to reverse it while a profile merge lasts. Reversing the import itself is
 marked ``is_final``, and nothing brings that balance back.
+
+A journal's ``lines`` each add minutes to the wallet named in ``purse``, and sum to zero. Its
+``carried["key"]`` is a fingerprint of the old account, the same for any profile and any file.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -49,6 +52,8 @@ def plan_decision(
     """Return the journals that an ``earlier_hours_decided`` event adds to its chain.
 
     A reversal that finds no carry to reverse writes one first, so that the chain records its end.
+
+    ``decision`` is the event's data, and ``last`` the chain's latest journal, if it has one.
     """
     journals = []
     if last is None:
@@ -57,6 +62,8 @@ def plan_decision(
     # Only the event of a reversed import has a reason.
     if decision["reason"] is None or last["carried"].get("is_final"):
         return journals
+    # A merge has withheld the balance. Restore it, so that the final reversal does not deduct it a
+    # second time.
     if last["kind"] == CARRY_REVERSAL:
         last = _invert(last, None, at)
         journals.append(last)
@@ -83,6 +90,8 @@ def plan_merge_moves(
         origin = journal["carried"]["volunteer_id"]
         return holder_of(origin) != origin, journal["_id"]
 
+    # Maps (remaining profile, account fingerprint) to the profile whose balance counts. The first
+    # one wins, so the sort puts the remaining profile before its duplicates.
     counted_for: dict[tuple[str, str], str] = {}
     for last in sorted(lasts, key=kept_profile_first):
         carried = last["carried"]
@@ -92,6 +101,8 @@ def plan_merge_moves(
         holder = holder_of(origin)
         is_own = holder_of(carried["approved_by"]) == holder and not carried["decided_alone"]
         counts = not is_own and counted_for.setdefault((holder, carried["key"]), origin) == origin
+        # A chain that ends in a carry counts at present. Add a journal only if that must change.
+        # MERGED and UNMERGED are the reasons that the wallet's statement shows.
         if counts != (last["kind"] == CARRY):
             yield _invert(last, UNMERGED if counts else MERGED, at)
 

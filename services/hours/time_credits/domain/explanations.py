@@ -3,6 +3,9 @@
 A *journal* moves time credits between wallets. The tables below are keyed by its kind and by
 whether this wallet gains: ("transfer", False) is the sender's text, and ("transfer", True) the
 recipient's. A *carry* imports the balance of an earlier time bank.
+
+Each of a journal's ``lines`` names a wallet in ``purse``. ``localise`` translates texts that the
+system itself stored, and leaves a user's text as it is.
 """
 
 from collections.abc import Mapping
@@ -144,6 +147,7 @@ def headline(
     known = _IMPORT_HEADLINES if "source" in details else _HEADLINES
     texts = known.get((journal["kind"], is_income)) or _FALLBACK_HEADLINES[is_income]
     title = localise(details.get("title", "—"), language)
+    # A dash stands for a name that the caller could not supply.
     return texts[language].format_map({"other": "—", **details, "title": title})
 
 
@@ -153,6 +157,7 @@ def _describe_change(
     minutes = wallet_change(journal, wallet)
     known = _IMPORT_TEXTS if "source" in details else _TEXTS
     texts = known.get((journal["kind"], minutes > 0)) or _FALLBACK_TEXTS[minutes > 0]
+    # Only the expiry text uses {month}. An expiry stores its cutoff month in ``refers``.
     return texts[language].format_map(
         {"day": "—", "other": "—", "month": journal["refers"], **details}
         | {"title": localise(details.get("title", "—"), language)}
@@ -161,6 +166,8 @@ def _describe_change(
 
 
 def _describe_carry(journal: TimeCreditJournal, wallet: str, language: str) -> str:
+    # A carry has at most two lines for the wallet: the deposits (positive) and the spending
+    # (negative) in the earlier time bank.
     own = [line["minutes"] for line in journal["lines"] if line["purse"] == wallet]
     texts = _CARRY_TEXT if journal["kind"] == CARRY else _CARRY_REVERSAL_TEXT
     return texts[language].format(

@@ -3,6 +3,13 @@
 A task is worded for the caller. For example, a coordinator who may approve a back-entry sees
 "Back-entry for 王芳 on 4 May" with a Review button. The coordinator who submitted it sees "Approve
 the back-entry: Story time" and "Waiting for a colleague", without the name or a button.
+
+A *back-entry* records hours after the event; a *batch* is a sheet of them. A correction is first
+checked by an organiser (CHECK) and then decided by a coordinator (DECIDE). LONG_DAY concerns the
+minutes above the daily limit, which are ``held`` until approved.
+
+In a ``Deadline``, ``record`` is the pending document and ``about`` its id. ``turn`` is the role
+that must act, and ``person_id`` the person in charge, if any.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -29,6 +36,7 @@ from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import is_alone
 
+# By kind of deadline: the queue that lists its task, and the start of the task's title.
 _KINDS = {
     CLOSE: (kinds.CLOSING, Bilingual("活动结项", "Close the activity")),
     APPROVE: (kinds.BACK_ENTRY, Bilingual("审核补录", "Approve the back-entry")),

@@ -65,6 +65,7 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
         title = t("节假日安排尚未录入", "The holiday schedule is missing")
         kind = kinds.CALENDAR
         listed.append(kind.task("", title, warning, href=kind.href, urgency="advice"))
+    # An office upgraded from 0.4 or earlier is asked once whether hours still need an ID number.
     if top_id := find_undecided_upgrade(by, context=context):
         listed.append(_identity_rule_task(top_id))
     return listed
@@ -161,10 +162,13 @@ def shorten_queues(
     """Limit each queue's share of ``chosen``, which is a selection of the ``loaded`` tasks.
 
     ``closings`` is the number of activities to close, if only the first of them were loaded.
+
+    Each queue keeps its ``limit`` most urgent tasks, followed by one line that counts the rest.
     """
     lines = []
     for kind in kinds.ALL_QUEUES:
         total = closings if kind is kinds.CLOSING else None
+        # If loading stopped at the limit, the queue may hold more tasks than are counted.
         is_capped = (total or sum(task.kind == kind.name for task in loaded)) >= MAX_PER_KIND
         own = (task for task in chosen if task.kind == kind.name)
         lines += kind.shorten(own, limit, total=total, is_capped=is_capped)
@@ -199,6 +203,11 @@ def _case_tasks(
     by: Identity,
     context: Context,
 ) -> Iterator[Task]:
+    """Yield a task for each case that is still in its first state, the oldest first.
+
+    ``title`` receives the case and the volunteer's name. ``actions=()`` removes a task's button,
+    whereas None gives it the default one.
+    """
     repository = CaseRepository(case_type, context)
     cases = repository.page(by=by, state=case_type.initial_state, limit=MAX_PER_KIND)["items"]
     people = context.store.copies.people({case["volunteer_id"] for case in cases}) if cases else {}
@@ -235,6 +244,7 @@ def _freeze_title(_: CaseView, name: str) -> str:
 def _rule_tasks(by: Identity, context: Context) -> Iterator[Task]:
     """Yield the rule changes to confirm. Each lapses when its first day begins."""
     for row in rules_to_confirm(by, MAX_PER_KIND, context=context):
+        # ``units`` maps organisation ids to names, and ``people`` maps ids to profiles.
         unit = row["units"].get(row["organisation_id"], "")
         start = on_day(row["from"])
         yield kinds.RULE_CHANGE.task(

@@ -52,6 +52,7 @@ _MEMORY = 2 * EMAIL.max_age
 
 DEFAULT_DAILY_LIMIT = 2
 MAX_DAILY_LIMIT = 1000
+# The provider's daily limit is counted in China's time, whatever the site's time zone.
 _PROVIDER_ZONE = timezone(timedelta(hours=8))
 # At most three an hour, which leaves two of the five that the provider allows by default.
 _SPACING = timedelta(minutes=21)
@@ -92,6 +93,7 @@ class Delivery:
 
     @property
     def ignores_preferences(self) -> bool:
+        # CODE_NOT_SENT tells a desk member that her reset code could not be sent by SMS.
         return self.is_alert or bool(self.code) or self.kind == CODE_NOT_SENT
 
 
@@ -184,7 +186,12 @@ class Alert(TypedDict):
 
 
 def apply_event(alerts: dict[str, Alert], event: Event) -> Alert | None:
-    """Update a person's alerts, keyed by case number. Return None for an outdated event."""
+    """Update a person's alerts, keyed by case number. Return None for an outdated event.
+
+    Edits ``alerts`` in place. A repeat inherits the outcomes so far; a new alert starts without
+    any, and so gets a first SMS. An ended alert stays for ``_MEMORY``, so that a late event cannot
+    reopen it.
+    """
     data = event["data"]
     alert = Alert(
         number=data["number"],
@@ -215,6 +222,7 @@ def _is_repeat(alert: Alert, known: Alert) -> bool:
 
 
 def is_open(alert: Alert) -> bool:
+    """Check that the last event was "danger_reported" or "alert_unanswered". Others end it."""
     return alert["kind"] in ALERT_KINDS
 
 

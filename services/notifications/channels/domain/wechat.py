@@ -40,6 +40,7 @@ TOPICS = {
 }
 """The only kinds that WeChat may carry. None may ever concern a case: families share phones."""
 
+# The WeChat field types to which the office may map each part. A "thing" is a short free text.
 FIELD_TYPES = {
     "activity": ("thing",),
     "time": ("time", "date", "thing", "character_string"),
@@ -77,6 +78,7 @@ def details_of(event: Event) -> Details | None:
     """Return the details to send, or None for an event that must stay out of WeChat."""
     kind = event["type"].split(".", 1)[1]
     data = event["data"]
+    # VISIT_ACTIVITY_ID marks the hours of confidential family visits.
     if kind not in TOPICS or data["activity_id"] == VISIT_ACTIVITY_ID:
         return None
     is_credit = kind == "hours_credited"
@@ -102,6 +104,7 @@ def fill_template(
     """Return the values by field name, each in the form that its type allows."""
     names = {part: templates.get(f"{topic.name}_{part}") for part in topic.parts}
     return {
+        # Without its digits, a field's name is its type: "time2" is a "time".
         name: _format(part, name.rstrip("0123456789"), details, language, zone)
         for part, name in names.items()
         if name
@@ -124,6 +127,7 @@ def _format(part: str, field_type: str, details: Details, language: str, zone: t
 
 def _shorten(text: str) -> str:
     """Fit text into a ``thing``, which takes no emoji or line break and cannot be empty."""
+    # The pattern matches four-byte characters, and the joiner and selector used within emoji.
     text = " ".join(re.sub("[\U00010000-\U0010ffff\u200d\ufe0f]", "", text).split()) or "-"
     return text if len(text) <= _THING_LENGTH else f"{text[: _THING_LENGTH - 1]}…"
 

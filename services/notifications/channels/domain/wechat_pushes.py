@@ -46,7 +46,11 @@ def result_key(account_id: str, open_id: str, message_id: str) -> str:
 def check_signature(
     query: Mapping[str, str], token: str, now: datetime, encrypted: str | None = None
 ) -> None:
-    """Check the request's signature and its time. Raises PushRejected."""
+    """Check the request's signature and its time. Raises PushRejected.
+
+    ``token`` is the secret shared with WeChat. ``encrypted`` is the ciphertext in safe mode, and
+    None in plain mode.
+    """
     timestamp = query.get("timestamp", "")
     signed = "".join(sorted((token, timestamp, query.get("nonce", ""), encrypted or "")))
     expected = hashlib.sha1(signed.encode()).hexdigest()  # noqa: S324 - WeChat prescribes it
@@ -88,6 +92,7 @@ def read_result(fields: Mapping[str, str], account_id: str) -> SendResult | None
         raise PushRejected("no readable message: is the mode the same in WeChat's console?")
     if (fields["MsgType"], fields.get("Event")) != ("event", "TEMPLATESENDJOBFINISH"):
         return None
+    # WeChat sends the result in the recipient's name, so FromUserName is the recipient.
     open_id, message_id, status = (
         fields.get(name, "") for name in ("FromUserName", "MsgID", "Status")
     )

@@ -2,6 +2,11 @@
 
 A channel is a way of sending notifications. Its stored record holds the non-secret settings under
 ``said``.
+
+That key is absent while the channel is off. GROUP is a WeCom group chat. It is compared by name,
+because a branch's own group is another ``Channel`` of the same name. ``is_retry`` is true if the
+record already holds this request's command id. ``require_live`` refuses to send from a restored
+backup until it is confirmed as the live installation.
 """
 
 from dataclasses import replace
@@ -89,9 +94,14 @@ def configure_channel(
 def _wechat_settings(
     before: Document, config: Document, stored: Secrets, entered: Secrets
 ) -> tuple[Document, Secrets]:
-    """Complete WeChat's settings. Without a ``push_mode``, the same account keeps its own."""
+    """Complete WeChat's settings. Without a ``push_mode``, the same account keeps its own.
+
+    ``push_mode`` says how WeChat reports delivery results: "off", "plain" or "safe" (encrypted).
+    """
     is_same = before.get("app_id") == config["app_id"]
     secrets = wechat_secrets(stored, entered["secret"], is_same_account=is_same)
+    # This key signs the tickets that identify a WeChat user to the volunteers service. It is ours,
+    # not WeChat's, so it stays when the account changes.
     secrets["ticket_key"] = stored.get("ticket_key") or new_private_key()
     mode = config.get("push_mode") or (is_same and before.get("push_mode")) or "off"
     token = entered.get("push_token", "")
@@ -162,6 +172,11 @@ def _test_templates(sms: Sms, notice: OutgoingMessage, language: str, only: str)
 
 
 def _send(config: ChannelConfig, message: OutgoingMessage) -> None:
+    """Send at once, and turn a failure into an error that the administrator can read.
+
+    ``ServerDown`` carries that error's class as ``user_error``. ``NotTaken`` is the general "not
+    accepted". For SMS, every temporary failure is a limit on the recipient's number.
+    """
     try:
         with create_sender(config).connect() as connection:
             connection.send(message)

@@ -15,6 +15,9 @@ Terms and checks used here:
 - ``is_trusted`` is false while the server's clock is in doubt. Nothing expires meanwhile.
 - ``restore_hold.is_held`` is true for a restored backup until it is confirmed as the live
   installation. Nothing is sent meanwhile.
+
+A delivery ends as "sent", "refused" (by the server, for good), "unwanted" (no address, opted out or
+left), "expired" (too old), "cancelled" (its alert ended) or "withheld" (no room).
 """
 
 from collections import defaultdict
@@ -99,6 +102,7 @@ class SendContext:
     @property
     def deliveries(self) -> Deliveries:
         """Return this channel's delivery queue."""
+        # A branch's own WeCom group is set up at run time, so ``queues`` does not list it.
         if self.channel.branch_id:
             return Deliveries(self.context.store.database, self.channel)
         return self.context.store.queues[self.channel.name]
@@ -233,6 +237,7 @@ def _process_delivery(
         send_context.deliveries.expire_stale_notices(now)
     elif person and person.closed:
         send_context.deliveries.finish(delivery, "unwanted", now)
+    # A fixed address is a group, or a person's previous address. Preferences do not apply.
     elif delivery.to:
         _send(delivery, delivery.to, language_of(person, preferences), connection, send_context)
     elif person is None or not _phone_is_known(delivery, send_context):
@@ -296,6 +301,8 @@ def _yield_to_alerts(delivery: Delivery, send_context: SendContext) -> bool:
     """Withhold or postpone a desk member's SMS if an alert may need its place. True if so."""
     store = send_context.context.store
     now = send_context.context.clock()
+    # Desk members are recognised by the kinds of message in their inbox. The limit is per number,
+    # so it also restricts anyone who shares a phone with one.
     if not store.inbox.has_any(store.phones.sharing_number(delivery.volunteer_id), DESK_KINDS):
         return False
     allowance = store.sms_allowance(delivery.volunteer_id, send_context.daily_limit, now)
@@ -381,6 +388,8 @@ class AlertSender:
         elif self.channel is SMS and self._is_repeat_without_room(delivery, alerts):
             self._queue.finish(delivery, "withheld", now)
         else:
+            # ``number`` is the case's, and ``started`` tells its alerts apart. The outcome is thus
+            # not recorded for a newer alert that begins while this one is being sent.
             keys = [AlertKey(number=row["number"], started=row["started"]) for row in alerts]
             self._attempt(delivery, keys)
 
@@ -388,6 +397,7 @@ class AlertSender:
         """Return the open alerts that a delivery stands for: none if release 0.3 queued it."""
         alerts = self.context.store.alerts.get(delivery.volunteer_id)
         if self.channel is SMS:
+            # An SMS names no case, so one covers all of the person's recent open alerts.
             return due_by_sms(alerts, now)
         alert = alerts.get(delivery.case_number or "")
         return [alert] if alert and is_open(alert) and not is_stale(delivery, now) else []
@@ -471,6 +481,7 @@ class AlertSender:
             for alert in still_open(change.alerts, alerts):
                 change.record_outcome(alert, self.channel.name, "sent", now)
             self._queue.finish(delivery, "sent", now, session=change.session)
+            # Only an SMS has a serial number, by which the carrier's report is matched later.
             if serial is not None:
                 submission = Submission(delivery.id, delivery.volunteer_id, to, serial, now, alerts)
                 store.sms_reports.expect(submission, change.session)

@@ -6,6 +6,10 @@ doubt.
 
 In the channel's stored record, ``said`` holds the settings and exists only while WeChat is on.
 ``account`` remains after it is turned off.
+
+A delivery that is not sent ends as "refused" if the recipient is the cause, "failed" if WeChat or
+the settings are, and "unwanted" if WeChat is not in use for it. PASSING_ERRORS (busy, or a rate
+limit) are retried first. Only FALLBACK_KINDS go on to SMS; credited hours do not.
 """
 
 from collections.abc import Sequence
@@ -77,6 +81,7 @@ def queue_for_wechat(
             message
             for message in allowed
             if message.volunteer_id in linked
+            # ``people`` maps each id to (person, preferences).
             and wants_wechat(people[message.volunteer_id][1])
             and template_of(TOPICS[message.kind], record["said"])
         ]
@@ -125,6 +130,7 @@ class WeChatSender:
                     store.wechat_deliveries.finish(delivery, state, now, result.status)
                 else:
                     self._hand_over(delivery, content, state, result.status)
+            # A result can arrive before ``_send`` has stored its key, so wait for a match.
             elif now < received_at + _MATCH_WINDOW or not is_trusted(store.database, now):
                 continue
             store.wechat_pushes.mark_handled(result)
@@ -154,10 +160,13 @@ class WeChatSender:
         elif not wants_wechat(preferences):
             self._hand_over(delivery, content, "unwanted")
         elif content.first_tried_at and now > content.first_tried_at + RETRY_WINDOW:
+            # WeChat detects a repeat for only ten minutes. A later try could deliver it twice.
             self._hand_over(delivery, content, "failed", "WeChat did not answer in time")
         elif not content.first_tried_at and (
             morning := quiet_until(delivery.kind, details, now, self.context.zone)
         ):
+            # Wait for the morning in steps. The queue takes a time too far ahead for a clock error,
+            # and would return the delivery at once.
             queue.defer(delivery, min(morning, now + LONGEST_WAIT))
         else:
             self._send(delivery, content, language_of(person, preferences))
@@ -179,6 +188,7 @@ class WeChatSender:
         now = self.context.clock()
         linked = store.wechat_links.open_ids([delivery.volunteer_id], account.id) if account else {}
         if not (account and client and linked and template_of(topic, account.templates)):
+            # WeChat is on but has no account if the key to its secrets is missing.
             is_unreadable = account is None and WECHAT in store.sending.channels()
             self._hand_over(delivery, content, "failed" if is_unreadable else "unwanted")
             return

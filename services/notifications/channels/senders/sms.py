@@ -4,6 +4,12 @@ Chinese carriers deliver only approved templates, identified by number. One temp
 message, one an alert, and one carries a reset code.
 https://cloud.tencent.com/document/api/382/55981
 https://cloud.tencent.com/document/api/382/55976
+
+The exception decides what the worker does. ``Refused`` ends this message, ``TemporaryFailure``
+(including ``TooSoon`` and ``DailyLimitReached``) retries it, and ``ServerDown`` also pauses other
+notices or codes. Its ``user_error`` is the explanation for an administrator. ``NoWayOut`` means
+that the outgoing proxy or an untrusted certificate stopped the request, and ``NotTaken`` is any
+other rejection.
 """
 
 import json
@@ -198,7 +204,10 @@ def _refuse_redirect(response: requests.Response, **_: object) -> None:
 
 
 def _classify_error(code: str) -> Exception:
-    """Map the provider's error code to an exception."""
+    """Map the provider's error code to an exception.
+
+    The exact codes come first, because the prefixes in ``_TEMPORARY_ERRORS`` match them too.
+    """
     if code in _PERMANENT_ERRORS:
         return Refused(code)
     if code == "LimitExceeded.PhoneNumberThirtySecondLimit":

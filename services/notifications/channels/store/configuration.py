@@ -5,7 +5,13 @@ _id              "email" | "sms" | "group" | "wechat"; "live" has only an outbox
 account          for WeChat, as in its event; kept while off, so volunteers' links stay valid
 said             non-secret values, named as in settings.py; absent when the channel is off
 cipher, version  the encrypted secrets and the version of their key
-revision, commands, outbox
+revision         counts the changes; a write fails if it is no longer the one that was read
+commands         the ids of the last eight commands, by which a retried request is recognised
+outbox           the events that have yet to be published
+
+A *group* is a WeCom group chat, and a *branch* an organisation directly below the top one.
+``CHANNELS`` lists the site's four channels, without the branches' groups. A ``before`` parameter is
+the record as ``get_record`` returned it.
 """
 
 import json
@@ -135,6 +141,7 @@ class ChannelSettings:
     ) -> None:
         """Save settings and secrets. Raises KeyMissing, or Changed on a concurrent edit."""
         encrypted = self._vault.encrypt(secrets, before["_id"])
+        # Email can always carry password reset codes. SMS needs an approved template for them.
         codes = before["_id"] == EMAIL.name or bool(config.get("code_template"))
         values = {"said": config, **encrypted}
         if before["_id"] == WECHAT.name:
@@ -179,6 +186,9 @@ def _wechat_account(before: Document, app_id: str, ticket_key: str) -> Document:
 
     Volunteers' WeChat links are valid for one account id. Changing from app A to B and back to A
     therefore does not revive the old links.
+
+    The volunteers service uses ``public_key`` to verify our signed statements of who a WeChat user
+    is.
     """
     previous = before.get("account", {})
     is_same = previous.get("app_id") == app_id
@@ -224,4 +234,5 @@ class Vault:
 
 
 def _label(name: str, version: int) -> str:
+    """Bind a ciphertext to its record. Changing this text makes stored secrets unreadable."""
     return f"sending/{name}/{version}"

@@ -114,7 +114,10 @@ class Deliveries:
         insert_new(self._deliveries, [to_document(message, self._channel) for message in messages])
 
     def record_sent(self, messages: Sequence[Message]) -> None:
-        """Record messages that were sent outside the queue, so that the allowance counts them."""
+        """Record messages that were sent outside the queue, so that the allowance counts them.
+
+        The allowance is the SMS provider's daily limit for each number.
+        """
         documents = [to_document(message, self._channel) for message in messages]
         for document in documents:
             document |= {"state": "sent", "settled_at": document.pop("due_at")}
@@ -168,7 +171,11 @@ class Deliveries:
     def claim(
         self, now: datetime, until: datetime, limit: int, *, lane: Lane = "notices"
     ) -> list[Delivery]:
-        """Lease up to ``limit`` due deliveries of a lane, the oldest first."""
+        """Lease up to ``limit`` due deliveries of a lane, the oldest first.
+
+        The update repeats the condition, so a delivery that another worker claimed meanwhile is
+        left out. ``until`` is the end of the lease.
+        """
         claim = new_id()
         ids = [
             row["_id"]
@@ -246,6 +253,8 @@ def _due_query(now: datetime, lane: Lane) -> Document:
 
     A time beyond the longest retry delay was set while the server's clock was ahead.
     """
+    # TOLERANCE is 15 minutes. That covers an alert's delays, which are at most two minutes. Other
+    # deliveries may wait a further hour (LONGEST_WAIT).
     latest = now + TOLERANCE + (timedelta() if lane == "alerts" else LONGEST_WAIT)
     return {"state": "waiting", "due_at": {"$not": {"$gt": now, "$lte": latest}}, **_LANES[lane]}
 
@@ -302,6 +311,7 @@ def has_failed_deliveries(database: Db, now: datetime) -> bool:
         joint_reads.exists(collection_of(channel), retrying | _without_branch_groups(channel))
         for channel in CHANNELS
     ]
+    # One round trip answers all the queries, in the order given.
     results = joint_reads.read_together(database, [*failures, *retries])
     if any(results[: len(failures)]):
         return True
@@ -312,6 +322,8 @@ def has_failed_deliveries(database: Db, now: datetime) -> bool:
         own = _without_branch_groups(channel)
         succeeded = own | {"state": "sent", "settled_at": recently}
         sent = rows.find_one(succeeded, sort=[("settled_at", -1)])
+        # An alert that is being retried always counts. Any other message counts only if it is newer
+        # than the last success, or if nothing was sent in the past day.
         serious = {"$or": [alert, {"at": {"$gt": sent["settled_at"]}}]} if sent else {}
         if rows.find_one(retrying | own | serious):
             return True

@@ -33,6 +33,7 @@ from shared.contracts.event import Event
 from shared.language.numerals import star_name
 from shared.language.stored_texts import localise, localise_address
 
+# Titles of group messages. Pairs here are (Chinese, English), in the order of LANGUAGES.
 _TITLES = {
     "activity_published": ("新活动：{title}", "New: {title}"),
     "activity_changed": ("活动有变更（{changes}）：{title}", "Changed ({changes}): {title}"),
@@ -43,6 +44,7 @@ _ANNOUNCED_CHANGES = {"status", "shifts", "address"}
 _MAX_SHIFTS = 5
 _MORE_SHIFTS = ("……共{count}场", "… {count} shifts in total")
 
+# The (title, body) of a password reset code. Other messages use the imported TEMPLATES.
 _TEMPLATES = {
     "zh": (
         "验证码：{code}",
@@ -54,6 +56,7 @@ _TEMPLATES = {
     ),
 }
 
+# Event fields that become placeholders of the same name, without formatting.
 _VERBATIM_FIELDS = (
     "title",
     "place",
@@ -128,6 +131,8 @@ def build_message(event: Event, zone: tzinfo) -> Message:
     data = event["data"]
     at = datetime.fromisoformat(event["time"])
     texts = {}
+    # A variant is another wording, keyed like "sign_up_accepted.organiser". One that has no
+    # template falls back to the plain kind.
     variant = credit_variant(kind, data) or template_variant(kind, data)
     templates = TEMPLATES.get(f"{kind}.{variant}", TEMPLATES[kind])
     for language in LANGUAGES:
@@ -135,6 +140,7 @@ def build_message(event: Event, zone: tzinfo) -> Message:
         values = _placeholders(data, language, zone)
         if "sign_up_id" in data:
             values |= sign_up_placeholders(data, at, language, zone)
+        # A duty is a standing rota. Its placeholders replace any of the same name above.
         if "duty_id" in data:
             values |= duty_placeholders(data, language, zone)
         if "qualification" in data:
@@ -223,6 +229,7 @@ def build_group_message(event: Event, zone: tzinfo, url: str) -> Message | None:
     ends = [datetime.fromisoformat(shift["end"]) for shift in data["shifts"]]
     if max(ends, default=at) <= at or (changes and not _ANNOUNCED_CHANGES & set(changes)):
         return None
+    # Cancelling has its own event, so a changed status here is a cancellation that was undone.
     titles = _REINSTATED_TITLES if "status" in changes else _TITLES[kind]
     texts = {}
     for number, language in enumerate(LANGUAGES):
@@ -230,6 +237,7 @@ def build_group_message(event: Event, zone: tzinfo, url: str) -> Message | None:
         title = " ".join(titles[number].format_map(placeholders).split())
         texts[language] = Text(title, _body(data, language, zone, url))
     about = {"activity_id": data["activity_id"]}
+    # A group message has no volunteer, hence the empty id.
     return Message(event["id"], "", kind, at, about, texts, to="group")
 
 

@@ -4,6 +4,10 @@ Keys are event names; a suffix after a dot selects a variant. ``{because}`` is a
 giving the reason. The other optional sentences are described in ``sign_up_placeholders``.
 
 A variant is an alternative wording of a notification, such as for a sign-up made by the organiser.
+
+``builders.py`` supplies the general placeholders, such as ``{activity}``, ``{role}`` and
+``{when}``. In event data, ``was`` is the status before a sign-up ended, so its presence marks an
+ending. ``lessons`` and ``dates`` count the affected shifts of a course or series.
 """
 
 from collections.abc import Mapping
@@ -460,6 +464,7 @@ def template_variant(kind: str, data: Data) -> str:
         return str(data["status"]) if data["unmet"] else "met"
     if kind == "course_passed" and data.get("revoked"):
         return "revoked"
+    # A later revision corrects a result: the pass is withdrawn ("void") or valid ("again").
     if kind == "course_passed" and data["revision"] > 1:
         return "void" if data["void"] else "again"
     if kind == "earlier_hours_credited" and data["star"]:
@@ -468,6 +473,7 @@ def template_variant(kind: str, data: Data) -> str:
         return str(data["change"])
     if kind == "sign_up_declined":
         return "had_place" if data.get("was") in _HAD_PLACE else ""
+    # ``done_by`` is the cause of a change, such as "organiser", "suspension" or "leaving".
     return str(data.get("done_by", ""))
 
 
@@ -485,6 +491,7 @@ def sign_up_placeholders(
         "who": _organiser_phrase(data, language),
         "unless": _cancellation_sentence(data, event_time, language, zone),
         "unmet": _unmet_requirements(data, language),
+        # Despite its name, {lessons} also covers a series. {dates} covers only a series.
         "lessons": _partial_course_sentence(data, language)
         or _lessons_sentence(data.get("lessons"), "was" in data, language)
         or _dates_sentence(data.get("dates"), language),
@@ -547,6 +554,7 @@ def _dates_sentence(number: int | None, language: str) -> str:
 
 
 def _partial_course_sentence(data: Data, language: str) -> str:
+    """Describe a partial sign-up. ``lessons_held`` counts the lessons in which she has a place."""
     if "lessons_held" not in data:
         return ""
     held, total, needed = (data.get(f"lessons_{name}") for name in ("held", "total", "needed"))

@@ -71,6 +71,10 @@ def check_destination(
     """Resolve a URL and check all its addresses. ``allowed`` are the operator's exceptions.
 
     Raises WebhookUrlInvalid, WebhookHostUnknown, WebhookAddressInternal or WebhookNeedsHttps.
+
+    Addresses in ``allowed`` may be private and may use plain HTTP. All others must be public and
+    use HTTPS. ``is_left_to_proxy`` exempts an HTTPS host name that the operator trusts; it is
+    returned unresolved and unchecked. A literal IP address is always checked.
     """
     try:
         destination = _parse(url)
@@ -124,6 +128,7 @@ def _parse(url: str) -> Destination:
 
 
 def _unmap(address: Address) -> Address:
+    """Turn ::ffff:10.0.0.1 into 10.0.0.1, so that the IPv4 rules apply to it."""
     return (address.ipv4_mapped or address) if isinstance(address, IPv6Address) else address
 
 

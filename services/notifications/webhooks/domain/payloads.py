@@ -75,11 +75,17 @@ def build_payload(event: Event) -> Payload | None:
         # Each move to another profile also counts as a revision.
         data["revision"] += source.get("reassignments", 0)
     elif topic == "sign_up":
+        # One event can cover several lessons of a course, or several dates of a series.
         data["shift_count"] = source.get("lessons") or source.get("dates") or 1
     return {"type": payload_type, "timestamp": event["time"], "data": data}
 
 
 def _choose_type(event: Event) -> str:
+    """Return the public type. A sign-up event's explicit ``status`` overrides its name.
+
+    An event has that field only if its name does not imply the status. Events that always have it
+    need no entry in ``_TYPES``.
+    """
     if "sign_up_id" in event["data"] and (status := event["data"].get("status")):
         return "sign_up.received" if status == "applied" else f"sign_up.{status}"
     return _TYPES[event["type"].partition(".")[2]]

@@ -3,6 +3,11 @@
 An endpoint is another system's URL to which we post events (webhooks), signed with its secret. A
 *retry* is a repeated request with the same command id, and changes nothing. A new secret is shown
 only to the command that made it, and to that command's retries for ten minutes.
+
+After a failed delivery, an endpoint is not tried again before ``wait_until``. Clearing that field
+lets the worker send at once, and ``HEALTHY`` also resets the count of failures. ``cipher`` holds
+the encrypted secrets, and ``version`` names their key. ``dropped_at`` is when an event was last
+dropped because too many were pending.
 """
 
 from collections.abc import Callable, Sequence
@@ -75,6 +80,7 @@ def add_endpoint(new: NewEndpoint, *, by: Identity, context: Context) -> IssuedS
     now = context.clock()
     organisation = context.store.copies.known_organisation(new.organisation_id)
     by.must_reach("administrator", organisation["path"])
+    # The endpoint's id is the command id, so an existing one means that this is a retry.
     if endpoints.get(key):
         return _issued(get_endpoint(key, by, context), key, context)
     if len(existing := endpoints.list_all()) >= MAX_ENDPOINTS:
@@ -131,6 +137,7 @@ def rotate_secret(
         if revision is None and endpoints.previous_secret_until(endpoint, context.clock()):
             raise PreviousSecretInUse
         secrets = {"current": new_secret()}
+        # If the encryption key is lost, rotation still works, but the old secret ends at once.
         with suppress(KeyMissing):
             secrets["previous"] = vault.decrypt(endpoint, endpoint_id)["current"]
         encrypted = vault.encrypt(secrets, endpoint_id)
@@ -190,6 +197,7 @@ def send_test(endpoint_id: str, *, by: Identity, context: Context) -> Delivery:
     now = context.clock()
     endpoint = get_endpoint(endpoint_id, by, context)
     if not is_retry(endpoint):
+        # A restored backup may send nothing until it is confirmed as the live installation.
         require_live(context.store)
         data = {"endpoint_id": endpoint_id, "test_id": test_id}
         payload = Payload(type=TEST_TYPE, timestamp=format_instant(now), data=data)
@@ -223,6 +231,7 @@ def get_endpoint(
     if endpoint is None:
         raise WebhookNotFound
     by.must_reach("administrator", context.store.copies.path_of(endpoint))
+    # A deleted endpoint's record remains, so that a retry of the deletion still succeeds.
     if endpoint["state"] == "deleted" and not is_retry(endpoint):
         raise WebhookNotFound
     return endpoint

@@ -1,4 +1,8 @@
-"""An award's papers: the summary (汇总表) and the certificate."""
+"""An award's papers: the summary (汇总表) and the certificate.
+
+A *round* (``award`` in the code) selects the winners of one title from its nominations. ``t`` picks
+the Chinese or English text for the request's language.
+"""
 
 import io
 from datetime import date
@@ -26,6 +30,7 @@ from shared.security.auth import Identity
 from shared.web.problems import language
 
 _FIELDS = {field.name: field for field in NOMINATIONS.fields}
+# The summary's columns in a round for people, and in one for families or other groups.
 _PERSON = ("name", "sex", "birth_date", "organisation_id", "workplace", "is_official", "star")
 _GROUP = ("name", "organisation_id", "workplace")
 
@@ -85,6 +90,7 @@ def summary_table(award_id: str, by: Identity, context: Context) -> Table:
         [
             row["number"],
             *(format_field(row, name, names) for name in fields),
+            # None means that no volunteer is linked, or that her hours have not arrived yet.
             "" if row["minutes"] is None else round(row["minutes"] / 60, 2),
             describe_honours(row, context),
             format_state(NOMINATIONS, row, context),

@@ -3,6 +3,10 @@
 The form is a grid of seven columns, whose widths are ``_WIDTHS``. A ``Box`` is a cell that may span
 several. The *host* is the organisation that runs the award round. Each *level* from the nominee's
 organisation up to the host gets a box for its opinion and official stamp (盖章).
+
+Widths are in millimetres. A row's size, such as "slim" or "seal", sets its minimum height, and only
+a "long" row may continue on the next page. The photo takes the last column of the first three rows,
+so their other boxes must span six columns.
 """
 
 from collections.abc import Iterator
@@ -33,10 +37,12 @@ def nomination_form(nomination_id: str, by: Identity, context: Context) -> Grid:
     """
     cases = CaseRepository(NOMINATIONS, context)
     nomination = cases.get(nomination_id, by=by)
+    # The nominee and the nominator may follow its progress, but that does not open the form.
     if not nomination.has_content:
         raise ActionNotAllowed
     names = Names(NOMINATIONS, [nomination], context)
     photo = None
+    # The latest photo upload is stored under the name of its transition.
     if step := nomination.get(PHOTO_STEP):
         photo = cases.attachment(nomination_id, step["photo"]["attachment_id"], by=by).content
     texts = {
@@ -135,6 +141,7 @@ def _opinion_rows(nomination: Record, award: Record, context: Context) -> Iterat
     """
     copies = context.store.copies
     host_id = nomination["host_id"]
+    # The levels come lowest first. None means that the nominee is no longer below the host.
     below = [*(levels_below_host(nomination, copies) or ())]
     organisations = copies.organisations([*below, host_id])
     reviews = {row["level_id"]: row for row in nomination["reviews"]}

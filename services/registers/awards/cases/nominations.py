@@ -13,6 +13,13 @@ Stored keys that are not form fields:
 - ``name_key``: the name reduced to letters and digits, for comparison.
 - ``summary_request``: the number of the latest request to the hours service for the nominee's
   totals (the *summary*). Replies to earlier requests are ignored.
+
+``service_as_of`` is the time of the stored summary. While it is None, a nomination with linked
+volunteers cannot be published or awarded. ``open_objections`` counts the undecided objections.
+``until`` is the day from which a family or group may win the title again.
+
+PENDING has the four states from "nominated" to "on_notice", and ACTIVE adds "awarded". Hooks edit
+``change.record`` in place; ``change.before`` is empty for a new nomination.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -168,6 +175,7 @@ def _of_same_nominee(
     if nomination["birth_date"]:
         by_name["birth_date"] = same_birth_condition(nomination["birth_date"])
     if nomination["volunteer_id"]:
+        # Two accounts of one name are two people, so match only nominations without an account.
         by_name["volunteer_id"] = None
     matches = [by_name]
     if nomination["nominee_type"] == "person":
@@ -258,6 +266,7 @@ def _copy_profile(change: CaseChange) -> None:
     known_names = ("", person["name"], "" if is_new else before["name"])
     if awards_domain.comparable(record["name"]) not in map(awards_domain.comparable, known_names):
         raise awards_domain.NomineeNameDiffers(field="name")
+    # For a linked volunteer these come with the summary, so the form's values are ignored.
     record |= {name: None if is_new else before[name] for name in ("sex", "birth_date")}
     record["name"] = person["name"]
     if is_new:
@@ -287,6 +296,8 @@ def _start_review(change: CaseChange) -> None:
             field="volunteer_id" if record["volunteer_id"] else "organisation_id"
         )
     is_nominee = change.by.volunteer_id in record["nominee_ids"]
+    # A village coordinator's new nomination of a villager goes straight to the town. If she
+    # nominates herself, or an edit restarts the review, the village reviews it too.
     if not (change.before or is_nominee) and path in change.by.paths("coordinator"):
         levels = levels[1:]
     record |= {"pending_levels": levels, "status": "nominated" if levels else "reviewed"}
@@ -300,6 +311,7 @@ def _edit(change: CaseChange) -> None:
     _locked_round(change)
     awards_domain.check_public_text(record)
     _identify_nominee(change)
+    # BACKGROUND fields, such as education, are only printed on the form and restart nothing.
     changed = {name for name in before if record[name] != before[name]} - {*BACKGROUND}
     is_other_account = before["volunteer_id"] and "volunteer_id" in changed
     if is_other_account or "name_key" in changed:
@@ -338,6 +350,8 @@ def _review(change: CaseChange) -> None:
         for level_id in (*pending, record["host_id"])
         if change.by.reaches("coordinator", copies.known_organisation(level_id)["path"])
     ]
+    # The opinion is that of the highest level which the caller coordinates. If a town reviews
+    # before its village, both are done.
     review = {"level_id": reached[-1], "reviewer_id": change.by.volunteer_id}
     record["reviews"].append(
         review | {"opinion": change.values["opinion"], "day": change.today.isoformat()}
@@ -551,6 +565,7 @@ NOMINATIONS: CaseType = CaseType(
         replace(ATTACH, sources=ACTIVE),
         Transition(PHOTO_STEP, "上传照片", "Add photo", sources=ACTIVE, inputs=(_PHOTO,)),
         Transition(
+            # This needs no hook: ``on_save`` requests a new summary after every transition.
             "refresh",
             "更新服务记录",
             "Update service record",

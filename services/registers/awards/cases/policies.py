@@ -7,6 +7,9 @@ In a nomination, ``by`` is the nominator, ``host_id`` the organisation that runs
 ``pending_levels`` the organisations that have yet to review it, lowest first. ``service_ids`` are
 the volunteers who are linked to it as nominee or members. ``nominee_ids`` also include the
 namesakes of a nominee without an account. A namesake is barred like a nominee, but gains no access.
+
+The filters in a list are alternatives, and ``excluded`` overrides them. ``caller.person_ids`` has
+the caller's profile and those merged into it. A *path* stands for an organisation's subtree.
 """
 
 from collections.abc import Iterable
@@ -66,18 +69,26 @@ class NominationPolicy(Policy):
         """Let every reader export."""
 
     def check_interest(self, caller: Caller, record: Record, name: str) -> Waiver | None:
-        """Refuse a decision by the nominee or nominator, unless nobody else could decide."""
+        """Refuse a decision by the nominee or nominator, unless nobody else could decide.
+
+        ``waive`` raises the given error if a colleague could decide. Otherwise it returns a
+        ``Waiver``, which marks the decision as made alone. None means that there is no conflict of
+        interest.
+        """
         store = caller.context.store
         identity = caller.identity
         if not identity or name not in _DECISIONS:
             return None
         if record["_id"] not in store.awards.nominations_involving(caller.person_ids):
             return None
+        # The responsible level is the lowest pending one, or the host once all have reviewed.
         level = store.copies.known_organisation([*record["pending_levels"], record["host_id"]][0])
         return waive(InterestedParty(), identity, level["path"], caller.context)
 
     def check_transition(self, caller: Caller, record: Record, name: str, role: str) -> None:
         own = {*caller.person_ids}
+        # These transitions belong to particular people, whatever their role. Staff can only record
+        # a nominee's written consent, or its withdrawal.
         entitled = {
             "consent": {record["volunteer_id"]},
             "withdraw": {record["by"], *record["service_ids"]},

@@ -1,4 +1,8 @@
-"""Award rounds: one title at one level, with its places, dates and rules."""
+"""Award rounds: one title at one level, with its places, dates and rules.
+
+Its *host* is the organisation that runs it, and ``places`` is the most winners allowed. PENDING has
+the states of undecided nominations. Hooks edit ``change.record`` in place.
+"""
 
 from functools import partial
 
@@ -22,12 +26,15 @@ from shared.cases import (
 from shared.cases.context import Record
 from shared.cases.refusals import FieldMissing
 
+# These fields are fixed once an award has been made, even if it was revoked later.
 _ON_CERTIFICATE = ("title", "level", "awarded_by", "approval", "until")
+# Changing one of these starts every published notice of a pending nomination again.
 _IN_NOTICE = ("title", "level", "awarded_by", "approval", "notice_days")
 MIN_NOTICE_DAYS = 5
 
 
 def _stage(award_round: Record, context: Context) -> tuple[str, str] | None:
+    """Return a label to show in place of "Open" once nominations have closed, or else None."""
     last_day = award_round.get("nominate_by")
     if ROUNDS.state_of(award_round) == "open" and last_day and str(last_day) < str(context.today):
         return "推荐已截止", "Nominations closed"
@@ -44,6 +51,7 @@ def _validate(change: CaseChange) -> None:
         "awarded_by",
         *(["prerequisite"] if record["prerequisite_level"] else []),
     ):
+        # A text without any letter or digit counts as missing.
         if not awards_domain.comparable(record[name]):
             raise FieldMissing(field=name)
     awards_domain.validate_round(record)
@@ -68,6 +76,7 @@ def _edit(change: CaseChange) -> None:
     }
     for name in filter(conflicts.get, conflicts):
         raise RoundInUse(field=name)
+    # Each nomination stores a copy of these values, such as the round's title and level.
     details = round_details(record)
     for nomination in pending:
         if details != round_details(change.before):

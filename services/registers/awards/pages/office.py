@@ -1,4 +1,10 @@
-"""Pages for award rounds, nominations and objections, with their documents."""
+"""Pages for award rounds, nominations and objections, with their documents.
+
+A *round* selects the winners of one title from its nominations. The classes override hooks of the
+generic ``CasePages``; ``key`` is a case's id, or "" on the form for a new one. ``has_content`` is
+false for a caller who may only follow a nomination's progress. The query parameter ``self`` opens
+the form for a self-nomination.
+"""
 
 from base64 import b64encode
 from collections.abc import Collection, Sequence
@@ -162,6 +168,7 @@ class NominationPages(_AwardPages):
         return routes
 
     def initial_values(self) -> dict[str, Any]:
+        # A person field's input is the volunteer number, not the id.
         own = {"volunteer_id": current().number} if request.args.get("self") else {}
         return super().initial_values() | own
 
@@ -176,6 +183,7 @@ class NominationPages(_AwardPages):
                 unused |= {"name", "organisation_id", "sex", "birth_date"}
             elif not current().has("organiser") and not form.value("volunteer_id"):
                 unused.add("volunteer_id")  # only staff can look up other people
+            # A field with an error stays, so that the user can see and correct it.
             fields = [field for field in fields if field.name not in unused - {*form.errors}]
             if "volunteer_id" in unused:  # no profile can supply these
                 fields = [
@@ -212,6 +220,7 @@ class NominationPages(_AwardPages):
             rows.append(DetailRow(t("当前审核单位", "Next review by"), level["name"]))
             if chain := " → ".join(above["name"] for above in later):
                 rows.append(DetailRow(t("后续审核", "Then by"), chain))
+        # InterestedParty means that the caller is the nominee or nominator, and so cannot decide.
         obstacle = self.cases.permissions(case["_id"], by=current()).obstacle
         return {
             # The standard page gives a reason only if no button at all is left.
@@ -241,6 +250,7 @@ class NominationPages(_AwardPages):
         return actions
 
     def rare_transitions(self, case: CaseView) -> Collection[str]:
+        """Name the transitions that are never the page's primary action."""
         return ("attach", PHOTO_STEP, "refresh", "withdraw_consent", "erase")
 
 

@@ -6,6 +6,11 @@ work elsewhere. A member record stores her name as ``title``. Its ``entry`` says
 after the election, and is empty if she was elected with the term.
 
 ``row.choose`` returns the user's answer to a question, or raises an error that asks it.
+
+The framework calls ``interpret`` with the tables' layouts, ``entry`` for each row, and ``write``
+for each batch of entries. ``layout.headings_of("")`` lists the unused columns. ``layout.stated``
+has values that a title gives for all rows, and ``row.captioned`` names the fields filled that way.
+A *strict* import asks more questions; every upload on a page is strict.
 """
 
 import re
@@ -77,6 +82,7 @@ _ABOVE_TICKS = re.compile(
 )
 # The text around a post in a title: 妇联副主席名单(共2人) leaves 副主席.
 _HEAD_COUNT = re.compile(r"^妇联|(?:名单)?:?\(?(?:共?[\d一二两三四五六七八九十]+[人名])?\)?:?$")
+# Words showing that a list has more than plain members or delegates, such as chairs or observers.
 _OTHER_SEATS = "主席|常委|列席|候[选补]|特邀|顾问|[离卸]任"
 # A federation post within a job title: 东村妇联兼职副主席, but not 工会主席.
 _POST_IN_JOB = re.compile(r"(\w*?)妇联(?:党组\w+、)?((?:[专兼挂]职)?副?主席)")
@@ -141,6 +147,7 @@ def _seat_in(title: str) -> str | None:
     """
     if domain.is_post(label := _HEAD_COUNT.sub("", name_key(title))):
         return label
+    # 代表大会 is the congress, not a seat. Any match of _OTHER_SEATS makes the result None.
     patterns = {"执委": "执委|执行委员", "代表": "代表(?!大会)", None: _OTHER_SEATS}
     seats = [seat for seat, pattern in patterns.items() if re.search(pattern, title)]
     return seats[0] if len(seats) == 1 else None
@@ -253,6 +260,8 @@ class CommitteeImporter(RegisterImporter):
 
     def __init__(self, context: Context) -> None:
         super().__init__(context)
+        # Terms by (organisation id, number or None for the current one). The next two are keyed by
+        # term id, and hold the chair's name and the members already stored.
         self._terms: dict[tuple[str, int | None], CaseView | None] = {}
         self._chairs: dict[str, str] = {}
         self._stored: dict[str, list[CaseView]] = {}
@@ -296,6 +305,7 @@ class CommitteeImporter(RegisterImporter):
         member["contact_ids"] = self._find_contacts(row, {**term, **member}, job)
         _check_values(member, term, today)
         details = (member[name] or "" for name in ("title", "workplace", "birth_date"))
+        # This fingerprint is stored, so that the row is recognised after the record is edited.
         member["import_key"] = id_from(term["_id"], *details, member["phone"] or "")
         stored = self._find_stored(member, row)
         dated = _findings(row).dates.get(row.number) if is_strict(job) else None
@@ -304,8 +314,10 @@ class CommitteeImporter(RegisterImporter):
             member |= _settle_joining(row, note, term, today)
         if member["post"] == "chair" and not (member["entry"] or (stored and stored["post"])):
             member |= self._settle_chair(row, term["_id"])
+        # The seat is part of the key, so her rows as member and as delegate are not duplicates.
         key = f"{member['import_key']} {member['post']} {member['is_delegate']}"
         if stored:
+            # This tells ``write`` which record to add the seat to. It is not stored.
             member["same_as"] = stored["_id"]
             if not _added_seat(stored, member):
                 self._already_imported.add(key)
@@ -338,12 +350,14 @@ class CommitteeImporter(RegisterImporter):
         database = self._context.store.database
         log = ChangeLog(job, database, session)
         for record in records:
+            # For undo: the length of her history before this edit, or None for a new member.
             earlier_length = None
             member = {name: value for name, value in record.items() if name != "same_as"}
             contact_ids = member.pop("contact_ids", ())
             where = {"term_id": member["term_id"], "status": "open"}
             similar = [{"_id": record.get("same_as")}, {"title": member["title"]}]
             similar += [{"volunteer_id": member["volunteer_id"]}] if member["volunteer_id"] else []
+            # Search again, because an earlier row of this file may have created her since.
             for stored in members.iterate(where | {"$or": similar}, by=SYSTEM):
                 if stored["_id"] == record.get("same_as") or _is_same(stored, member):
                     earlier_length = read_history_length(members, stored["_id"])
@@ -409,11 +423,14 @@ class CommitteeImporter(RegisterImporter):
                 "这是候选人名单。请跳过未当选的人。",
                 "Skip the candidates who were not elected.",
             )
+            # The only answer is "yes". The call blocks the row until the user has given it.
             choose("candidates", texts, {"yes": ("其余都已当选", "The rest were elected")})
         if "post" in row.captioned and not _seat_in(without_numbering(section)):
             key = f"post of {name} in {row.reference}"
             if re.search(_OTHER_SEATS, section):
                 return choose(key, (f"“{section}”中的{zh}", f"Under “{section}”: {en}"), _SEATS)
+            # In 东村妇联副主席, job[1] is 东村 and job[2] is 副主席. Ask only if that place is at
+            # this committee's level or is unnamed: a village's chair can be a plain town member.
             if job and post == "执委" and (not job[1] or level_of(f"本{job[1]}") == level):
                 texts = f"“{job[0]}”{zh}", f"{en} Her job is “{job[0]}”."
                 return choose(key, texts, {text: text for text in (job[2], "执委")})
@@ -525,7 +542,11 @@ def _find_dates(layout: Layout) -> dict[int, str]:
 
 
 def _settle_joining(row: ParsedRow, note: str, term: Record, today: str) -> Document:
-    """Ask when a member took office, unless her note is about a time outside the term so far."""
+    """Ask when a member took office, unless her note is about a time outside the term so far.
+
+    Return her ``entry`` and ``joined_on``, or {} if she was elected with the term. Until there is a
+    valid answer, raise the question. It offers the note's date and also accepts a typed one.
+    """
     key = f"joining {id_from(term['_id'], note)}"  # once for all rows that say the same
     entry = "substitute" if "替补" in note else "co_opted"
     zh, en = domain.ENTRIES[entry]

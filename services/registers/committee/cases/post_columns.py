@@ -8,6 +8,10 @@ Each name becomes a row with its post. The details after a column of names belon
 A *holder* is a person named under a post. ``layout`` is the import's proposed reading of the table,
 which this module changes in place. One column of names, ``first``, is mapped to the field "name",
 and every generated row carries its name there.
+
+``layout.fields`` maps heading names to fields. A heading's ``parts`` are its header lines from the
+top, and it is *chosen* if the user has picked its field. ``covered`` headings need no confirmation.
+``stated`` values come from a title, not from a cell.
 """
 
 import re
@@ -28,6 +32,7 @@ from shared.parsing.cells import split_list
 from shared.people.names import is_full_name
 from shared.refusal import Invalid
 
+# These two fields only mark columns as used. ``_list_holders`` moves their texts to real fields.
 _HOLDER = Column(
     "holder",
     "担任表头职务的人",
@@ -65,6 +70,8 @@ def read_post_columns(layout: Layout, columns: Sequence[Column]) -> int:
     """Have such a table read as one row for each name, and return how many chairs it names."""
     headings = [heading for heading in layout.headings if _holds_post(layout, heading)]
     named = layout.headings_of("name")
+    # Leave an ordinary list alone: one with a single name column such as 执委姓名, with a column of
+    # posts, or with names under a heading that is no post.
     is_plain_list = len(headings) == 1 and named and not _find_groups(layout)
     if not headings or is_plain_list or layout.headings_of("post") or set(named) - set(headings):
         return 0
@@ -83,6 +90,7 @@ def read_post_columns(layout: Layout, columns: Sequence[Column]) -> int:
     layout.stated.pop("post", None)
     layout.section_fields.discard("post")
     layout.split_row = partial(_split_row, posts, first)
+    # Decide again which lines are records, now that more columns hold names.
     sort_again(layout, columns)
     chairs = (post.names for post in posts if domain.parse_seat(post.label).post == "chair")
     return sum(has_text(text) for heading in chairs for text in layout.texts(heading))
@@ -102,6 +110,7 @@ def _post_in(layout: Layout, heading: Heading) -> str:
     parts = (_find_groups(layout).get(heading.position, ""), *heading.parts)
     labels = [_AROUND_POST.sub("", name_key(part)) for part in parts]
     label = next(filter(None, reversed(labels)), "")
+    # 兼职 under the upper heading 副主席 means 兼职副主席.
     if label in ("专职", "兼职", "挂职"):
         label += "".join(labels[-2:-1])
     return label if domain.is_post(label) else ""
@@ -145,6 +154,7 @@ def _list_holders(post: _Post, first: Heading, row: Row) -> Iterator[Row]:
     if not has_text(text) or post.names.name in row.origins:
         return
     names = split_names(text)
+    # {"in": heading} is the mapping's notation for "read this field from that column".
     sources = {field: [{"in": heading.name}] for field, heading in post.details.items()}
     field_map = replace(
         row.field_map,
@@ -160,6 +170,8 @@ def _list_holders(post: _Post, first: Heading, row: Row) -> Iterator[Row]:
         person.cells = row.cells | {first.name: name}
         person.origins = {key: at for key, at in row.origins.items() if key != first.name}
         person.stated = {**row.stated, "post": post.label}
+        # Two names need two phone numbers, in the same order. Any other count is an error on the
+        # row, unless the cell is empty.
         shared_details = list(post.details.values()) if len(names) > 1 else []
         for heading in shared_details:
             values = split_list(row.cells[heading.name])

@@ -9,6 +9,10 @@ A term's ``ends`` is only its planned end; ``ended_on`` gives the real one. A me
 so "9999" stands for no end.
 
 Each write first locks its organisation's committee, and updates the fact rows for statistics.
+
+Hooks edit ``change.record`` in place. ``change.before`` is empty for a new record, and
+``change.transition`` is None for a creation or an edit. A transition's inputs are stored under its
+target state, as in ``member["left"]["day"]``. A *void* record was entered by mistake.
 """
 
 from collections.abc import Iterable
@@ -114,6 +118,7 @@ def _check_term(change: CaseChange, members: Iterable[Record]) -> None:
         raise domain.OutsideOffice(field="starts")
     if ended_on and ended_on <= (latest := max([term["starts"], *joined])):
         raise domain.EndsBeforeStart(field="day", day=latest)
+    # The term being saved must be the latest: all others have ended and have lower numbers.
     for other in _find(change, TERMS, {"organisation_id": term["organisation_id"]}):
         has_ended = (domain.ended_on(other) or "9999") <= term["starts"]
         if not has_ended or other["ordinal"] >= term["ordinal"]:
@@ -121,6 +126,7 @@ def _check_term(change: CaseChange, members: Iterable[Record]) -> None:
 
 
 def _void_successor(change: CaseChange) -> None:
+    """Undo a change of term by voiding the new term, which names this one in ``previous_id``."""
     for successor in _find(change, TERMS, {"previous_id": change.record["_id"], "status": "open"}):
         CaseRepository.joining(change, TERMS).apply(successor["_id"], "void", by=change.principal)
 
@@ -228,8 +234,10 @@ def _create_member(change: CaseChange) -> None:
     member = change.record
     term = _parent(change, TERMS, "term_id")
     member["organisation_id"] = term["organisation_id"]
+    # A member who continues from the previous term arrives with her ``holder_id``.
     member.setdefault("holder_id", member["_id"])
     members = CaseRepository.joining(change, MEMBERS)
+    # The roster lists members of the same post in this order.
     member["position"] = members.count({"term_id": term["_id"]}, by=SYSTEM)
 
 
@@ -314,6 +322,8 @@ def _update_office(term: Record, change: CaseChange) -> None:
         known = person.get("died_on") or member.get("died_on")
         member["died_on"] = known or change.today.isoformat()
     elif member["title"] != ERASED_NAME and not (person and person.get("closed")):
+        # The death was undone or the profile unlinked. After an erasure the date stays, or she
+        # would return to office.
         member["died_on"] = None
     member["since"], member["until"] = domain.period_of_office(member, term)
     replace_fact_rows(change, domain.seat_rows(member))
@@ -572,6 +582,7 @@ def _save_duty(change: CaseChange) -> None:
         ]
         if not held:
             raise domain.OutsideOffice(field="day")
+        # A duty dated in another of her terms moves to her record in that term.
         seat = next((seat for seat in held if seat["_id"] == duty["member_id"]), held[0])
         duty |= {"member_id": seat["_id"]} | {name: seat[name] for name in _FROM_MEMBER}
     replace_fact_rows(change, domain.duty_rows(duty))

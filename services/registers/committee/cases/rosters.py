@@ -4,6 +4,9 @@ A term (届) is a committee's time between two elections. A village's *contacts*
 members assigned to keep in touch with it. A *duty* is an entry in a member's record of work
 (履职记录). Her records in consecutive terms share a ``holder_id``. ``until`` is her first day out
 of office, or None while she serves.
+
+A member record stores her name as ``title``, and her first day in office as ``since``. Dates are
+ISO strings, so "9999" stands for no end.
 """
 
 from collections import Counter, defaultdict
@@ -87,6 +90,7 @@ def count_serving(organisation_ids: Iterable[str], period: Period, context: Cont
 
 
 def _serving_during(period: Period) -> Record:
+    # Unlike "$gt", this negation also matches an ``until`` of None.
     return {"since": {"$lte": period.last}, "until": {"$not": {"$lte": period.first}}}
 
 
@@ -116,7 +120,10 @@ def list_coverage(organisation: Record, by: Identity, context: Context) -> list[
     """
     copies = context.store.copies
     villages = places_to_cover(organisation, context)
+    # Members keep the id of a village that has merged. Search by the old ids too, and count each
+    # for the village that replaced it (``successors``).
     ids = copies.with_predecessors([row["_id"] for row in villages])
+    # The status stays "open" after a term ends, so ``until`` must be checked as well.
     where = {"village_ids": {"$in": ids}, "status": "open", "until": None}
     members = sorted(CaseRepository(MEMBERS, context).iterate(where, by=SYSTEM), key=roster_order)
     successors = current_villages((key for row in members for key in row["village_ids"]), context)

@@ -30,6 +30,8 @@ def note_member(
     contact_ids: Iterable[str],
 ) -> None:
     """Note a saved member and her new contacts. A new member has no ``earlier_length``."""
+    # A member whom an earlier row of this import added still counts as added when a later row gives
+    # her a second seat. Undoing must delete her.
     is_new = earlier_length is None or log.find(AddedMembers.kind, member_id)
     kind = AddedMembers.kind if is_new else EditedMembers.kind
     noted = log.find(kind, member_id)
@@ -68,6 +70,7 @@ class AddedMembers(AddedCases):
         store.lock_committee(database, member["organisation_id"], change.session)
         contact_ids = store.contact_ids(database, member["holder_id"], change.session)
         store.unlink_contacts(database, member["holder_id"], contact_ids, change.session)
+        # None in place of each row removes her seats from the statistics.
         replace_fact_rows(change, dict.fromkeys(domain.seat_rows(member)))
 
 
@@ -84,6 +87,7 @@ class EditedMembers(EditedCases):
         super().__init__(MEMBERS, context)
 
     def find_obstacle(self, case: Document, change: RecordChange, undoing: Undoing) -> str | None:
+        # ``title`` holds her name. A status other than "open" means that she left or was voided.
         if case["title"] == ERASED_NAME:
             return "erased"
         return None if case["status"] == "open" else "edited"

@@ -1,4 +1,10 @@
-"""A term's roster and a member's yearly record, as tables for print, Word and Excel."""
+"""A term's roster and a member's yearly record, as tables for print, Word and Excel.
+
+A *term* (届) is a committee's time between two elections, and a *duty* is an entry in a member's
+record of work. A member's ``title`` is her name. ``entry`` says how she joined after the election,
+and ``left`` holds her recorded leaving. ``until`` is her first day out of office: the earliest of
+her leaving, her death and the term's end. It is therefore set whenever ``died_on`` is.
+"""
 
 from collections.abc import Sequence
 
@@ -33,6 +39,7 @@ def describe_changes(member: Record) -> str:
     notes = []
     if member["entry"]:
         notes.append((domain.ENTRIES[member["entry"]], member["joined_on"]))
+    # Mention a leaving or a death only if that is what ended her office.
     if member["left"] and member["left"]["day"] == member["until"]:
         notes.append((("卸免", "Left"), member["until"]))
     elif member.get("died_on") and member["died_on"] <= member["until"]:
@@ -61,6 +68,7 @@ def roster_table(term: Record, members: Sequence[Record], context: Context) -> T
     ]
     title = term_title(term, context) + t("执委、代表名册", ": members and delegates")
     first = term["starts"]
+    # ``ends`` is only the planned end.
     last = domain.ended_on(term) or term["ends"]
     note = t(f"任期：{first} 至 {last}。", f"Term of office: {first} to {last}.")
     return Table(title, heads, rows, note).with_signatures(office_name(term, context), language())
@@ -102,6 +110,7 @@ def yearly_table(record: YearlyRecord, context: Context) -> Table:
     return Table(
         t(f"{name}{year}年度履职记录", f"{name}: record of duties in {year}"),
         [t("序号", "No."), t("日期", "Date"), t("类别", "Type"), t("履职内容", "What she did")],
+        # The page has its own message for an empty table. A file needs a row that says so.
         rows or ([placeholder] if is_download() else []),
         "".join(note + t("。", ". ") for note in notes if note).strip(),
         total=[t("合计", "Total"), None, None, summary]

@@ -1,4 +1,13 @@
-"""The generated pages of terms, members and duties, with their choices and links."""
+"""The generated pages of terms, members and duties, with their choices and links.
+
+A *term* (届) is a committee's time between two elections. A *member* record is one woman's seat in
+one term, with her name as ``title``. A *duty* is an entry in her record of work. ``since`` is her
+first day in office and ``until`` her first day out of it, as ISO strings. Her status stays "open"
+when the term ends.
+
+The classes override hooks of the generic ``CasePages``. In ``show_form``, ``key`` is the record's
+id, or "" for a new one.
+"""
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
@@ -81,6 +90,7 @@ class TermPages(CasePages):
     context: Context
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
+        # A current term shows those in office today, and an ended one everyone who served.
         day = self.context.today.isoformat() if case["status"] == "open" else None
         members = list_members(case["_id"], current(), self.context, day)
         holders = [
@@ -187,11 +197,13 @@ class MemberPages(CasePages):
         return [] if case["status"] == "void" else [record]
 
     def rare_transitions(self, case: CaseView) -> Collection[str]:
+        """Name the transitions that are never the page's primary action."""
         return ("leave", "erase")
 
     def show_form(
         self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
     ) -> Response:
+        # Only the forms for adding and editing have this field. Those of transitions do not.
         if any(field.name == "village_ids" for field in fields):
             member: Record = self.cases.get(key, by=current()) if key else {"village_ids": []}
             term_id = member.get("term_id") or request.values.get("term_id")
@@ -210,6 +222,7 @@ class MemberPages(CasePages):
                 )
                 for term in terms
             ]
+            # The villages depend on the term, so they are offered only once that is known.
             villages = self._village_options(terms[0], member) if len(terms) == 1 else []
             fields = _offer(_offer(fields, "term_id", options), "village_ids", villages)
         return super().show_form(form, title, fields, key, **variables)

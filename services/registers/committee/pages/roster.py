@@ -3,6 +3,9 @@
 A *term* (届) runs from one election to the next, and a *handover* (换届) begins the next one. A
 member's *seat* is her post, her place as a delegate, or both. Her records in consecutive terms
 share a ``holder_id``. A *duty* is an entry in her record of work (履职记录).
+
+A member's ``title`` is her name, and ``until`` her first day out of office, or None. A term's
+``ends`` is only its planned end; ``ended_on`` gives the real one.
 """
 
 import re
@@ -177,6 +180,7 @@ def _roster_rows(members: Sequence[CaseView], year: int, context: Context) -> li
     by_holder = defaultdict(list)
     for duty in duties:
         by_holder[duty["holder_id"]].append(duty)
+    # Map each serving member to her volunteer profile after any merge, to find double entries.
     linked = {row["_id"]: row["volunteer_id"] for row in members if not row["until"]}
     people = context.store.copies.people(filter(None, linked.values()))
     profiles = {
@@ -225,6 +229,7 @@ def _handover_page(key: str, context: Context) -> Response:
     by = current()
     term = CaseRepository(TERMS, context).get(key, by=by)
     members = [row for row in rosters.list_members(key, by, context) if not row["until"]]
+    # The form's value for a seat is its Chinese label in both languages; ``parse_seat`` reads it.
     seats = {row["_id"]: domain.seat_label(row)[0] for row in members}
     form = Form({"ordinal": term["ordinal"] + 1, "seat": seats})
     if not form.sent and term["status"] != "open":
@@ -278,6 +283,7 @@ def _read_newcomer(cells: Sequence[str]) -> JsonDict:
     An example is "王芳，副主席、代表，东村小学". The workplace is optional.
     """
     line = strip_list_marker("\t".join(cells).strip())
+    # Split at tabs if there are any, or else at commas, and only otherwise at spaces.
     separator = next(filter(lambda mark: re.search(mark, line), ("\t", "[,，]")), r"\s+")
     parts = [part.strip() for part in re.split(separator, line, maxsplit=2)]
     if len(parts) < 2 or "\t" in parts[-1]:

@@ -6,6 +6,11 @@ column. A register of loans might have "loans" and "loans: amount".
 
 ``counting`` is "amount" if a row counts in the year of its date, and "stock" if it counts until it
 ends. ``names_people`` marks a register with personal data, which only coordinators may open.
+
+Columns have the keys c1, c2 and so on, which ``columns_made`` counts. ``title_key`` is the column
+that names a row. ``used_keys`` lists the columns that ever had a value, plus ROW_COUNT once there
+has been a row. A background job erases the values of ``deleted_keys``. An indicator ``is_used``
+once values or targets rely on it, which fixes its unit and kind.
 """
 
 from collections.abc import Callable
@@ -95,6 +100,8 @@ def _save(change: CaseChange) -> None:
     before = change.before
     register["revision"] += 1
     if not change.transition:
+        # The input may list only some columns, but has already replaced the stored list. Restore
+        # that list and apply the input to it.
         register["columns"] = before.get("columns", [])
         change_columns(register, change.values["columns"], normalise_heading)
         _check_rows_fit(register, change)
@@ -123,6 +130,7 @@ def _check_rows_fit(register: Register, change: CaseChange) -> None:
 def _check_among_others(register: Register, change: CaseChange) -> None:
     store = change.context.store
     title = register["title"]
+    # Concurrent saves conflict on this lock, so two cannot both take one name.
     store.indicators.lock("names", change.session)
     ids = organisations_in_view([store.copies.path_of(register)], change.context)
     others = [
@@ -148,6 +156,7 @@ def _recheck_imports(register: Register, change: CaseChange) -> None:
         | {side["counting"]}
         for side in (change.before, change.record)
     )
+    # ``old <= new`` holds if nothing in these sets changed, except that columns were added.
     jobs.outdate_previews(database, name, change.session, keeps_choices=old <= new)
 
 
@@ -178,6 +187,7 @@ def _update_indicators(register: Register, change: CaseChange) -> None:
 
 
 def _with_free_name(name: str, save: Callable[[str], None]) -> None:
+    """Save an indicator under ``name`` or, if another has that name, with a suffix."""
     with suppress(IndicatorNameTaken):
         return save(name)
     return save(f"{name} (register)" if name.isascii() else f"{name}（台账）")

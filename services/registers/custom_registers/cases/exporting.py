@@ -72,6 +72,7 @@ def move_out_files(organisation_id: str, by: Identity, context: Context) -> Iter
         name = re.sub(r"\W+", "-", register["title"])
         if cells := _count_cells(rows, _valid(rows, selection, by), by):
             kind = "csv" if cells > MAX_EXCEL_CELLS else "xlsx"
+            # The end of the id keeps registers of the same title apart.
             path = f"records/registers/{name}-{register['_id'][-6:]}.{kind}"
             yield ExportFile(path, export_rows(rows, selection, kind, by))
 
@@ -130,14 +131,22 @@ def _tabulate(rows: RegisterRows, where: Filter, by: Identity) -> _Table:
     register = rows.register
     copies = rows.context.store.copies
     log_read(register, "export", by, rows.context)
+    # The repository returns the newest first, and the table starts with the oldest.
     cases = [*rows.iterate(where, by=by)][::-1]
     columns = shown_columns(register)
     names = Names(rows.case_type, cases, rows.context)
+    # The subtree of the office that defined the register, or of its successor after a merger. That
+    # office comes first.
     tree = {row["_id"]: row for row in copies.within([copies.successor_path(register)])}
     places = OrganisationNames(tree.values(), next(iter(tree)))
 
     @cache
     def place(key: str) -> str:
+        """Name an organisation as the import will recognise it.
+
+        ``label`` returns the marker SELECTED for the top of the tree. That organisation, and any
+        outside the tree, gets its plain name.
+        """
         label = places.label(tree[key]["path"]) if key in tree else SELECTED
         return names.organisation(key) if label == SELECTED else label
 
@@ -152,6 +161,7 @@ def _tabulate(rows: RegisterRows, where: Filter, by: Identity) -> _Table:
             return place(value) if kind == "organisation" else names.person(value)
         return value["name"] if kind == "file" else value
 
+    # The column of end dates is added only if some row has one.
     has_ended = any(row.get("until") for row in cases)
     lines = [
         [*(cell(row, column) for column in columns), place(row["organisation_id"])]

@@ -9,6 +9,11 @@ values, the user chooses to update, skip or add. Any other line is added.
 - A "stock" register lists things that exist, such as clubs, until they end (``until``).
 - ``staged`` is what ``entry`` passes to ``write``. It includes the definition's revision, so that a
   line is not written if the columns have changed in between.
+
+``entry`` returns None to skip a line. An ``Entry`` has keys, and counts as already imported if
+``known`` returns any of them. ``error.asking(question)`` blocks the line until the user answers;
+the file is then checked again with the answer in ``row.answers``. To *claim* a stored row stops a
+second, equal line from matching it, where equal lines are separate rows.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -102,11 +107,14 @@ class RowImporter(RegisterImporter):
         self._store = context.store.custom_registers
         self.name = IMPORT_PREFIX + register["_id"]
         self.confidential = register["names_people"]
+        # The name of the key that encrypts the job's data. Without keys, it is stored in clear.
         self.key_name = "imports/registers" if context.store.data_keys.available else ""
+        # The office's own columns that a sheet can fill: all but hidden ones and files.
         self._own = list_imported(register)
         self._reader = RegisterReader(register, context.today)
         self.columns = self._reader.columns
         self._matcher = RowMatcher(register, cache(self._copies.with_successors), context)
+        # A ``Place`` is a sheet and row number: here, where an id or a set of values first stood.
         self._places_by_id: dict[str, Place] = {}
         self._places_by_values: dict[tuple[str, ...], Place] = {}
         self._home_id = organisation_id_of(self._copies.successor_path(register))
@@ -195,6 +203,12 @@ class RowImporter(RegisterImporter):
         return [UpdatedRows(self.register, self._context), AddedRows(self.register, self._context)]
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
+        """Add or update the staged rows, and report as outdated those that no longer fit.
+
+        In a record, ``row`` has the values and ``line`` the place in the file. ``updates`` is the
+        id of a stored row to edit. ``moves`` changes that row's owner, and ``reopens`` lets an
+        ended row take a new end date.
+        """
         register = self._store.get(self.register["_id"], session)
         added = list[Document]()
         homes = self._copies.organisations({item["row"]["organisation_id"] for item in records})
@@ -244,6 +258,7 @@ class RowImporter(RegisterImporter):
         """Compare a line of an export with its row. Raises RegisterRowMayExist, RegisterFull."""
         has_same_end = line.row.get("until") in (None, stored.get("until"))
         is_equal = self._matcher.is_equal(line, stored) and self._matcher.is_at_home(line, stored)
+        # A row voided since the export counts as imported, so that it does not come back.
         if stored["status"] == "void" or (is_equal and has_same_end):
             return self._repeat(stored, staged)
         return self._decide(line, [stored], staged, row, job)
@@ -255,6 +270,7 @@ class RowImporter(RegisterImporter):
         similar = self._matcher.list_similar(line)
         for stored in similar:
             is_same = self._matcher.is_equal(line, stored) or stored["_digests"][0] in line.digests
+            # An equal line that ends a row which is still open is an update, not a repeat.
             if is_same and (stored["status"] != "open" or "until" not in line.row):
                 return self._repeat(stored, staged)
         similar = [stored for stored in similar if stored["status"] == "open"]
@@ -300,10 +316,12 @@ class RowImporter(RegisterImporter):
                 "reopens": stored["status"] == "ended" and "until" in line.row,
             }
             return Entry([f"row {stored['_id']}"], staged | update)
+        # This also refuses "update" if several rows resemble the line.
         if choice != "add":
             field = self.register["title_key"] or self._own[0]["key"]
             raise errors.RegisterRowMayExist(field=field).asking(_SAME_NAME)
         entry = Entry(self._matcher.build_keys(line), staged)
+        # Known lines take no room. That costs a query, so check only if the limit is in reach.
         may_overflow = self.register["row_count"] + job["total"] > MAX_ROWS
         if not (may_overflow and self.known(entry.keys)):
             self._room -= 1
@@ -352,6 +370,7 @@ class RowImporter(RegisterImporter):
                 if column["name"] in OWNER_COLUMN.also and (text := row.values[column["key"]]):
                     return self._names_within(job["organisation_id"]).find(text, column["key"])
         owner = self._find_organisation(row, job)
+        # ``place_key`` is the register's column of villages, if the reader chose it for this.
         village = row.values.get(findings_of(row).place_key)
         named = self._names_within(job["organisation_id"]).matches(village) if village else []
         named = [node for node in named if node["path"].startswith(owner["path"])]

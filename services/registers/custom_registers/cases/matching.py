@@ -7,6 +7,9 @@ first line is the first such stored row, the second line the second, and a third
 A stored row is *claimed* once a line has matched it. A *digest* is a hash of a row's values;
 ``_digests`` has those of its first and its current values. An organisation's *successors* are those
 that it was merged into.
+
+A row stores its values under column keys such as "c1". Its ``title`` is its name, copied from the
+column ``title_key``. ``_people`` lists the volunteers whom it has linked.
 """
 
 from collections import Counter, defaultdict
@@ -44,6 +47,8 @@ class RowMatcher:
         self._store = context.store.custom_registers
         self._with_successors = with_successors
         self._by_id: dict[str, Document] = {}
+        # Both are keyed by (organisation id, text). The text is the title or, for rows without one,
+        # the date or the first column. ``_untitled`` is loaded on first use.
         self._by_title: dict[tuple[str, str], list[Document]] = {}
         self._untitled: dict[tuple[str, str], list[Document]] | None = None
         self._claimed_ids: set[str] = set()
@@ -128,6 +133,7 @@ class RowMatcher:
 
         That recognises a row whose name or date was edited after it was imported.
         """
+        # The importer also passes keys of the form "row <id>", which match nothing here.
         digests = [key.split()[1] for key in keys]
         counts = Counter(
             f"{organisation_id} {digest}"
@@ -136,6 +142,7 @@ class RowMatcher:
             for organisation_id in self._with_successors(stored["organisation_id"])
             for digest in set(stored["_digests"])
         )
+        # Two equal stored rows make occurrences 1 and 2 known, so a third such line is new.
         stored_keys = {f"{key} {n}" for key, count in counts.items() for n in range(1, count + 1)}
         return stored_keys.intersection(keys)
 

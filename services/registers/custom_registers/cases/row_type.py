@@ -4,6 +4,11 @@ A register (台账) is a table whose columns an office defines. Its rows are cas
 the usual forms, history and access checks. Each column becomes a field named by its key: c1, c2 and
 so on. The office that defined the register may always enter rows, and those below it only if their
 level, such as "town", is in ``levels``. In a "stock" register, a row counts until it ends.
+
+A *path* stands for an organisation's subtree. ``successor_path`` is that of the defining office, or
+of the one into which it has merged. ``role_for`` gives "coordinator" for a register with personal
+data, and otherwise "organiser". COUNTED has the kinds of column that totals need: sums and the
+counting date.
 """
 
 from collections.abc import Iterable
@@ -144,6 +149,7 @@ class _RowPolicy(RolePolicy):
 class _RowType(CaseType):
     @property
     def editable_fields(self) -> list[CaseField]:
+        """Allow edits to all fields. Other case types fix their files and organisations."""
         return self.input_fields
 
 
@@ -175,6 +181,7 @@ def build_row_type(register: Register) -> CaseType:
         ),
         editable=True,
         timeline=True,
+        # All registers share one collection, in which this selects the rows of one.
         discriminator={"register_id": register["_id"]},
         on_save=partial(_save, register),
         description=(
@@ -270,6 +277,7 @@ def _build_transitions(register: Register) -> tuple[Transition, ...]:
 
 
 def _save(register: Register, change: CaseChange) -> None:
+    """Check a row and update its register's sums. An entry or edit has no ``transition``."""
     row = change.record
     before = change.before
     context = change.context
@@ -280,8 +288,10 @@ def _save(register: Register, change: CaseChange) -> None:
     elif change.transition == "end":
         row["until"] = ending_day(register, row, change.values["day"], change.today, "day")
     else:
+        # Voiding and reopening both clear the day on which the row ended.
         row["until"] = None
     names = {key: person["name"] for key, person in linked_people(register, [row], context).items()}
+    # This sets the title, the counting day, the linked people and the hashes that imports use.
     row |= derive(register, row, before, names, change.today)
     replaced = [before] if before else []
     context.store.custom_registers.count_change(register, replaced, [row], change.session)
@@ -308,6 +318,7 @@ def _check_values(register: Register, change: CaseChange) -> None:
         if not value or value == earlier:
             continue
         if kind == "file":
+            # Erasing a column finds its files by this key, including those since replaced.
             row[ATTACHMENTS][value["attachment_id"]]["column"] = key
         elif kind == "organisation":
             get_member(register, value, key, context)

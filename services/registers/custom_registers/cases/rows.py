@@ -84,6 +84,7 @@ class RegisterRows(CaseRepository):
     def attachment(self, case_id: str, attachment_id: str, *, by: Principal) -> File:
         row = super().get(case_id, by=by)
         files = (row.get(column["key"]) for column in shown_columns(self.register, "file"))
+        # A replaced file, or one in a hidden column, is still stored but may not be downloaded.
         if attachment_id not in (file["attachment_id"] for file in files if file):
             raise self.case_type.not_found_error
         log_read(self.register, "download", by, self.context, case_id)
@@ -102,9 +103,11 @@ class RegisterRows(CaseRepository):
         if period := selection.period:
             where |= {"status": {"$ne": "void"}, "day": {"$lte": period.last}}
             if self.register["counting"] == "stock":
+                # A stock is counted on the period's last day. This also matches rows with no end.
                 where["until"] = {"$not": {"$lte": period.last}}
             else:
                 where["day"]["$gte"] = period.first
+        # The example site shows translated texts, so map the search back to the stored one.
         if word := stored_phrase(selection.word):
             condition = contains_condition(word)
             texts = shown_columns(self.register, "text", "choice")
@@ -119,9 +122,12 @@ class RegisterRows(CaseRepository):
         """Return the count and the sums, by column key, of a selection without a word."""
         period = selection.period or Period("", f"{self.context.today.year}-12-31")
         is_stock = self.register["counting"] == "stock"
+        # An empty start means "since the beginning". A stock is all additions less all endings.
         period = Period("", period.last) if is_stock else period
         years = range(int(period.first[:4] or FIRST_YEAR), int(period.last[:4]) + 1)
         ids = self._organisation_ids(selection, by)
+        # Sums are stored by year, month and day. ``days`` assigns each sum that is needed to the
+        # day before the period or to its last day. The latter group is the period's total.
         days = days_of_periods(years, cuts_of([period]))
         keys = measures_of(self.register).keys()
         sums = self.context.store.custom_registers.sums(
@@ -151,6 +157,7 @@ class RegisterRows(CaseRepository):
         return row
 
     def _follow_merges(self, rows: Sequence[CaseView]) -> None:
+        """Show the remaining profile in place of a merged duplicate. Nothing is saved."""
         kept = kept_profiles(self.register, rows, self.context)
         for key in (column["key"] for column in shown_columns(self.register, "volunteer")):
             for row in (row for row in rows if row.get(key) in kept):

@@ -67,6 +67,7 @@ ROW_COUNT = "rows"
 """Stands for the number of rows where a column's key is expected."""
 
 # The changes of kind, as (old, new), that are allowed for a column that has values.
+# NUMBERS and its reverse are such pairs too: summing can be turned on or off.
 _LOSSLESS = {NUMBERS, NUMBERS[::-1], ("choice", "text"), ("date", "text"), ("text", "choice")}
 _FULL_NAME = re.compile("姓名|full name", re.I)
 # Headings of personal data: 联系人 or 年龄, but not 捐赠人数 or 平均年龄.
@@ -158,7 +159,11 @@ def role_for(register: Register) -> str:
 
 
 def measures_of(register: Register) -> dict[str, tuple[str, str]]:
-    """Return the name and unit of each of a register's indicators, by column key."""
+    """Return the name and unit of each of a register's indicators, by column key.
+
+    An indicator is a statistic for plans and reports. 小额贷款台账 with a summed column 金额 has
+    小额贷款, which counts its rows, and 小额贷款金额.
+    """
     subject = _REGISTER_WORD.sub("", register["title"])
     start = f"{subject}: " if subject.isascii() else subject
     measures = {ROW_COUNT: (subject, register["unit"])}
@@ -195,6 +200,7 @@ def change_columns(
     if len(columns) > MAX_COLUMNS or not shown_columns(register):
         raise TooManyRegisterColumns(field="columns", limit=MAX_COLUMNS)
     _check_distinct(register, fields, comparable)
+    # Until the naming column has had a value, choose it again: 姓名, or else the first that fits.
     if register["title_key"] not in register["used_keys"]:
         naming = shown_columns(register, "text", "volunteer")
         naming.sort(key=lambda column: not _FULL_NAME.fullmatch(column["name"]))
@@ -233,6 +239,7 @@ def _check_values_survive(
 ) -> None:
     if old["kind"] != new["kind"] and (old["kind"], new["kind"]) not in _LOSSLESS:
         raise RegisterColumnInUse(field=f"{field}.kind", name=old["name"])
+    # A missing unit may be added. Changing one would change the meaning of the stored numbers.
     if old["unit"] not in ("", new["unit"]):
         raise RegisterColumnInUse(field=f"{field}.unit", name=old["name"])
     if new["is_hidden"] and old["key"] in (register["title_key"], date_key(register)):
@@ -242,6 +249,11 @@ def _check_values_survive(
 def _check_distinct(
     register: Register, fields: dict[str, str], comparable: Callable[[str], str]
 ) -> None:
+    """Refuse clashing names and a second counting date.
+
+    ``fields`` maps the submitted columns' keys to their inputs, such as "columns.0". Those columns
+    are checked last, so that a clash is reported at an input that the user can correct.
+    """
     names = set[str]()
     has_date = False
     for column in sorted(shown_columns(register), key=lambda column: column["key"] in fields):

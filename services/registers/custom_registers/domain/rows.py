@@ -6,6 +6,9 @@ day        the day from which the row counts; ``until``: the day from which it n
 _people    a Mention for each volunteer whom the row has ever linked
 _digests   hashes of its first and its current values, by which an import recognises it
 _erased    the columns whose values were erased, which an earlier export must not bring back
+
+A register is a table whose columns an office defines. ``date_key`` is the column by whose date rows
+count, or "". ROW_COUNT is the key of the number of rows among the sums.
 """
 
 import hashlib
@@ -65,8 +68,11 @@ def clean_value(register: Register, column: RegisterColumn, text: str, today: da
     if kind == "text" and has_identity_number(text):
         raise RegisterTakesNoIdNumbers(field=key)
     if kind in NUMBERS:
+        # In a column of 万元, 5万 means 5万元 and not 50,000 of them.
         text += "元" if unit == "万元" and text.endswith("万") else ""
+        # The nameless indicator only passes the unit to the statistics' number parser.
         text = f"{parse_value(Indicator(key, '', '', unit), text, key):f}"
+    # Only a register marked as personal data (``names_people``) may hold phones, and only as text.
     bars_phones = kind in NUMBERS or (kind == "text" and not register["names_people"])
     if bars_phones and has_mobile(text):
         raise RegisterTakesNoPhones(field=key)
@@ -120,6 +126,7 @@ def derive(
             mentions += [mention] * (mention not in mentions)
     return {
         "title": names.get(title, title)[:_TITLE_LENGTH],
+        # ``counting_day`` depends on today, so an unrelated edit must not compute it again.
         "day": before["day"] if is_same_date else counting_day(row.get(key), today),
         "_people": mentions,
         "_digests": [*before.get("_digests", ())[:1], digest_of(register, row)],
@@ -127,12 +134,14 @@ def derive(
 
 
 def digest_of(register: Register, row: Row) -> str:
+    """Hash a row's values. Digests are stored, so a new format would no longer match them."""
     keys = (column["key"] for column in shown_columns(register) if column["kind"] != "file")
     values = [(key, row[key]) for key in keys if row.get(key)]
     return hashlib.sha256(repr((register["_id"], values)).encode()).hexdigest()[:24]
 
 
 def current_mentions(row: Row, person_ids: Iterable[str]) -> list[Mention]:
+    """Return these people's mentions whose column still links them."""
     own = (mention for mention in row["_people"] if mention["volunteer_id"] in person_ids)
     return [mention for mention in own if row.get(mention["key"]) == mention["volunteer_id"]]
 
@@ -146,6 +155,7 @@ def sum_changes(
     register: Register, before: Iterable[Row], after: Iterable[Row]
 ) -> dict[SumKey, dict[str, Decimal]]:
     """Return the amounts, by column key, by which replacing some rows changes each sum."""
+    # Include hidden and unsummed numbers, so that showing or summing one later needs no recount.
     keys = [column["key"] for column in register["columns"] if column["kind"] in NUMBERS]
     sums: dict[SumKey, dict[str, Decimal]] = defaultdict(lambda: defaultdict(Decimal))
     for sign, rows in ((-1, before), (1, after)):

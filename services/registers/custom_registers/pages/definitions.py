@@ -95,6 +95,7 @@ def _define(context: Context) -> Response:
     by = current()
     home = resolve_organisation(None, by, context=context)
     upload = Form(name="upload")
+    # The upload and the definition post to this same URL. Only the upload has a file.
     upload.sent = "file" in request.files
     if upload.sent and upload.attempt(lambda: _hold_upload(home["_id"], context)):
         url = f"{REGISTERS_URL}/new?upload={upload.result.upload_id}"
@@ -146,10 +147,12 @@ def _open_upload(upload: Form, context: Context) -> HeldFile | None:
 def _create(body: JsonDict, context: Context) -> JsonDict:
     """Create the register, without the suggested columns that the user chose to leave out."""
     columns = body["columns"]
+    # On a new register's form, ``is_hidden`` means "leave this column out".
     kept = [index for index, column in enumerate(columns) if not column["is_hidden"]]
     try:
         return define_register(body | {"columns": [columns[n] for n in kept]}, current(), context)
     except Refusal as error:
+        # The error counts only the kept columns. Point it at the submitted position.
         slots = {str(position): str(index) for position, index in enumerate(kept)}
         error.field = error.field and (_renamed(error.field, slots) or error.field)
         raise
@@ -238,6 +241,8 @@ def _show_form(
     hidden = [column for column in columns if column["is_hidden"]]
     keys = [column["key"] for column in columns if form.sent or not column["is_hidden"]]
     slots = [key for key in keys if key in filled]
+    # New slots are numbered after the visible stored ones. With c1 and c2 shown and one column
+    # hidden, there are three fewer than MAX_COLUMNS, starting at "2". Filled slots always stay.
     free = range(len(slots), len(slots) + MAX_COLUMNS - len(columns))
     slots += [str(index) for index in range(MAX_COLUMNS) if index in free or str(index) in filled]
     numbers = [number for number, slot in enumerate(slots, 1) if slot in filled]
@@ -246,6 +251,7 @@ def _show_form(
         status=form.status,
         form=form,
         hidden=hidden,
+        # The number of slots that are visible at first: up to the last filled one.
         unfolded=max(numbers, default=_FIRST_COLUMNS),
         slots=slots,
         held=held,

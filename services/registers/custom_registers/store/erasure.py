@@ -38,6 +38,7 @@ def erase_values(
     """Remove these columns from a row, which the caller saves, and from its history and files."""
     for key in keys:
         row.pop(key, None)
+    # An import ignores these columns, so that an older export cannot bring the values back.
     row["_erased"] = sorted({*row.get("_erased", ()), *keys})
     row["_people"] = [mention for mention in row["_people"] if mention["key"] not in keys]
     for file_id, file in [*row.get(ATTACHMENTS, {}).items()]:
@@ -52,6 +53,7 @@ def _erase_history(
 ) -> None:
     if keys and row[HISTORY_LENGTH]:
         names = {f"{side}.{key}": "" for side in ("values", "previous") for key in keys}
+        # A history entry's id starts with this prefix. ``in_subtrees`` is just a prefix match here.
         entries = in_subtrees("_id", [f"{ROWS}/{row['_id']}/"])
         database[HISTORY].update_many(entries, {"$unset": names}, session=session)
 
@@ -92,12 +94,14 @@ def erase_volunteer(database: Db, record_ids: Sequence[str]) -> None:
         erased = uncounted if is_about(row, mentions) else [item["key"] for item in mentions]
         row["title"] = "" if register["title_key"] in erased else row["title"]
         erase_values(database, row, erased, session)
+        # Earlier values of any such column may name her, even if the row no longer links her.
         _erase_history(database, row, uncounted, session)
         texts = ("title", *(key for key in kinds if kinds[key] in ("text", "choice")))
         for mention in mentions:
             for key in filter(row.get, texts):
                 row[key] = row[key].replace(mention["name"], REDACTED)
         row["_people"] = [item for item in row["_people"] if item["volunteer_id"] not in record_ids]
+        # Drop the earlier digest, which could confirm a guess at an erased value.
         row["_digests"] = [digest_of(register, row)]
         store.count_change(register, [before], [row], session)
         database[ROWS].replace_one({"_id": row_id}, row, session=session)

@@ -2,6 +2,11 @@
 
 Both should fit one page, so the text's height is estimated in order to choose a font size. Sizes
 are in points unless a name says millimetres. A *seal* here is an organisation's official stamp.
+
+A row's ``size`` is a category, not a font size. A "long" row holds the main text, takes up the
+page's spare height, and alone may continue on the next page. ``row.placed()`` gives each box with
+its first column. A box's ``closing`` is the text at its bottom right, below the room for a seal.
+Two ideographic spaces (U+3000) stand for a paragraph's indent in the estimates.
 """
 
 import io
@@ -31,7 +36,10 @@ _MM_PER_POINT = 25.4 / 72
 
 
 def _fitting_size(paragraphs: Sequence[str], width_mm: float, height_mm: float) -> int:
-    """Return the largest of the certificate's font sizes at which the text fits an area."""
+    """Return the largest of the certificate's font sizes at which the text fits an area.
+
+    If it fits at none, return the smallest.
+    """
     for size in _CERTIFICATE_SIZES:
         lines = count_lines("\n".join(paragraphs), width_mm, size)
         if lines * size * _SPACING * _MM_PER_POINT <= height_mm:
@@ -50,6 +58,7 @@ def certificate_text_size(recipient: str, text: str, approval: str) -> int:
 def certificate_issuer_size(issuer: str) -> int:
     """Return the font size of the issuer's name and of the date below it."""
     width = _CERTIFICATE_WIDTH_MM - _CODE_WIDTH_MM - 8
+    # The empty paragraph reserves the date's line.
     return min(22, _fitting_size([issuer, ""], width, _FOOT_HEIGHT_MM))
 
 
@@ -67,6 +76,7 @@ def _row_height_mm(grid: Grid, row: GridRow, size: float) -> float:
 
 def _spare_height_mm(grid: Grid, size: float) -> float:
     """Estimate the room left on the form's first page with text of ``size`` points."""
+    # The 22-point title takes 34 points a line. A gap of 10 and the caption's line follow.
     heading = 34 * count_lines(grid.title, sum(grid.widths), 22) + 10 + size * _SPACING
     rows = sum(_row_height_mm(grid, row, size) for row in grid.rows)
     return _FORM_HEIGHT_MM - heading * _MM_PER_POINT - rows

@@ -5,6 +5,11 @@ their two profiles are merged as duplicates.
 
 The visit then awaits someone else's confirmation. Undoing the merge restores its hours. The result
 depends only on the current merges, so events may repeat or come in any order.
+
+A visit is "running" until the volunteer ends it, and "ended" until it is confirmed. It was *never
+ended* if it has run beyond the maximum length. ``credit`` describes the hours sent to the hours
+service, and its ``void`` means that they were taken back. ``locked_at`` marks a record that awaits
+destruction. ``Visitor.ids`` has a person's remaining profile and those merged into it.
 """
 
 from collections.abc import Iterable, Sequence
@@ -70,6 +75,8 @@ def pending_visits(
         for visit in page["items"]
         if visit["status"] == "ended" or is_never_ended(visit, now)
     ]
+    # ``page`` has checked access, but gives higher levels only metadata. Read the same visits in
+    # full; ``_summarise`` decides what is disclosed.
     records = visits.find({"_id": {"$in": ids}}, by=SYSTEM, limit=BATCH_SIZE)
     visitors = {key: Visitor(key, context) for key in {visit["volunteer_id"] for visit in records}}
     items = [_summarise(visit, visitors[visit["volunteer_id"]], by) for visit in records]
@@ -99,6 +106,7 @@ def count_overdue(by: Identity, context: Context) -> int:
     """Count other people's visits of earlier months that still await confirmation."""
     visits = CaseRepository(VISITS, context)
     where = {"status": "ended", "day": {"$lt": context.today.replace(day=1).isoformat()}}
+    # Usually there are none, which this finds out without building the caller's access rules.
     if not visits.exists(where, by=SYSTEM):
         return 0
     own = {**where, "volunteer_id": {"$in": Visitor(by.volunteer_id, context).ids}}
@@ -143,6 +151,7 @@ def _review(visit_id: str, context: Context, session: ClientSession) -> bool:
     visits = CaseRepository(VISITS, context, session)
     visit = visits.get(visit_id, by=SYSTEM)
     is_own = are_one_person(visit["by"], visit["credit"]["confirmed_by"], context, session)
+    # A visitor who openly confirmed her own visit, because nobody else could, keeps the hours.
     transition = WITHHOLD if is_own and not is_confirmed_alone(visit) else RESTORE
     if is_due := VISITS.is_applicable(transition, visit):
         visits.apply(visit_id, transition.name, by=SYSTEM)

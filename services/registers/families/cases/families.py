@@ -7,6 +7,11 @@ session, and otherwise None.
 
 Access does not follow a merge of duplicate profiles. If paired profile A is merged into B (the
 *kept* profile), a coordinator must confirm the pairing for B. That stores a *regrant* from A to B.
+
+If a whole team is paired with a family, its present members are approved at once, and a coordinator
+decides on later ones. CONFIRMED and DECLINED are the pairing's lists of their ids. ``has_children``
+turns on the safeguards: named adult visitors, a guardian's consent and a criminal record check.
+``Visitor.obstacle`` returns the error class of the first unmet condition, or None.
 """
 
 from collections.abc import Iterable, Sequence
@@ -164,6 +169,7 @@ def _create_family(change: CaseChange) -> None:
     _validate_family(change)
     record = change.record
     families = CaseRepository.joining(change, FAMILIES)
+    # This hash lets a repeated import recognise the family, even after edits.
     record[FIRST_VALUES] = first_values_hash(families, record, record["by"])
 
 
@@ -188,6 +194,7 @@ def count_children(change: CaseChange) -> None:
         record["head_was_child"] = True
     record["children"] = [child["name"] for child in children_of(record, change.today)]
     record["child_count"] = len(record["children"])
+    # A type of need such as "left_behind" implies a child, even if none is listed.
     record["has_children"] = bool(record["children"] or CHILD_TYPES.intersection(record["types"]))
     record[AGES_REVIEWED] = True
 
@@ -321,6 +328,7 @@ def _create_pairing(change: CaseChange) -> None:
         record["has_children"] = False
         village = context.store.copies.known_organisation(record["village_id"], "village_id")
         local = local_organisations(change.by, context)
+        # A path lists ids from the top, so the last match is the nearest to the village.
         above = [key for key in village["path"].split("/") if key in local]
         change.move_to(above[-1] if above else village["_id"])
     update_last_seen(record)
@@ -333,6 +341,7 @@ def _check_helpers(change: CaseChange) -> None:
     if change.transition:
         return
     record["every_days"] = record["every_days"] or INTERVAL.blank
+    # Require a volunteer or a team, but not both. ``visitors`` are named members of the team.
     if bool(record["volunteer_id"]) == bool(record["team_id"] or record["visitors"]) or (
         record["visitors"] and not record["team_id"]
     ):
@@ -541,6 +550,7 @@ def drop_undone_regrants(people: Iterable[Record], context: Context) -> None:
             if row["to_id"] in (context.store.copies.person(row["from_id"]) or {})["merge_chain"]
         ]
 
+    # ``merge_targets`` outlasts an undo, whereas ``merge_chain`` has only the merges in force.
     if ids := [person["volunteer_id"] for person in people if person.get("merge_targets")]:
         pairings = CaseRepository(PAIRINGS, context)
         where = {f"{REGRANTS}.from_id": {"$in": ids}, "status": "open"}

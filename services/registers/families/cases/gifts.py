@@ -8,6 +8,10 @@ first giver is asked to stop it. Neither organisation learns which the other is.
 
 Such a second grant is a *repeat*. The first gift lists its undecided repeats under ``_repeats``.
 The visible field ``repeat`` is "pending" on that first gift, and "stopped" on a stopped second one.
+
+Hooks edit ``change.record`` in place. ``by=SYSTEM`` bypasses access checks, and ``locked_at`` marks
+a record that awaits destruction. A *local* coordinator belongs to the record's own organisation.
+Those above it see only metadata, which is why decisions on repeats need only ``Access.METADATA``.
 """
 
 import secrets
@@ -123,7 +127,9 @@ def _create_gift(change: CaseChange) -> None:
     family = CaseRepository.joining(change, FAMILIES).read_unmasked(record["family_id"], by=SYSTEM)
     person = _recipient(family, record["recipient"])
     record["recipient"] = person["name"]
+    # On a gift, this says that the recipient herself is a child, which extends its retention.
     record["has_children"] = person in children_of(family, date.fromisoformat(record["day"]))
+    # Names are encrypted, so earlier gifts are found by a keyed hash of the recipient's name.
     same = {**gifts.lookup_filter("name", person["name"]), "family_id": family["_id"]}
     earlier = gifts.find_one({**same, "locked_at": None}, by=SYSTEM)
     # One random id for all gifts to a person lets statistics count recipients without names.
@@ -143,6 +149,7 @@ def _check_amounts(gift: Record) -> None:
 
 
 def _recipient(family: Record, name: str) -> Person:
+    """Find the named member or, without a name, the family's main person, who comes first."""
     for _, person in people_of(family):
         if not name or is_same_name(name, person["name"]):
             return person
@@ -374,6 +381,7 @@ GIFTS = CaseType(
             stored_as="stopped",
             on_apply=mark_stopped,
         ),
+        # Once the first grant is void, the later ones are no longer repeats of it.
         replace(VOID, sources=_NOT_VOID, on_apply=_allow_repeats),
     ),
     on_create=_create_gift,
@@ -435,7 +443,10 @@ def _grant_key(gift: Record, person: Person) -> str:
 
 
 def deciders(first: Record, context: Context) -> list[str]:
-    """Return who decides on a grant's repeats: its coordinators, or else the nearest above."""
+    """Return who decides on a grant's repeats: its coordinators, or else the nearest above.
+
+    Whoever recorded one of the repeats is left out.
+    """
     authors = {repeat["by"] for repeat in first.get(_REPEATS, ())}
     path = context.store.copies.path_of(first)
     if not authors:

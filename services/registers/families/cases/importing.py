@@ -7,6 +7,12 @@ Only an organisation's own (*local*) coordinators may learn which families it li
 upload is therefore recognised by ``FIRST_VALUES``: a keyed hash of the uploader and the values that
 she first entered. Releases 0.3 and 0.4 read some sheets differently, so their readings are tried
 too. ``row.findings`` is the text of the table's titles and headings.
+
+A ``family`` holds its main person's details at the top level, and the others in ``members``.
+``guardian`` is an entrusted carer. CHILD_TYPES are the types of need that imply a child. A *strict*
+import asks more questions; every upload on a page is strict. ``row.choose`` returns the user's
+answer, or raises the given error with the question. ``row.captioned`` names the fields that a title
+filled.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -120,6 +126,7 @@ class FamilyImporter(RegisterImporter):
         self._families = CaseRepository(FAMILIES, context)
         self._households = Households()
         self._filing: Filing | None = None
+        # This file's families so far, with their rows, by (organisation id, name or ID number).
         self._earlier_families: dict[tuple[str, str], list[tuple[Place, Document]]] = {}
         self._description = ("", "")
         self._former_reading: Document = {}
@@ -148,6 +155,7 @@ class FamilyImporter(RegisterImporter):
         family["organisation_id"] = organisation["_id"]
         is_closed = family.pop("record_status", "") == "closed"
         complete_people(family, today)
+        # Take this copy before the next steps, which release 0.4 did not have.
         self._former_reading = deepcopy(
             {n: family[n] for n in ("guardian", "age_group", "members")}
         )
@@ -178,6 +186,7 @@ class FamilyImporter(RegisterImporter):
         ):
             self._already_imported.add(key)
         elif is_strict(job):
+            # Ask whether two new households with the same carer are really one.
             self._households.check_new(rows[0])
         self._description = _describe(family, organisation["name"], today)
         values = self.seal(bson.encode(family), job["_id"])
@@ -189,6 +198,7 @@ class FamilyImporter(RegisterImporter):
         return failures(lambda: self._find_organisation(row, job))
 
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
+        """Return the preview text of the latest ``entry`` call, whose record is encrypted."""
         return self._description
 
     def reversers(self) -> Sequence[Reverser]:
@@ -215,6 +225,10 @@ class FamilyImporter(RegisterImporter):
         """Return the family, its organisation, and whether it was already filed in either place.
 
         Only the pages ask where to file a family that nobody could read. Raises NobodyCouldRead.
+
+        ``listed`` is the organisation in the sheet. It is *vacant* if it has no coordinator. The
+        user can leave the family there (LISTED), or file it in her own organisation above (OWN),
+        which adds the listed place to its address.
         """
         self._filing = filing = self._filing or Filing(job["by"], self._context)
         if not (own := filing.own_organisation(listed)):
@@ -243,6 +257,7 @@ class FamilyImporter(RegisterImporter):
 
     def _check_size(self, rows: Sequence[ParsedRow], count: int) -> None:
         """Compare a stated size, unless the table does not set out to list whole households."""
+        # Keep only the stated sizes that differ from the number of people found.
         sizes = {row.values["size"] for row in rows} - {None, count}
         if not sizes:
             return
@@ -325,6 +340,7 @@ def _check_has_child(family: Document, row: ParsedRow, today: date) -> None:
 
 
 def _is_head_taken_for_child(family: Document, row: ParsedRow) -> bool:
+    """Check for a lone head of household (户主) of unknown age, who would count as a child."""
     is_lone_head = "户主" in str(row.findings) and not family["members"]
     return is_lone_head and not is_age_given(family) and not CHILD_TYPES.isdisjoint(family["types"])
 

@@ -35,6 +35,8 @@ from shared.cases.schemas import REASON
 from shared.refusal import Conflict
 from shared.security.auth import Identity
 
+# Records about children are kept longer. An upgrade sets ``_may_involve_child`` on older records
+# whose family turned out to have a child, so as not to change their statistics.
 CHILD_RETENTION = Retention(
     involves_child=lambda record: any(map(record.get, ("has_children", "_may_involve_child")))
 )
@@ -73,7 +75,10 @@ def local_organisations(by: Identity | None, context: Context) -> list[str]:
     paths = [grant.organisation_path for grant in grants if grant.role == "coordinator"]
     if not paths:
         return []
+    # A grant for the path "/" names no organisation, and stands for the top one.
     own = [organisation_id_of(path) or (replicas.root() or {}).get("_id", "") for path in paths]
+    # Add the organisations merged into hers. Then go down, level by level, through closed ones that
+    # have no coordinator left. This must agree with ``local_coordinators``.
     local = added = replicas.with_predecessors(own)
     while closed := replicas.closed_children(added):
         vacant = [key for key in closed if not replicas.active_coordinators([key])]
@@ -89,6 +94,7 @@ def local_coordinators(organisation_id: str, context: Context) -> list[str]:
     take over, so that its families are still visited.
     """
     replicas = context.store.copies
+    # The organisation, followed by those that it was merged into. The last is the present one.
     ids = replicas.with_successors(organisation_id)
     last = replicas.organisation(ids[-1]) or {}
     people = replicas.active_coordinators(ids)

@@ -12,6 +12,10 @@ Terms:
 - A *pairing* assigns a volunteer or a team to a family or a village.
 - A *regrant* is a coordinator's confirmation that a pairing passes from a merged duplicate profile
   to the one that remains.
+
+A pause's ``organisation_id`` is its desk, and ``person_ids`` has the volunteer's accounts when it
+was ordered. A pairing with a whole team lists under CONFIRMED and DECLINED the members whom a
+coordinator has approved or refused. ``Visitor.ids[0]`` is always the remaining profile.
 """
 
 from collections.abc import Sequence
@@ -283,6 +287,8 @@ def _find_sources(change: CaseChange) -> list[str]:
         listed = repository.iterate({"status": {"$in": states}}, by=change.by)
         readable = {case["_id"] for case in listed if case.has_content}
         unfinished |= readable
+        # Also search the cases that exclude someone, even if the author cannot read them: the pause
+        # must be hidden from the same people.
         where = {"$or": [HAS_EXCLUSIONS, {"_id": {"$in": [*readable]}}], "locked_at": None}
         for row in repository.iterate(where, by=SYSTEM):
             case = repository.read_unmasked(row["_id"], by=SYSTEM)
@@ -314,6 +320,7 @@ def _notify_readers(change: CaseChange, contract: type[CaseAlert]) -> None:
 
 
 def _return_key(account: Record) -> str:
+    """Identify a return. The time of deactivation makes each reinstatement a new one."""
     return f"{account['_id']}/{account.get('deactivated_at', '')}"
 
 
@@ -509,6 +516,8 @@ class Visitor:
         filters: list[Filter] = [{**own, "status": "open"} for own in self._named("volunteer_id")]
         if self._team_ids:
             team = {"team_id": {"$in": self._team_ids}, "status": "open"}
+            # A team's pairing is hers if it is with a village and names no visitors, if she is a
+            # confirmed member, or if it names her.
             filters.append({**team, "family_id": None, "visitors.0": {"$exists": False}})
             filters.append({**team, CONFIRMED: self.ids[0]})
             filters += [{**team, **own} for own in self._named("visitors.volunteer_id")]
@@ -521,6 +530,7 @@ class Visitor:
         return {**WHOLE_TEAM, **undecided, "team_id": {"$in": team_ids}, "has_children": False}
 
     def _named(self, field: str) -> list[Filter]:
+        """Match pairings whose ``field`` has her own id, or a merged profile's with a regrant."""
         own_id, *merged_ids = self.ids
         return [
             {field: own_id},

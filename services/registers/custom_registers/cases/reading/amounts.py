@@ -11,6 +11,12 @@ The *native* unit is that of the register's column. 万元 is 10,000 yuan.
 ``layout.is_on_page`` means that a user reviews the import on its page, so weaker doubts are worth a
 question. ``assume`` applies a reading without asking, and a ``Tick`` is a checkbox that confirms
 one.
+
+``heading`` is the sheet's column, ``own`` the register's, and ``column`` the import's definition of
+the latter. Only the kind "number" is summed. ``cells`` and ``numbers`` are keyed by row number.
+``size_of("万元", "元")`` is 10,000, and None for units that do not convert. A ``Money`` text comes
+from a cell with a currency format. ``layout.ask`` blocks the file until it is answered, whereas a
+*doubt* is an error, with a question, on single rows.
 """
 
 import re
@@ -67,7 +73,9 @@ _SMALL_SUM = re.compile("慰问|[救补资]助|补贴|[贴利]息|奖|助学|单
 # As 万元, the usual amount of a row is suspect from the first number, and absurd from the second.
 _SUSPECT = Decimal(1_000)
 _ABSURD = Decimal(5_000)
+# A number this many times larger or smaller than the usual one may be in the other unit.
 _OUTLIER_RATIO = 1_000
+# Only a number below this is suspected of being 万元 in a column of yuan.
 _SMALL = Decimal(100)
 
 
@@ -85,6 +93,11 @@ class AmountReader:
         self._key = f"unit of {heading.name}"
 
     def run(self, captions: Sequence[str], *, has_money: bool, is_export: bool) -> None:
+        """Settle the unit by editing the layout, or add a question to it.
+
+        ``has_money`` says that some column of the register holds money. The sizes in an export of
+        Kindhours are not checked.
+        """
         layout = self._layout
         name = self._heading.name
         if self._own["kind"] != "number":  # an age or a price holds for each row that it spans
@@ -165,10 +178,13 @@ class AmountReader:
             is_units = _UNIT_HEADING.fullmatch(subject_of(other.name))
             units = set(sample_texts(layout, other)) if is_units else set()
             sizes = {size_of(unit, self._native) if is_unit(unit) else None for unit in units}
+            # Skip a column with an unknown unit, or one that only repeats the native unit. For
+            # money even that is applied, because it settles the doubt between 元 and 万元.
             if None in sizes or not (sizes - {1} or (sizes and is_money(self._native))):
                 continue
             unit = ""
             for line in layout.data:
+                # A row without a unit takes that of the row above.
                 unit = other.text_in(line) if is_unit(other.text_in(line)) else unit
                 if unit and (text := self._heading.text_in(line)):
                     line.cells[position] = with_unit(text, unit)
@@ -226,6 +242,7 @@ class AmountReader:
         self, unit: str, cells: Mapping[int, str], numbers: Mapping[int, Decimal]
     ) -> None:
         """Ask about 80000 between 5 and 12 in a column of 万元."""
+        # Cap the median, so that 80000 still stands out among 5, 80000 and 90000.
         usual = min(median_low(numbers.values()), min(numbers.values()) * _SMALL)
         least = max(usual * _OUTLIER_RATIO, _SUSPECT if self._layout.is_on_page else 2 * _ABSURD)
         self._doubt_cells({n: cells[n] for n in numbers if numbers[n] >= least}, YUAN, unit)
@@ -242,7 +259,12 @@ class AmountReader:
             self._doubt_cells(small, YUAN, TEN_THOUSAND_YUAN)
 
     def _doubts_scale(self, units: set[str], is_in_heading: bool) -> bool:
-        """Decide whether numbers that look like yuan are worth a question."""
+        """Decide whether numbers that look like yuan are worth a question.
+
+        The more clearly the unit is stated, the larger the median must be. On the page, 万元 in the
+        heading is doubted from 5,000, in a title from 1,000, and an unstated unit always.
+        Elsewhere, the heading is never doubted.
+        """
         texts = sample_texts(self._layout, self._heading)
         usual = median_low(read_plain_numbers(dict(enumerate(texts))).values() or [Decimal(0)])
         if is_in_heading:

@@ -4,6 +4,11 @@ A ``RegisterColumn`` is a column that an office defined. A ``Column`` tells the 
 to find and parse it. Every register also gets import columns for the row's organisation (its
 *owner*), its exported id and a year. A "stock" register, whose rows count until they end, gets one
 for the end date.
+
+In an "amount" register, a row counts in the year of its "counting_date". The kind "number" is
+summed. A parser receives a cell's text and the date formats of the import's mapping. Dates that
+need the rest of the table are returned as ``Yearless`` (3月5日) or ``UnclearDate``, and completed
+later by ``RegisterReader``.
 """
 
 import re
@@ -139,11 +144,15 @@ def _build_column(register: Register, column: RegisterColumn, today: date) -> Co
         else partial(_parse, register, column, today),
         required=is_required(register, column),
         choices={text: _list_labels(text, column["choices"]) for text in column["choices"]},
+        # ``also`` has other headings. ``unless`` lets the parts replace a required column.
         also=(column["name"],),
         unless=(part_key(column),) if column["kind"] == "number" else (),
+        # 无 normally counts as an empty cell, but not if it is one of the choices.
         keeps_none=any(map(_NONE.fullmatch, column["choices"])),
+        # The review page offers to fill such a column with one value for all rows.
         same_for_all=column["kind"] in ("choice", "counting_date"),
         unit=column["unit"],
+        # If the sheet has no such column, this reads the value from its name or title.
         stated_in=_stated_period if is_period else None,
         names_row=column["key"] == register["title_key"],
         find_option=partial(find_option, column=column) if column["choices"] else None,
@@ -200,5 +209,6 @@ def _shorten(amount: Decimal, unit: str) -> str:
     """
     whole, point, fraction = f"{amount:f}".partition(".")
     if unit in _SPANS and len(fraction) > _MAX_FRACTION:
+        # The nameless indicator serves only to look up the precision allowed for the unit.
         return f"{amount:.{Indicator('', '', '', unit).decimal_places}f}"
     return whole + point + fraction[:_MAX_FRACTION]

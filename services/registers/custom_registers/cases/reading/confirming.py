@@ -4,6 +4,10 @@ When a spreadsheet is imported into a register, the review page shows each guess
 as "放款额 → 贷款金额 · such as 5万元". That is a ``Tick``: its Chinese and English text, the
 choices to apply if it is ticked, and those if it is not. ``heading`` is the sheet's column, ``own``
 the register's, and ``column`` the import's definition of the latter.
+
+``Choices`` are corrections to the import. Their first argument maps headings to fields, so
+``Choices({name: ""})`` leaves a column out. ``values`` replaces cell texts, and ``confirmed``
+records accepted matches. ``assume`` applies choices at once, unless the user has made others.
 """
 
 from collections.abc import Sequence
@@ -44,6 +48,8 @@ def propose_match(
 ) -> None:
     """Propose in one line a column under another heading, and the unit in which it is read."""
     name = heading.name
+    # No checkbox is needed if the user chose or confirmed the match, or the heading is the column's
+    # own name. Nor is one offered while a question or a second heading contests it.
     is_named = layout.is_chosen(heading) or is_declared(heading, column)
     is_named |= layout.choices.confirmed.get(heading.label) == column.name
     is_contested = name in layout.disputed or len(layout.headings_of(column.name)) > 1
@@ -62,6 +68,10 @@ def propose_match(
 
 
 def _find_unit(layout: Layout, heading: Heading, column: Column, captions: Sequence[str]) -> str:
+    """Return the user's unit, or else the heading's, the captions' or the column's own.
+
+    Return "" if the column has no unit or the table states several.
+    """
     if not column.unit:
         return ""
     if chosen := layout.choices.units.get(heading.name):
@@ -78,6 +88,7 @@ def propose_options(layout: Layout, heading: Heading, own: RegisterColumn) -> No
     guesses = ((text, guess_option(text, own)) for text in texts if not find_option(text, own))
     for text, option in islice((pair for pair in guesses if pair[1]), _MAX_GUESSED_OPTIONS):
         key = f"option of {own['key']}: {text}"
+        # Do not offer a guess that was declined, or quote a text that contains an ID number.
         if key not in layout.answers and mask_ids(text) == text:
             on = Choices(values={own["key"]: {text: option}})
             zh = f"“{text}” → {option} · {own['name']}的选项"

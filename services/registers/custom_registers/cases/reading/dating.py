@@ -5,6 +5,12 @@
 - 3月5日 has no year. The title or the other cells may state one.
 - 3.1 may be 1 March, or 10 March after the spreadsheet dropped the zero of 3.10.
 - 1月5日 below 12月20日 may be in the following year.
+
+The functions edit ``layout``, the import's reading of one table. ``layout.stated`` has, by field,
+the values that titles give for all rows, and ``section_fields`` the fields that section titles
+give. YEAR is a helper field that completes dates without a year. ``assume`` applies a reading
+without asking, and a *doubt* is an error, with a question, on one row. A ``Tick`` is a checkbox on
+the review page (``is_on_page``); unticking it stores ASK, which brings up the full question.
 """
 
 import re
@@ -51,6 +57,7 @@ _SHORT_MONTH = re.compile(r"(\d{4})\.1")
 _SHORT_YEAR = re.compile(r"(\d\d)[-/.](\d\d?)[-/.](\d\d?)")
 # A sign of a range of dates: 3月5日至8日 or 3.5-3.8, but not 2026-03-05.
 _RANGE = re.compile(r"[~〜至到‐-―]|[./年月日号].*-|-.*-.*-")
+# A stand-in year for comparing dates that have none. It must allow 29 February.
 _LEAP_YEAR = 2000
 _YEARS_OFFERED = 3
 _MAX_EXAMPLES = 3
@@ -74,6 +81,7 @@ def join_date_parts(layout: Layout, fields: Sequence[str] = ()) -> None:
     day = unused.get("日")
     last = ""
     for line in layout.data:
+        # Beside a column of days, a blank month means that of the row above.
         last = month.text_in(line).removesuffix("月") or (last if day else "")
         number = day.text_in(line).removesuffix("日") if day else ""
         if re.fullmatch(r"\d\d?", last) and month.position < len(line.cells):
@@ -87,6 +95,8 @@ def join_date_parts(layout: Layout, fields: Sequence[str] = ()) -> None:
 def settle_dates(layout: Layout, fields: Sequence[str], period_field: str, today: date) -> None:
     """Settle the columns of dates. ``period_field`` is the one by whose year rows count."""
     headings = layout.headings_of(*fields)
+    # A column of dates overrides the titles. Without one, titles that agree, such as 2025年 and
+    # 2025年3月, are reduced to the most precise.
     if period_field and layout.headings_of(period_field):
         layout.stated.pop(period_field, None)
         layout.section_fields.discard(period_field)
@@ -146,6 +156,7 @@ def _settle_year(
     filed = _FILING_DAY.search(captions)
     latest = min(filter(None, (filed and _read_day(filed[1]), today)))
     texts = (text for cells in columns.values() for text in cells.values())
+    # Offer the years written in the cells, then those named in captions, then recent ones.
     written = Counter(match[0] for text in texts if (match := _YEAR.match(text)))
     named = _YEAR.findall(_FILING_DAY.sub("", captions))
     recent = map(str, range(latest.year, latest.year - _YEARS_OFFERED, -1))
@@ -156,6 +167,7 @@ def _settle_year(
     options = [answer(key, year, f"{year}年", year) for year in ranked]
     is_stated = YEAR.name in {*layout.stated, *layout.section_fields, *layout.fields.values()}
     is_open = not (is_stated or key in layout.answers or YEAR.name in layout.choices.constants)
+    # If the table mentions only the likeliest year, apply it and ask just for a tick.
     if layout.is_on_page and is_open and {*written, *named} == {ranked[0]}:
         layout.stated[YEAR.name] = [Statement("", ranked[0])]
         zh = f"没有年份的日期 → {ranked[0]}年 · 如 {yearless[0][:20]}"
@@ -169,6 +181,7 @@ def _settle_year(
 
 
 def _take_years_from_above(layout: Layout, columns: Mapping[Heading, Cells]) -> Choices | None:
+    """Give each date the last year written above it. Return None if any cannot be completed."""
     edits = {}
     for heading, cells in columns.items():
         year = ""
@@ -219,6 +232,10 @@ def _choose_by_spelling(text: str, readings: Sequence[str], spellings: str, year
     """Return the reading that the column's other cells prove, or "".
 
     Beside 4.10 the column keeps its zeros, so 3.1 is the 1st. Beside only 4.05, it is the 10th.
+
+    ``readings`` has the literal reading first, then the one with the zero restored or the year
+    last. ``spellings`` has the column's texts, one per line. ``years`` is text to search for a full
+    year.
     """
     if len(readings) == 1:
         return readings[0]
@@ -251,6 +268,8 @@ def _settle_shortened(layout: Layout, heading: Heading, cells: Cells, today: dat
     unclear = {n: readings[text] for n, text in cells.items() if text in readings.keys() - certain}
     if not unclear:
         return False
+    # Offer the readings that keep the rows in order, then all first and all second readings. Equal
+    # variants become one option.
     variants = (
         _choose_by_order({n: certain.get(text, text) for n, text in cells.items()}, unclear),
         {number: found[0] for number, found in unclear.items()},
@@ -272,6 +291,7 @@ def _settle_shortened(layout: Layout, heading: Heading, cells: Cells, today: dat
 def _choose_by_order(cells: Cells, unclear: Mapping[int, Sequence[str]]) -> dict[int, str]:
     """Choose the readings that keep the rows in order: between 3.8 and 3.15, 3.1 is the 10th."""
     days = {text: _read_day(text) for text in set(cells.values())}
+    # For each row, the next certain date below it.
     following: dict[int, date] = {}
     day = date.max
     for number in reversed([*cells]):
@@ -284,6 +304,7 @@ def _choose_by_order(cells: Cells, unclear: Mapping[int, Sequence[str]]) -> dict
             fitting = (
                 item for item in found if previous <= (_read_day(item) or day) <= following[number]
             )
+            # In 25.3.8 the doubt is the order of the parts. The year is taken to stand first.
             is_order = _SHORT_YEAR.fullmatch(text)
             chosen[number] = found[0] if is_order else next(fitting, found[0])
         previous = (_read_day(chosen[number]) if found else days[text]) or previous

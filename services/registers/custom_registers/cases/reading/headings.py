@@ -6,6 +6,14 @@ belongs. A heading with the field "" is unused.
 
 On the review page (``layout.is_on_page``) the user confirms each proposal, so a likely match is
 enough. Any other import needs a sure one.
+
+A ``Likeness`` compares by certainty (UNLIKELY < UNKNOWN < LIKELY < SURE) and then by score. A
+heading's ``parts`` are its header lines from the top. ``part_key`` is unrelated: it is the field of
+headings, such as 男 and 女, that are added up to fill a summed column (kind "number").
+
+``layout.assign`` never overrides the user's choice. ``ask`` blocks the file until it is answered,
+``propose`` has an applied guess confirmed, and ``offers`` are checkboxes. Fields in ``covered`` get
+no further proposal.
 """
 
 import re
@@ -76,6 +84,7 @@ class HeadingMatcher:
         self._layout = layout
         self._columns = list_imported(register)
         self._texts = {heading: sample_texts(layout, heading) for heading in layout.headings}
+        # The fields that the shared reader found by name, before this class changes any.
         self._known = dict(layout.fields)
         self._judged: dict[tuple[str, Heading], Likeness | None] = {}
 
@@ -98,6 +107,7 @@ class HeadingMatcher:
             if not is_tied or self._is_asked_when_tied(column, candidates):
                 self._assign(column, candidates)
                 rivals = [column]
+            # Drop these columns even if nothing was assigned, or the loop would not end.
             self._columns = [item for item in self._columns if item not in rivals]
         self._columns = list_imported(self._register)
         self._derive_owner()
@@ -114,6 +124,7 @@ class HeadingMatcher:
         is_person = words.meaning_of_text(words.subject_of(column["name"])) in words.PEOPLE
         for heading in self._list_free():
             texts = self._texts[heading]
+            # Names should differ: require distinct texts in more than half of the sampled rows.
             is_varied = 2 * len(set(texts)) > len(self._layout.data[: len(texts) * 2])
             if is_varied and _can_name_rows(heading, texts, is_person=is_person):
                 self._layout.assign(heading, key)
@@ -151,6 +162,11 @@ class HeadingMatcher:
         return leave_empty(column).confirmed.items() <= self._layout.choices.confirmed.items()
 
     def _ask_about_sum(self, column: RegisterColumn, blank: Sequence[Heading]) -> None:
+        """Ask which heading supplies a summed column. ``blank`` are its headings without values.
+
+        The page first shows only a checkbox for leaving it empty. Unticking that stores ASK, which
+        brings up the full question. So does a likely heading beside a blank one.
+        """
         layout = self._layout
         candidates = self._rank(column)[:_MAX_OPTIONS]
         released = Choices(dict.fromkeys((heading.name for heading in blank), ""))
@@ -292,6 +308,7 @@ class HeadingMatcher:
         return words.is_anothers_phone(subject) and words.meaning_of_text(owner) != "person"
 
     def _assign(self, column: RegisterColumn, candidates: Sequence[_Candidate]) -> None:
+        """Assign the best headings. Giving several the same field makes the shared reader ask."""
         best = [item for item in candidates if item.likeness == candidates[0].likeness]
         is_summed = column["kind"] == "number"
         is_asked = self._layout.is_on_page or is_summed or is_required(self._register, column)
@@ -334,9 +351,11 @@ def _find_parts(column: RegisterColumn, candidates: Sequence[_Candidate]) -> lis
     names = [words.subject_of(item.heading.parts[-1]) for item in siblings]
     if len(names) < 2 or any(re.search(f"{words.TOTAL.pattern}|其中", name) for name in names):
         return []
+    # A score is negative only if words such as 贴息 or 上年 set the heading apart.
     if group and any(item.likeness.score < 0 for item in siblings):
         return []
     is_by_sex = sorted(re.sub("性|人数", "", name) for name in names) == ["女", "男"]
+    # Funds by level of government, such as 省级 and 县级 under one upper heading.
     is_by_source = all(re.search("[央省市县区镇村]级?(?:财政|资金|补助)?$", name) for name in names)
     is_whole = is_by_sex or all(map(_PERIOD.fullmatch, names)) or (group and is_by_source)
     return siblings if is_whole else []

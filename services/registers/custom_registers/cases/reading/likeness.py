@@ -6,6 +6,15 @@ and *other* to the sheet's heading.
 
 ``vocabulary`` finds three things in a name: its *measure* (such as money or people), its *subject*
 (such as a loan), and its *qualifiers*, which narrow it (such as women only).
+
+A *mild* qualifier, such as 女 or 累计, may still describe the whole. A heading's ``parts`` are its
+header lines from the top, and ``texts`` is a sample of its filled cells.
+
+The caller assigns the best pairs first, by certainty and then by score. SURE is enough in any
+import, and LIKELY on the review page, where the user confirms it. UNKNOWN is offered unticked.
+UNLIKELY only appears among the options of a question. Scores compete across all headings and all
+kinds of column. Equal results are a tie for the user to settle, and a negative score stops a group
+of subheadings from being added up.
 """
 
 import re
@@ -41,6 +50,7 @@ _TELLING_UNIT = re.compile("[床岁亩年]|个?月|[学课小]时|分钟|天")
 _PROSE = re.compile("[，,。；;]|.{12}")
 # A character too common in headings to relate two of them: 发 or 量, but not 米.
 _PLAIN_WORD = re.compile("[发放领取慰问物资品数量名称类型别情况人员金额]")
+# Meanings of descriptive text: "topic" for 内容 or 主题, and "account" for 情况 or 记录.
 _ACCOUNTS = {"topic", "account"}
 
 
@@ -214,6 +224,7 @@ def _compare_units(pair: _Pair) -> _UnitEvidence:
     other_measure = words.measure_of_heading(pair.heading.parts)
     if not other_measure and pair.other.endswith("日期"):
         # ``unify`` has turned 时间 into 日期. A number such as 2.5 under 服务时间 is a duration.
+        # The measure "lessons" stands for any duration.
         other_measure = "lessons"
     other_unit = words.unit_for(pair.heading.parts, own_unit) if own_unit else ""
     has_convertible_unit = bool(other_unit) and words.converts(other_unit, own_unit)
@@ -313,11 +324,13 @@ def _has_conflicting_qualifier(pair: _Pair) -> bool:
 def _judge_date(
     pair: _Pair, texts: Sequence[str], *, is_needed: bool, is_only: bool
 ) -> Likeness | None:
+    """Judge a heading for a column of dates. A required column accepts any dates as SURE."""
     is_named = pair.is_equal or (pair.is_contained and not texts)
     if not (is_named or holds_dates(pair.heading, texts)):
         return None
     is_related = pair.is_related
     score = 5 + 2 * pair.is_contained + is_related + pair.shared_words + bool(pair.other_subjects)
+    # A column of years scores below any column of full dates, which starts at 5.
     score = 3 if re.search("年份|年度", pair.heading.name) else score
     if is_needed or is_related or pair.shared_qualifiers:
         return Likeness(Certainty.SURE, score)
@@ -340,6 +353,7 @@ def _judge_yes_or_no(pair: _Pair, texts: Sequence[str]) -> Likeness | None:
 def _judge_choice(pair: _Pair, texts: Sequence[str]) -> Likeness | None:
     column = pair.column
     options = {text: find_option(text, column) or guess_option(text, column) for text in {*texts}}
+    # 有 and 无 occur under many headings, so they are no evidence.
     has_options = mostly(texts, lambda text: options[text] not in ("", "有", "无"))
     score = 3 + 3 * pair.is_equal + 2 * pair.is_contained + min(pair.shared_words, 2)
     if has_options:

@@ -5,6 +5,9 @@ A register need not require any column, so a signature or a bare total would be 
 Examples are "填表人：王芳" below the table, or a line with only 1300 below the amounts 500 and 800.
 The first is skipped, and the user is asked about the second. A line that the user chose to keep is
 left alone.
+
+Both functions edit ``layout``. Its ``data`` has the lines taken for records, and ``skipped`` maps
+the other lines' numbers to a (Chinese, English) reason. ``possible_totals`` causes the question.
 """
 
 import re
@@ -38,6 +41,8 @@ def skip_form_lines(layout: Layout) -> None:
     for line in layout.data[:1]:
         texts = [text.strip("()（）") for text in line.cells if text]
         numbers = [text for text in texts if text not in ("甲", "乙", "丙", "丁", "栏次")]
+        # Require a label such as 甲, and otherwise exactly 1, 2, 3 and so on. Numbers alone could
+        # be a record.
         if texts != numbers and numbers == [str(n) for n in range(1, len(numbers) + 1)] != []:
             skipped[line.number] = _COLUMN_NUMBERS
     for line in reversed(layout.data):
@@ -53,6 +58,7 @@ def doubt_bare_totals(layout: Layout, units: Mapping[Heading, str]) -> None:
 
     ``units`` gives the unit of each column that the register adds up.
     """
+    # The lower lines of a merged cell look unnamed, since only its top line has the text.
     merged = {
         number
         for heading in layout.headings
@@ -78,6 +84,7 @@ def doubt_bare_totals(layout: Layout, units: Mapping[Heading, str]) -> None:
 
 
 def _names_nothing(layout: Layout, line: Line) -> bool:
+    """Check for a label such as 全镇 near the start, or for only numbers and no serial number."""
     texts = [text for text in line.cells if text and has_text(text)]
     if any(_WHOLE.fullmatch(text) for text in texts[:2]):
         return True

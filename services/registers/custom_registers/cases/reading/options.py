@@ -1,4 +1,8 @@
-"""Recognise the options of a choice column under the spellings that offices give them."""
+"""Recognise the options of a choice column under the spellings that offices give them.
+
+The import applies a result of ``find_option`` silently, and has one of ``guess_option`` confirmed.
+``name_key`` ignores width, case and spaces.
+"""
 
 import re
 from collections.abc import Sequence
@@ -11,6 +15,7 @@ YES = "是"
 NO = "否"
 _QUOTES = "\"'“”‘’「」『』《》。"
 _MARKS = {YES: "√|✓|✔|☑|有|y|yes|是的|需要|已", NO: "×|✗|✘|x|n|no|不是|不需要?|不用|无需|未"}
+# Extra words that change the meaning: 未脱贫 is not 脱贫, and 疑似两癌 is not 两癌.
 _NEGATION = re.compile("[未不非无否]|疑似|待|取消|退出")
 
 
@@ -25,12 +30,15 @@ def find_option(text: str, column: RegisterColumn) -> str:
     if equal := _only([item for item in choices if name_key(item).strip(_QUOTES) == key]):
         return equal
     if is_yes_or_no(column):
+        # ``unify`` replaces synonyms and drops 是否 or 已, so 是否还清 and 已结清 both become 还清.
         subject = words.unify(words.subject_of(column["name"]))
         if words.unify(key) == subject:  # 已结清 under 是否还清
             return YES
         if words.unify(re.sub("^[未不无非]", "", key)) == subject:
             return NO
         return next((answer for answer, marks in _MARKS.items() if re.fullmatch(marks, key)), "")
+    # An option is a place if it ends in a level such as 村. ``place_of`` drops a final 妇联, and
+    # ``without_level`` drops the level.
     places = (item for item in choices if level_of(item))
     return _only([p for p in places if place_of(key) in (place_of(p), without_level(place_of(p)))])
 

@@ -7,6 +7,9 @@ under a title with 2025年 as 2025-03-05, and adds the *parts* 男 and 女 to ge
 
 ``title_key`` is the column that names a row. ``_period_key`` is the date column by whose year rows
 count, or "" if they count for as long as they exist. A *verbatim* layout is an export of Kindhours.
+
+``_own`` has the register's columns that a sheet can fill. OWNER_COLUMN (the row's organisation),
+ENDED_COLUMN, ID_COLUMN and YEAR are built in. ``row.present`` names the fields that its sheet has.
 """
 
 import re
@@ -83,15 +86,18 @@ class RegisterReader:
         self._period_key = date_key(register) if register["counting"] == "amount" else ""
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
+        """Match all tables first, because one with names changes how those without are treated."""
         known = [dict(layout.fields) for layout in layouts]
         matchers = [self._match(layout) for layout in layouts]
         title_key = self._register["title_key"]
         has_names = bool(title_key) and any(item.headings_of(title_key) for item in layouts)
         for layout, matcher, fields in zip(layouts, matchers, known, strict=True):
+            # Among several tables, ask nothing about one that has none of the register's columns.
             is_related = len(layouts) == 1 or layout.headings_of(*(c["key"] for c in self._own))
             if is_related and not has_names:
                 matcher.assign_title()
             if layout.fields != fields and not layout.is_verbatim:
+                # Newly matched columns can turn a skipped line into a record.
                 sort_again(layout, self.columns)
             if is_related and has_names and not layout.headings_of(title_key):
                 self._ask_about_summary(layout)
@@ -105,9 +111,11 @@ class RegisterReader:
 
     def complete(self, row: ParsedRow) -> ParsedRow:
         """Return the row with its dates read and its parts added up. Raises Invalid."""
+        # Raise the first question that ``interpret`` left about this row's cells.
         for error in list_doubts(row):
             raise error
         values = dict(row.values)
+        # A register's own column such as 年份 takes precedence over the title's year.
         years = (values[column["key"]] for column in self._own if column["name"] in YEAR_HEADINGS)
         year = next((text for text in years if isinstance(text, str)), values[YEAR.name])
         row = row._replace(values={**values, YEAR.name: year})
@@ -136,8 +144,10 @@ class RegisterReader:
 
     def _read_date(self, row: ParsedRow, key: str, name: str) -> str | None:
         cell = row.values[key]
+        # Of a range, the end date takes the last day and any other date the first.
         parse = parse_last_period if key == ENDED_COLUMN.name else parse_first_period
         if isinstance(cell, UnclearDate):
+            # Nothing has settled a text such as 2025.1. Parse it again to raise its error here.
             with blaming(key):
                 return parse(cell.text)
         if isinstance(cell, Yearless) and key != self._period_key and _OF_ANOTHER_YEAR.search(name):
@@ -197,6 +207,8 @@ class RegisterReader:
             merged = sum(merge.bottom - merge.top for merge in layout.merges_in(heading))
             is_repeated = any(text and text == other for text, other in pairwise(texts))
             is_open = heading.name not in layout.choices.blanks
+            # Require two blanks that merged cells do not explain. A list that writes one date in
+            # consecutive rows does not use blanks to mean "the same".
             if is_open and texts.count("") > merged + 1 and texts[0] and not is_repeated:
                 on, off = (Choices(blanks={heading.name: rule}) for rule in (ABOVE, EMPTY))
                 zh = f"“{heading.label}”空白的行与上一行是同一天"
@@ -214,6 +226,7 @@ class RegisterReader:
         zh = f"“{name}”没有名称列，可能是其他表的汇总。要导入吗？"
         en = f"“{name}” names no rows, so it may total another table. Import it?"
         options = [Option("是汇总，跳过", "No, it is a summary", skip), Option("导入", "Yes", keep)]
+        # If names are required, this table cannot be imported as it is anyway.
         if not get_column(self._register, self._register["title_key"])["required"]:
             layout.ask(Question(f"summary {layout.key}", zh, en, options))
 

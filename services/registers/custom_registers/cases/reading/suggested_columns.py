@@ -3,6 +3,9 @@
 For example, 贷款金额（万元） over 5 and 8 becomes a "number" in 万元, which is added up. 年龄
 becomes a "plain_number", which is not. A heading's ``parts`` are its header lines from the top, and
 its *measure* is what it counts, such as money or people.
+
+``texts`` has filled cells of the column; without any, the heading alone decides. A ``subject`` is a
+heading without its unit and brackets. The user can correct every suggestion.
 """
 
 import re
@@ -33,6 +36,7 @@ _CODE = re.compile(f"号$|号码|[编代]码|期次|批次|组别?$|[年月]份|
 _CATEGORY = re.compile("类[别型]|种类|[级性]别|[等星]级|是否|状态|[病癌]种|形式|面貌|学历|文化程度")
 _USUAL_UNITS = {"people": "人", "households": "户", "sessions": "场", "things": "件"}
 _UNITS_IN_NAMES = ("人次", "户次", "学时", "课时", "期", "次", "天", "亩", "份", "套", "册")
+# By measure, the units to look for in titles and notes. "lessons" stands for any duration.
 _CAPTION_UNITS = {"area": ("亩", "平方米"), "weight": ("公斤",), "lessons": ("小时",)}
 _PAIRS = (["是", "否"], ["女", "男"])
 _TICKS = set("是否√✓✔×✗")
@@ -41,7 +45,11 @@ _MAX_UNNAMED_CHOICES = 6
 
 
 def name_of(heading: Heading, *, with_group: bool) -> str:
-    """Name a column without its unit: 吸纳就业 for 吸纳就业（人） over 合计."""
+    """Name a column without its unit: 吸纳就业 for 吸纳就业（人） over 合计.
+
+    The *group* is the header line above the last. It is included if the last line is unclear alone,
+    as 女 is, or if ``with_group`` is set because two columns would get the same name.
+    """
     parts = [_without_unit(part) for part in heading.parts if not is_unit(part)]
     parts = parts or [*heading.parts[:1]]
     if parts[1:] and words.TOTAL.fullmatch(parts[-1]):
@@ -57,6 +65,7 @@ def _without_unit(part: str) -> str:
     text = " ".join(part.split()).strip("*")
     # Remove the spaces beside Chinese characters: 金 额 becomes 金额.
     text = re.sub(r"(?<=[^\x00-\x7f]) | (?=[^\x00-\x7f])", "", text)
+    # Remove a final （万元）, （单位：万元） or /万元. A rate such as （元/人） stays in the name.
     if (unit := words.unit_in(text)) and not re.search(r"[(（].*[/／]", text):
         ending = (
             rf"[ (（\[【/]*(?:单位[:：]?)?(?:{re.escape(unit)}|㎡)[)）\]】]$|/?{re.escape(unit)}$"
@@ -80,9 +89,11 @@ def suggest_column(
         column["kind"] = "date"
     elif is_number and not _CODE.search(subject):
         unit = _suggest_unit(heading, texts, captions)
+        # If any amount does not convert to the unit, the column is not made numeric.
         if all(amount_in(text, unit) is not None for text in filter(is_amount, texts)):
             qualifiers = words.find_all(words.QUALIFIERS, subject)
             is_summed = unit not in ("", "%", "岁") and "rate" not in qualifiers
+            # Amounts per year, person or household are summed. Other rates, like 元/斤, are not.
             is_summed &= not (
                 words.NOT_AMOUNT.search(subject) or re.search("/[^年人户]", name_key(name))
             )
@@ -165,6 +176,7 @@ def _suggest_choices(subject: str, texts: Sequence[str]) -> list[str]:
     if not is_short or not 2 <= len(values) <= MAX_CHOICES or mostly(values, is_amount):
         return []
     if _CATEGORY.search(subject):
+        # Even under such a heading, at least one value must repeat.
         return values if len(values) < len(texts) else []
     # Without a heading like 类别, require few values that occur four times each on average.
     is_open = words.meaning_of_text(subject) or words.VILLAGE.fullmatch(subject)

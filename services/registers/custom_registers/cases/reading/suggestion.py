@@ -3,6 +3,10 @@
 The largest table gives the title, the columns, and the way in which rows count: as an "amount" in
 the year of their date (loans granted), or as a "stock" for as long as they exist (workshops). The
 *owner* column names the organisation to which each row belongs.
+
+A ``Layout`` is one table of the file, with its records in ``data``. A heading's ``parts`` are its
+header lines from the top. The kind "number" is summed and "plain_number" is not. ``names_people``
+marks personal data, and limits the register to coordinators.
 """
 
 import re
@@ -63,6 +67,7 @@ _ACCOUNT = re.compile("[卡账帐]号|银行卡|一卡通")
 _BEGINNING = re.compile("成立|创[建办]|建[立校成]|注册|挂牌|入库|[认评]定|命名|授牌")
 # A name that suggests events, which count in their year: 慰问名单 or 培训台账, but not 基地名录.
 _EVENTS = re.compile("发放|[救资补]助|培训|捐|贷|慰问|活动|讲座|宣讲|调研|筛查|走访")
+# The word in which rows are counted, by a pattern in the title. The first match wins.
 _ROW_UNITS = {
     "贷|捐|资金": "笔",
     "庭院|家庭(?!教育)": "户",
@@ -172,6 +177,7 @@ def _list_tables(sheet: Sheet) -> list[Layout]:
     remove_merged_copies(sheet)
     layouts = [*find_tables(sheet, "", Choices(), _as_usual_heading, set())]
     for layout in layouts:
+        # No fields exist yet. Mark every column as used while records are told from totals.
         layout.fields = {heading.name: heading.name for heading in layout.headings}
         LineSorter(layout, ()).run()
         layout.fields = {}
@@ -212,6 +218,7 @@ def _find_owner(layout: Layout, places: KnownPlaces) -> Heading | None:
 
 
 def _why_left_out(layout: Layout, heading: Heading, owner: Heading | None) -> Words | None:
+    """Return the first reason to leave a column out, or None to keep it."""
     name = heading.name
     texts = sample_texts(layout, heading)
     is_counted = all(re.fullmatch(r"[1-9]\d{0,3}", text) for text in texts) or "序" in name
@@ -225,6 +232,7 @@ def _why_left_out(layout: Layout, heading: Heading, owner: Heading | None) -> Wo
         (mostly(texts, lambda text: has_identity_number(text) or mask_ids(text) != text), _SECRET),
         (re.search("签[名字收章]|手印", name) and not texts, _SIGNED),
         (heading.position in layout.hidden_columns, _HIDDEN),
+        # ``is_money`` matches units such as 万元, not amounts.
         (mostly(texts, is_money), _IN_AMOUNT),
         (has_month and heading.parts[-1:] in (("年",), ("日",)), _IN_DATE),
     )
@@ -262,7 +270,10 @@ def _cells_of(layout: Layout, item: SuggestedColumn) -> list[str]:
 
 
 def _put_names_first(layout: Layout, columns: list[SuggestedColumn]) -> bool:
-    """Make the column that names the rows the first of text. Return whether it holds people."""
+    """Make the column that names the rows the first of text. Return whether it holds people.
+
+    Reorders ``columns`` in place. A register names its rows by 姓名, or else its first text column.
+    """
 
     def is_naming(item: SuggestedColumn) -> bool:
         subject = words.subject_of(item.column["name"])
@@ -281,7 +292,12 @@ def _put_names_first(layout: Layout, columns: list[SuggestedColumn]) -> bool:
 def _choose_counting(
     layout: Layout, title: str, columns: list[SuggestedColumn], today: date
 ) -> str:
-    """Choose the date by which rows count, and whether they count by year or while they exist."""
+    """Choose the date by which rows count, and whether they count by year or while they exist.
+
+    Edits ``columns`` in place: one becomes the "counting_date", or such a column is added. Dates
+    with future years, or with a qualifier such as 出生 or 到期, are ruled out. Planned dates and
+    bare years are used only if there is nothing better.
+    """
 
     def rank(item: SuggestedColumn) -> tuple[bool, bool]:
         name = item.column["name"]

@@ -4,6 +4,9 @@ The import uses them to recognise a register's column under another heading. In 
 *measure* is money (金额), the *subject* is a loan (贷款), and the *qualifier* is cumulative (累计).
 A ``subject`` parameter is different: it is a heading as ``subject_of`` returns it. ``native`` is
 the unit of the register's column. The order of patterns matters to ``find_first``.
+
+Other modules compare the groups' names as strings, so search for a name before changing it. A
+heading's ``parts`` are its header lines from the top.
 """
 
 import re
@@ -32,6 +35,7 @@ NOT_AMOUNT = re.compile(
 )
 """Numbers that no office adds up."""
 
+# The things that a number can count. "lessons" is any duration, and "things" any other count.
 MEASURES = _compile(
     money="金额|额度?$|资金|经费|费用?$|价值|产值|收入|增收|折[价款]|[问助励学本奖现]金|款$|贴息|补[助贴]$|投[资入]|[单总合]价|支出$",
     people="人数|人次|人员数|(?:妇女|学员|家长|会员|员工|学生|儿童)数?$|就业|用工|阳性|确诊|^[男女]性?$",
@@ -88,6 +92,7 @@ QUALIFIERS = _compile(
     birth="出生|生日",
     filing="[填制][报表]|录入|更新",
     relative="配偶|丈夫|家属|担保|监护|紧急",
+    # 经办人 is a clerk, but 经办银行, 经办机构 and 经办单位 are not.
     clerk="经[办手](?![银机单])",
     checker="审[核批]|验收人|包[村户]",
     signature="签[名字]|签收(?![人日时])",
@@ -101,6 +106,8 @@ TEXTS = _compile(
     leader="(?:负责|带头|创办|联系|领办|法|代表)人$|法人代表$|校长$|理事长$|业主$",
     teacher="(?:主讲|授课|宣讲)(?:人|专家)?$|[讲教老]师$",
     donor="捐[赠款助](?:方|人|者|单位|企业)$|爱心(?:企业|单位|人士)$",
+    # The person whom a row is about. "^$" matches 姓名 once ``meaning_of_text`` has removed that.
+    # It precedes "staff", so that 被走访人 is not taken for 走访人.
     person="(?:[借贷]款|申[请报]|受[助益赠访]|领[取款用]|签收|当事|[救资]助|慰问|被..)(?:人员?|者|户|妇女)$"
     "|户主$|患者$|对象$|学员$|儿童$|学生$|^$",
     staff="(?:经[办手]|承办|办理|登记|记录|发放|[走探家回]访|入户|帮扶|结对|责任|调解|接待|工作)"
@@ -118,12 +125,14 @@ TEXTS = _compile(
     remark="备注$|说明$|附注$",
     hardship="(?:家庭|困难|致困|致贫|基本)(?:情况|状况|原因)$",
     outcome="结果$|(?:处理|办理|解决|落实)情况$",
+    # A written account of what happened, not a bank account.
     account="情况$|诉求$|记录$|[摘纪]要$|事由$|问题$",
     topic="项目$|[主课标专]题$|内容$|课程$|培训班$|活动$",
 )
 """The meanings of columns of text, by the end of the heading."""
 PEOPLE = frozenset(("leader", "teacher", "donor", "person", "staff"))
 
+# Each keyword is the spelling that ``unify`` puts in place of its pattern.
 _SYNONYMS = _compile(
     日期="时间|年月日?|[年月]份|年度|^月$",
     还清="结清|还完|清偿",
@@ -136,8 +145,10 @@ _SYNONYMS = _compile(
     棉被="被子|被褥",
     食用油="^(?:菜籽?|花生|色拉|大豆|食)?油$",
 )
+# The question around a subject: 是否已 in 是否已还清. A prefix must leave two characters.
 _YES_OR_NO = re.compile("^(?:是否|有无)?(?:需要?|已经?)?(?=..)|与否$")
 _PERIOD_UNIT = re.compile("年|个?月|周")
+# A heading's possible unit. Group 1 is 万元 in 收入(万元/年), and group 2 is 亩 in 面积/亩.
 _LAST_WORD = re.compile(r"(?:\((?:单位:?)?([^()/]+)(?:/[^()]+)?\)\W*|/([^()/]+))$")
 
 
@@ -201,7 +212,10 @@ def unit_for(parts: tuple[str, ...], native: str) -> str:
 
 
 def converts(unit: str, native: str) -> bool:
-    """Check whether numbers in one unit can be kept in another."""
+    """Check whether numbers in one unit can be kept in another.
+
+    人次 (attendances) is accepted for 人. A bare 千 or 万 multiplies any unit.
+    """
     is_attendance = (unit, native) == ("人次", "人")
     return is_attendance or unit in ("千", "万", native) or bool(amount_in(f"1{unit}", native))
 
