@@ -3,6 +3,10 @@
 A family's record is named after its *main person*, whose details are at its top level. The other
 people are in ``members``. A resident ID number holds the date of birth in characters 7 to 14, and
 the gender in character 17 (odd for male).
+
+``types`` lists why a family needs care. Counting someone as a child turns on stricter rules for
+visitors, so an unknown age counts as a child's. ``consent`` is "self" if the main person agreed to
+the record herself. ``head_was_child`` remembers that she counted as a child before an edit.
 """
 
 import re
@@ -157,6 +161,7 @@ def complete_people(family: dict[str, Any], today: date) -> None:
         if is_adult_by_birth(person.get("birth_date") or "", today) is not None:
             if person.get("age_group") == "adult" and not _is_adult(person, today):
                 raise NotYetAdult(field=f"{prefix}age_group")
+            # The date of birth decides, and a stored "child" would become wrong as she grows up.
             person["age_group"] = None
         for name in filter(person.get, ("name", "identity_number")):
             if person.get(name) in seen:
@@ -211,6 +216,7 @@ def _read_identity_number(person: Person, prefix: str) -> None:
         sex="male" if int(number[16]) % 2 else "female",
     )
     for name, value in encoded.items():
+        # An empty value agrees, and so does a partial date: 1980-05 with 1980-05-02.
         if not str(value).startswith(str(person.get(name) or "")):
             raise DiffersFromIdentityNumber(field=prefix + name)
     person.update({**encoded, "identity_number": number})
@@ -245,6 +251,7 @@ def whole_minute(moment: datetime) -> datetime:
 
 
 def is_never_ended(visit: Mapping[str, Any], now: datetime) -> bool:
+    """Check for a timed visit that is still running too long after its creation (``at``)."""
     return bool(visit["status"] == "running" and now - visit["at"] > MAX_LENGTH)
 
 

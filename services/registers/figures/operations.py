@@ -5,6 +5,10 @@ together and touch the same rows and rollups. If two workers conflict, the later
 
 A *fact row* (``Line``) is one countable event, such as a session held (see domain/rows.py).
 *Rollups* and *series* are sums of these rows, which are updated in the same transaction.
+
+A ``Rewrite`` takes the stored row, or None, and an event, and returns the new row. ``Hold`` has an
+event delivered again later. In a profile merge, ``origin`` is the duplicate, ``holder`` the profile
+that now has its records, and ``holders`` all that may have them.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -86,6 +90,7 @@ def count_activity(events: Sequence[Event], *, context: Context) -> None:
             shifts = stored[key]["shifts"] if key in stored else []
             # None deletes a row. Those that still count are put back below.
             after |= dict.fromkeys([key, *(shift["shift_id"] for shift in shifts)])
+            # An ordinary activity that is named as training has two more rows, as a course.
             after |= dict.fromkeys(class_row_ids(key))
             held = activity_rows(event["data"], event["time"], context.zone)
             after |= {row["_id"]: row for row in (*held, *class_rows(event["data"]["title"], held))}
@@ -94,6 +99,7 @@ def count_activity(events: Sequence[Event], *, context: Context) -> None:
         before = context.store.lines.get_many(after, session)
         context.store.lines.put(before, after, session)
         rows = (*before.values(), *after.values())
+        # Learners count on their course's date. Only a real course's row has the activity's id.
         courses = {row["_id"] for row in rows if row and row["what"] == "course"} & fresh.keys()
         context.store.lines.redate_learners([*courses], session)
 
@@ -182,6 +188,7 @@ def count_unit(events: Sequence[Event], what: str, *, context: Context) -> None:
     """Apply replicated change events; ``what`` is "organisation" or "team"."""
     store = context.store
     keyed_events = [(event["data"][f"{what}_id"], event) for event in events]
+    # A removed unit loses its row. One that has only closed keeps it, with an end date.
     removed = list_removed(store.database, f"{what}s", (key for key, _ in keyed_events))
 
     def delete_rows(session: ClientSession) -> None:
@@ -229,6 +236,7 @@ def _reassign(origin: str, store: Store, session: ClientSession) -> None:
     before = store.lines.list_for_people(merge.holders, session)
     rows = reassign_rows(before, origin, merge.holder)
     changed = {key: row for key, row in rows.items() if row != before[key]}
+    # Rows with ``parts`` are attendances, whose totals must be derived again.
     attendances = {key: changed.pop(key) for key in list(changed) if "parts" in changed[key]}
     store.lines.put(before, changed, session)
     store.lines.put_attendances({key: before[key] for key in attendances}, attendances, session)

@@ -2,6 +2,10 @@
 
 A monitored indicator is one goal of a multi-year plan, such as "screening rate at least 70% by
 2030". Its yearly values are entered by hand, or read from the indicator named in ``source``.
+
+``area`` is the plan's subject area, such as health, not a place. A ``Span`` is its first and last
+year. Without a ``target``, the goal is to improve on the ``baseline``. ``INDICATORS`` has the
+built-in indicators.
 """
 
 from collections.abc import Mapping
@@ -47,6 +51,7 @@ def _on_save(change: CaseChange) -> None:
         raise domain.NothingToReach(field="target")
     for name in ("baseline", "target"):
         domain.check_precision(record[name], name)
+    # Each year of the plan, up to this one, may have one value. A second is refused below.
     unused = {year for year in span.years if year <= change.today.year}
     for index, row in enumerate(record["yearly_values"]):
         if row["year"] not in unused:
@@ -70,10 +75,12 @@ def _check_source(change: CaseChange) -> None:
     source = usable.get(record["source"])
     if source is None or source.confidential:
         raise domain.SourceUnusable(field="source")
+    # Values are not converted, so the unit must be the source's, in Chinese or English.
     if record["unit"].replace("％", "%") not in source.unit_words:
         raise domain.SourceUnitDiffers(field="unit", unit=source.unit)
     if record["yearly_values"]:
         raise domain.ValuesComeFromSource(field="source")
+    # From now on the source's unit and kind cannot change.
     context.store.indicators.mark_used([source.key], change.session)
 
 
@@ -81,6 +88,7 @@ def _check_room(change: CaseChange, span: Span) -> None:
     """Refuse a duplicate, or more than MAX_MONITORED indicators in overlapping years."""
     record = change.record
     store = change.context.store
+    # Concurrent saves conflict on this lock, so the later one sees the earlier.
     store.indicators.lock(f"monitoring-{record['organisation_id']}", change.session)
     others = [
         (row["title"], row["area"], Span.of(row))

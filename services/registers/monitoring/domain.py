@@ -1,4 +1,10 @@
-"""Read a monitored value, and judge it against its target."""
+"""Read a monitored value, and judge it against its target.
+
+A monitored indicator is one goal of a multi-year plan, such as "screening rate at least 70% by
+2030". Its record always has a ``target``, a ``baseline`` (the value before the plan), or both.
+``area`` is the subject area. ``source`` is the key of a statistical indicator that supplies the
+values, or "" if they are entered in ``yearly_values``.
+"""
 
 import re
 import unicodedata
@@ -16,8 +22,11 @@ DIRECTIONS: dict[str, Words] = {
 }
 MAX_MONITORED = 200
 _DECIMAL_PLACES = 4
+# Commas must separate thousands: 1,200.5 is a number, but 12,5 is not.
 _NUMBER = re.compile(r"(?:[0-9]{1,13}|[1-9][0-9]{0,2}(?:,[0-9]{3}){1,4})(?:\.[0-9]{1,9})?")
 _NO_VALUE = re.compile("[-–—/]*")
+# A bound before or after an amount: ≥70 or 80%以上. The lookarounds leave a lone ≥ or 以上 in
+# place, so that it is refused instead of read as empty.
 _BOUNDS = {
     "rise": re.compile(r"^(?:[≥≧⩾]|>=|不[低少]于|at least)(?=.*\d)|(?<=.)及?以上$", re.I),
     "fall": re.compile(r"^(?:[≤≦⩽]|<=|不高于|不超过|at most)(?=.*\d)|(?<=.)及?以[下内]$", re.I),
@@ -110,6 +119,7 @@ def read_value(text: str, unit: str, field: str) -> float | None:
     typed, suffix = (unicodedata.normalize("NFKC", part).strip() for part in (text, unit))
     if _NO_VALUE.fullmatch(typed):
         return None
+    # After a number, the unit 1/10万 is written /10万.
     number = typed.removesuffix(re.sub("^1/", "/", suffix)).strip()
     if not _NUMBER.fullmatch(number) or (value := Decimal(number.replace(",", ""))) > MAX_VALUE:
         raise NotAMonitoredValue(field=field, unit=unit)

@@ -1,4 +1,9 @@
-"""The monitoring table, the form for one year's values, and each indicator's pages."""
+"""The monitoring table, the form for one year's values, and each indicator's pages.
+
+A monitored indicator is one goal of a multi-year plan. Its yearly values are entered by hand,
+unless its ``source`` names a statistical indicator that supplies them. A ``Span`` is a plan's first
+year and its last, or None for a single year. ``home`` is the selected organisation.
+"""
 
 from collections.abc import Sequence
 from typing import Any
@@ -36,6 +41,8 @@ class _FormsWithUnit(CaseForms):
         """Read each number in the unit that the same form states."""
         form.submitted = form.submitted.copy()
         for name, text in [*form.submitted.items()]:
+            # A year's input is named like "yearly_values.0.value". Texts such as ≥70% become bare
+            # numbers here, because the schema accepts nothing else.
             if text.strip() and name.rpartition(".")[2] in ("baseline", "target", "value"):
                 unit = form.submitted.get("unit", "")
                 direction = form.submitted.get("direction", "")
@@ -92,6 +99,7 @@ def _table_page(year: int, context: Context) -> Response:
     records = list_monitored(context.store.database, home["_id"])
     spans = sorted({*map(Span.of, records)})
     span = Span(year, args["end_year"]).validated()
+    # Link back to the plan that the user came from, before ``span`` is widened below.
     back = BackLink(plan_url(home["_id"], span), t("工作计划", "Work plan"))
     if not span.end_year:
         span = max((other for other in spans if year in other.years), default=span)
@@ -100,6 +108,7 @@ def _table_page(year: int, context: Context) -> Response:
     is_excel = request.args.get("format") == "xlsx"
     title = t("两规监测", "Monitoring")
     tables = views.monitoring_tables(rows, this_year, language(), has_numbers=is_excel)
+    # There is one table per span, and these rows all have the same one.
     table = tables[0] if tables else Table(title, [t("指标", "Indicator")], [])
     return table_response(
         table._replace(title=home["name"] + t("", ": ") + table.title),
@@ -132,6 +141,7 @@ def _values_page(year: int, context: Context) -> Response:
             for name, row in typed.items()
             if name in form.submitted  # one that was added meanwhile keeps its value
         }
+        # Saving checks this too, but its error would not name this form's input.
         for name, value in values.items():
             domain.check_percentage(typed[name], value or 0, name)
         changed = {typed[name]["_id"]: new for name, new in values.items() if new != stored[name]}
@@ -149,6 +159,7 @@ def _values_page(year: int, context: Context) -> Response:
         home=home,
         year=year,
         years=sorted(other for other in years if other <= context.today.year),
+        # Each is (input name, record, last year's value).
         inputs=[
             (name, row, domain.entered_values(row).get(year - 1)) for name, row in typed.items()
         ],

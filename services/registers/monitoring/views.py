@@ -1,6 +1,10 @@
 """The monitored indicators with each year's result, and their table.
 
 A record's values are entered by hand, or read from the indicator that its ``source`` names.
+
+A monitored indicator is one goal of a multi-year plan, whose years are its ``Span``. ``home`` is
+the plan's organisation, and ``area`` a subject area. ``direction`` is "rise" or "fall", whichever
+is better. A result's ``is_met`` is None if the year cannot be judged.
 """
 
 from collections.abc import Sequence
@@ -55,6 +59,7 @@ def monitoring_rows(
         value = domain.entered_values(record).get(year) if year in years else None
         if source := sources.get(record["source"]):
             value = read.get(year, {}).get(source.key)
+            # The year is not over. The kind "running" below is unrelated: a total since January.
             is_running = period_of(year).last > min(until, context.today.isoformat())
             can_grow = is_running and source.kind in ("amount", "running")
             # A count that is below its upper limit in June may still exceed it by December.
@@ -85,9 +90,11 @@ def _read_sources(
     summed = {row.key: row for row in sources if row.key not in rates}
     parts = store.get_many({key for row in summed.values() for key in row.parts} - summed.keys())
     readings = read_indicators((summed | parts).values(), [home], period, by, context)[home["_id"]]
+    # Require data for all ``parts``: a ratio's two indicators, or else the indicator itself.
     current = {key for key, row in readings.items() if row.has_entries or row.recorded is not None}
     values = {key: readings[key].value for key, row in summed.items() if current >= {*row.parts}}
     entries = store.entry_rows(rates, period, at_paths([home["path"]])) if rates else []
+    # An entry's ``kind`` is its indicator's key. The latest entry overwrites the others.
     for entry in sorted(entries, key=lambda row: (row["day"], row.get("at", ""))):
         values[entry["kind"]] = entry_of(entry, home["path"]).value
     return {key: plain_number(value) for key, value in values.items() if value is not None}

@@ -4,6 +4,10 @@ A *series* holds an organisation's precomputed counts for one year, and *slots* 
 it. The counts named "year" and "month" are the distinct volunteers in a year and in a month.
 Retention is the share of a month's newcomers (a *cohort*) who served again. A cohort is *judged*
 only after it has had the time to do so.
+
+That time is 90 days. *Today* is the office's start page. A ``YearSeries`` has the organisation's
+``total`` and a series for each of the ``units`` below it. ``YearReadings`` takes the year's value,
+a reader by month and a reader by unit id.
 """
 
 from datetime import date
@@ -38,6 +42,7 @@ from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.time.dates import year_in_review
 
+# Here these figures only convert values for display, such as minutes to hours.
 HOURS = Figure("sum:minutes", {"what": "presence"})
 VOLUNTEERS = Figure("different:who", {"what": "presence"})
 
@@ -79,6 +84,7 @@ class OverviewFigures:
         context = self._context
         today = self._context.today
         home = resolve_organisation(organisation_id, by, context=context, role="organiser")
+        # Early in a year, the default is still the year that has just ended.
         return self._overview(home, year or year_in_review(today))
 
     def today(self, organisation: Document, by: Identity) -> TodayFigures:
@@ -90,6 +96,7 @@ class OverviewFigures:
         previous = years[today.year - 1]
         last_day = year_before(today)
         same_days = slots_of(Period(last_day.replace(day=1).isoformat(), last_day.isoformat()))
+        # Thirteen months, ending with the current one.
         months = [(previous, month) for month in range(today.month, 13)]
         months += [(current, month) for month in range(1, today.month + 1)]
 
@@ -119,6 +126,7 @@ class OverviewFigures:
             (self._load(organisation["_id"], scope.current), slots_of(period_of(year))),
             (self._load(organisation["_id"], scope.previous), slots_of(last_year)),
         )
+        # In each of these lists, [0] is the selected year and [1] the year before.
         hours = [_amounts(*pair, HOURS, "minutes", "minutes") for pair in years]
         volunteers = [_amounts(*pair, VOLUNTEERS, "year", "month") for pair in years]
         judged = last_judged_day(today)
@@ -128,6 +136,7 @@ class OverviewFigures:
             last_month = judged.month
         else:
             last_month = 0
+        # Both years total the same months' cohorts, so that they compare. 0 means none yet.
         retention = [_retention(series, last_month, judged) for series, _ in years]
         last_judged = month_end(year, last_month) if last_month else None
         return scope.overview(
@@ -146,6 +155,7 @@ def _plan_progress(organisation: Document, by: Identity, context: Context) -> Pl
         item["status"] == "done" or bool(targets and not any(row.remaining for row in targets))
         for item, targets in plan
     )
+    # ``behind`` is a target's shortfall against the part of it that is due by today.
     behind = sum(any(target.behind for target in targets) for _, targets in plan)
     return PlanProgress(len(plan), done, behind)
 

@@ -2,6 +2,10 @@
 
 Leaders and coordinators elsewhere can add anybody to a team, so membership alone opens nothing.
 Saving the pairing approves the members of that moment, and its coordinators decide on later ones.
+
+A *pairing* assigns helpers to a family. CONFIRMED and DECLINED are the keys of its two lists of
+volunteer ids, and a member in neither is waiting. If it names ``visitors``, only those may visit
+and the lists are not used. Hooks edit ``change.record`` in place.
 """
 
 from collections.abc import Sequence
@@ -65,7 +69,10 @@ def list_member_ids(pairing: Record, context: Context) -> list[str]:
 
 
 def approve_present_members(change: CaseChange) -> None:
-    """Confirm the team's members only when a pairing begins to cover all of them."""
+    """Confirm the team's members only when a pairing begins to cover all of them.
+
+    Naming visitors clears both lists. Any other edit leaves them, so it approves no newcomer.
+    """
     record = change.record
     if is_whole_team(record) != is_whole_team(change.before):
         member_ids = list_member_ids(record, change.context) if is_whole_team(record) else []

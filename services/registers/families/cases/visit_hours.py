@@ -3,6 +3,11 @@
 ``credit`` holds the data last sent to the ledger. It stays in force while corrected times await
 a new confirmation. ``is_withheld`` marks a credit that is reversed because the visitor's and the
 confirmer's profiles were merged, which means that she confirmed her own hours.
+
+The *ledger* is the hours service's record. In ``credit``, ``void`` takes the hours back, and
+``revision`` orders the events. The status "recorded" is a visit that earns no hours. Hooks run
+after the transition has set its target status, and may override it. ``Access.METADATA`` lets a
+higher office decide without reading about the family.
 """
 
 from collections.abc import Iterator
@@ -103,6 +108,7 @@ def _set_times(change: CaseChange, start: datetime, end: datetime) -> None:
 
 
 def _check_not_own(visit: Record, by: Identity, context: Context) -> Waiver | None:
+    """Raise OwnVisit for the visitor herself, or return a waiver if nobody else could decide."""
     if by.volunteer_id in Visitor(visit["by"], context).ids:
         return waive(OwnVisit(), by, context.store.copies.path_of(visit), context)
     return None
@@ -119,6 +125,8 @@ def are_one_person(first: str, second: str, context: Context, session: ClientSes
     def kept_profile(volunteer_id: str) -> str:
         path = [volunteer_id]
         merges = context.store.merges
+        # ``chain[0]`` is the profile that this one is merged into. Go one step at a time, so that
+        # every profile on the way is locked.
         while (chain := merges.lock(path[-1], session).chain) and chain[0] not in path:
             path.append(chain[0])
         return path[-1]
@@ -138,6 +146,7 @@ def _confirm(change: CaseChange) -> None:
     record = change.record
     if any(change.values[field.name] != record[field.name] for field in TIMES):
         raise VisitTimesChanged(number=record["number"])
+    # The guard has checked this already, but without locking out a concurrent merge.
     is_own = are_one_person(record["by"], change.by.volunteer_id, change.context, change.session)
     if is_own and not is_confirmed_alone(record):
         raise OwnVisit

@@ -5,6 +5,10 @@ recorded. One created without is *timed*: it runs until the volunteer ends it, a
 
 A *meeting* is a visit with the outcome "seen". It updates the last visit of the family and of the
 pairing. A *concern* is the visitor's report that the family needs help or is in danger.
+
+*Local* coordinators are those of the family's own organisation. ``holder_id`` is the caller's id,
+or None in a session that may not open other people's data. ``Visitor.ids`` includes her merged
+profiles, and ``Visitor.obstacle`` returns the error class that bars her from visiting, if any.
 """
 
 from dataclasses import replace
@@ -109,6 +113,7 @@ class VisitPolicy(LocalPolicy):
     def check_transition(self, caller: Caller, record: Record, name: str, role: str) -> None:
         """Higher levels decide on hours too, as a village may have only one coordinator."""
         path = caller.context.store.copies.path_of(record)
+        # The visitor's own transitions need only the access that ``rules`` gives.
         if role != "volunteer" and not path.startswith(tuple(caller.paths(role))):
             self.check_edit(caller, record)
 
@@ -134,6 +139,7 @@ def _create_visit(change: CaseChange) -> None:
         record |= {name: visited[name] for name in ("family_id", "village_id")}
     elif record.get("family_id"):
         visited = open_case(change, FAMILIES, "family_id")
+        # Link the caller's own pairing, if she has one. A local coordinator needs none.
         own = visitable_pairings(by.holder_id, change.context)
         ids = (pairing["_id"] for pairing in own if pairing["family_id"] == visited["_id"])
         record["pairing_id"] = next(ids, None)
@@ -188,6 +194,7 @@ def _check_none_running(change: CaseChange, where: Record) -> None:
     running = {
         "volunteer_id": {"$in": Visitor(change.by.volunteer_id, change.context).ids},
         "status": "running",
+        # A visit left running for over eight hours no longer blocks a new one.
         "at": {"$gte": change.at - MAX_LENGTH},
         **where,
     }
@@ -209,6 +216,7 @@ def _save_visit(change: CaseChange) -> None:
 
 
 def _day_seen(visit: Record) -> str:
+    """Return the day of a meeting, or "" for any other visit. "" sorts before every day."""
     return visit["day"] if visit.get("outcome") == "seen" and visit["status"] != "void" else ""
 
 
@@ -238,6 +246,7 @@ def _last_visit(change: CaseChange, field: str, day: str) -> str:
     """Return the latest day of a visit in person. Visits may be recorded in any order."""
     visits = CaseRepository.joining(change, VISITS)
     others = _other_meetings(change.record, field)
+    # ``find_one`` does not sort by day, so repeat until no later meeting remains.
     while later := visits.find_one({**others, "day": {"$gt": day}}, by=SYSTEM):
         day = later["day"]
     return day

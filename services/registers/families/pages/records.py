@@ -6,6 +6,10 @@ volunteers' criminal record checks (screenings). A ``path`` is a type's URL segm
 
 ``case.has_content`` means that the caller may read the record, as a paired volunteer may. On a
 family or a pairing, ``Access.CONTENT`` is stronger: only its own coordinators have it.
+
+The classes override hooks of the generic ``CasePages``. ``rare_transitions`` are never the primary
+button, and ``prompted_transitions`` get no standard button because the page offers them itself.
+*Local* organisations are those that the caller coordinates herself, not from above.
 """
 
 from collections.abc import Collection, Sequence
@@ -117,6 +121,7 @@ class CarePages(CasePages):
         related = _RELATED.get(self.case_type.collection, {}) if is_staff else {}
         return {
             "related": [(url, t(*title)) for url, title in related.items()],
+            # "Closed" means unreadable here. The page then says why lower offices' rows are bare.
             "has_closed_rows": any(
                 not (case.has_content or case.get("locked_at")) for case in page["items"]
             ),
@@ -173,6 +178,7 @@ class CarePages(CasePages):
         return family if family and family.has_content else None
 
     def _readable_sections(self, case: CaseView) -> list[str]:
+        """Return the linked types to show. A paired volunteer sees only visits."""
         paths = self.sections if case.has_content else ()
         return [path for path in paths if case.access is Access.CONTENT or path == "visits"]
 
@@ -235,12 +241,14 @@ class FamilyPages(CarePages):
         return super().list_context(page) | {"duplicates": self._duplicates()}
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
+        # The masked fields that this caller cannot reveal. A visitor may reveal phone and address.
         withheld = () if case.access is Access.CONTENT else {*case.masked} - {*VISITOR_FIELDS}
         return super().detail_context(case) | {
             "extra_rows": self._summary(case) if case.access is Access.CONTENT else [],
             "withheld": withheld,
             "duplicates": self._duplicates(case["_id"]),
             "unknown_ages": self._unknown_ages(case),
+            # Warn a higher office if the family's organisation has nobody who can read the record.
             "is_unattended": not case.has_content
             and not local_coordinators(case["organisation_id"], self.context),
             "can_invite": bool(current().paths("administrator")),
@@ -294,6 +302,7 @@ class PairingPages(CarePages):
             is_local = case.access is Access.CONTENT
             ids = [*named_visitors(case).values()] if is_local else [current().volunteer_id]
             for visitor in (Visitor(key, self.context) for key in ids):
+                # This is the error class that bars her from visiting, or None.
                 error = visitor.obstacle(case)
                 text = error().text(language()) if error else t("可以走访", "Cleared to visit")
                 # The number shows which of two namesakes is about to be cleared.

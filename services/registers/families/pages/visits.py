@@ -1,4 +1,11 @@
-"""Pages for visits: those due, recording one in a tap, timing one, and confirming its hours."""
+"""Pages for visits: those due, recording one in a tap, timing one, and confirming its hours.
+
+A *pairing* assigns a volunteer or a team to a family. Her timed visit earns hours once a
+coordinator confirms it. It was *never ended* if it has run for more than eight hours. A *concern*
+("help" or "danger") is passed on to the rights desk, which handles confidential cases. ``is_alone``
+is true if no colleague could confirm in the caller's place. ``secret=True`` keeps a response out of
+the idempotency store.
+"""
 
 from collections.abc import Collection, Sequence
 from typing import Any, NamedTuple
@@ -70,6 +77,7 @@ def visit_hours_pages(context: Context) -> Pages:
     @routes.route(MY_PAIRINGS, methods=["GET", "POST"])
     @allow("volunteer", secret=True)
     def my_pairings() -> Response:
+        # Families' data needs a full sign-in with the password.
         current().require_powers()
         form = Form()
         if form.sent and form.attempt(
@@ -146,6 +154,7 @@ def _pending_row(
     elif not is_blocked(unmet):
         # The checkbox carries the times shown, so that times changed meanwhile are refused.
         value = f"{visit['visit_id']},{visit['started_at'].isoformat()},{ended_at.isoformat()}"
+    # An unmet condition that only warns leaves the visit selectable, but unticked at first.
     is_selected = value in form.list("visits") if form.sent else not unmet
     outcome = t(*OUTCOME.choices[visit["outcome"]]) if visit["outcome"] else ""
     return PendingRow(visit, organisation, outcome, value, is_selected, notes)
@@ -245,6 +254,7 @@ class VisitPages(CarePages):
 
     def transition_page(self, key: str, transition: Transition) -> Response:
         """Send a coordinator to the monthly list, where the times need no typing."""
+        # Call it even before a redirect, so that its checks still refuse the request.
         response = super().transition_page(key, transition)
         if transition is CONFIRM and request.method == "GET":
             return make_response(redirect(PENDING))
@@ -258,12 +268,14 @@ class VisitPages(CarePages):
         if not key:
             title = t("登记走访", "Record visit")
         variables["form_groups"] = VISITS.layout.form_groups
+        # The choices of these fields become submit buttons.
         variables["one_tap"] = [] if fields is CORRECT.inputs else ["outcome"]
         return super().show_form(form, title, fields, key, **variables)
 
     def after_write(self, case: CaseView) -> Response:
         """Return a coordinator to the list, for the next family."""
         has_ended = request.path.endswith(f"/{END.name}")
+        # A URL with a key is a transition. What follows is only for a new or just ended visit.
         if "key" in (request.view_args or {}) and not has_ended:
             return super().after_write(case)
         url = f"{self.url}/due" if current().has("coordinator") else self.case_url(case)

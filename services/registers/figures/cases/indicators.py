@@ -3,6 +3,10 @@
 An indicator is something to count, such as women screened. A ratio divides two others, its *parts*.
 ``is_used`` is set once a value or a ratio relies on an indicator, and fixes its unit and kind. One
 with a ``register_id`` is computed from a custom register, which alone may change those.
+
+``INDICATORS`` has the built-in *presets* by key, and ``INDICATOR`` is this case type. An
+``Indicator``'s ``words`` (names) and ``suffixes`` (units) are (Chinese, English) pairs; a preset
+has no ``organisation_id``.
 """
 
 import unicodedata
@@ -96,6 +100,7 @@ def _check_definition(change: CaseChange) -> None:
     record["unit"] = record["unit"].replace("％", "%")
     if record["status"] == "retired":
         return
+    # The register writes as the system, so an ``Identity`` means that a person is editing.
     if record.get("register_id") and isinstance(change.principal, Identity):
         for name in ("unit", "kind", "confidential"):
             if (record.get(name) or "") != (change.before.get(name) or ""):
@@ -113,6 +118,7 @@ def _check_unchanged(before: Record, record: Record) -> None:
     for name in ("unit", "kind", *_PARTS):
         if (before.get(name) or "") != (record.get(name) or ""):
             raise IndicatorInUse(field=name)
+    # It may become confidential later, but the reverse would expose the values already entered.
     if before.get("confidential") and not record.get("confidential"):
         raise IndicatorInUse(field="confidential")
 
@@ -171,6 +177,7 @@ def _check_parts(change: CaseChange) -> None:
     for name in _PARTS:
         key = record.get(name) or ""
         is_usable = key in usable and usable[key].kind != "ratio" and key != record["_id"]
+        # An unchanged part stays valid even if it has been retired since.
         if not (is_usable or (key and key == change.before.get(name))):
             raise InvalidRatioPart(field=name)
     if record["numerator"] == record["denominator"]:

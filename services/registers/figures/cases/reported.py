@@ -12,6 +12,9 @@ Entries of earlier releases have none of these.
 ``fact`` is the indicator's key. ``is_total`` means that the value includes the organisations below,
 and ``first`` and ``day`` are the ends of its period. A *successor* is an organisation into which
 others were merged.
+
+``is_reduced`` is the user's confirmation that a running total really fell. An entry without a
+meaning is added to the others until someone clarifies it.
 """
 
 from dataclasses import dataclass, replace
@@ -121,13 +124,16 @@ def _include_merged(change: CaseChange, indicator: Indicator, entry: Entry) -> N
     record = change.record
     store = change.context.store
     year = int(entry.day[:4])
+    # The list starts with the organisation itself, so the rest are those merged into it.
     if not store.copies.with_predecessors([record["organisation_id"]])[1:]:
         return
     entries = [entry._replace(at=format_instant(change.at), includes_merged=True)]
+    # Confidential entries are not compared, because the error would quote their sum.
     if not indicator.confidential:
         where = spanning([entry.path])
         rows = store.indicators.entry_rows([indicator.key], period_of(year), where, change.session)
         entries += (entry_of(row, row["path"]) for row in rows)
+    # Fitting sets ``entry.includes`` to the paths of the merged units that the entry is for.
     entry, *others = fit_entries(indicator, entries, year, change.by, change.context)
     before = merged_total_before(entry, others)
     if entry.value >= before or record.get("is_reduced"):
@@ -139,6 +145,10 @@ def _include_merged(change: CaseChange, indicator: Indicator, entry: Entry) -> N
 
 
 def _check_span(indicator: Indicator, entry: Entry) -> None:
+    """Require a start, in the same year, for a total of amounts, and refuse one otherwise.
+
+    A confidential total must cover whole half-years, so that it cannot reveal when a case arose.
+    """
     new_year = f"{entry.day[:4]}-01-01"
     needs_start = entry.is_total and entry.meaning == "amount"
     if not (new_year <= entry.first <= entry.day if needs_start else not entry.first):

@@ -20,13 +20,16 @@ _TRAINING_TITLE = re.compile(
     r"培训班|培训会|培训课|研修班|学习班|训练营|[培轮]训(?:活动|讲座|日)?$|\b(?:training|course)$",
     re.IGNORECASE,
 )
+# Endings that rule a class out even in a training category: 开班仪式 or 技能大赛.
 _NOT_TEACHING = re.compile("(?:仪式|典礼|揭牌|调研|座谈会|筹备会|招聘会|招生|赛)(?:活动)?$")
+# Used only for the work report's text. A bare 会 is not enough: 培训会 is no meeting.
 _MEETING = re.compile(
     "会议|(?:(?:座谈|推进|部署|动员|总结|表彰|研讨|交流|协调|筹备|议事|恳谈|评审|述职|评议|现场|联席"
     "|工作|调度|执委|常委|妇代|[例年大）)])会|座谈|仪式|典礼|调研|选举)(?:活动)?$"
     r"|\b(?:meeting|conference|congress|ceremony)s?\b",
     re.IGNORECASE,
 )
+# Text to drop before testing how a title ends: （第二期）, 第3场 or a closing quotation mark.
 _SUFFIX = re.compile(r"(?:[(（][^()（）]*[)）]|第?[一二三四五六七八九十\d]+[期场次]|[\s”\"])+$")
 
 
@@ -50,6 +53,9 @@ def class_rows(title: str, rows: Sequence[Line]) -> list[Line]:
     """Build the rows that count an activity as training, from its other rows in date order."""
     if not rows or any(row["what"] == "course" for row in rows):
         return []
+    # A class counts with its last session. There, ``kind`` is the activity's category, ``ids`` has
+    # its id and then its links, and ``ends`` is the instant from which the row counts.
+    # ``other_links`` says how many of those links are teams or a venue.
     last = rows[-1]
     if not is_class(title, last["kind"]):
         return []

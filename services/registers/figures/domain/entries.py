@@ -11,6 +11,9 @@ An entry without a meaning comes from an earlier release. It is added in the per
 
 Amounts are first cut into *pieces* that can simply be added. Running totals of 30 in June and 80 in
 December become 30 for January to June and 50 for July to December.
+
+A *path* such as "/town/village/" starts with that of every organisation above. A *fact row*
+(``Line``) is an entry as stored. In it, ``kind`` is the indicator's key and ``fen`` is 0.01 yuan.
 """
 
 from collections import defaultdict
@@ -118,6 +121,7 @@ def entry_of(row: Line, path: str) -> Entry:
         row["day"],
         Decimal(row["value"]),
         *details,
+        # Only the answer to a notice stores a URL.
         is_return=bool(row.get("url")),
         includes_merged=row["meaning"] == "stock" or bool(row.get("includes_merged")),
     )
@@ -153,6 +157,7 @@ def combine_amounts(entries: Iterable[Entry], period: Period) -> Combined:
     ]
     value = sum_of(piece.value for piece in counted)
     reaches_back = any(piece.lacks_base and piece.first < period.first for piece in counted)
+    # A negative result means that a later total is below an earlier one, which is no answer.
     if reaches_back or (value or 0) < 0:
         return Combined(None, is_unknown=True)
     return Combined(value)
@@ -191,6 +196,12 @@ def _parents(paths: Iterable[str]) -> set[str]:
 
 
 def _own_pieces(entries: Sequence[Entry], lower: Mapping[str, list[_Piece]]) -> list[_Piece]:
+    """Cut one organisation's entries, except its totals, into pieces.
+
+    A span (an entry with ``first``) includes the ``stated`` amounts within it. Records and entries
+    without a meaning are ``added`` on top. ``lower`` has the pieces made so far, by path, among
+    them those of merged units. Spans that include fewer merged units are applied first.
+    """
     stated = list[_Piece]()
     added = list[_Piece]()
     spans = []
@@ -211,7 +222,12 @@ def _own_pieces(entries: Sequence[Entry], lower: Mapping[str, list[_Piece]]) -> 
 
 
 def _apply_spans(spans: list[Entry], series: list[_Piece], below: list[_Piece]) -> list[_Piece]:
-    """Add to ``series`` the pieces that make each span add up to its entry, and return it."""
+    """Add to ``series`` the pieces that make each span add up to its entry, and return it.
+
+    Each new piece is the entry's value less the pieces of ``series`` and ``below`` inside its span.
+    It may be negative: a town's total of 25 over villages with 30 adds -5. The pieces in ``below``
+    are edited in place but not returned.
+    """
     # Three stable sorts: by last day, then the shorter span first, then in the order of entry.
     spans = sorted(spans, key=lambda entry: (entry.at, entry.value))
     spans.sort(key=lambda entry: entry.first, reverse=True)
@@ -276,6 +292,7 @@ def combine_stocks(
         row for row in known if row.meaning == RECORDED and not (totals and is_included(row))
     )
     value = sum_of(entry.value for entry in (*stocks, *changes))
+    # None (no answer) stays None.
     return value and max(value, _ZERO)
 
 
@@ -302,6 +319,7 @@ def counted_stocks(
     closed_paths = {path for path, day in closures.items() if day <= period.last}
     for path in closed_paths | _recounted([*latest.values()]):
         latest.pop(path, None)
+    # Entries of another meaning, or of none, are added in their own period only.
     added = [entry for entry in known if entry.meaning != "stock" and entry.day >= period.first]
     counted = [*latest.values(), *added]
     # Only a total with another entry at or below its path has anything to replace.

@@ -69,7 +69,10 @@ class PeriodToDate(Period):
 
 @dataclass(frozen=True)
 class Figure:
-    """The definition of one statistic, such as the number of sessions held."""
+    """The definition of one statistic, such as the number of sessions held.
+
+    A tuple in ``filters`` matches any of its values. "sum:goods.大米" sums one kind of goods.
+    """
 
     aggregate: str = "rows"
     filters: Mapping[str, Any] = field(default_factory=dict)
@@ -91,9 +94,11 @@ def round_to_hours(minutes: float) -> float:
 
 
 def _reported(*kinds: str) -> Figure:
+    """Sum these indicators' values. A reported row stores any whole count under ``people``."""
     return Figure("sum:people", {"what": "reported", "kind": kinds})
 
 
+# "visits" and "calls" are help requests. "units" are enterprises and social organisations.
 DENOMINATORS = {"help": _reported("visits", "calls"), "units": _reported("units")}
 """The denominators of percentage figures."""
 
@@ -108,6 +113,8 @@ def rollup_for(figure: Figure, period: Period) -> str | None:
     """Return the rollup that can answer a figure: "months" or None.
 
     Rollups use the fact rows' field names; ``day`` is the first day of the month.
+
+    They serve only counts and sums over whole months. None means that the fact rows must be read.
     """
     if (
         figure.timing != "in"
@@ -138,7 +145,11 @@ def is_plain_sum(figure: Figure) -> bool:
 
 
 def value_from_groups(figure: Figure, groups: Iterable[Sums]) -> int:
-    """Compute a plain sum from its row type's groups."""
+    """Compute a plain sum from its row type's groups.
+
+    These groups are not by linked record. Each is {_id: {kind, level}, rows, people, minutes, fen},
+    with at least the keys that the figure needs.
+    """
     wanted = {
         name: value if isinstance(value, tuple) else (value,)
         for name, value in figure.filters.items()

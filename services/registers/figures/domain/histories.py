@@ -15,6 +15,11 @@ Other terms:
 - A *tally* collects the changes to make, by target, name of the count and slot.
 
 One shift of two hours gives the history ``{"2026/a/b/": {"2026-03-05+": [1, 1, 120]}}``.
+
+Imported hours may be dated only "2026-03" or "2026", which gives the slots "0399" and "9999"
+(WHOLE_YEAR). A ``Cell`` is (target, name, slot). The counts "year", "half" and "month" are distinct
+volunteers: each adds 1 at her first slot in that period, so summing the slots counts her once. The
+first half-year needs no count of its own, because it is the start of "year".
 """
 
 from collections.abc import Collection, Iterable
@@ -55,6 +60,8 @@ def with_rows(history: History, rows: Iterable[tuple[int, Line]], locate: Locate
     """Add (1) or subtract (-1) fact rows.
 
     An organisation keeps the place that it has, so that a row is subtracted where it was added.
+
+    ``locate`` corrects a new place for organisations that have moved.
     """
     result = {place: dict(days) for place, days in history.items()}
     places = {(place[:4], organisation_id_of(place)): place for place in history}
@@ -86,6 +93,7 @@ def add_change(tally: Tally, old: History, new: History, year: str = "") -> None
         after = new.get(place, {})
         if before != after and place.startswith(year):
             _add_sums(tally, place, before, after)
+            # Distinct counts change only if a day appears or disappears.
             if days := before.keys() ^ after.keys():
                 targets.update(targets_of(place))
                 months.update(day[:7] for day in days)
@@ -127,6 +135,7 @@ def _counted_once(history: History, targets: set[Target], months: set[str]) -> s
 def _first_slots(days: Iterable[str], months: Collection[str]) -> dict[tuple[str, str], str]:
     """Return the first slot of the year, its second half and these months, by count and month."""
     firsts = {}
+    # Go backwards, so that the earliest slot is written last.
     for day in sorted(days, key=slot_of, reverse=True):
         firsts["year", ""] = slot = slot_of(day)
         if SECOND_HALF.first <= slot <= SECOND_HALF.last:
@@ -141,6 +150,7 @@ def _as_newcomer(history: History) -> set[Cell]:
 
     She also counts as "returned" if a later record with a full date follows within 90 days.
     """
+    # Her earliest day anywhere, and the place of that day.
     first, place = min(zip(map(min, history.values()), history, strict=True))
     if not first.endswith(_ATTENDED):
         return set()

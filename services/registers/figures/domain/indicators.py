@@ -9,6 +9,10 @@ ratio    one indicator divided by another; computed from their sums and never en
 
 Values are Decimals. None is no answer, and 0 is an answer. ``entries`` combines them over time
 and over the organisation tree.
+
+A ``Figure`` is a query over *fact rows*, the countable records behind statistics. It has an
+aggregate, such as "rows" (a count) or "sum:fen" (money in 0.01 yuan), and filters, in which
+``what`` is the row type. An entered value is a row of the type "reported".
 """
 
 from collections.abc import Iterable
@@ -122,6 +126,7 @@ class Indicator(NamedTuple):
     @property
     def figure(self) -> Figure:
         """The figure that computes it in reports."""
+        # For a preset, "people" stands for any whole count, also of parcels or proposals.
         aggregate = "sum:fen" if self.unit == YUAN else "sum:people"
         if self.organisation_id:
             aggregate = RATIO if self.kind == "ratio" else VALUE
@@ -139,9 +144,11 @@ _ENGLISH_UNITS = {
     "元": "yuan",
     "万元": "× 10,000 yuan",
 }
+# English shows no unit for these, and for the next only in an office's own indicator.
 _MEASURE_WORDS = ("个", "件")
 _COUNTING_WORDS = ("人", "名", "人次", "次")
 _WHOLE_UNITS = {*COUNTERS, *"篇起例座处笔批", "households", "sessions", "cases"}
+# The keys are stored in records and must not change. A final True means confidential.
 _PRESETS = (
     Indicator("visits", "来信来访", "help requests by letter or in person", "人次", "amount", True),
     Indicator("calls", "来电", "help requests by phone", "人次", "amount", True),
@@ -203,6 +210,7 @@ def parse_value(indicator: Indicator, value: str | float | Decimal, field: str) 
         if places:
             raise ValueTooPrecise(field=field, places=places)
         raise ValueNotWhole(field=field)
+    # ``abs`` only turns -0 into 0. Formatting keeps 100 from becoming 1E+2.
     return Decimal(f"{abs(number).normalize():f}")
 
 

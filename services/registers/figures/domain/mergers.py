@@ -10,6 +10,11 @@ town entered before the merger *excludes* the village, whose 20 are added to it.
 An ``Entry`` is one reported value of an indicator (see entries.py). A *total* covers the
 organisation and all below it; a *stock* is a level on one day, such as 12 centres. A *return* is an
 answer to a higher office's notice. A merged unit lies below its successor in the tree.
+
+In an entry, ``day`` is the last day that it is for, and ``at`` the instant when it was entered.
+``covers(path)`` is true within its subtree, outside ``excludes``. ``is_stated`` is false for values
+counted from records, and for old entries without a meaning. A unit's ``history`` is oldest first,
+and ``ancestors`` has ids from the top down.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -114,7 +119,11 @@ class Mergers:
         return below
 
     def _merged_into(self, entry: Entry, units: Iterable[Unit]) -> list[str]:
-        """Return the paths of the units that had merged into the entry's, directly or not."""
+        """Return the paths of the units that had merged into the entry's, directly or not.
+
+        A merger counts if it was in force when the entry was made, and had happened by the entry's
+        day. ``links`` maps those units' paths to their successors' ids.
+        """
         links = {
             unit.path: placement.ancestors[-1]
             for unit in units
@@ -173,7 +182,12 @@ def _was_in(total: Entry, unit: Unit) -> bool:
 
 
 def _restated(total: Entry, unit: Unit, entries_of: Callable[[str], Sequence[Entry]]) -> list[str]:
-    """Return the unit's paths whose answers the returns have already moved between their totals."""
+    """Return the unit's paths whose answers the returns have already moved between their totals.
+
+    If a town and a village both answered a notice, and the village changed towns within that year,
+    the notices feature has already corrected the towns' stored totals. Excluding or deducting the
+    village here would do so twice.
+    """
     year_end = unit.placement_on(f"{total.day[:4]}-12-31")
     if not total.is_return or year_end.link != unit.history[-1].link:
         return []

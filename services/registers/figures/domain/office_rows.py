@@ -10,6 +10,9 @@ added up. ``who`` is a random id of the recipient.
 
 A fact row is one countable event; rows.py describes its keys. For example, a county-level model
 venue has two rows: one of its type, and one of the kind "<type>_model".
+
+In a row, ``what`` is the type, ``day`` the date on which it counts, ``ids`` its linked records and
+``fen`` money in 0.01 yuan. ``stated`` is a founding date as given, perhaps only a year.
 """
 
 from collections.abc import Mapping
@@ -55,10 +58,12 @@ def place_rows(record: Mapping[str, Any]) -> Lines:
     """Build a venue's row, plus a second one if it is a model venue."""
     key = record["_id"]
     closed_on = record.get("left_on")
+    # ``type_id`` names an office's own type of venue, and ``type`` a built-in one.
     kind = record.get("type_id") or record["type"]
     place = _base_row(record, "place", kind, record["since"])
     place |= _stated(record.get("since_period"))
     rows: Lines = {key: {**place, "until": closed_on} if closed_on else place, f"{key}-model": None}
+    # Only a model venue has a ``level``. The record's ``until`` ends that title, not the venue.
     if record["level"]:
         model = _base_row(record, "place", f"{kind}_model", record["model_since"])
         model |= {"_id": f"{key}-model", "level": record["level"]}
@@ -100,7 +105,10 @@ def gift_rows(gift: Mapping[str, Any]) -> Lines:
 
 
 def _row(record: Mapping[str, Any], what: str) -> Line:
-    """Build the row of a visit or gift, whose ``kind`` says whether the family has children."""
+    """Build a row whose ``kind`` is "child" for a visited family with children, or a child's gift.
+
+    Both records store that as ``has_children``.
+    """
     return {
         "_id": record["_id"],
         "what": what,
@@ -137,6 +145,7 @@ def apply_unit_change(line: Line | None, event: Event, what: str, zone: tzinfo) 
     """
     data = event["data"]
     history = _history(line) if line else {}
+    # Events can arrive in any order. The lowest revision gives the path.
     is_oldest = all(data["revision"] < int(revision) for revision in history)
     state = {"day": day_of(event["time"], zone), "active": data["status"] == "active"}
     history = {**history, str(data["revision"]): state | _stated(data.get("founded_on"))}
@@ -147,6 +156,7 @@ def apply_unit_change(line: Line | None, event: Event, what: str, zone: tzinfo) 
     return {
         "what": what,
         "kind": data.get("level", ""),
+        # A unit founded in "2019" counts from that year's end, or from its entry if earlier.
         "day": min(entered, last_day(stated).isoformat()) if stated else entered,
         **_stated(stated),
         "ids": [],

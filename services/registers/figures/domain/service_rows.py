@@ -16,6 +16,11 @@ ledger_day                          from the credit, except in events of earlier
 Service counts exactly as in the ledger: once credited, and until reversed or voided.
 
 Service rows follow the ledger's events. Learner and honour rows keep their ids and change ``who``.
+
+A *fact row* (``Line``) is one countable record. Its ``what`` is its type, with "presence" for an
+attendance; a row without one is stored but not counted. ``ids`` starts with the activity's id,
+``who`` is the volunteer, and ``ends`` the instant from which the row counts. A *duty* is a standing
+rota (值班), and DUTIES is the reserved id that links all of its days.
 """
 
 from collections.abc import Mapping
@@ -75,6 +80,7 @@ def activity_rows(activity: EventData, event_time: str, zone: tzinfo) -> list[Li
         common["other_links"] = others  # the teams and the venue, which end ``ids``
     if not shifts:
         # An activity that was held without shifts counts as one session.
+        # ``held_in`` is "2025-03" or "2025" if only the month or year is known.
         day = activity.get("held_in") or day_of(held_at, zone)
         session = {"_id": activity["activity_id"], "what": "session", "day": day}
         return [{**session, "ends": held_at, **common, **_results(activity)}]
@@ -110,7 +116,10 @@ def linked_ids(activity: EventData) -> list[str]:
 
 
 def _summed_ids(activity: EventData) -> list[str]:
-    """Return the links that have running sums."""
+    """Return the links that have running sums.
+
+    ``belongs_to`` has the ids of the activity's plan items and projects.
+    """
     ids = [*activity.get("belongs_to", ())]
     return [*ids, DUTIES] if "duty_id" in activity else ids
 
@@ -206,6 +215,7 @@ def attendance_rows(line: Line, course: Line | None) -> dict[str, Line]:
     for part in sorted(filter(_is_credited, line["parts"].values()), key=_ledger_day):
         by_month.setdefault(_ledger_day(part)[:7], []).append(part)
     rows = {key: uncounted}
+    # The first month uses the row itself, with its ``parts``. Later ones get only the dimensions.
     for index, (month, parts) in enumerate(by_month.items()):
         row = {name: line[name] for name in _DIMENSIONS} if index else uncounted
         row_id = f"{key}-{month}" if index else key
@@ -215,6 +225,7 @@ def attendance_rows(line: Line, course: Line | None) -> dict[str, Line]:
             "_id": row_id,
             "what": "presence",
             "day": shift_day if shift_day.startswith(month) else _ledger_day(parts[0]),
+            # One attendance per day, however often she checked in on it.
             "people": len({_ledger_day(part) for part in parts}),
             "minutes": sum(part["minutes"] for part in parts),
         }
@@ -225,6 +236,7 @@ def _learner_totals(line: Line, course: Line | None) -> Line:
     days = [part["day"] for part in line["parts"].values() if not part["void"]]
     if not days or line.get("repeated"):  # repeated: counted under another of their merged records
         return {}
+    # Without a course row, an empty ``ends`` makes the learner count at once.
     day, ends = (course["day"], course["ends"]) if course else (max(days), "")
     return {"what": "learner", "day": day, "ends": ends, "people": 1, "minutes": 0}
 

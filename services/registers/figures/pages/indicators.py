@@ -3,6 +3,10 @@
 An indicator is a named statistic, such as women trained. *Presets* are built in; an office defines
 others as cases. A *reading* is the value for one organisation and period, and a ratio's *parts* are
 its numerator and denominator.
+
+A preset has no ``organisation_id``. An indicator with a ``register_id`` is counted from a custom
+register, so nobody enters its values. A ``FigureScope`` reads figures for one organisation, period
+and caller. The URL parameter ``fact`` is an indicator's key.
 """
 
 from collections.abc import Sequence
@@ -96,6 +100,8 @@ class IndicatorPages(CasePages):
         store = self._context.store.indicators
         indicator = store.get_many([case["_id"]])[case["_id"]]
         parts = store.get_many(indicator.parts) if indicator.kind == "ratio" else {}
+        # Display a copy with the parts' names in place of their keys. A ratio is confidential if a
+        # part is, which its own record does not say.
         described = {**case, "confidential": indicator.confidential}
         for name, part in zip(("numerator", "denominator"), parts.values(), strict=False):
             described[name] = t(*part.words)
@@ -173,6 +179,7 @@ def _year_before(scope: FigureScope, half: int | None) -> FigureScope:
 def _indicator_row(
     indicator: Indicator, reading: Reading, earlier: Reading, scope: FigureScope
 ) -> IndicatorRow:
+    # Only the organisation's own coordinators may list a confidential indicator's entries.
     is_listable = reading.value is not None and scope.can_list(indicator.figure)
     takes_values = indicator.kind != "ratio" and not (indicator.is_retired or indicator.register_id)
     query = f"organisation_id={scope.organisation['_id']}&fact={indicator.key}"
@@ -196,6 +203,7 @@ def _indicator_row(
 def _describe(reading: Reading, indicator: Indicator) -> str:
     if reading.is_suppressed:
         return t("数字较小，为保护当事人不显示", "Hidden: so few could be identified")
+    # The second half-year is the year's total less June's, which is missing or larger.
     if reading.is_unknown:
         return t(
             "算不出下半年的数，请核对上半年的填报",

@@ -65,6 +65,7 @@ class IndicatorGroup(NamedTuple):
 
 def question_about(unclear: UnclearYear) -> UnclearEntriesWarning:
     indicator = unclear.indicator
+    # Any entry will do: clarifying one also clarifies the like entries of its year.
     href = f"{URL}/{unclear.entry_ids[0]}"
     name = t(*indicator.words)
     where = f"{unclear.organisation} · {unclear.year}"
@@ -90,6 +91,8 @@ def questions_for(
     figures: Iterable[Figure], unclear: Sequence[UnclearYear], scope: FigureScope
 ) -> list[UnclearEntriesWarning]:
     """Return the questions about the entries that count in these figures."""
+    # A reported figure's ``kind`` is its indicator's key. For a percentage, look at the
+    # denominator. ``parts`` has a ratio's two indicators, or else the indicator itself.
     keys = {figure.denominator or figure.filters.get("kind", "") for figure in figures}
     parts = {part for key in keys & scope.indicators.keys() for part in scope.indicators[key].parts}
     year = int(scope.period.first[:4])
@@ -159,6 +162,7 @@ class ReportedPages(CasePages):
                 "未注明是否为累计数，暂与其他各次填报相加",
                 "Not stated, so it is added to the other entries",
             ),
+            # None hides the row, where False would show "No".
             "is_total": case.get("is_total") or None,
             "is_reduced": case.get("is_reduced") or None,
         }
@@ -205,6 +209,7 @@ class ReportedPages(CasePages):
             )
             for kind, label in MEANINGS.items()
         ]
+        # ``is_reduced`` confirms that a running total fell. Offer it only after a refused value.
         asks_to_confirm = "number" in form.errors or "is_reduced" in request.form
         shown = [field for field in fields if field.name != "is_reduced" or asks_to_confirm]
         variables |= {"groups": groups, "mergers": _recent_mergers(current(), self._context)}
@@ -216,6 +221,7 @@ def _recent_mergers(by: Identity, context: Context) -> list[str]:
     copies = context.store.copies
     merged = [
         row
+        # This lists the changes after the end of the given year.
         for row in copies.moves_since(context.today.year - 2)
         if row.get("successor_id") and by.reaches("coordinator", row["path"])
     ]

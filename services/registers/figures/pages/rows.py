@@ -4,6 +4,9 @@ For example, "12 sessions" in the work report links to a list of those sessions.
 ``what`` is the row type and ``take`` the aggregate, such as "rows" or "sum:minutes". A row with a
 ``value`` is a reported entry. One with ``is_replaced`` is listed but adds nothing, usually because
 another entry includes it.
+
+Its ``included_in`` is then the id of that entry's organisation, or None if the row has lapsed. An
+entry's ``kind`` is its indicator's key, and ``fen`` is money in 0.01 yuan.
 """
 
 from collections.abc import Mapping
@@ -62,6 +65,7 @@ _DEFINITIONS = {
     ("presence", "sum:people"): DEFINITIONS["attendances"],
     ("presence", "sum:minutes"): DEFINITIONS["hours"],
 }
+# The label for any other figure, with an empty explanation. Both are (Chinese, English) pairs.
 _TOTAL = Definition(("合计", "Total"), ("", ""))
 _HOW_COMBINED = {
     "running": (
@@ -130,6 +134,7 @@ def pages(context: Context) -> Pages:
             raise NoSuchFigure from None
         definition, scope = parse_figure_query(args, current(), context)
         page = scope.page(definition, args["cursor"], args["limit"])
+        # A custom register's rows are not listed here. Without entries, show the register instead.
         if "register_url" in page and not page["items"]:
             return make_response(redirect(page["register_url"], 303))
         label, meaning = _DEFINITIONS.get((args["what"], args["take"]), _TOTAL)
@@ -158,7 +163,11 @@ def pages(context: Context) -> Pages:
 
 
 def _title(figure: Figure, indicator: Indicator | None) -> str:
-    """Name the type of the rows, or the indicator unless it counts one type of record."""
+    """Name the type of the rows, or the indicator unless it counts one type of record.
+
+    ``recorded_part`` is the query for the records that a built-in indicator counts, such as gifts.
+    ``session_aggregate`` is set if it counts sessions as well.
+    """
     recorded = recorded_part(figure)
     if indicator and (session_aggregate(figure) or not recorded):
         return t(*indicator.words)
@@ -184,6 +193,7 @@ def list_rows(rows: list[dict[str, Any]], scope: FigureScope) -> list[ListedRow]
     members = scope.members if has_entries else []
     names = {member["_id"]: member["name"] for member in members}
     parents = {member.get("parent_id") for member in members}
+    # Do not link to a team whose page the caller may not open.
     unlinked_ids = scope.unmanaged_team_ids({row["id"] for row in rows if row["what"] == "team"})
     listed = []
     for row in sorted(_merge_attendances(rows), key=lambda row: "is_replaced" in row):

@@ -6,6 +6,10 @@ is_used   values have been written, so the unit and kind are fixed
 *Presets* are the built-in ``INDICATORS``, which are not stored. A *source* is a record that
 supplies values, such as the answer to a notice. Its rows have the ids "<source id>-<indicator
 key>".
+
+A value's row has ``what`` "reported" and the indicator's key as ``kind``. Its ``meaning`` is
+"amount" (for a period), "running" (since 1 January) or "stock" (on one day). An office's indicator
+has its record's id as its key. CONFIDENTIAL has the keys of the confidential presets.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -128,6 +132,8 @@ class Indicators:
             indicator = indicators[key]
             row_id = f"{source_id}-{key}"
             if value is not None and indicator.kind != "ratio":
+                # A period from 1 January is a running total, even for an indicator of amounts.
+                # ``span`` is the entry's (meaning, first day).
                 meaning = "running" if period.first <= new_year else "amount"
                 span = ("stock", "") if indicator.kind == "stock" else (meaning, period.first)
                 entry = Entry(path, period.last, value, *span, is_total, format_instant(at))
@@ -145,6 +151,7 @@ class Indicators:
         # "." is the character after "-", so the range is all ids that start with "<source id>-".
         query = {"_id": {"$gt": f"{source_id}-", "$lt": f"{source_id}."}, "what": "reported"}
         found = self._rows.find(query, session=session)
+        # Leave out the rows of another source whose id merely starts with this one's.
         return {row["_id"]: row for row in found if row["_id"] == f"{source_id}-{row['kind']}"}
 
     def lock(self, name: str, session: ClientSession) -> None:
@@ -195,5 +202,6 @@ class Indicators:
 
     def closing_days(self, organisation_ids: Iterable[str]) -> dict[str, str]:
         """Return the day on which each of these organisations was closed, if it was."""
+        # Each organisation has a fact row under its own id, in which ``until`` is its closing day.
         query = {"_id": {"$in": [*organisation_ids]}, "until": {"$exists": True}}
         return {row["_id"]: row["until"] for row in self._rows.find(query, ["until"])}

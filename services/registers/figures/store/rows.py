@@ -5,6 +5,13 @@ months  _id = what|kind|path|day; what, kind, path, day (first of the month), an
 
 A county's year has 184,000 attendance rows but only 10,000 monthly sums. Sessions and courses
 are summed in held.py, and distinct volunteers in histories.py.
+
+A *fact row* is one countable record, and ``what`` is its type. ``ids`` has its activity's id first,
+then linked plan items, projects, teams and venue. ``who`` is the volunteer, and ``fen`` is 0.01
+yuan. ``day`` may be only a month or year. Sessions, courses and learners (TIMED_TYPES) count from
+the instant ``ends``. Teams, organisations and venues (FOUNDED_TYPES) exist up to ``until``, except
+in their ``gaps``. An attendance row keeps its type in ``for``, and has a ``what`` only while it
+counts.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -187,6 +194,7 @@ class Lines:
         """Give the learners of these courses their course's current date."""
         if course_ids:
             self._lock_courses(session)
+            # Requiring ``for`` leaves out the head counts of classes that had no enrolled learners.
             query = {"ids": {"$in": course_ids}, "what": "learner", "for": "learner"}
             rows = self._collections[COLLECTION].find(query, session=session)
             learners = {row["_id"]: row for row in rows}
@@ -201,7 +209,10 @@ class Lines:
         rows.delete_one(lock, session=session)
 
     def _update_rollup(self, sums: Mapping[str, Document], session: ClientSession) -> None:
-        """Apply the deltas. MongoDB inserts in bulk but upserts row by row, so read first."""
+        """Apply the deltas. MongoDB inserts in bulk but upserts row by row, so read first.
+
+        Each delta has the rollup's identifying fields under "of", and the changes under "sums".
+        """
         rollup = self._collections[MONTHS]
         if not (keys := sorted(key for key, delta in sums.items() if any(delta["sums"].values()))):
             return
@@ -257,6 +268,7 @@ class Lines:
 
         ``also`` adds the optional aggregates "goods" and "who".
         """
+        # ``ahead`` separates what is only scheduled from what has taken place.
         kinds = {"what": "$what", "ahead": {"$gt": ["$ends", now]}}
         optional = {"goods": {"$push": "$goods"}, "who": {"$addToSet": "$who"}}
         sums: Document = {name: {"$sum": f"${name}"} for name in SUM_FIELDS}
@@ -368,6 +380,7 @@ def build_filter(
         conditions["ids"] = {"$in": sorted({key for keys in linked_ids.values() for key in keys})}
     if (field := figure.aggregate.removeprefix("sum:")) in SUM_FIELDS:
         conditions[field] = {"$gt": 0}  # do not list rows that add nothing
+    # ``days_within`` lists under "$nin" the bare months and years that reach beyond the period.
     when: dict[str, Any] = {"day": days_within(*period)}
     if isinstance(period, PeriodToDate) and figure.filters["what"] in ("honour", "session"):
         when["day"].pop("$nin", None)  # also those dated only by the running month or year

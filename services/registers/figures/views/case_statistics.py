@@ -6,6 +6,10 @@ Which parts an answer has depends on the caller and the question, never on the c
 
 A fact is one case's contribution to an indicator, such as calls received. A released, or
 frozen, total is computed once after its half-year ends and never updated.
+
+A *desk* is the coordinators who handle one organisation's cases, and an *area* is a county or city
+(RELEASED_LEVELS). In a frozen total, ``half`` is the half-year's first day, and ``is_own`` means
+that the area's own desk handled the cases, not one below it.
 """
 
 from collections import Counter, defaultdict
@@ -36,7 +40,9 @@ SCOPES: dict[str, Words] = {
     "desk": ("本单位经办（实时）", "Handled by this desk (live)"),
     "area": ("全县或全市（定期汇总）", "Whole county or city (frozen)"),
 }
+# The indicators that add up to the cases received. "visits" are requests not made by phone.
 _RECEIVED = ("visits", "calls", "incidents")
+# The rows that a table of help requests shows even if they are 0.
 _BESIDE_THE_RATE = ("handled", "late", "satisfied", "spam")
 _LABELS: dict[str, Words] = {
     "total": ("合计", "Total"),
@@ -55,6 +61,7 @@ def released_totals(context: Context) -> list[ReleasedTotal]:
     """Return the frozen totals, first freezing any half-year that has just finished."""
     releases = context.store.releases
     until = half_year_start(context.today.isoformat())
+    # ``first`` is the first day that has not been frozen yet.
     first, totals = releases.load()
     if first >= until:
         return totals
@@ -153,7 +160,11 @@ class CaseStatistics:
         return counts
 
     def released_categories(self) -> Counter[str] | None:
-        """Add up the counties' tables, each merged by itself. None unless the period is a year."""
+        """Add up the counties' tables, each merged by itself. None unless the period is a year.
+
+        Merging moves each category below the privacy threshold into "other". Doing that per county
+        keeps a city's table from revealing what a county's hides.
+        """
         year = self.period.first[:4]
         if not self.is_released or self.period != (f"{year}-01-01", f"{year}-12-31"):
             return None

@@ -8,6 +8,15 @@ of the row type "reported" is the value of an indicator, which the ``indicators`
 *linked id* is that of a plan item, project, venue or team to which activities belong.
 
 A scope caches what it has read. Use ``compute_many`` for several figures, so they share queries.
+
+A *fact row* is one countable record, with its type in ``what``. The timing "in" counts rows dated
+within the period, and "standing" those valid on its last day. Three kinds of precomputed sums spare
+reading the rows: monthly *rollups* (``rollup_for``), yearly *series* of attendance (``count_for``),
+and the *held*, or running, sums of sessions and courses (SCHEDULED_TYPES).
+
+SCHOOLS and DUTIES are reserved linked ids for all parents' schools and all standing rotas. ALL
+selects held sums whatever their links. VALUE and RATIO are the aggregates of an office's own
+indicators.
 """
 
 import re
@@ -235,6 +244,7 @@ class FigureScope:
             denominator = self._count(whole)
             if value and (denominator is None or self.is_suppressed(whole, denominator)):
                 return None
+            # Without a denominator this gives 0. ``has_answer`` tells that from a real 0%.
             value = 100 * value / denominator if denominator else 0
         return figure.to_display_units(value)
 
@@ -324,6 +334,8 @@ class FigureScope:
         unknown = sorted({*linked_ids} - {SCHOOLS, *known})
         keys = self.context.store.lines.held.summed_links(unknown) | known
         sums: dict[str, list[Sums]] = {key: [] for key in keys}
+        # Map each link to the requested ids that it counts for. An activity linked to both a plan
+        # item and its assigned copy must count once, hence the set below.
         owners = defaultdict(list)
         for key in keys:
             for link in linked_ids[key]:
@@ -396,7 +408,11 @@ class FigureScope:
         return replaced
 
     def _withheld(self, figure: Figure) -> str:
-        """Name the restriction that applies. It never depends on whether hidden rows exist."""
+        """Name the restriction that applies. It never depends on whether hidden rows exist.
+
+        With "rows", lower organisations' confidential rows are counted but not listed. With
+        "rows_and_value", they are not counted either.
+        """
         if not self._is_confidential(figure):
             return "nothing"
         return "rows" if self.period.is_whole_half_years else "rows_and_value"
@@ -513,9 +529,11 @@ class FigureScope:
                 **{
                     name: line[name] for name in _ROW_FIELDS if line.get(name) not in (None, "", {})
                 },
+                # ``stated`` is a founding date as given: perhaps only a year, or "" if unknown.
                 "day": line.get("stated", line["day"]),
                 "organisation": units.get(organisation_id_of(line["path"]), {}).get("name", ""),
                 "organisation_id": organisation_id_of(line["path"]),
+                # In a gift's row, ``who`` stands for the recipient and is no volunteer.
                 "volunteer_id": None if line["what"] in CARE_ROW_TYPES else line.get("who"),
                 **_activity(line, activities),
                 **(

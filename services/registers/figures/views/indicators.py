@@ -9,6 +9,12 @@ system, from fact rows, custom registers and confidential cases. ``_Year`` loads
 and ``domain.entries`` combines them.
 
 Write values with ``context.store.indicators.put_values``.
+
+Records are passed on as entries too, with the meaning RECORDED. A *total* is an entry that includes
+the organisations below, and a *stock* is a level on one day. To *fit* an entry is to adjust it for
+mergers since it was entered. CONFIDENTIAL has the keys of the built-in indicators about help
+requests. Their cases are counted live for the *desk* that handles them; others get only the totals
+of counties and cities, *frozen* after each half-year.
 """
 
 from collections import defaultdict
@@ -280,6 +286,8 @@ class _Year:
             if not is_stock:
                 if including := replacing_entry(entry, above):
                     yield row["_id"], organisation_id_of(including.path)
+            # ``above`` has only stocks that count. ``as_entered`` undoes their fitting, so that the
+            # row can be compared. ``min`` below picks the highest organisation.
             elif entry not in [other.as_entered for other in above]:
                 paths = [
                     other.path
@@ -434,6 +442,7 @@ class _Year:
         item_ids: tuple[str, ...] = ()
         if any(session_aggregate(indicator.figure) for indicator in self.indicators):
             item_ids = tuple(store.plan_links.childrens_item_ids())
+        # ``build_filter`` uses only the values: the items for children and their assigned copies.
         linked = {"": [*item_ids], **(store.plan_links.assigned_ids(item_ids) if item_ids else {})}
         records: dict[tuple[str, str], list[_Record]] = defaultdict(list)
         figures = [
@@ -555,6 +564,8 @@ def _day_within(day: str, period: Period) -> str:
     """
     if len(day) == len(period.first):
         return day
+    # Every month has a 28th, which stands for its end here.
     first, last = (f"{day}-01", f"{day}-28") if "-" in day else (f"{day}-01-01", f"{day}-12-31")
     is_inside = period.first <= first and last <= period.last
+    # Earlier records are kept, because a total since January includes them.
     return first if is_inside or last < period.first else ""

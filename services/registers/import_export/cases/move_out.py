@@ -4,6 +4,12 @@ The files are not encrypted and go to any coordinator above, so they hold nothin
 no confidential case, and no value of a confidential indicator.
 
 *Move out* is the export of an organisation's data, to which each service contributes files.
+
+Records are read as SYSTEM, without access checks, so the filters here alone decide what leaves.
+``lineage`` adds the organisations above, whose definitions apply here too. A *return* is one
+recipient's record of a notice. In its answer, ``own_figures`` is what the recipient entered, and
+``figures`` adds the answers collected from below. A reported figure's ``fact`` is its indicator's
+key, and a committee member's ``title`` is her name.
 """
 
 import re
@@ -145,6 +151,7 @@ class _Records:
         monitored = self._valid(MONITORED)
         sources = self._indicator_names(monitored, "source")
         yield self._cases("monitored-indicators", MONITORED, monitored, sources)
+        # ``key`` is an organisation's id, and ``span`` a plan's (year, last year or None).
         for key, span in self._store.plans.spans_of(self._organisations):
             home = self._organisations[key]
             office = re.sub(r"\W+", "-", home["name"])[:40]
@@ -249,7 +256,10 @@ class _Records:
 
 
 def _values_of(record: Return, notice: Notice, shown: Mapping[str, str]) -> Iterator[list[object]]:
-    """Yield an answer's values of the ``shown`` indicators, then the cells of its own rows."""
+    """Yield an answer's values of the ``shown`` indicators, then the cells of its own rows.
+
+    Each is [table row number or None, heading, value entered]. An indicator also has its total.
+    """
     if not (answer := record["answer"]):
         return
     for key, total in answer["figures"].items():

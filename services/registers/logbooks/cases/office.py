@@ -3,6 +3,9 @@
 A venue's *criteria* are its yes/no fields, which share one column such as "5/7". The key ``own``
 holds the values of an office's custom fields. The ``_EXPORTED`` tables give the English wording of
 downloads and the API, which programs rely on, where the pages differ.
+
+A *register* (台账) is a table generated from records, with each row keyed by column name.
+``scope.members`` has the selected organisation and those below it in that year.
 """
 
 from collections.abc import Mapping
@@ -69,6 +72,7 @@ def _criteria_fields(kind: CaseType) -> list[str]:
 
 def _criteria_met(kind: CaseType, row: Record, form: FormSettings) -> str:
     """Return "met/total" for the venue criteria that the organisation's form includes."""
+    # An office can hide built-in criteria and add yes/no fields of its own.
     criteria = [row[name] for name in _criteria_fields(kind) if name not in form.hidden]
     criteria += [
         row.get("own", {}).get(field.name, False) for field in form.custom if field.kind == "yes"
@@ -144,8 +148,11 @@ def _register(
     head, *others = (_field_column(field) for field in _column_fields(kind))
     others += [_CRITERIA] if _criteria_fields(kind) else []
     for name, target in (use or {}).items():
+        # The table's footnote then says that this number is a manual head count.
         source = "counted" if name == "people" else ""
         others.append(Column(name, target.zh, target.en.capitalize(), source=source))
+    # The first field is the name. ``synonyms`` match the headings of an office's own template. UNIT
+    # is the column of the organisation.
     columns = (head._replace(synonyms=("名称",)), UNIT, *others, _STATUS)
     return Register(
         (zh, en),

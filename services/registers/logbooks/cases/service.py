@@ -1,4 +1,14 @@
-"""The registers of activities, courses, volunteer teams and honours."""
+"""The registers of activities, courses, volunteer teams and honours.
+
+A *register* (台账) is a table generated from records, with each row keyed by column name.
+``scope.page`` lists the records behind a statistic, newest first. The type "presence" is a
+volunteer's attendance, and the timing "standing" selects what exists on the period's last day.
+
+A ``Column`` takes its name, its Chinese and English headings, other headings that an office's
+template may use, and the source of its numbers for the footnote, such as "checked_in" or "counted"
+(a manual head count). ``exported`` is its English heading in downloads, on which programs rely.
+UNIT is the column of the organisation.
+"""
 
 from collections import Counter
 
@@ -42,11 +52,14 @@ def _activity_rows(scope: FigureScope) -> list[Row]:
         key = (item.get("activity_id", item["id"]), item["day"])
         row = rows.setdefault(key, {**item, "sessions": 0, "people": 0, "yuan": 0, "goods": ""})
         row["volunteers"] = max(attendances.get(key, 0), imported[key])  # the same people
+        # ``Register.is_truncated`` sums ``merged`` to see whether MAX_ROWS sessions were read.
         row["sessions"] = row["merged"] = int(str(row["sessions"])) + 1
+        # An activity's results are all on its last session, so they are copied, not summed.
         if item.get("people") or item.get("fen") or item.get("goods"):
             row |= {"people": item.get("people", 0), "yuan": _yuan(item.get("fen", 0))}
             goods = (f"{name}{number}" for name, number in item.get("goods", {}).items())
             row["goods"] = t("、", ", ").join(goods)
+            # Downloads keep the form 大米20, and the page shows 大米 20.
             spaced = (f"{name} {number}" for name, number in item.get("goods", {}).items())
             row["goods_on_page"] = t("、", ", ").join(spaced)
     return [*rows.values()]
@@ -57,6 +70,8 @@ def _imported_head_counts(activity_ids: set[str], scope: FigureScope) -> Counter
     counts: Counter[tuple[str, str]] = Counter()
     for activity_id, activity in scope.context.store.activities.get_many(activity_ids).items():
         for session in activity.get("head_counts", ()):
+            # ``held_in`` is "2025-03" or "2025" if only the month or year is known. The session is
+            # dated the same way.
             day = activity.get("held_in") or day_of(session["start"], scope.context.zone)
             counts[activity_id, day] += session["count"]
     return counts

@@ -1,6 +1,10 @@
 """Register pages (/desk/registers): view, print, export and define custom column layouts.
 
 A layout is a saved selection of columns; its ``heads`` pair each heading with a column.
+
+Each is {"head": heading, "column": column name}, with "" for a heading that matches no column. A
+*register* (台账) is a table generated from records, and its rows are keyed by column name. NUMBER
+is the column of serial numbers.
 """
 
 import re
@@ -34,6 +38,7 @@ from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Input, QueryNumber, Text
 
+# The columns that can name a row. The template gets the first one's index, or -1 for none.
 _TITLE_COLUMNS = ("title", "name", "family", "recipient")
 _MAX_NARROW_COLUMNS = 10
 
@@ -130,6 +135,7 @@ def _register_page(context: Context, name: str) -> Response:
         [head["head"] for head in heads],
         _numbered_cells(rows, columns),
         _source_note(definition, heads),
+        # Unmasked rows are about families, so they get the footer of a confidential export.
         footer=export_footer(FAMILIES, current(), context) if reason else "",
         signature_column=columns.index("signature") if "signature" in columns else None,
     )
@@ -245,6 +251,7 @@ def _layout_page(context: Context, name: str) -> Response:
         selected = form.list("columns")
         available = {head["column"]: head for head in _default_headings(definition)}
         heads = [available[column] for column in selected if column in available]
+        # An uploaded template takes precedence over the ticked columns.
         if file and file.filename:
             heads = read_headings(file, (NUMBER, *definition.columns))
         return context.store.layouts.save(

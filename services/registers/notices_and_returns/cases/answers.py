@@ -3,6 +3,10 @@
 A *return* is one recipient's record of a notice, and holds its answer. The answer is the *own
 part*, which the recipient enters, plus the answers *collected* from organisations below it: a town
 that enters 5, and whose villages answered 20, sends 25.
+
+``asks`` is what the notice requests, with ``first`` as the start of its period. A return with a
+``task_id`` is about an assigned plan item. ``is_awaited`` keeps it on the recipient's to-do list.
+``is_retry`` is true if this same command has already been applied to the record.
 """
 
 from collections.abc import Mapping, Sequence
@@ -49,7 +53,11 @@ Answerer = Literal["own", "on_behalf"]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Entry:
-    """An answer as it was typed. With ``revision``, it is refused if the return has changed."""
+    """An answer as it was typed. With ``revision``, it is refused if the return has changed.
+
+    ``figures`` is keyed by indicator. ``rows`` has the table's cells in the order of its columns,
+    and ``has_no_rows`` states that there is nothing to list.
+    """
 
     figures: Mapping[str, str]
     rows: Sequence[Sequence[str]]
@@ -103,6 +111,7 @@ def answer_return(key: str, entry: Entry, *, by: Identity, context: Context) -> 
             return
         if record["status"] == "withdrawn":
             raise errors.NoticeWithdrawn
+        # A request for a work report is answered by submitting that report.
         if record["report"] or not record["needs_answer"]:
             raise errors.NothingToAnswer
         asks = writes.get_notice(record["notice_id"])["asks"]
@@ -111,6 +120,8 @@ def answer_return(key: str, entry: Entry, *, by: Identity, context: Context) -> 
             raise errors.ReturnOutdated
         if asks["first"] and asks["first"] > writes.today:
             raise errors.PeriodNotBegun(day=asks["first"])
+        # Uploading the same files again keeps their ids, so it does not count as a correction.
+        # ``uploads`` is bound by the ``with`` below.
         new_files = {} if _has_files(writes, record, entry.files) else uploads
         content = _read_entry(writes, record, asks, entry, new_files, part=part, by=by)
         if record["task_id"]:
@@ -172,6 +183,7 @@ def _read_entry(
     return {
         "figures": figures,
         "own_figures": own,
+        # The own part according to the system's records, kept to show where the answer differs.
         "counted": {
             item.indicator.key: as_text(item.counted)
             for item in questions
@@ -196,6 +208,8 @@ def send_back(key: str, reason: str, *, by: Identity, context: Context) -> None:
         if record["status"] != "answered":
             raise errors.NoticeWithdrawn if record["status"] == "withdrawn" else errors.NotAnswered
         writes.returns.apply(key, "send_back", {"reason": reason}, by=by)
+        # Take the figures out of the statistics, recompute the totals that were adjusted for moved
+        # organisations, and ask the offices that collected this answer to answer again.
         context.store.indicators.withdraw_values(key, session)
         writes.restate_totals(record["original_id"])
         writes.outdate_collectors([record])

@@ -2,6 +2,9 @@
 
 Each assignee gets a *copy* of the item in its own plan, and a *return* (its record of the notice)
 whose ``task_id`` names that copy.
+
+The notice's own ``task_id`` names the original item. An item is "open", "done" or "void"
+(cancelled). In its progress, ``wanted`` is a target and ``reached`` the value so far.
 """
 
 from collections.abc import Sequence
@@ -32,6 +35,7 @@ def send_assignment(
     task_ids = {row["organisation_id"]: row["_id"] for row in copies}
     text = _item_text(item, writes)
     values = {"title": item["title"], "text": text, "due": last_day(item).isoformat()}
+    # The notice requests no figures, table or file. The item's status is the answer.
     values |= {"asks": no_asks(), "attachments": [], "task_id": item["_id"]}
     key = id_from("assignment", *task_ids.values())
     notice = create_notice(writes, key, item["organisation_id"], values, by=by)
@@ -55,6 +59,7 @@ def follow_item(change: CaseChange) -> None:
     if not change.before or change.before.get("status") == item["status"]:
         return
     store = change.context.store.returns
+    # An item can be both received (``of_item``) and assigned further down (``assigning``).
     for record in store.of_item(item["_id"], change.session):
         if item["status"] != "open":
             content = item_answer(item, change.principal, change.context)
@@ -68,6 +73,7 @@ def follow_item(change: CaseChange) -> None:
 
 def item_answer(item: Record, by: Principal, context: Context) -> Document:
     """Return the part of an answer that states the item's status and its shareable progress."""
+    # Progress is read with a person's permissions, so a change by the system reports none.
     targets = progress_of(dict(item), by=by, context=context) if isinstance(by, Identity) else []
     progress = [
         ItemProgress(zh=row.target.zh, en=row.target.en, reached=row.reached, wanted=row.wanted)

@@ -2,6 +2,10 @@
 
 A *collector* is a return that adds the answers of lower organisations to its own. If a village
 moves from town A to town B, then B collects its answer, unless A has already answered for it.
+
+A *return* is one recipient's record of a notice. Its ``collects`` has the ids of returns, whereas
+an answer's ``covers`` has the ids of organisations. Raising ``revision`` marks the return's answer
+as outdated, and ``is_awaited`` puts it back on the recipient's to-do list.
 """
 
 from functools import partial
@@ -28,7 +32,8 @@ def _reassign(original_id: str, context: Context, session: ClientSession) -> Non
     collectors = [record for record in related if record["collects"]]
     covers = _covered_ids_by_answerer(returns)
     for key, organisation in context.store.copies.organisations(returns).items():
-        # The ancestors that received the notice too, the nearest last.
+        # The ancestors that received the notice too, the nearest last. A path is like
+        # "/county/town/village/", so [:-2] drops the organisation itself.
         above = [
             ancestor for ancestor in organisation["path"].split("/")[:-2] if ancestor in returns
         ]
@@ -46,9 +51,12 @@ def _reassign(original_id: str, context: Context, session: ClientSession) -> Non
         ]
         for collector in former_collectors:
             _toggle_collected(writes, collector, record)  # removes the return
+        # The new parent has answered without this organisation. A parent that has not answered
+        # takes the return over only if another office was collecting it.
         is_left_out = parent["status"] == "answered" and key not in covers.get(above[-1], ())
         if (former_collectors or is_left_out) and record["_id"] not in parent["collects"]:
             _toggle_collected(writes, parent, record)  # adds the return
+    # Adjust the values in the statistics to the new tree. The answers themselves stay as sent.
     writes.restate_totals(original_id)
 
 

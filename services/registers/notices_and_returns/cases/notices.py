@@ -4,6 +4,12 @@ Each recipient gets a *return*, the record that holds its answer. ``asks`` is wh
 requests: indicators, a table, files or a work report. When a town *passes on* a county's notice to
 its villages, that creates a new notice, and the town's return *collects* the villages' returns:
 their figures and rows are added to the town's answer.
+
+In a return, ``original_id`` is the notice with which all passing on began, ``passed_on_id`` the
+recipient's own notice, and ``task_id`` an assigned plan item. ``is_awaited`` puts it on the
+recipient's to-do list, and raising ``revision`` outdates its answer. In a passed-on notice,
+``above`` lists the earlier notices from the original on, and ``return_id`` is the sender's own
+return. A new notice's id is the command id, so a retry finds it.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -50,7 +56,10 @@ from shared.storage.repeats import is_retry
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Dispatch:
-    """The recipients, due day and words of a notice that is sent or passed on."""
+    """The recipients, due day and words of a notice that is sent or passed on.
+
+    ``audience`` is "children", a level such as "village", or "chosen" with ``organisation_ids``.
+    """
 
     audience: str
     organisation_ids: Sequence[str]
@@ -79,6 +88,7 @@ def send_notice(
         usable = usable_indicators(sender, context, session=session)
         validate_asks(asks, usable)
         validate_due(dispatch.due, writes.today)
+        # Recipients enter a ratio's numerator and denominator, so those are asked for too.
         complete = asks | {"indicators": with_parts(asks["indicators"], usable)}
         if not asks["indicators"]:
             complete |= {"first": None, "last": None}
@@ -158,6 +168,7 @@ def _dispatch_values(dispatch: Dispatch, uploads: Uploads) -> Document:
 
 def _passed_on_values(received: Notice, own: Document) -> Document:
     """Put the passing office's words and files before those of the received notice."""
+    # ``notice_id`` names the notice that stores the file. One inherited before keeps its own.
     inherited = [{"notice_id": received["_id"], **file} for file in received["attachments"]]
     return own | {
         "title": received["title"],
@@ -274,7 +285,9 @@ def withdraw_notice(writes: Writes, notice: Notice, by: Principal = SYSTEM) -> N
     for record in answered:
         store.indicators.withdraw_values(record["_id"], session)
     if answered:
+        # Other totals in the statistics may have been adjusted by these answers after a move.
         writes.restate_totals(answered[0]["original_id"])
     writes.outdate_collectors(answered)
+    # The sender collects nothing any more, and may pass the notice on again.
     if notice["return_id"]:
         writes.set_values([writes.get_return(notice["return_id"])], passed_on_id=None, collects=[])

@@ -1,4 +1,10 @@
-"""A notice as an official document (通知). A recipient's copy names no other recipient."""
+"""A notice as an official document (通知). A recipient's copy names no other recipient.
+
+A *return* is one recipient's record of a notice, and ``asks`` is what the notice requests. A notice
+with a ``task_id`` assigns a plan item; a return's ``task_id`` is the recipient's copy of it. A
+notice that is passed on lists the earlier ones in ``above``, the original first, and its text ends
+with theirs. A ``Passage`` is (text, heading level), with 0 for a paragraph.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -80,6 +86,7 @@ def _paper(notice: Notice, returns: Sequence[Return], context: Context) -> list[
     """Return the notice, the texts that it passes on, and any long list of recipients."""
     homes = context.store.copies.organisations({row["organisation_id"] for row in returns})
     recipients = sorted(homes.values(), key=lambda row: str(row["path"]))
+    # From this notice back to the original. Only this one states its requests and due day.
     chain = [notice, *(_load(key, context) for key in reversed(notice["above"]))]
     requests = [*_requests(notice, recipients, context), *_shares(returns, homes, context)]
     first, *passed_on = (
@@ -110,6 +117,7 @@ def _letter(
     issuer = context.store.copies.known_organisation(notice["organisation_id"])["name"]
     title = notice["title"]
     opening = []
+    # A pasted text may have its own addressee and signature, which replace the generated ones.
     typed = parse_text(own_words(notice["text"], received["text"] if received else ""), title)
     if received:
         # A title within a title takes the single marks 〈〉.
@@ -149,6 +157,7 @@ def _asked(notice: Notice, recipients: Sequence[Document], context: Context) -> 
     asks = notice["asks"]
     threshold = context.settings.privacy_threshold
     indicators = indicators_of(asks, context)
+    # Recipients below town level are not asked for confidential indicators.
     asked = {item.key for row in recipients for item in asked_of(row, indicators, threshold)}
     if names := _list([labels.indicator_heading(row) for row in indicators if row.key in asked]):
         first, last = map(_day, period_asked(asks))
@@ -187,6 +196,7 @@ def _goals(task_id: str, context: Context) -> str:
     for row in allocations(item, [], get_measures(indicator_targets(item), context)):
         measure = row.measure
         goal = plain_number(row.goal)
+        # The English unit. A built-in target's name, such as "sessions held", needs none.
         unit = measure.suffixes[1] if isinstance(measure, Indicator) else ""
         goals.append(
             t(measure.zh + format_quantity(goal, measure.unit), f"{measure.en} {goal}{unit}")

@@ -3,6 +3,9 @@
 A *return* is one recipient's record of a notice. A ``Standing`` is a return with its organisation
 and displayed state. ``collected`` sums the answers from below, and the *own part* is what the
 recipient adds to them.
+
+Access is checked on the record that the caller names. Whoever may read a return may also see its
+notice, history and files, so those are then read as SYSTEM.
 """
 
 from dataclasses import dataclass
@@ -57,9 +60,11 @@ class OpenReturn:
     versions: list[Version]
     """The newest comes first."""
     collected: Tally
+    # "own" for the recipient, "on_behalf" if it has no coordinator, or None for a mere reader.
     answerer: Answerer | None
     questions: list[AskedIndicator]
     """These are empty for a caller who may not answer."""
+    # The table's prefilled rows, each with one text per column.
     suggested_rows: Cells
     own_part: OwnPart
     is_sender: bool
@@ -82,6 +87,7 @@ def open_return(key: str, *, by: Identity, context: Context) -> OpenReturn:
     sender = context.store.copies.known_organisation(record["sender_id"])
     collected = tally_collected(record, asks, context)
     answerer = None if record["status"] == "withdrawn" else answerer_of(record, by, context)
+    # Below town level, this leaves out the confidential indicators.
     indicators = asked_of(standing.organisation, indicators_of(asks, context), threshold)
     part = own_part_of(record, asks, context)
     return OpenReturn(
@@ -109,6 +115,7 @@ def _versions(return_id: str, asked: set[str], context: Context) -> list[Version
         if entry.transition == "send_back":
             rejection = Rejection(by=entry.by or "", at=entry.at, reason=entry.values["reason"])
         elif entry.transition == "answer":
+            # By indicator: the value sent, the own part of it, and what the records gave.
             visible = {
                 name: {key: value for key, value in entry.values[name].items() if key in asked}
                 for name in ("figures", "own_figures", "counted")
@@ -155,6 +162,7 @@ def return_file(key: str, attachment_id: str, *, by: Identity, context: Context)
 def _attached_file(notice: Notice, attachment_id: str, context: Context) -> File | None:
     for file in notice["attachments"]:
         if file["attachment_id"] == attachment_id:
+            # A file that was passed on stays stored with the notice that first had it.
             holder = file.get("notice_id", notice["_id"])
             return CaseRepository(NOTICES, context).attachment(holder, attachment_id, by=SYSTEM)
     return None

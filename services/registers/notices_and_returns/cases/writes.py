@@ -4,6 +4,10 @@ A *return* is one recipient's record of a notice; domain/records.py describes it
 *collector* is a return that adds lower organisations' answers to its own. To *count* an answer is
 to write its figures as indicator values, which the work report reads. To *restate* it is to adjust
 those values, but not the answer, after organisations have moved (see domain/shares.py).
+
+A return's ``collects`` lists the returns that it adds up, and ``original_id`` is the notice with
+which all passing on began. ``is_awaited`` puts it on the recipient's to-do list. Its answer is
+outdated once their ``revision`` values differ. ``task_id`` marks an assigned plan item.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -135,6 +139,7 @@ class Writes:
             }
             key = id_from(notice["_id"], organisation["_id"])
             returns.append(cast(Return, self.returns.create(values, by=SYSTEM, case_id=key)))
+        # Only confidential indicators were asked for, and every recipient is too small for them.
         if indicators and not any(record["needs_answer"] for record in returns):
             raise errors.AreaTooSmall(field="audience")
         self.notify_recipients(OfficeNoticeSent, notice, returns)
@@ -173,6 +178,9 @@ class Writes:
             "sent_at": now,
             "day": self.today,
             "is_on_behalf": False,
+            # ``is_own_part`` says that the entered values exclude the collected ones. ``covers``
+            # has all other organisations that the answer is for, ``collected_ids`` those that
+            # collected answers were for, and ``parts`` their figures by organisation.
             "is_own_part": bool(record["collects"]),
             "covers": answered_for(record, asks, area, related, self.context),
             "collected_ids": sorted(area_of(collected)),
@@ -193,6 +201,7 @@ class Writes:
         values = {**blank, **content, "uploads": uploads or {}}
         is_repeat = status.is_repeat(record, values)
         if previous and is_repeat:
+            # Keep the version that first had this content, so a repeat is not shown as corrected.
             values["changed_in"] = status.changed_in(previous)
         self.returns.apply(record["_id"], "answer", values, by=by)
         if figures := content.get("figures"):
@@ -233,6 +242,7 @@ class Writes:
             figures,
             path=path,
             period=period_asked(asks),
+            # An answer is for the whole subtree, so it replaces the entries and records in it.
             is_total=True,
             at=at,
             session=self.session,
@@ -276,7 +286,10 @@ class Writes:
         pages: Sequence[tuple[str, str]],
         **details: str,
     ) -> list[OutboxEntry]:
-        """Build an event for each coordinator of the organisations, which come with their pages."""
+        """Build an event for each coordinator of the organisations, which come with their pages.
+
+        ``pages`` has (organisation id, URL to open). ``actor_id`` is the organisation that acted.
+        """
         if not pages:
             return []
         organisations = self.context.store.copies.organisations({actor_id, *dict(pages)})

@@ -1,4 +1,9 @@
-"""Rules for what a notice may ask, of whom and by when."""
+"""Rules for what a notice may ask, of whom and by when.
+
+``Asks`` holds the request: ``indicators`` for the period from ``first`` to ``last``, a table's
+``columns``, a file, or a work ``report``. The first three are entered in one form (``has_form``),
+and a report cannot be combined with them. Days are ISO strings.
+"""
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -10,6 +15,7 @@ from services.registers.figures.domain.privacy import could_identify_people
 from services.registers.notices_and_returns.domain import errors
 from services.registers.notices_and_returns.domain.records import MAX_RECIPIENTS, Asks, has_form
 
+# An audience is the organisations directly below, all of one level, or a chosen list.
 CHILDREN = "children"
 CHOSEN = "chosen"
 LEVELS = ("county", "town", "village", "grid", "unit")
@@ -36,6 +42,7 @@ def validate_asks(asks: Asks, usable: Mapping[str, Indicator]) -> None:
     if period.first[:4] != period.last[:4]:
         raise errors.PeriodSpansYears(field="last")
     is_confidential = any(usable[key].confidential for key in asks["indicators"])
+    # Answers for shorter periods could reveal when a single case arose.
     if is_confidential and not period.is_whole_half_years:
         raise errors.PeriodTooShort(field="last")
 
@@ -45,7 +52,10 @@ def period_asked(asks: Asks) -> Period:
 
 
 def with_parts(keys: Sequence[str], usable: Mapping[str, Indicator]) -> list[str]:
-    """Put each ratio's parts before it, because those are what recipients enter."""
+    """Put each ratio's parts before it, because those are what recipients enter.
+
+    The parts are its numerator and denominator. Any other indicator is its own only part.
+    """
     return [*dict.fromkeys(part for key in keys for part in (*usable[key].parts, key))]
 
 
@@ -56,6 +66,7 @@ def asked_of(
 
     Hiding such a value would not do: its town knows the total and the other parts.
     """
+    # Test the worst case, one person. That is too few at any level below a town.
     is_small = could_identify_people(1, organisation.get("level", ""), threshold)
     return [item for item in indicators if not (is_small and item.confidential)]
 

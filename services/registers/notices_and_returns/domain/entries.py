@@ -1,4 +1,9 @@
-"""Read the numbers and rows that a recipient types, collecting every mistake."""
+"""Read the numbers and rows that a recipient types, collecting every mistake.
+
+``asks`` is what a notice requests. Its table has exactly one row, unless ``has_many_rows``. Rows
+are lists of texts in the order of the columns, and numbers are returned as exact decimal text.
+Errors name their input, as in "figures.<indicator key>" or "rows.<row>.<column>".
+"""
 
 import re
 import unicodedata
@@ -32,6 +37,7 @@ def read_number(text: str, indicator: Indicator, name: str) -> Decimal:
         unit = indicator.unit
         if plain.startswith(("-", "−")) and number_in(plain[1:], unit):
             raise errors.NumberNegative(field=name) from None
+        # A readable number in the right unit can only have failed for its size.
         if number_in_own_unit(text, unit):
             raise errors.NumberTooLarge(field=name, limit=MAX_VALUE) from None
         if number_in(text, unit) is not None:
@@ -42,6 +48,7 @@ def read_number(text: str, indicator: Indicator, name: str) -> Decimal:
 def _as_indicator(column: Column) -> Indicator:
     """Describe a number column, whose name may end with its unit, as in 金额（元）."""
     unit = _UNIT.search(name := column["name"])
+    # The parser needs only the unit, so the key is empty. COUNT is a plain count.
     return Indicator("", name, name, unit[1] if unit else COUNT)
 
 
@@ -66,7 +73,11 @@ class EntryReader:
     def read_rows(
         self, typed: Sequence[Sequence[str]], asks: Asks, *, has_no_rows: bool, has_collected: bool
     ) -> list[list[str]]:
-        """Read the table without its empty rows. A text cell may be empty, a number may not."""
+        """Read the table without its empty rows. A text cell may be empty, a number may not.
+
+        A table of many rows may be empty if the user ticked "nothing to list" (``has_no_rows``), or
+        if a lower organisation's answer is added to this one (``has_collected``).
+        """
         columns = asks["columns"]
         rows = list[list[str]]()
         for index, cells in enumerate(typed):

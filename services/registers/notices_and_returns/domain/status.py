@@ -2,6 +2,11 @@
 
 A return is one recipient's record of a notice. Its ``State`` is derived from the stored status, the
 read receipts and whether the organisation is still active.
+
+A return with a ``task_id`` is about an assigned plan item, and its answers report progress while
+their ``item_status`` is "open". One with a ``report`` is answered by a work report.
+``current_answer`` is None once an answer is sent back, retracted or withdrawn. A return's
+``revision`` also rises when an answer that it collects from below changes.
 """
 
 from collections.abc import Mapping
@@ -14,7 +19,9 @@ State = Literal[
     "unread", "read", "waiting", "sent_back", "in_progress", "answered", "ended", "withdrawn"
 ]
 """A notice that needs no answer ends at "read". A closed organisation's return has "ended"."""
+# The states in which the sender is still waiting, and can remind the recipient.
 MISSING: tuple[State, ...] = ("unread", "waiting", "sent_back", "in_progress")
+# ``parts`` has the collected figures by organisation, and ``covers`` those that it answers for.
 _CONTENT = ("figures", "parts", "covers", "rows", "files", "note")
 
 

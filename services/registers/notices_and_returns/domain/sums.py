@@ -2,6 +2,9 @@
 
 An answer's ``covers`` lists the other organisations that it is for. If a town's answer covers a
 village that has answered too, only the town's is added.
+
+A *return* is one recipient's record of a notice. Figures are keyed by indicator, and stored as
+decimal text. ``Cells`` is a table's rows, each with one text per column of the notice.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -14,6 +17,7 @@ from shared.parsing.numbers import PERCENT
 
 Cells = list[list[str]]
 _MAX_TABLE_CHARACTERS = 1_000_000
+# Added to each cell's length, so that many short or empty cells also reach the limit.
 _CHARACTERS_PER_CELL = 10
 
 
@@ -96,7 +100,12 @@ def sum_columns(columns: Sequence[Column], rows: Sequence[Row]) -> list[Decimal 
 
 
 def adjust_rows(asks: Asks, own: Cells, joined: Cells, left: Cells) -> Cells:
-    """Add and remove the rows of merged units. A table of one row sums them up."""
+    """Add and remove the rows of merged units. A table of one row sums them up.
+
+    ``own`` has the recipient's last rows. ``joined`` has those of organisations merged into it
+    since, and ``left`` those of organisations that have left. In a single row, 10 with 4 joined and
+    3 left gives 11. Texts are joined, and never removed.
+    """
     rows = [*own, *joined]
     if asks["has_many_rows"]:
         for cells in left:

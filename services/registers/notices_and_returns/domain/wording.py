@@ -10,9 +10,11 @@ from typing import NamedTuple
 
 SEPARATOR = "\n\n———\n\n"
 """This stands between the words of an office that passes a notice on and those it received."""
+# It must end in a word for a body or people: 各村（社区）： matches, but 各项要求如下： does not.
 _ADDRESSEE = re.compile("各[^。：:]*(?:妇联|单位|[会组织室村区道镇位员席）)])[：:]")
 _DATE = re.compile(r"\d{4}年\d{1,2}月\d{1,2}日")
 _ISSUER = re.compile("[^，。：:]{0,30}(?:妇联|联合会|办公室|委员会)")
+# Levels 1 and 2, in this order. A long numbered line, or a sentence, stays a paragraph.
 _HEADINGS = (
     re.compile("[一二三四五六七八九十]+、[^。；：]{1,26}"),
     re.compile("[(（][一二三四五六七八九十]+[)）][^。；：]{1,26}"),
@@ -41,6 +43,7 @@ def own_words(text: str, received: str) -> str:
 
 
 def parse_text(text: str, title: str) -> TypedText:
+    """Split a text into its parts. A first line that repeats the title is dropped."""
     lines = [line for line in map(str.strip, text.splitlines()) if line]
     lines = lines[1:] if lines[:1] == [title] else lines
     addressee = lines.pop(0) if lines and _ADDRESSEE.fullmatch(lines[0]) else ""

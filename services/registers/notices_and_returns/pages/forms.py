@@ -1,4 +1,10 @@
-"""Read the forms of notices and answers into the API's schemas, and list their options."""
+"""Read the forms of notices and answers into the API's schemas, and list their options.
+
+``opened`` is a recipient's record of a notice, with the indicators to enter (``questions``) and
+prefilled rows. Inputs are named "figures.<indicator key>" and "rows.<row>.<column>". ``form.first``
+has the initial values, and ``form.sent`` says that the form was submitted. A *dispatch* is a
+notice's recipients, due day, text and files.
+"""
 
 from dataclasses import dataclass
 from http import HTTPStatus
@@ -51,6 +57,7 @@ def recipient_options(sender: Document, context: Context) -> RecipientOptions:
     audiences = [(CHILDREN, _counted(t("所有直属下级", "All directly below"), len(children)))]
     for level in LEVELS:
         members = [row for row in below if row.get("level") == level]
+        # Do not offer a level that is the same as "All directly below".
         if members and members != children:
             audiences.append((level, _counted(t(*_LEVEL_NAMES[level]), len(members))))
     audiences.append((CHOSEN, t("选定的组织", "Chosen organisations")))
@@ -65,6 +72,7 @@ def _counted(label: str, count: int) -> str:
 
 
 def report_options(year: int) -> Options:
+    """List the reports to ask for. A value is "2026-1" for a half-year, or "2026-" for a year."""
     periods = ((year, None), (year, 1), (year, 2), (year - 1, None))
     return [
         (f"{year}-{half or ''}", report_label(ReportPeriod(year=year, half=half)))
@@ -115,7 +123,9 @@ def answer_form(opened: OpenReturn) -> Form:
         if question.suggested is not None
     }
     if previous := opened.record["answer"]:
+        # On an assigned plan item, each answer is a new progress note rather than a correction.
         values["note"] = "" if opened.record["task_id"] else previous["note"]
+        # This is None if passing the notice on has changed what the recipient must enter.
         if opened.own_part.previous:
             values["has_no_rows"] = not (previous["rows"] or opened.suggested_rows)
     for index, cells in enumerate(opened.suggested_rows):
@@ -128,6 +138,7 @@ def count_rows(form: Form, opened: OpenReturn) -> int:
     if not opened.notice["asks"]["has_many_rows"]:
         return 1
     names = form.submitted if form.sent else form.first
+    # After a merger, the prefilled rows of two organisations can exceed the limit.
     limit = max(MAX_ROWS, len(opened.suggested_rows))
     count = sum(f"rows.{index}.0" in names for index in range(limit))
     has_room = not form.sent or "add_rows" in form.submitted
@@ -162,6 +173,7 @@ def load_entry(form: Form, opened: OpenReturn) -> Entry:
     ]
     body = {
         "figures": {key: form.value(f"figures.{key}") for key in keys},
+        # Keep empty rows so that errors name the right one, unless they would exceed the limit.
         "rows": rows if len(rows) <= MAX_ROWS else [*filter(any, rows)],
         "has_no_rows": form.ticked("has_no_rows"),
         "is_rate_checked": form.ticked("is_rate_checked"),

@@ -3,6 +3,12 @@
 A *return* is the recipient's record of a notice. Its form asks for the *own part*, to which the
 answers *collected* from lower organisations are added. ``counted`` is the value that the system's
 records give, for comparison.
+
+A return with a ``task_id`` is about an assigned plan item. Its answer is *outdated* if a collected
+one has changed since. ``answerer`` is "own" for the recipient, "on_behalf" for a higher office
+where the recipient has no coordinator, and otherwise None. A question's ``source`` says where its
+prefilled value comes from. A merged unit's ``change`` is 1 if it joined since the last answer, and
+-1 if it left.
 """
 
 from dataclasses import dataclass
@@ -109,6 +115,7 @@ def _handle_return(key: str, context: Context) -> Response:
         reason = rejection.load(schemas.ReturnRejection())["reason"]
         answers.send_back(key, reason, by=by, context=context)
 
+    # The button for more rows submits the form too, but only to show it again.
     if form.sent and "add_rows" not in form.submitted and form.attempt(answer):
         return done(url, "已报送。", "The answer has been sent.")
     if rejection.sent and rejection.attempt(send_back):
@@ -216,6 +223,7 @@ def _field(question: AskedIndicator, opened: OpenReturn, form: Form) -> _Field:
                 f"For comparison, your records give {counted}.",
             )
         )
+    # A confidential indicator has no ``counted``, even if the records prefilled it.
     elif question.source == "records":
         hints.append(
             t(
@@ -274,6 +282,7 @@ def _shown_version(
 ) -> _ShownVersion:
     answer = version.answer
     number = version.answer["version"]
+    # (Chinese, English, badge tone), or None if the answer is not about a plan item.
     state = labels.ITEM_STATES.get(answer["item_status"] or "")
     on_behalf = t("上级代录", "Recorded on its behalf") if answer["is_on_behalf"] else ""
     byline = (names.get(answer["author_id"]), when(answer["sent_at"]), on_behalf)
@@ -312,6 +321,7 @@ def _return_page(opened: OpenReturn, form: Form, rejection: Form, context: Conte
     grid = sheets.summary_grid(asks, opened.collected)
     has_below = bool(active_below(standing.organisation, context))
     row_count = forms.count_rows(form, opened)
+    # The hours service's page can post a table here, to be attached to the answer.
     carried = read_carried_file() if asks["needs_file"] else None
     form.error_labels = forms.cell_labels(asks, row_count)
     # Once the return is answered, the form appears only while the caller corrects the answer.
@@ -341,6 +351,7 @@ def _return_page(opened: OpenReturn, form: Form, rejection: Form, context: Conte
         current=versions[0] if standing.answer else None,
         earlier=versions[1:] if standing.answer else versions,
         form=form,
+        # The revision that the form posts back, so that a stale answer is refused.
         basis=forms.basis_of(form, opened),
         has_rate_check="is_rate_checked" in form.errors or form.ticked("is_rate_checked"),
         rejection=rejection,

@@ -1,4 +1,11 @@
-"""The sender's pages: the list of sent notices, a new notice, and one notice's returns."""
+"""The sender's pages: the list of sent notices, a new notice, and one notice's returns.
+
+A *return* is one recipient's record of a notice. A ``Tally`` has a ``Line`` for each, and the sums.
+A line's ``standing`` is the return with its state. ``is_missing`` means that the sender is still
+waiting, and ``included_in`` is the organisation whose answer includes this one. A ``Grid`` has the
+values, in the order of the lines. ``asks`` is what the notice requests, and a ``task_id`` marks an
+assigned plan item.
+"""
 
 from dataclasses import dataclass
 
@@ -112,6 +119,7 @@ def pages(context: Context) -> Pages:
         notice = notices.remind(key, by=current(), context=context)
         today = context.today.isoformat()
         standings = (line.standing for line in tally_notice(notice, context).lines)
+        # This includes earlier reminders of today, so a second click shows the same number.
         count = sum(row.is_missing and row.record["reminded_on"] == today for row in standings)
         return done(
             f"{NOTICES_URL}/{key}", f"今天已催办{count}个单位。", f"Reminded today: {count}."
@@ -164,6 +172,8 @@ class _ListRow:
 
 def _list_row(notice: Notice, standings: list[Standing]) -> _ListRow:
     asks = labels.asks_label(notice["asks"], is_assignment=bool(notice["task_id"]))
+    # "ended" recipients have closed or merged, and owe nothing. The state "read" occurs only where
+    # no answer is needed.
     states = [standing.state for standing in standings if standing.state != "ended"]
     finished = states.count("answered") + states.count("read")
     needs_answer = any(standing.record["needs_answer"] for standing in standings)

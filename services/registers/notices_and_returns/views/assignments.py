@@ -1,4 +1,9 @@
-"""The state and progress of each organisation that a plan item was assigned to."""
+"""The state and progress of each organisation that a plan item was assigned to.
+
+Each assignee has its own *copy* of the item, and a *return* (``record``): its record of the notice
+that assigned it, with read receipts (``readers``) and a due day. ``store.copies`` is unrelated: it
+holds the replicas of organisations. The state "ended" means that the assignee has closed.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -43,8 +48,10 @@ def list_assignments(item: Record, by: Identity, context: Context) -> list[Assig
         home = organisations[copy["organisation_id"]]
         record = returns.get(copy["_id"])
         successor = copies.final_successor(home["_id"]) if home.get("successor_id") else None
+        # A merged assignee's work goes on for as long as its successor is active.
         state = _state(copy, record, successor or home)
         if state in ("unread", "in_progress", "sent_back"):
+            # The notice's due day can be extended, so it overrides the item's last month.
             due = record["due"] if record else last_day(copy).isoformat()
             late = due < context.today.isoformat()
         else:
@@ -57,6 +64,9 @@ def reached_directly(total: Progress, assignments: Sequence[Assignment]) -> floa
     """Return the part of an item's result that no assignee's row shows.
 
     Returns None if the parts do not add up, as with indicators and distinct volunteers.
+
+    If the county's item has 12 sessions and its towns show 9, the result is 3. A negative rest, as
+    when two towns share an activity, also gives None.
     """
     if total.indicator or TARGETS[total.name].aggregate.startswith("different"):
         return None

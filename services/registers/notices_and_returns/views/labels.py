@@ -1,4 +1,9 @@
-"""The words and numbers that pages, downloads and tasks use for notices and returns."""
+"""The words and numbers that pages, downloads and tasks use for notices and returns.
+
+A *return* is one recipient's record of a notice, and a ``Standing`` adds its state and current
+answer. ``Asks`` is what the notice requests. An indicator's ``words``, ``unit_words`` and
+``suffixes`` are (Chinese, English) pairs. A *preset* is built in, and has no ``organisation_id``.
+"""
 
 from decimal import Decimal
 from typing import NamedTuple
@@ -10,6 +15,7 @@ from services.registers.notices_and_returns.views.tally import Standing
 from shared.pages import t
 from shared.pages.words import full_date
 
+# By state: the Chinese label, the English label and the badge's tone.
 STATES = {
     "unread": ("未读", "Unread", "warning"),
     "read": ("已读", "Read", "success"),
@@ -20,6 +26,7 @@ STATES = {
     "ended": ("组织已撤并", "Closed or merged", "secondary"),
     "withdrawn": ("已撤回", "Withdrawn", "secondary"),
 }
+# An answer about an assigned plan item shows the item's status instead.
 ITEM_STATES = {
     "open": STATES["in_progress"],
     "done": ("已完成", "Completed", "success"),
@@ -113,4 +120,8 @@ def progress_label(answer: Answer) -> str:
 
 
 def differs_from_records(answer: Answer, key: str) -> bool:
+    """Check whether the entered value differs from what the system had counted at the time.
+
+    Both are normalised decimal texts. A confidential indicator has no stored count.
+    """
     return key in answer["counted"] and answer["counted"][key] != answer["own_figures"][key]

@@ -9,6 +9,12 @@ sends that and the merger is then revoked, B has *left*, and its share is subtra
 
 A *unit* is an organisation that a merger has affected. The *related* returns are those of the
 original notice and of every copy that was passed on from it.
+
+A *return* is one recipient's record of a notice, and its ``collects`` has the ids of other returns.
+In an answer, ``covers`` lists the other organisations that it is for, and ``parts`` has the
+collected figures by organisation. ``is_own_part`` says that the recipient was collecting when it
+answered. ``area_of`` returns the organisations that some returns' current answers are for,
+including their own. A merged organisation lies below its successor in the tree.
 """
 
 from collections.abc import Mapping, Sequence

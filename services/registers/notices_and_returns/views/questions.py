@@ -4,6 +4,11 @@ The recipient of a notice enters its *own part*; the answers *collected* from be
 ``counted`` is the own part according to the system's records, and ``suggested`` prefills the form.
 For example, a town's records give 25, of which 20 are in villages whose answers it has collected.
 The form suggests 5. For merged *units*, see ``mergers``.
+
+A unit's ``change`` is 1 if it joined the own part since the last answer, and -1 if it left.
+``is_own`` says that it belongs to the own part now, and ``share`` has the figures that it answered,
+or None. A ``Reading`` is for a whole subtree: ``recorded`` comes from the records alone, and
+``value`` also uses entered figures. A *stock* is a level on one day.
 """
 
 from collections.abc import Mapping, Sequence
@@ -137,6 +142,7 @@ class _Figures:
         if not part.previous:
             return None
         sent = part.previous["own_figures"].get(self.indicator.key)
+        # Values are stored as text, so an answer of "0" passes this test.
         if not sent:
             return None
         if has_count and sent == part.previous["counted"].get(self.indicator.key):
@@ -161,6 +167,7 @@ class _Figures:
         return key == self.home_id or (key in self.parents and self._is_inside(self.parents[key]))
 
     def _counted(self, units: Sequence[MergedUnit]) -> Decimal | None:
+        # The count is stored with the answer, which the offices above can read.
         if self.indicator.confidential:
             return None
         ids = filter(self._is_inside, [self.home_id, *(unit.organisation["_id"] for unit in units)])
@@ -178,6 +185,8 @@ class _Figures:
             is_below = f"/{self.home_id}/" in unit.organisation["path"]
             if unit.share is not None:
                 value = unit.share.get(self.indicator.key)
+            # The unit has not answered. Use its reading only if it was on the same side, inside or
+            # outside, in the year asked about. Never use an outsider's confidential value.
             elif self._is_inside(key) == is_below and (is_below or not self.indicator.confidential):
                 value = self._alone(key).value
             if value is not None:

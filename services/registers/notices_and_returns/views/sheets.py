@@ -1,4 +1,11 @@
-"""A notice's summed table, and the rows that its recipients listed, for pages and for Excel."""
+"""A notice's summed table, and the rows that its recipients listed, for pages and for Excel.
+
+``Asks`` is what the notice requests: indicators, and a table that has one row per recipient unless
+``has_many_rows``. A ``Tally`` has a ``Line`` for each recipient, and totals that count nothing
+twice. ``included_in`` is the organisation whose answer already includes a line's.
+``counted_elsewhere`` is the share of a village that has moved, and for which its new town answered
+too.
+"""
 
 from collections.abc import Sequence
 from decimal import Decimal
@@ -62,6 +69,7 @@ def _heading(column: Column) -> Heading:
 
 
 def _figures(line: Line, tally: Tally) -> list[Value]:
+    """Return a line's values. An absent key was not asked of it, and None is not answered yet."""
     return [line.figures.get(item.key, t("不填报", "Not asked")) for item in tally.indicators]
 
 
@@ -78,6 +86,10 @@ def _blank_texts(columns: Sequence[Column], sums: Sequence[Decimal | None]) -> l
 
 
 def _table_cells(line: Line, asks: Asks) -> list[Value]:
+    """Reduce an answer's table to one row: its only row, or else the sums.
+
+    Even a one-row table has several if the recipient collected answers from below.
+    """
     answer = line.standing.answer
     columns = asks["columns"]
     if answer is None:

@@ -3,6 +3,10 @@
 A *return* is one recipient's record of a notice. An answer *covers* the organisations that it is
 for, and a *share* is the part of it that one of them entered. If a town answers 25 and covers a
 village that answered 20, both get a line, but the total is 25.
+
+``collects`` lists the returns from below that a recipient adds to its own answer. A return is
+*missing* while the sender still waits for it. ``asked_of`` leaves out confidential indicators for
+organisations below town level. Figures are keyed by indicator.
 """
 
 from collections import Counter, defaultdict
@@ -54,6 +58,7 @@ class Line:
 
     standing: Standing
     has_coordinator: bool
+    # The name of the first person who read the notice, or "".
     reader: str
     figures: dict[str, Decimal | None]
     rates_above_100: list[Indicator]
@@ -111,6 +116,8 @@ def standings_of_own(records: Sequence[Return], context: Context) -> list[Standi
     """Return the standings of returns of different notices, in the given order."""
     notice_ids = {record["notice_id"] for record in records}
     ids = {record["organisation_id"] for record in records}
+    # A state depends on whether another answer covers the organisation. Load those answers, judge
+    # each return together with the ones to its notice, and keep only its own standing.
     covering = context.store.returns.covering(notice_ids, ids) if records else []
     ids |= {row["organisation_id"] for row in covering}
     organisations = context.store.copies.organisations(ids)
@@ -155,7 +162,10 @@ def tally_collected(
 def _repeated_shares(
     standings: Sequence[Standing], context: Context
 ) -> dict[str, dict[str, Figures]]:
-    """Return, by recipient, the shares that count in another's answer, where they now belong."""
+    """Return, by recipient, the shares that count in another's answer, where they now belong.
+
+    The result is {recipient id: {moved organisation's id: its figures}}.
+    """
     answers = {
         row.organisation["_id"]: row.answer
         for row in standings

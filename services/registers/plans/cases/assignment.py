@@ -3,6 +3,10 @@
 Each assignee gets its own copy of the item. The copy's ``above`` lists the items that it descends
 from, nearest first. For example, a county assigns "12 lectures" to three towns, and each town's
 plan gets an item with a target of 4.
+
+The code calls items *tasks*. ``store.copies`` holds the replicas of organisations, not of items.
+``copy_id`` is another thing again: the id that an item gets when its plan is copied to the next
+year. A *measure* is what a target counts, such as sessions or an indicator.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -62,6 +66,7 @@ def assign_item(
         keys = _assignment_ids(item, organisation_ids, context, session)
         stored = {row["_id"]: row for row in tasks.find_by_ids([*keys], by=by)}
         if existing := [row for row in stored.values() if key in row.get("above", ())]:
+            # This same request created them, so repeat its result.
             if all(is_retry(row) for row in existing):
                 return existing
             units = copies.organisations({keys[row["_id"]] for row in existing}).values()
@@ -73,10 +78,12 @@ def assign_item(
             child_path = copies.known_organisation(organisation_id, "organisation_ids")["path"]
             if child_path == path or not child_path.startswith(path):
                 raise NotBelow(field="organisation_ids")
+        # Concurrent assignments conflict here, so they cannot both divide the same remainder.
         context.store.indicators.lock(f"shares-{key}", session)
         values = {
             **field_values(item, context),
             **share_fields(allocations_of(item, context), shares, len(keys)),
+            # The responsible organisation and the person in charge are not handed down.
             "unit": "",
             "owner_id": None,
         }
@@ -128,6 +135,7 @@ def _assignment_ids(
             for row in plan_items.direct_assignments(original["_id"]):
                 if not plan_items.is_cancelled_item(copy_id(row["_id"]), session):
                     ids[row["organisation_id"]] = copy_id(row["_id"])
+    # An existing assignment keeps its id, so that the caller finds it and refuses a second.
     ids |= {row["organisation_id"]: row["_id"] for row in plan_items.direct_assignments(key)}
     return {ids[assignee]: assignee for assignee in organisation_ids}
 

@@ -3,6 +3,9 @@
 A copy's id is derived from its original's (``copy_id``). So a town's copy can refer to the county's
 copy before that exists. ``above`` lists the higher offices' items from which an item was assigned,
 nearest first, and ``part_of`` names the item of a multi-year plan that it belongs to.
+
+Throughout, ``items`` are last year's and ``planned`` this year's. A plan's text is its ``blocks``.
+``BatchOutdatedError`` makes ``retry_outdated`` start again.
 """
 
 from functools import partial
@@ -48,6 +51,7 @@ def _copy(home: Document, year: int, by: Identity, context: Context) -> list[Cas
         items, planned = (store.plan_items.plan(home["_id"], at) for at in (year - 1, year))
         earlier, plan = (store.plans.get(home, Span(at)) for at in (year - 1, year))
         existing = tasks.find_by_ids([copy_id(item["_id"]) for item in items], by=by)
+    # A retried request returns what it created before, which may have been only the text.
     if (replayed := [*filter(is_retry, existing)]) or is_retry(plan):
         return replayed
     new = _copies(items, planned, home, year, context)
@@ -56,6 +60,7 @@ def _copy(home: Document, year: int, by: Identity, context: Context) -> list[Cas
     copies_text = has_text(earlier["blocks"]) and not has_text(plan["blocks"])
     if not (new or copies_text):
         raise NothingToCopy(year=year - 1)
+    # Do not refuse the copy because of who was in charge last year.
     create = partial(CaseRepository.create, by=by, check_people=False)
     writes = {key: partial(create, values=values, case_id=key) for key, values in new.items()}
     batch = CaseBatch(TASKS, context, writes)
@@ -91,8 +96,10 @@ def _copies(
     for key, item in keys.items():
         if item["title"] in entered and not _is_linked(item, context):
             continue
+        # Drop the links to offices that are no longer above this one, as after a move.
         links = context.store.plan_items.links_within(item.get("above", ()), home["path"])
         above = [*map(copy_id, links)]
+        # Skip the copy if the higher office has already assigned this year's item.
         if assigned.isdisjoint(above[:1]):
             kept = {"above": above, "position": position_of(item)}
             if any(row["_id"] == item.get("part_of") for row in long_term):

@@ -3,6 +3,10 @@
 The text is a list of *blocks*, such as headings, paragraphs and tables. Plan *items* are separate
 records with targets; a block's ``item_ids`` names those shown beside it. A block of the kind ITEM
 is a placeholder for an item that has no text.
+
+A block's ``marker`` is its numbering, such as （一）, and only a table has ``rows``. An item's
+*chapter* is the heading of its outermost section. ``home`` is the plan's organisation and ``span``
+its years; an ``end_year`` marks a long-term plan, whose items need no months.
 """
 
 from collections.abc import Callable, Iterator
@@ -35,7 +39,11 @@ from shared.storage.repeats import is_retry
 
 
 class BlockChange(TypedDict, total=False):
-    """New values of a block. ``cells`` has the texts of a table's full grid."""
+    """New values of a block. ``cells`` has the texts of a table's full grid.
+
+    ``add_row`` is the index of the row below which to add one, and ``remove_row`` that of the row
+    to remove. Both count from 0.
+    """
 
     marker: str
     text: str
@@ -79,6 +87,8 @@ class PlanEditor:
             ]
             for block in added:
                 document.restyle(block, style)
+            # Without a place, a signature or date (CLOSING_KINDS) goes last, a title first, and
+            # anything else before the signature.
             if after:
                 end = document.end_of_paragraph(blocks, index_of(blocks, after))
             else:
@@ -114,6 +124,7 @@ class PlanEditor:
         def change(plan: StoredPlan, _: ClientSession) -> None:
             blocks = plan["blocks"]
             block = blocks[index_of(blocks, key, is_removed=True)]
+            # An item that has since been attached to another text stays there.
             elsewhere = document.placed(blocks)
             block["item_ids"] = [item for item in block["item_ids"] if item not in elsewhere]
             block["is_removed"] = False
@@ -151,6 +162,7 @@ class PlanEditor:
                 )
             elif item_id not in {item["_id"] for item in self._items(session)}:
                 raise ItemNotInPlan(field="task_id")
+            # Detach the item from any other text. ``_write`` drops its placeholder.
             for block in blocks:
                 if block["kind"] != ITEM:
                     block["item_ids"] = [other for other in block["item_ids"] if other != item_id]
@@ -171,7 +183,12 @@ class PlanEditor:
         return self.context.store.plans.items(self.home["_id"], self.span, session)
 
     def _write(self, change: Callable[[StoredPlan, ClientSession], None]) -> None:
-        """Apply a change in a transaction. Renaming a chapter also updates its items."""
+        """Apply a change in a transaction. Renaming a chapter also updates its items.
+
+        ``with_items`` adds and drops placeholders. It runs before the change, because the page
+        shows placeholders that may not be stored yet, and again afterwards. ``labels`` maps old
+        chapter names to new ones.
+        """
         self.by.must_reach("organiser", self.home["path"])
         plans = self.context.store.plans
 

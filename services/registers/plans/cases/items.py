@@ -3,6 +3,10 @@
 The code and the database call them *tasks*. An item with an ``end_year`` belongs to a long-term
 plan, and an annual item names such an item in ``part_of``. ``position`` is the order in which items
 were entered, and ``line`` an item's order in the plan's text.
+
+TARGETS are the built-in things to count, such as sessions, each with a field of its own. Goals in
+indicators are stored under ``indicator_targets``, and an office's custom fields under ``own``. The
+field ``unit`` is the responsible organisation as free text.
 """
 
 from services.registers.case_forms.cases.options import (
@@ -55,6 +59,7 @@ def _on_save(change: CaseChange) -> None:
     validate_months(record["first_month"], record["last_month"])
     record["owner_id"] = record["owner_id"] or record["by"]
     _place(change)
+    # An indicator's unit and kind cannot change once a target relies on them.
     change.context.store.indicators.mark_used(indicator_targets(record), change.session)
     publish_change(change, TASKS, year=record["year"])
     for listener in ITEM_LISTENERS:
@@ -66,6 +71,7 @@ def _place(change: CaseChange) -> None:
     record = change.record
     before = change.before
     Span.of(record).validated("year")
+    # A copied, assigned or imported item arrives with its position.
     if not before and "position" not in record:
         plans = change.context.store.plans
         number = plans.count_items(record["organisation_id"], record["year"], change.session)

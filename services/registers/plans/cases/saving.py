@@ -6,6 +6,11 @@ which of these the user confirmed. A target's *measure* is what it counts: a key
 
 The writes are prepared outside the transaction. If what they rely on has changed by the commit,
 BatchOutdatedError makes ``retry_outdated`` start again.
+
+Proposals have *keys* within the draft, which are not the saved items' ids. A proposal's
+``position`` is an offset in the text, whereas a saved item's is its sort key. The *chosen* blocks
+are the range that counts as the plan. In the decisions, ``only_part`` saves just that range, and
+``whole_year`` accepts January and December for missing months.
 """
 
 from collections import defaultdict
@@ -89,9 +94,11 @@ class _Saving:
         self.context = context
         self._current_text = context.store.plans.get(home, self.span)["blocks"]
         self._current_items = context.store.plans.items(home["_id"], self.span)
+        # The plan's stored items that match a proposal, by the proposal's key.
         self._existing = review.match_existing(draft, self._current_items, self._current_text)
         self._indicators = usable_measures(home, context)
         self._new_indicators: dict[str, Indicator] = {}  # by the field that names it
+        # The indicators that targets name, by key, as they were when the amounts were read.
         self._used: dict[str, Indicator] = {}
 
     def run(self) -> bool:
@@ -135,6 +142,7 @@ class _Saving:
         store.indicators.mark_used(self._used, session)
         items.commit(session)
         if document.has_text(plan["blocks"]):
+            # Keep the replaced text, so that the user can restore it.
             plan["earlier_blocks"] = plan["blocks"]
         is_cut = self.decisions["only_part"]
         blocks = review.chosen_blocks(self.draft) if is_cut else self.draft["blocks"]
@@ -162,6 +170,7 @@ class _Saving:
             if style := self.decisions["styles"].get(block["id"]):
                 document.restyle(block, style)
         keys = [key for key in draft["items"] if self._is_confirmed(key)]
+        # This splits paragraphs at items that the user added, so it must precede the indexes.
         cut_at_added_items(draft, keys, block_ids(f"{draft['_id']} cut"))
         blocks = review.chosen_blocks(draft)
         now = self.context.clock()
@@ -174,6 +183,8 @@ class _Saving:
             item = self._existing.get(key)
             item_id = item["_id"] if item else id_from("proposed", draft["_id"], key)
             blocks[index]["item_ids"].append(item_id)
+            # Other proposals may have been joined to this item. Note them on their blocks, with the
+            # titles by which the item's rows are found in a table.
             for part in draft["items"][key].get("joined", ()):
                 joined = text.blocks[text.index_at(part["position"])].setdefault("joined", {})
                 joined.setdefault(item_id, []).extend((draft["items"][key]["title"], part["title"]))

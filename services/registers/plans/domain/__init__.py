@@ -1,4 +1,8 @@
-"""Rules for the annual work plan (工作计划): months, targets, progress and assessment."""
+"""Rules for the annual work plan (工作计划): months, targets, progress and assessment.
+
+A plan *item* runs from ``first_month`` of its ``year`` to ``last_month`` of that year or, in a
+long-term plan, of ``end_year``. Its ``weight`` is its assessment points. Goals are above zero.
+"""
 
 from collections.abc import Iterable, Mapping
 from datetime import date, timedelta
@@ -15,6 +19,7 @@ from shared.refusal import Conflict, Invalid
 
 POINTS = ("个百分点", " percentage point[s]")
 _ALMOST_ALL = 99.9
+# 、 becomes a space, so that 十、 sorts before 十一、. The order is right up to 十九.
 _NUMERAL_ORDER = str.maketrans("一二三四五六七八九十、", "abcdefghij ")
 
 
@@ -45,7 +50,10 @@ class NothingToCopy(Conflict):
 
 
 class Target(NamedTuple):
-    """A type of numeric target, with its labels and the aggregate that measures it."""
+    """A type of numeric target, with its labels and the aggregate that measures it.
+
+    ``figure`` counts the records of the activities that are linked to a plan item or project.
+    """
 
     zh: str
     en: str
@@ -58,6 +66,8 @@ class Target(NamedTuple):
         return Figure(self.aggregate, {"what": self.what, "ids": key})
 
 
+# The keys are also stored fields of an item. "different:who" over "presence" counts the distinct
+# volunteers who attended.
 TARGETS = {
     "sessions": Target("活动场次", "sessions held", "场", "rows", "session"),
     "people": Target("受益人次", "people reached", "人次", "sum:people", "session"),
@@ -142,7 +152,11 @@ def pro_rata_goal(item: Mapping[str, Any], goal: int, today: date) -> int:
 
 
 def indicator_shortfall(item: Mapping[str, Any], target: Progress, today: date) -> float:
-    """Return how far a goal in an indicator is behind. Only a known amount is due pro rata."""
+    """Return how far a goal in an indicator is behind. Only a known amount is due pro rata.
+
+    An "amount" adds up over the year. Running totals, stocks and ratios are not behind until the
+    item's last day has passed.
+    """
     if today > last_day(item):
         return target.remaining
     if not (target.has_value and target.indicator and target.indicator.kind == "amount"):

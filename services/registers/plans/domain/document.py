@@ -6,6 +6,8 @@ marker （一）, followed by run-in prose. Level 1 is the outermost, and 0 is u
 
 Plan *items* are separate records with targets; ``item_ids`` names those shown beside a block. An
 item's *chapter* is the heading of its outermost section.
+
+A "schedule" block only names a time, such as 3月：, and heads the work below it.
 """
 
 import re
@@ -204,7 +206,10 @@ def paragraphs(blocks: Iterable[TextBlock]) -> list[list[TextBlock]]:
 def passages(
     blocks: Iterable[TextBlock], has_items: Callable[[TextBlock], bool]
 ) -> list[list[list[TextBlock]]]:
-    """Group paragraphs so that the items of one also stand beside the prose that follows it."""
+    """Group paragraphs so that the items of one also stand beside the prose that follows it.
+
+    The result is a list of passages, each a list of paragraphs, each a list of blocks.
+    """
     groups: list[list[list[TextBlock]]] = []
     for paragraph in paragraphs(blocks):
         is_plain = paragraph[0]["kind"] == "prose" and not any(map(has_items, paragraph))
@@ -238,6 +243,7 @@ def end_of_body(blocks: Sequence[TextBlock]) -> int:
 def chapter_at(blocks: Sequence[TextBlock], index: int) -> str:
     """Return the label of the outermost section that holds a block."""
     headings = [block for block in visible(blocks[: index + 1]) if block["kind"] == "heading"]
+    # Of the headings with the lowest level, take the last: ``min`` returns the first that it sees.
     outermost = min(reversed(headings), key=lambda block: block["level"], default=None)
     return _chapter_label(outermost) if outermost else ""
 
@@ -276,6 +282,7 @@ def with_items(stored: Sequence[TextBlock], items: Sequence[Mapping[str, Any]]) 
                 for key in orphans
                 if key not in with_block and unplaced.pop(key, None) is not None
             ]
+        # A placeholder is dropped once its item has a text, or has left the plan.
         elif not block["is_removed"] and unplaced.pop(block["item_ids"][0], None) is not None:
             blocks.append(block.copy())
     for item in sorted(unplaced.values(), key=lambda item: chapter_sort_key(item["chapter"])):
@@ -310,6 +317,7 @@ def _is_section(block: TextBlock) -> bool:
 
 
 def _end_of_section(blocks: Sequence[TextBlock], start: int) -> int:
+    """Return the index after the section that the heading or schedule at ``start`` opens."""
     head = blocks[start]
     for index in range(start + 1, len(blocks)):
         block = blocks[index]
@@ -348,6 +356,11 @@ def _neighbours(
     end_of = _end_of_section if _is_section(head) else end_of_paragraph
 
     def is_partner(block: TextBlock) -> bool:
+        """Check whether a block can change places with ``head``.
+
+        A section needs one of its kind and level. Other blocks must be numbered siblings, or both
+        begin a paragraph.
+        """
         if _is_section(head):
             return (block["kind"], block["level"]) == (head["kind"], head["level"])
         is_sibling = 0 < block["level"] == head["level"]
@@ -379,6 +392,7 @@ def move(blocks: list[TextBlock], key: str, *, is_up: bool) -> None:
     first = blocks[start]
     second = blocks[middle]
     if first["level"] == second["level"]:
+        # Being run in belongs to the place: whichever comes first must begin the paragraph.
         original_first = first.copy()
         first["is_run_in"] = second["is_run_in"]
         second["is_run_in"] = original_first["is_run_in"]
@@ -431,7 +445,10 @@ def _merged_into(rows: Sequence[Sequence[TableCell]], index: int) -> list[TableC
 def copied_text(
     blocks: Iterable[TextBlock], year: int, successors: Mapping[str, str]
 ) -> list[TextBlock]:
-    """Return last year's text for ``year``, with that year in its title and its items' copies."""
+    """Return last year's text for ``year``, with that year in its title and its items' copies.
+
+    ``successors`` maps last year's item ids to this year's.
+    """
     copies = []
     for block in (original.copy() for original in visible(blocks)):
         block["item_ids"] = [successors[key] for key in block["item_ids"] if key in successors]

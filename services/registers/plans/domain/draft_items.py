@@ -2,6 +2,11 @@
 
 A *draft* is an imported plan under review, and its *proposals* are the items and numeric targets
 read from it. A *position* is an offset in its text, not counting white space (see draft_text.py).
+
+The text is a list of *blocks*, such as headings and paragraphs; level 1 is the outermost. The
+*chosen range*, which counts as the plan, begins at the block ``draft["first"]``. ``_text.starts``
+has each block's position, and ``index_at`` the reverse. The methods edit the draft in place, and
+return an item's key in ``draft["items"]``.
 """
 
 import re
@@ -60,6 +65,7 @@ class DraftItems:
         return self._new_item(target["position"] - len(lead), target["words"])
 
     def _clause_before(self, position: int) -> str:
+        """Return the words from the last punctuation to a position, at most 40 characters back."""
         start = self._text.after_marker(self._text.starts[self._text.index_at(position)])
         words = self._text.words(max(start, position - 40), position + 1)[:-1]
         return re.split(r"[，。；：、,;:\t\n]|\. ", words)[-1].strip()
@@ -70,11 +76,14 @@ class DraftItems:
         return str(self._draft["next_key"] - 1)
 
     def _months_in(self, position: int, words: str) -> tuple[int | None, int | None]:
+        """Return the first and last month that the words state. In a table, use only one row."""
         is_table = self._blocks[self._text.index_at(position)]["rows"]
         own = words.partition("\n")[0] if is_table else words
+        # Only the months are used, so the source's block and offset are left at 0.
         return review.stated_months(find_months([Source(0, 0, own)]), self._span)
 
     def _new_item(self, position: int, words: str, title: str = "") -> str:
+        """Add an item, dated by its own words or else by the schedule that it stands under."""
         key = self._new_key()
         block = self._blocks[self._text.index_at(position)]
         months = self._months_in(position, words)
@@ -87,6 +96,7 @@ class DraftItems:
             first_month=first,
             last_month=last,
             position=position,
+            # Saving may give an added item a block of its own, if it begins a sentence.
             is_added=True,
         )
         return key

@@ -4,6 +4,10 @@ A *draft* is an imported text under review, and *proposals* are the items and ta
 The text may have several *parts*, such as last year's review and this year's plan. The *range* is
 the blocks ``first`` to ``last`` that count as the plan. When the user widens it, only blocks that
 were not read before add proposals, so the user's corrections (*repairs*) survive.
+
+An ``Outline`` is the result of reading some blocks, which it numbers from 0. A proposal's
+``position`` is an offset in the whole text, and ``_text.starts`` has that of each block. A target's
+``item`` is the key of its item. ``_owner_of`` finds the item above a target, or adds one.
 """
 
 from services.registers.plans.domain import review
@@ -34,6 +38,7 @@ class RangeReader(DraftItems):
         for item in self._items.values():
             if item["position"] in undated:
                 item["first_month"] = item["last_month"] = None
+        # With several plans in one text, the user has yet to choose.
         draft["is_part_chosen"] = len(plans) < 2
         return is_complete
 
@@ -60,11 +65,13 @@ class RangeReader(DraftItems):
             )
             for start, end in divide_range(draft["parts"], draft["first"], draft["last"])
         }
+        # Do not take the year from a part such as last year's review.
         not_plans = {part["first"] for part in draft["parts"] if part["kind"] != "plan"}
         spans = (stated_span(outlines[start]) for start in outlines if start not in not_plans)
         if span := next(filter(None, spans), None):
             draft["year"], draft["end_year"] = span
             draft["is_year_stated"] = True
+        # Build a list first: ``all`` would stop reading at the first part that does not fit.
         fitted = [self._take(outline, start) for start, outline in outlines.items()]
         return all(fitted)
 
@@ -97,10 +104,13 @@ class RangeReader(DraftItems):
         self._items |= {str(base + int(key)): items[key] for key in new_items[:item_room]}
         for key in new_targets[:target_room]:
             target = targets[key]
+            # Drop a target whose item found no room.
             if target["item"] not in new_items[item_room:]:
                 owner = str(base + int(target["item"]))
                 target["item"] = owner if owner in self._items else self._owner_of(target)
                 self._targets[str(base + int(key))] = target
+        # Sections that look back stay unread, and so does everything if the reading found no items
+        # or was cut short. Another range can then still propose from them.
         covered = {*range(len(outline.blocks))} - find_reviews(outline.blocks, draft["year"])
         is_complete = (
             is_complete and len(new_items) <= item_room and len(new_targets) <= target_room

@@ -5,6 +5,9 @@ which browsers and clipboards change.
 
 In "1. Hold talks", "Hold" is at position 2 and "talks" at 6. A *draft* is an imported plan under
 review, and a *repair* is the user's correction of what was read from it.
+
+A block's ``marker`` is its numbering, and only a table has ``rows``. Level 1 is the outermost and 0
+is unnumbered. A *run-in* block continues the paragraph before it.
 """
 
 import re
@@ -48,6 +51,7 @@ class DraftText:
         self._characters = "".join(texts)
 
     def index_at(self, position: int) -> int:
+        """Return the index of the block that holds a position. The text's end is in the last."""
         return min(bisect_right(self.starts, position), len(self.blocks)) - 1
 
     def after_marker(self, position: int) -> int:
@@ -57,6 +61,11 @@ class DraftText:
         return max(position, self.starts[index] + len(compact(marker)))
 
     def position_of(self, source: Source, first_block: int = 0) -> int:
+        """Convert a place in a block or its (row, column) cell to a position.
+
+        ``source.start`` counts white space but not the marker. ``source.block`` is counted from
+        ``first_block``, where the range that was read begins.
+        """
         index = first_block + source.block
         block = self.blocks[index]
         before = block["marker"]
@@ -72,6 +81,8 @@ class DraftText:
         """Return the positions of words that begin in a block, and may run on into the next.
 
         Raises NoSuchBlock, WordsNotFound, WordsRepeated.
+
+        ``occurrence`` counts from 1. With None, the words must occur only once.
         """
         index = index_of(self.blocks, block_id)
         wanted = compact(words)
@@ -92,7 +103,12 @@ class DraftText:
         return sum(self._characters.startswith(wanted, at) for at in places)
 
     def schedule_at(self, position: int) -> str:
-        """Return the words that date a position: its line or table row, or a schedule above it."""
+        """Return the words that date a position: its line or table row, or a schedule above it.
+
+        A schedule is a line that only names a time, such as 3月：. The search goes up through
+        parents and unnumbered lines, as far as a top heading. A line such as 完成时限：6月 dates
+        the work above it, so it ends the search with "".
+        """
         index = self.index_at(position)
         block = self.blocks[index]
         start = self.starts[index]
@@ -144,6 +160,7 @@ def cut_at_added_items(draft: Draft, keys: Iterable[str], new_ids: Iterator[str]
             block["text"] = head
             added["is_run_in"] = True
             draft["blocks"].insert(index + 1, added)
+            # ``last`` is the index of the last block that counts as the plan.
             draft["last"] += 1
             for other in items:
                 if other["block"] == block["id"] and other["position"] >= item["position"]:

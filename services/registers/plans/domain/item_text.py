@@ -1,4 +1,10 @@
-"""The part of a plan's text that describes one item."""
+"""The part of a plan's text that describes one item.
+
+The text is a list of *blocks*. A block's ``item_ids`` names the items that begin there, and
+``joined`` has, by item id, the titles of further parts of an item. Blocks of the kind ITEM are
+placeholders without text. Level 1 is the outermost and 0 is unnumbered. A *run-in* block continues
+the paragraph before it.
+"""
 
 from collections.abc import Mapping, Sequence
 from functools import partial
@@ -11,6 +17,7 @@ from services.registers.plans.domain.document import ITEM, TextBlock, full_text,
 def text_of_item(blocks: Sequence[TextBlock], item: Mapping[str, Any]) -> str:
     """Return each of the item's parts with the text below it, or its rows of a table."""
     shown = [block for block in visible(blocks) if block["kind"] != ITEM]
+    # Keyed by block id, so that a block below two of the item's parts appears once.
     own: dict[str, TextBlock] = {}
     for at, head in enumerate(shown):
         joined = head.get("joined", {}).get(item["_id"], [])
@@ -25,12 +32,19 @@ def text_of_item(blocks: Sequence[TextBlock], item: Mapping[str, Any]) -> str:
 
 
 def _with_rows_of(titles: Sequence[str], table: TextBlock) -> TextBlock:
+    """Keep the header and the rows that name a title, or all rows if none does."""
     heads, *rows = table["rows"]
     named = [row for row in rows if any(title in cell["text"] for cell in row for title in titles)]
     return {**table, "rows": [heads, *(named or rows)]}
 
 
 def _belongs_to(head: TextBlock, block: TextBlock) -> bool:
+    """Check whether a following block is still part of the text that ``head`` begins.
+
+    A numbered block must be deeper. Below an unnumbered head, it must also be in the same
+    paragraph. Prose and tables always belong to a heading, but to any other head only if they have
+    no items of their own.
+    """
     if block["level"]:
         return (block["is_run_in"] or head["level"] > 0) and head["level"] < block["level"]
     is_text = block["kind"] == "prose" or bool(block["rows"])

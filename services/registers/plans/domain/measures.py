@@ -3,6 +3,9 @@
 A *measure* is what a target is tracked in. 完成两癌筛查8000人 matches the built-in (*preset*)
 indicator "screened". 举办讲座30场 matches "sessions", which is counted from activities. If nothing
 matches, ``new_name`` and ``new_kind`` propose a new indicator.
+
+For 举办培训班10期, a target's ``subject`` is 培训班, its ``quantity`` 10期, its ``unit`` 期, and
+``source.words`` the whole clause. The user reviews every match.
 """
 
 import re
@@ -14,6 +17,7 @@ from services.registers.plans.domain.outline_text import has_chinese, mask_quote
 
 _TRAINING = re.compile("培训|轮训|学员|course|train", re.IGNORECASE)
 _VOLUNTEERS = re.compile("志愿者|volunteer", re.IGNORECASE)
+# Recruiting 100 volunteers is not the figure "volunteers", which counts those who served.
 _CHANGE = re.compile("招募|发展|新增|注册|recruit", re.IGNORECASE)
 _ABOUT = re.compile("宣传|宣讲|讲座|培训|志愿者")  # 两癌筛查宣传 screens nobody
 # Words for a level to reach (a stock) rather than an amount to add: 达到, 提高到.
@@ -21,13 +25,15 @@ _LEVEL = re.compile("达到|保持|稳定在|(?:提[高升]|发展|增加|扩大
 _NOISE = re.compile(r"[“”\"'‘’\s]")
 # The ending of an indicator's name that is ignored in matching: 人数 in 筛查人数.
 _NAME_ENDING = re.compile("[(（].*|(?<=..)(?:[人户场次个总]?数量?|金额|总额)$")
-# When and who, before the thing counted: 年底前 or 我们将.
+# When and who, before the thing counted: 年底前 or 我们将. The lookaheads keep words such as
+# 3年级, 计划生育 and 再就业 whole.
 _BEFORE_NAME = re.compile(
     "^(?:.*(?:期间|前夕|之际|[月底日节]前(?!后)|前后|半年|季度|[0-9今明全]年(?!级)[度内底末]?前?|[0-9]月[份底初]?前?"
     "|打算|准备|预计|力求|努力|我[们会镇乡村县区市]|妇联(?=[将要拟还]|计划|联合|帮扶|[资救]助|慰问))"
     "(?:[将要拟还]|计划(?!生育)|再(?![就创]))*|其中)"
 )
 # Everything up to a verb of founding or holding: 在社区建成 in 在社区建成妇女之家.
+# The lookaheads keep nouns such as 建设项目 and 建成率 whole.
 _FOUNDING = re.compile(
     "^.*(?:建成|建立|建好|建设(?!施|示范|项目|试点)|[新创]建(?![立成好]|设(?!施))|成立|设立|打造|[举开]办|开[展设])"
     "(?!率|工作|活动$)(?=..)"
@@ -39,6 +45,7 @@ _FRAGMENT = re.compile(
     "^(?:[的了等]|以[上下内]|左右)|[的了在把将]$|^[省市县区镇乡]妇联$"
     "|^(?:覆盖|参[加与]|服务|改造|集体|个人|受益|惠及|带动|帮助|发[展放]|评选|表彰|培[育养]|人数|增加)$"
 )
+# A word that introduces those served, but not the end of 成为, 作为, 针对, 结对 or 面向.
 _SERVING = "(?:(?<![成作针结面])[为对向给]|帮助|带动|动员|扶持)"
 _MAX_NAME = 16
 _SYNONYMS = {
@@ -80,6 +87,7 @@ class Measure(NamedTuple):
     key: str
     name: str
     unit: str
+    # Whether a yearly target (每年10场) may be multiplied by the years of the plan.
     adds_up: bool
 
 
@@ -93,7 +101,11 @@ class Wording(NamedTuple):
 def match_measure(
     target: TargetProposal, wording: Wording, indicators: Iterable[Measure]
 ) -> Measure | None:
-    """Return the indicator that the words name most fully, or else the counted target."""
+    """Return the indicator that the words name most fully, or else the counted target.
+
+    Only indicators with a fitting unit compete. Any score above 0 beats a counted figure, and the
+    exact unit breaks a tie.
+    """
     plain = Wording(*(_NOISE.sub("", words).casefold() for words in wording))
     scores = {
         row: _score(row, plain)

@@ -3,6 +3,12 @@
 A *marker* is a line's numbering, such as 一、 or （一）; the style "point" is 一是, 二是. A
 *schedule line* only names a time, such as 3月：. A ``Piece`` is a block whose kind and level are
 still open. ``mask_quotes`` hides quoted names and gives the patterns ASCII commas and colons.
+
+OUTERMOST has the styles 第一章, 第一节, 一、 and I. SECTION_STYLES adds （一）, and UNNUMBERED
+marks lines already judged to be headings. Level 1 is the outermost, and 0 is plain text.
+``styled_level`` comes from a Word heading style. A *stock* heading is a common one, such as
+指导思想. END stands for "nothing below". In widths, a Chinese character counts twice; MAX_HEADING
+is 90.
 """
 
 import re
@@ -42,6 +48,7 @@ _HEAD_END = re.compile(
 _SCHEDULE_LEAD = re.compile(
     r"(?:^|(?<=[。; ]))([^。;:,]{2,24}?)(?::|(?<=[月份度年初底末旬日前后)]) )"
 )
+# The place after a full stop, unless a closing quotation mark or bracket follows.
 _AFTER_SENTENCE = re.compile("(?<=。)(?![”’）)])")
 # The wording of an introduction: 根据上级部署 or 特制定本计划, but not 举办培训班.
 _PREAMBLE = re.compile("^(?:为|根据|按照|[0-9]{4}年|新的一年)|制[定订]|如下")
@@ -54,6 +61,7 @@ def divide(paragraphs: Sequence[Paragraph]) -> list[Block]:
     pieces = assign_levels([*_cut(mark_closing(rest))])
     body: list[Block] = []
     for piece, following in pairwise([*pieces, END]):
+        # A sibling or an outer heading is not text below this piece.
         is_outside = 0 < following.block.level <= piece.block.level
         body += _split_heading(piece, END if is_outside else following)
     return cover + opening + _mark_introduction(body)
@@ -89,7 +97,10 @@ def _cut_at_markers(text: str, markers: Sequence[Marker]) -> Iterator[Piece]:
 
 
 def _cut_at_schedules(text: str, *, is_numbered: bool = False) -> Iterator[Block]:
-    """Make a block of each schedule line, which may lead its work: 3月：举办培训班."""
+    """Make a block of each schedule line, which may lead its work: 3月：举办培训班.
+
+    A time that opens a numbered entry, as in 1.3月：举办培训班, stays in that entry.
+    """
     if not is_numbered and is_schedule(text):
         yield Block("schedule", text.strip())
         return
@@ -168,12 +179,18 @@ def _heading_length(text: str) -> int:
     end = _HEAD_END.search(masked)
     if not end or width_of(text[: end.start()]) > 70 or end.start() < 2:
         return 0
+    # A space ends a heading only if a sentence follows. 凝心聚力 服务大局 is a single heading.
     is_spaced_name = end[0] == " " and not re.search("[。,;]", masked[end.end() :])
     return 0 if is_spaced_name or masked[: end.start()].count(",") > 2 else end.end()
 
 
 def _mark_introduction(body: list[Block]) -> list[Block]:
-    """Mark the prose before the first heading, number, schedule line or table."""
+    """Mark the prose before the first heading, number, schedule line or table.
+
+    A paragraph that ends in words such as 如下 closes the introduction. Without one, and with no
+    heading, number or table next, the prose may be the work itself. Then only the first paragraph
+    is marked, if it reads like a preamble. An introduction yields no items.
+    """
     count = next(
         (at for at, block in enumerate(body) if block.kind != "prose" or block.level), len(body)
     )

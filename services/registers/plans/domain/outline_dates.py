@@ -1,4 +1,8 @@
-"""Read the years of a plan and the months of its schedule."""
+"""Read the years of a plan and the months of its schedule.
+
+The patterns see text after ``fold``, which makes digits and punctuation half-width. ``mask_quotes``
+also hides quoted names. Both keep every character's position.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -21,10 +25,12 @@ _ENGLISH_MONTHS = (
 _NAME = "|".join(f"{name}|{name[:3]}" for name in _ENGLISH_MONTHS)
 _MONTH = "1[0-2]|0?[1-9]|十[一二]?|[一二三四五六七八九元]"
 _DAY = "(?:[0-9]{1,2}|[一二三四五六七八九十]{1,3})"
+# What may follow 月 and is ignored: 份, 5日, 5至8日, 上旬 or 底.
 _PART = rf"份?(?: ?{_DAY}(?: ?[-~至] ?{_DAY})? ?[日号]|[上中下]{{1,2}}旬|[初底末])?"
 _TO = " ?(?:[-~]{1,2}|至|到) ?"
 _YEAR = "(?:19|20)[0-9]{2}"
 _ORDINALS = ("first", "second", "third", "fourth")
+# A period does not begin inside a number or after 每: 13月 is not March.
 _PERIOD = re.compile(
     rf"(?<![0-9.一二三四五六七八九十每])(?P<by>\b(?:[Bb]y|[Bb]efore) (?:the end of )?)?"
     rf"(?:(?P<year>{_YEAR}) ?年 ?)?(?:"
@@ -46,16 +52,19 @@ _PERIOD = re.compile(
 _IN_DIGITS = rf"(?:({_YEAR})[-./])?(1[0-2]|0?[1-9])(?:[-./]([0-3]?[0-9]))?"
 # A date or a range in digits: 2026.10 or 4.15-5.20, but not 13.5.
 _DIGIT_PERIOD = re.compile(rf"{_IN_DIGITS}(?:{_TO}{_IN_DIGITS})?(前)?")
+# Words directly before a period that put it in the past, as in 去年6月.
 _PAST = re.compile("(?:去|上|前|历|往)年?$")
 _LABEL = r"(?:完成|活动|实施|起止)?(?:时间|时限|期限|月份)(?:安排)?|[Ww]hen|[Dd]eadline|[Dd]ue"
 # A label directly before a period: "完成时限:" or "Deadline:", but not "地点:".
 _LABELLED = re.compile(rf"(?:{_LABEL}) ?: ?$")
+# All that a schedule line may hold besides its periods, as in 3月份主要工作：.
 _AROUND_PERIODS = re.compile(
     rf"{_LABEL}|第.阶段|主要|重点|工作|活动|安排|计划|任务|完成|[ :()【】\[\]、,。.和及于]"
 )
 _ANY_YEAR = rf"(?<![0-9〔\[])({_YEAR})(?: ?年?{_TO}({_YEAR}))?(?![0-9〕\]])"
 # A year or a range, outside a document number: 2026年 or 2026-2030年, but not 〔2026〕5号.
 _TITLE_YEARS = re.compile(_ANY_YEAR)
+# Signs that a sentence looks back: 开展了, but not 为了 or 了解.
 _DONE = "(?<![为除])了(?!解)|以来|过去|回顾|已经?[结完接]|即将结束|圆满完成|成[绩效]显著"
 # The ways in which an introduction states the plan's years, in the order in which they are tried:
 # 规划期为2026-2030年; 2026年工作要点; 做好2026年; 2026年,我们将; "In 2026, we will".
@@ -72,7 +81,11 @@ _AIMS = re.compile("指导思想|(?:总体|工作)(?:要求|思路|目标)")
 
 
 class Period(NamedTuple):
-    """Months named at ``start:end`` of a text. See ``Months``."""
+    """Months named at ``start:end`` of a text.
+
+    ``first`` is None for a deadline (6月前), and ``last`` for a start (6月起). ``year`` is set only
+    if it is stated. Keep the order of the fields: ``find_months`` compares a slice of them.
+    """
 
     start: int
     end: int
@@ -106,6 +119,7 @@ def _iter_periods(text: str) -> Iterator[Period]:
         before = masked[max(match.start() - 10, 0) : match.start()]
         if not _PAST.search(before) and match["edge"] != "以来":
             is_labelled = bool(_LABELLED.search(before))
+            # 完成时限：6月底 is a deadline even without 前, so it states no first month.
             is_due = is_labelled and re.search("完成|限", before) and match[0][-1] in "底末"
             for period in _read(match):
                 first = None if is_due and period.first == period.last else period.first
@@ -120,6 +134,7 @@ def read_digit_period(text: str) -> Period | None:
     if not (match := _DIGIT_PERIOD.fullmatch(fold(text[:40]))):
         return None
     year, month, day, end_year, end_month, end_day, edge = match.groups()
+    # 2026.3.5-8 is not read either, because its 8 is a day and not a month.
     if not (year or (day and end_day)) or (end_month and day and not end_day):
         return None
     first = int(month)

@@ -1,4 +1,9 @@
-"""Read an uploaded plan, a Word file or plain text, into an outline."""
+"""Read an uploaded plan, a Word file or plain text, into an outline.
+
+An *outline* is the plan's text in blocks, with the items and targets proposed from it. The
+spreadsheet code is reused to unzip and decode safely, which is why errors about tables are caught
+here. ``field`` is the form input at which an error is shown.
+"""
 
 import re
 
@@ -54,6 +59,8 @@ _REASONS = {
         "it is larger than 10 MB, or 50 MB uncompressed; remove its pictures, or paste the text",
     ),
 }
+# The first bytes of unsupported files, by their key in _REASONS. "old" has the .doc container, and
+# the RTF, web and XML formats that Word can also save.
 _SIGNATURES = {
     "old": (
         b"\xd0\xcf\x11\xe0",
@@ -80,12 +87,14 @@ def read_file(data: bytes, field: str = "file") -> Outline:
         return _read_word(data, field)
     if data.startswith(b"\xd0\xcf") and "EncryptedPackage".encode("utf-16-le") in data:
         raise _refusal("password", field)
+    # Skip a UTF-8 byte order mark.
     beginning = data[:100].removeprefix(b"\xef\xbb\xbf").lstrip()
     for reason, signatures in _SIGNATURES.items():
         if beginning.startswith(signatures):
             raise _refusal(reason, field)
     if data[4:8] == b"ftyp":  # a phone's HEIC photo
         raise _refusal("picture", field)
+    # This only avoids decoding a huge file. ``read_text`` applies the exact limit.
     if len(data) > 8 * MAX_CHARACTERS:
         raise too_long(field)
     try:
@@ -110,6 +119,7 @@ def _read_word(data: bytes, field: str) -> Outline:
             raise _refusal("old" if "content.xml" in package.paths else "other", field)
         document = WordDocument(package, field)
         paragraphs = document.read_paragraphs()
+        # Notes tell the user what was not read, such as pictures.
         notes = document.list_notes()
     except PlanUnreadable:
         raise

@@ -1,4 +1,10 @@
-"""Recognise what surrounds a plan's body: cover note, title, contents, addressee and signature."""
+"""Recognise what surrounds a plan's body: cover note, title, contents, addressee and signature.
+
+A ``Paragraph`` is a line not yet understood; it has ``rows`` if it is a table, and ``is_title`` if
+Word styles it so. A ``Block`` has a decided kind. Most patterns see text after ``fold``, which
+makes digits and punctuation half-width. A *marker* is a line's numbering, and a *schedule* line
+only names a time. In widths, a Chinese character counts twice.
+"""
 
 import re
 from collections.abc import Sequence
@@ -44,6 +50,7 @@ _CREDIT = re.compile(  # 江南网记者 韩梅; (通讯员 李红 王芳); 文/
 )
 _MAX_BYLINES = 6
 _ANNOUNCES = re.compile("如下|以下|下列")
+# x, _ and × are a template's blanks, as in 20xx年x月.
 _DATE = (
     r"(?:(?:[12][0-9xX_×]{3}|二[〇○零O0一二三四五六七八九]{3}) ?年"
     r" ?[0-9元一二三四五六七八九十xX×]{1,2} ?月"
@@ -61,6 +68,7 @@ _OFFICE_LINE = re.compile(_OFFICE)
 _OTHER_OFFICE = re.compile(  # which counts only above a date
     r"[^。,;:!?.、]{1,24}(?:社区|街道|支部|[团党工]委|政府|中心|小学|中学|[一二三四五附]中|[村镇乡校会局厅])"
 )
+# The sentence with which a notice issues a plan: 现将……印发给你们.
 _COVER_NOTE = re.compile("[印转下]发给?你们|现予印发")
 _CONTENTS = re.compile(r"目\s*录")
 # A signature and date that end a paragraph: "特此通知。青山镇妇联 2026年1月5日".
@@ -110,6 +118,7 @@ def split_opening(paragraphs: Sequence[Paragraph]) -> tuple[list[Block], list[Pa
         blocks.append(Block("date", rest.pop(0).text))
     count = _count_bylines(rest[:_MAX_BYLINES], blocks)
     count += _count_contents_lines(rest[count:])
+    # Bylines and contents have no kind of their own. As introduction, they yield no items.
     blocks += [Block("introduction", line.text) for line in rest[:count]]
     del rest[:count]
     if rest and (length := _addressee_length(rest[0])):
@@ -156,6 +165,7 @@ def _count_bylines(lines: Sequence[Paragraph], above: Sequence[Block]) -> int:
             break
         is_repeated = any(line.text in block.text for block in above) and _PLAN_WORD.search(text)
         is_byline = _BYLINE.search(text) or _LETTERHEAD.search(text) or _is_office(line)
+        # Count only an unbroken run from the top, but read on in case a greeting follows.
         if at == count and (is_repeated or is_byline or is_credit(text) or _is_date(line)):
             count += 1
     return count
@@ -169,6 +179,7 @@ def mark_closing(paragraphs: Sequence[Paragraph]) -> list[Paragraph | Block]:
         is_last = at + 1 == len(lines) or _is_aside(lines[at + 1])
         if _is_date(line):
             is_signed = at > 0 and _is_office(lines[at - 1])
+            # An unsigned date within the text may head that day's work.
             if not (is_last or is_signed):
                 continue
             marked[at] = Block("date", line.text)
@@ -226,6 +237,7 @@ def _count_contents_lines(lines: Sequence[Paragraph]) -> int:
 
 
 def _is_aside(line: Paragraph) -> bool:
+    """Check for a line that may follow a signature: an annex, 抄送, a footnote or a page number."""
     return bool(_AFTERWORD.match(fold(line.text[:4]))) or is_page_number(line.text)
 
 

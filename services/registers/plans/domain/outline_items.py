@@ -7,6 +7,11 @@
 
 ``_gather_parts`` groups the blocks, ``_choose_items`` picks the groups that are work, and
 ``_propose`` gives each a title and months. Blocks are referred to by their index, named ``at``.
+
+A block's ``marker`` is its numbering. Level 1 is the outermost, and 0 is plain text. A *run-in*
+block continues the paragraph before it, and a *schedule* line only names a time. A *target* is a
+number to reach. A ``Source`` is (block index, offset, words). ``explains`` is true for a text that
+opens with a fact or reason, and ``skip_explanation`` returns what follows that, if anything.
 """
 
 import re
@@ -96,7 +101,11 @@ def find_months(sources: Sequence[Source]) -> Months | None:
 
 
 def find_reviews(blocks: Sequence[Block], first_year: int | None) -> set[int]:
-    """Return the blocks of the sections that look back. They hold no items and no targets."""
+    """Return the blocks of the sections that look back. They hold no items and no targets.
+
+    ``level`` is that of the open review section, or 0 outside one. 做好工作总结 is work, not a
+    review.
+    """
     reviews = set()
     level = 0
     for at, block in enumerate(blocks):
@@ -155,7 +164,13 @@ def _choose_items(blocks: Sequence[Block], part: _Part) -> list[_Part]:
 
 
 def _only_groups(blocks: Sequence[Block], section: _Part) -> bool:
-    """Return whether a section's work is named by its paragraphs rather than its heading."""
+    """Return whether a section's work is named by its paragraphs rather than its heading.
+
+    If so, each paragraph becomes an item. Below a subheading, that takes two or more paragraphs
+    that all open with a topic sentence. A top heading groups if it is a common one, such as
+    重点工作, or if at least two paragraphs, and half of all, do more than explain. Otherwise the
+    heading is the item.
+    """
     heading = blocks[section.first]
     paragraphs = section.paragraphs
     if heading.level > 1 and not re.fullmatch("[一二三四五六七八九十]+、", heading.marker):
@@ -198,7 +213,11 @@ def _is_paragraph(block: Block) -> bool:
 
 
 def _find_steps(blocks: Sequence[Block], end: int) -> set[int]:
-    """Return the points inside those paragraphs that name their work, as their neighbours do."""
+    """Return the points inside those paragraphs that name their work, as their neighbours do.
+
+    In 加强培训。一是……二是……, beside other plain paragraphs, the paragraph is one item and its
+    points are only steps.
+    """
     starts = [at for at in range(end) if not blocks[at].is_run_in]
     steps: set[int] = set()
     for index, (start, stop) in enumerate(pairwise([*starts, end])):
@@ -224,6 +243,7 @@ def _ends_list(blocks: Sequence[Block], entry: _Part, at: int) -> bool:
     is_close = entry.parents and blocks[entry.first - 1].level and block.kind == "prose"
     if not (block.is_run_in or (is_close and _names_own_work(blocks, at))):
         return False
+    # The list goes on if the next entry of its level has a higher number.
     later = (blocks[below] for below in range(at, len(blocks)))
     following = next((below for below in later if 0 < below.level <= block.level), block)
     return following.level < block.level or _number([following]) <= _number([block])
@@ -339,6 +359,7 @@ def _has_title(blocks: Sequence[Block], at: int) -> bool:
 
 
 def _is_work(block: Block, *, is_framed: bool) -> bool:
+    """Check whether a paragraph can be an item. ``is_framed`` means that it precedes the title."""
     text = fold(block.text)
     is_aside = _REMARK.match(text) or _CLOSING.match(text) or is_greeting(text) or is_credit(text)
     if block.kind != "prose":
@@ -358,7 +379,12 @@ def _continues(block: Block, first: Block, depth: int) -> bool:
 
 
 def _find_trailing_schedules(blocks: Sequence[Block]) -> set[int]:
-    """Return the schedule lines that follow their work: deadlines, or a list that ends in one."""
+    """Return the schedule lines that follow their work: deadlines, or a list that ends in one.
+
+    If a section has prose before its first schedule line and ends with one, as in 举办培训 / 3月 /
+    走访慰问 / 5月, each line dates the work above it. The added "date" block closes the last
+    section.
+    """
     trailing: set[int] = set()
     run: list[int] = []
     for at, block in enumerate([*blocks, Block("date", "")]):
@@ -392,6 +418,7 @@ def _propose(blocks: Sequence[Block], part: _Part) -> ItemProposal:
     # the schedule line above it, that line, its own words, and then any heading, innermost first.
     choices = (lines, *nearer, scheduled, _dating_all(blocks, own), *headings)
     months = next(filter(None, map(find_months, choices)), None)
+    # Within a schedule, an item that begins with a day such as 3.8 takes that month instead.
     if scheduled and (day := _DAY_IN_DIGITS.match(fold(own[0].words[:8]))):
         months = Months(int(day[1]), int(day[1]), own[0]._replace(words=own[0].words[: day.end()]))
     section = next((at for at in part.parents if blocks[at].kind == "heading"), None)
@@ -408,6 +435,7 @@ def _dating_all(blocks: Sequence[Block], own: list[Source]) -> list[Source]:
         for sentence in re.split(r"[。;]|\. ", mask_quotes(source.words))
         if sentence.strip() and (not _DETAIL.match(sentence) or _is_labelled(sentence))
     ]
+    # Skip the first sentence if it is the heading.
     steps = sentences[blocks[own[0].block].kind == "heading" :]
     is_whole = (
         any(map(has_period, sentences[:1]))

@@ -3,6 +3,11 @@
 A *marker* is the number or bullet that begins a line, and its *style* is the way of numbering:
 一、 and 二、 have the style "han". A heading without a number is given one of the ``UNNUMBERED``
 styles. A *stock heading* is one that many plans use, such as 指导思想.
+
+OUTERMOST has the styles 第一章, 第一节, 一、 and I., in that order, and SECTION_STYLES adds （一）.
+A level is the depth of nesting, from 1; plain text keeps 0. A *run-in* block continues the
+paragraph before it, and a *schedule* line only names a time. In widths, a Chinese character counts
+twice.
 """
 
 import re
@@ -50,6 +55,7 @@ class Piece(NamedTuple):
 
     @property
     def is_continued(self) -> bool:
+        """Whether its list goes on further down, rather than ending or starting again."""
         return self.next_number > self.number
 
 
@@ -246,13 +252,18 @@ class _Levels:
         return piece
 
     def _parents(self, piece: Piece) -> list[Piece]:
+        """Return the pieces that stay open. One in an open style is that entry's sibling."""
         styles = [above.style for above in self._open]
         if piece.style in styles and (piece.style in SECTION_STYLES or not piece.styled_level):
             return self._open[: styles.index(piece.style)]
         return [above for above in self._open if self._holds(above, piece)]
 
     def _holds(self, above: Piece, piece: Piece) -> bool:
-        """Return whether an open heading or entry holds the first piece of another style."""
+        """Return whether an open heading or entry holds the first piece of another style.
+
+        The first rule that applies decides. Top-level numbering outranks Word's heading styles,
+        which outrank the other kinds of numbering.
+        """
         if above.style in OUTERMOST and piece.number and piece.style not in OUTERMOST:
             return True
         if piece.styled_level:
@@ -260,9 +271,13 @@ class _Levels:
         if above.styled_level and not (above.number and piece.style in (_PART, *OUTERMOST)):
             return True
         if piece.style in (_PART, *OUTERMOST):
+            # Only a part, 第一章 or 第一节 can hold a top-level heading such as 一、.
             return above.style in (_PART, *OUTERMOST[:2])
         if piece.style in UNNUMBERED:
             return above.style in (_PART, _GROUP, *SECTION_STYLES) or above.is_continued
+        # （一） after 2. usually ends that list. It lies inside only if a 3. follows, or if the
+        # plan has nested these styles before. Likewise, a new paragraph ends a run-in list that
+        # does not go on.
         is_inverted = piece.style in SECTION_STYLES and above.number > 1
         if is_inverted or (above.block.is_run_in and not piece.block.is_run_in):
             return above.is_continued or (

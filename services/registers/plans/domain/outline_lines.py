@@ -5,6 +5,10 @@ about the same width, a line of at least 80% of that width counts as *full*, and
 next unless it ends a sentence. In widths, a Chinese character counts twice.
 
 Two or more consecutive lines of tab-separated cells become a table.
+
+A ``Paragraph`` has a ``level`` or ``is_title`` if Word styles it as a heading or title, and
+``rows`` if it is a table. A *marker* is a line's numbering; SECTION_STYLES are those of sections,
+such as 一、 and （一）. ``fold`` makes digits and punctuation half-width for the patterns.
 """
 
 import re
@@ -21,6 +25,7 @@ from services.registers.plans.domain.outline_markers import (
 )
 from services.registers.plans.domain.outline_text import fold, is_page_number, width_of
 
+# The plausible widths of a printed line: 18 to 80 Chinese characters.
 _MIN_WRAP = 36
 _MAX_WRAP = 160
 _MAX_PASTED_COLUMNS = 30
@@ -80,6 +85,7 @@ def _wrap_width(lines: Sequence[Paragraph]) -> float | None:
         and not _starts_paragraph(following)
         and not (following.endswith("。") and _is_heading(text.lstrip(), beginnings))
     ]
+    # Require punctuation, so that a list of equally long titles is not taken for wrapped text.
     sentences = sum(bool(_PUNCTUATED.search(fold(text)) or "." in text) for text in broken)
     return 0.8 * width if sentences >= max(2, len(full) / 3) else None
 
@@ -92,6 +98,11 @@ def _is_heading(text: str, beginnings: Counter[str]) -> bool:
 
 
 def _starts_paragraph(text: str) -> bool:
+    """Check for an indent, a marker, a page number or a leading time such as 3月：.
+
+    A *doubtful* marker, such as "3 ", may be a number in a wrapped sentence, so it does not count.
+    A decimal one, such as 1.2, always does.
+    """
     marker = leading_marker(text)
     lead = re.split("[:：]", text[:41])[0]
     return (

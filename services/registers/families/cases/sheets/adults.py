@@ -5,6 +5,9 @@ list of names without ages, the review page therefore offers a checkbox (``Tick`
 column. It starts unticked, so that only the uploader can make that statement.
 
 ``findings`` is the text of a table's titles and headings, which ties each answer to its table.
+
+CHILD_TYPES are the types of need that imply a child, such as "orphan". A ``family`` holds its main
+person's details at the top level, and the others in ``members``.
 """
 
 import re
@@ -20,6 +23,7 @@ from shared.imports.questions import Tick
 from shared.imports.reading.other_people import quote_column
 from shared.storage.mongo import Document
 
+# The fields of name columns: the row's own person (the first two) and the head of household.
 _NAMES = ("name", "member", "head")
 
 
@@ -35,7 +39,9 @@ def offer_adults(layout: Layout) -> Iterator[Tick]:
     ages = layout.headings_of("age", "birth_date", "identity_number")
     consents = {text for h in layout.headings_of("consent") for text in layout.texts(h)}
     is_known = all(any(has_text(h.text_in(line)) for h in ages) for line in layout.data)
+    # Someone who gave her own consent (本人同意) already counts as an adult.
     is_known |= consents == {"本人同意"} and not layout.headings_of("relation")
+    # A row's age is that of its own person, so it says nothing about the head named beside her.
     for heading in layout.headings_of(*(["head"] if is_known else _NAMES)):
         key = _key(layout.fields[heading.name], layout.label, layout.findings)
         if key not in layout.answers:

@@ -3,6 +3,9 @@
 A *situation*, or type, is the reason why a family needs care: a key of ``FAMILY_TYPES``. For
 example, the cell 低保户 and the title 农村低保名单 both mean "low_income". A ``Tick`` is a checkbox
 with which the uploader confirms a guess.
+
+Its arguments are a Chinese and an English text, the choices if ticked and if not, and whether it
+starts ticked. ``FAMILY_TYPES`` maps each key to (Chinese, English) labels.
 """
 
 import re
@@ -40,6 +43,7 @@ _TYPE_BY_TERM = {
     for term in (key, *labels, *_SYNONYMS.get(key, ()))
 }
 _GROUP_NOUN = re.compile("(?:家庭|对象|人员|人口|患者|妇女|人|户)$")
+# The longest terms come first, so that 残疾儿童 is not read as 残疾.
 _TERM_IN_TITLE = re.compile(
     "|".join(
         sorted((t for t in _TYPE_BY_TERM if not t.isascii() and t != "其他"), key=len, reverse=True)
@@ -53,6 +57,7 @@ _OTHER_SITUATION = re.compile(
 )
 # Words that negate or weaken a phrase, as in 未享受低保. Its checkbox starts unticked.
 _DOUBT = re.compile("[非不未无没否曾原拟疑愈]|退出|取消|停|查|申请")
+# With more phrases than this, none is offered: nobody would review so many checkboxes.
 _MAX_PHRASES = 60
 OPTIONS = [(key, zh, en) for key, (zh, en) in FAMILY_TYPES.items()]
 
@@ -64,7 +69,10 @@ def type_named(text: str) -> str | None:
 
 
 def type_in_title(title: str) -> str | None:
-    """Return the situation of everyone under a title, unless it also hints at another."""
+    """Return the situation of everyone under a title, unless it also hints at another.
+
+    The result is its Chinese label, not its key, because it is then parsed like a cell.
+    """
     if named := type_named(title):
         return FAMILY_TYPES[named][0]
     text = _ISSUER.sub("", name_key(title))
@@ -89,6 +97,7 @@ def lists_type(text: str) -> bool:
 
 
 def propose_inexact(layout: Layout, field: str) -> Iterator[Tick]:
+    """Yield checkboxes that read 独居老人 as the nearest situation, or unticked as "other"."""
     texts = {text for heading in layout.headings_of(field) for text in layout.texts(heading)}
     items = {item for text in texts for item in split_list(text)}
     for item in sorted(items.difference(layout.choices.values.get(field, ()))):
@@ -105,6 +114,7 @@ def propose_from_needs(layout: Layout, *, of_children: bool) -> None:
     texts = (text for heading in layout.headings_of("needs") for text in layout.texts(heading))
     ticks = {}
     for item in dict.fromkeys(item for text in texts for item in split_list(text)):
+        # In a list of children, a bare 留守 means 留守儿童.
         whole = type_named(item) or type_named(item + "儿童" * of_children)
         terms = (_TYPE_BY_TERM[term] for term in _TERM_IN_TITLE.findall(item))
         if types := [whole] if whole else [*dict.fromkeys(terms)]:
@@ -114,6 +124,7 @@ def propose_from_needs(layout: Layout, *, of_children: bool) -> None:
     if 0 < len(ticks) <= _MAX_PHRASES:
         layout.offers += (tick for key, tick in ticks.items() if key not in layout.answers)
         layout.section_fields.add("types")  # so that only the families left without one are asked
+        # Without section titles there is nothing else to confirm, so suppress that proposal.
         layout.covered.update(["types"] * (not layout.sections))
 
 
@@ -128,6 +139,7 @@ def _key(phrase: str) -> str:
 
 
 def _types_in(item: str) -> list[str | None]:
+    """Return the situations in an item such as 单亲/低保, with None for each unknown word."""
     types: list[str | None] = []
     for label in parse_labels(item):
         words = [label] if type_named(label) else re.split(r"[\s/／+＋兼]+", label)

@@ -3,6 +3,12 @@
 ``FAMILY_COLUMNS`` are those of the template. ``COLUMNS`` adds *unlisted* ones, which offices' own
 tables or our export may have. A ``relative_…`` column holds a detail of another person in the same
 row, such as 父亲电话. A required column may be missing if the table has one named in ``unless``.
+
+Other options of a ``Column``: ``repeats`` lets several columns have the field. ``same_for_all``
+offers one value for all rows, and ``stated_in`` reads one from a title. ``looks_like`` recognises
+the field by the cells of an unused column. ``further`` is the field of a second column that adds to
+the list. ``default`` is only the review page's wording of what applies without a value.
+``keeps_distinctions`` allows a name such as 王芳（大）.
 """
 
 import re
@@ -69,6 +75,7 @@ def _parse_birth(text: str, formats: Sequence[str]) -> Birth | None:
     cell = parse_birth(text, formats)
     if cell.age is not None and "岁" not in text:  # a bare 78 may be the year 1978
         raise CellUnreadable(zh="出生日期、年月或年份", en="a date, month or year of birth")
+    # ``readings`` are the dates that the text can mean. A cell such as 8岁 has an ``age`` instead.
     return Birth(text, cell) if cell.readings or cell.age is not None else None
 
 
@@ -91,6 +98,7 @@ def _unlisted(name: str, zh: str, en: str, *also: str, **options: Any) -> Column
 
 def _for_relatives(column: Column) -> Column:
     """Build the field for one detail of the people who stand beside each other in a row."""
+    # A relative's name cell may list several people, so it may be longer than one name.
     parse = text_up_to(200) if column.name == "name" else column.parse
     return _unlisted(
         f"relative_{column.name}",
@@ -119,6 +127,7 @@ FAMILY_COLUMNS = (
         *("types", "类型", "类别", "家庭类型", "困难类别", "对象类别", "对象类型", "儿童类别"),
         *("儿童类型", "家庭类别", "人员类别", "困境类型", "困境类别", "救助类别", "保障类别"),
         parse=parse_types,
+        # ``parse_types`` reads lists and synonyms, which a check against the choices would refuse.
         choices={},
         is_list=True,
         stated_in=type_in_title,
@@ -198,6 +207,7 @@ EXPORTED_COLUMNS = (
     ),
 )
 """With RECORD, the further columns of the export."""
+# The details of one person, as opposed to those of the whole household.
 PERSON_FIELDS = (
     *("name", "identity_number", "relation", "sex", "birth_date"),
     *("ethnicity", "health", "schooling", "phone", "age"),

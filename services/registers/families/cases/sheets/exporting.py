@@ -1,6 +1,10 @@
 """Export a coordinator's own families whole, with their gifts, pairings and visits.
 
 The workbook of families is one that the import reads back. The others are for reading.
+
+A family's record holds its main person's details at the top level, and the others in ``members``.
+RECORD is the column of the record's number, by which the import groups the rows again. *Local*
+organisations are those that the caller coordinates herself, rather than from above.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -52,6 +56,7 @@ _COMMON_COLUMNS = (
     Column("state", "状态", "Status"),
     _CREATED,
 )
+# By file name: the case type, and one extra column that ``_linked_rows`` fills.
 _LINKED = {
     "gifts": (GIFTS, Column("recipient_number", "领取人身份证号", "Recipient's ID number")),
     "pairings": (PAIRINGS, Column("team", "服务队", "Team")),
@@ -110,6 +115,8 @@ def _family_rows(
         "record_status": family["status"],
         "organisation": organisation,
         "types": [FAMILY_TYPES[name][language != "zh"] for name in family["types"]],
+        # ``head_was_child`` keeps her a child after her age was deleted. It has no column, so state
+        # the age group, or the import could take her for an adult.
         "age_group": "child"
         if is_child and family.get("head_was_child")
         else family.get("age_group"),
@@ -119,6 +126,7 @@ def _family_rows(
         yield {
             **member,
             "record": family["number"],
+            # The import would use a member's ``phone`` as the family's, if that has none.
             "phone": None,
             "own_phone": member.get("phone"),
         }
@@ -159,4 +167,5 @@ def _cell(field: CaseField, value: Any, names: Names, context: Context) -> objec
         return value
     if field.kind == "moment":
         return value.astimezone(context.zone).strftime("%Y-%m-%d %H:%M")
+    # Money is stored in fen (0.01 yuan).
     return value / 100 if field.kind == "money" else format_value(field, value, names)

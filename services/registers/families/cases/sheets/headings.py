@@ -10,6 +10,11 @@ the name column to its left. Where that leaves doubt, the user is asked.
 
 In a ``Layout``, the field "" means that a column is unused, and a *chosen* column is one whose
 field the user has set.
+
+Headings in ``layout.covered`` need no confirmation, those in ``uncertain`` always get one, and
+``readings`` words it. ``is_on_page`` is false for an upload by API or command. ``stated`` and
+``section_fields`` name the fields that titles give. A heading's ``parts`` are its header lines from
+the top. A *situation* (field "types") is the reason why a family needs care.
 """
 
 import re
@@ -48,6 +53,7 @@ from shared.imports.reading.lines import sort_again
 from shared.imports.reading.other_people import ask_who, quote_column
 from shared.refusal import Invalid
 
+# The owner of headings about the person cared for, such as 儿童姓名. HEAD is 户主.
 _SUBJECT = "对象"
 _MEMBER = "成员"
 _RELATIVE = "relative_"
@@ -90,6 +96,8 @@ _HELPER = re.compile(
 # A heading about the person who looks after a child: 照料人 or 跟谁生活, but not 监护情况.
 _CARER = re.compile("(?:照[看顾料护管]|看[护管]|[抚代寄]养|监护)[人者]|谁(?:[照看抚监带]|生活|住)")
 _KIN = re.compile("家|成员|人口|亲属")
+# After a relative's name, these are judged by the cells or asked about. Other details, such as
+# health, are taken to be the own person's.
 _PRIVATE_DETAILS = ("identity_number", "birth_date", "sex", "age")
 _YOUNGEST_CARER = 20
 
@@ -113,6 +121,7 @@ def interpret(layouts: Sequence[Layout], today: date) -> None:
         if layout.headings_of("record"):  # our own export, whose columns need no guessing
             continue
         proposed = dict(layout.fields)
+        # The rows carry this text, so that later checks can look for words such as 户主 in it.
         layout.findings = " ".join([*layout.titles, *(item.name for item in layout.headings)])
         _People(layout, today).assign()
         _assign_ticks(layout)
@@ -146,6 +155,7 @@ def _assign_ticks(layout: Layout) -> None:
         if any(ticks) and (all(ticks) or not has_types):
             layout.assign(heading, "type_tick")
             layout.readings[heading.name] = FAMILY_TYPES[ticked_type(heading) or "other"]
+    # ``label`` is set if the file has several sheets, or tables side by side.
     is_stated = has_types or layout.label or "types" in layout.section_fields
     if is_stated:
         return
@@ -201,7 +211,10 @@ def _assign_serial(layout: Layout, heading: Heading) -> None:
 
 
 def _list_of_helpers(layout: Layout) -> list[Heading]:
-    """List the columns about helpers. A program's table that names nobody else is about them."""
+    """List the columns under an upper heading about helpers, which are left unused.
+
+    An upload by API or command keeps them if the table has no other column of names.
+    """
     helpers = [item for item in layout.headings if any(map(_is_about_helper, item.parts[:-1]))]
     others = (_read_heading(item, "") for item in layout.headings if item not in helpers)
     names_another = any(meaning and meaning.detail == "name" for meaning in others)
@@ -293,6 +306,7 @@ class _People:
             return
         self._ask_for_carer()
         details = dict(self._list_details())
+        # A relative without a name column is kept only if a phone or ID number is given.
         reachable = {p for p, detail in details.values() if detail in ("phone", "identity_number")}
         for heading, (person, detail) in details.items():
             if person == "":
@@ -305,6 +319,7 @@ class _People:
         for heading, person in self._names.items():
             if person == HEAD and not self._layout.is_chosen(heading):
                 self._layout.assign(heading, "head")
+            # With only a name, the carer is a text on the family and not one of its members.
             elif person == "监护人" and person not in described:
                 self._layout.assign(heading, "guardian")
                 self._tag(heading, person)
@@ -504,6 +519,7 @@ class _People:
         layout = self._layout
         person = self._names[name]
         roles = filter(is_likely_adult, set(layout.texts(heading)))
+        # Compare by the first character, so that both 父 and 爸爸 (父亲) agree with 父亲.
         differs = any(person[0] not in (_owner_in(role)[0] or role) for role in roles)
         if not (differs and re.match(ELDER, person)):
             return person
@@ -512,7 +528,13 @@ class _People:
         return None
 
     def _judge(self, heading: Heading, detail: str, name: Heading) -> str:
-        """Decide by the ages whether a detail after a relative's name is hers, or ask."""
+        """Decide by the ages whether a detail after a relative's name is hers, or ask.
+
+        In 儿童姓名 | 监护人 | 出生日期, the dates are the guardian's if all give an age of 20 or
+        more. They are the child's, subject to confirmation, if any is younger or one guardian has
+        two dates. Return the relative's role, or "" for the own person, also while a question is
+        open.
+        """
         layout = self._layout
         person = self._names[name]
         if not any(layout.texts(heading)) or not any(layout.texts(name)):
@@ -570,6 +592,7 @@ class _People:
         return ages
 
     def _differs_for_one_name(self, heading: Heading, name: Heading) -> bool:
+        """Check for adjacent rows with the same relative but different values of the detail."""
         cells = zip(self._layout.texts(name), self._layout.texts(heading), strict=True)
         return any(a[0] == b[0] and a[1] != b[1] and all(a + b) for a, b in pairwise(cells))
 
@@ -591,6 +614,7 @@ class _People:
         self._tag(heading, person)
 
     def _tag(self, heading: Heading, person: str) -> None:
+        """Replace a heading with one that names its person, by which rows group their cells."""
         tagged = PersonHeading(*heading)
         tagged.person = person
         self._layout.headings[self._layout.headings.index(heading)] = tagged

@@ -7,6 +7,9 @@ comes from the row above, through a merged cell or 同上.
 In the ``_find…`` methods, ``previous`` is the household of the row above, and ``own`` is the new
 household that the row starts if it joins no other. A *doubt* becomes a question to the user,
 unless later rows resolve it.
+
+``row.values`` has every field, with None for an empty one, and ``row.present`` names those that the
+sheet has. A ``_find…`` method returns the household to join, or None to start ``own``.
 """
 
 import re
@@ -80,9 +83,11 @@ class _Marks(NamedTuple):
 class _Sheet:
     """The habits of one table, which are known once all its rows have been seen."""
 
+    # Members' rows write the number or head again, instead of leaving it blank or merged.
     repeats_marks: bool = False
     has_heads: bool = False
     has_relatives: bool = False
+    # A scope begins with a relative, so heads may stand below their relatives.
     starts_with_relative: bool = False
     lists_members: bool = False
 
@@ -102,6 +107,7 @@ class _Household:
     doubts: list["_Doubt"] = field(default_factory=list)
     same_carer: "_Household | None" = None
     """An earlier household with this carer and phone, until the user has said if they are one."""
+    # Set by ``check_new`` once the importer has found that this family is not stored yet.
     is_new: bool = False
 
     def add(self, marks: _Marks) -> None:
@@ -114,6 +120,7 @@ class _Household:
 
     @property
     def is_marked(self) -> bool:
+        """Whether it has a number or a head column. Parents' names do not count as such a mark."""
         return bool(self.number or (self.head and "head" in self.last.row.present))
 
     def has_other_head(self, marks: _Marks) -> bool:
@@ -212,6 +219,8 @@ class Households:
         self._restarts = 0
 
     def key_of(self, row: ParsedRow) -> object:
+        """Place the next row, and return the key that all rows of its household share."""
+        # Our own export gives each row its family's record number, so nothing is inferred.
         if record := row.values["record"]:
             return "record", record
         marks = _read_marks(row)
@@ -224,6 +233,7 @@ class Households:
         sheet.starts_with_relative |= marks.is_relative and not previous
         household = self._find(marks, previous, own) or self._find_by_carer(marks, own)
         if household is own:
+            # ``_find`` may just have begun a new scope, if the numbering restarted.
             own.scope = self._scope
             if marks.number:
                 self._by_number[self._village, marks.number].append(own)
@@ -295,6 +305,10 @@ class Households:
         return self._find_by_position(marks, previous, own) if previous else None
 
     def _find_by_carer(self, marks: _Marks, own: _Household) -> _Household:
+        """Join an earlier household with the same carer and phone, if the user has said so.
+
+        Without an answer, note that household for ``check_new`` and return ``own``.
+        """
         row = marks.row
         relatives = relatives_in(marks.row)
         carer = relatives.get("监护人") or relatives.get("成员", {})
@@ -313,6 +327,7 @@ class Households:
         self, marks: _Marks, previous: _Household | None, own: _Household
     ) -> _Household | None:
         earlier = self._by_number[self._village, marks.number]
+        # A new number starts a household. Ask only if the head is that of the row above.
         if not earlier:
             if not (previous and previous.head and marks.head) or previous.has_other_head(marks):
                 return None
@@ -326,6 +341,7 @@ class Households:
             return self._find_by_returning_number(marks, earlier, own)
         if not other.has_other_head(marks):
             return other
+        # Adjacent rows share a number but have two heads. Ask unless address or name differ.
         is_clear = _differ(other.address, marks.address) or _differ(other.head, marks.head)
         return None if is_clear else self._doubt("", other, own, lambda: True)
 

@@ -1,4 +1,14 @@
-"""Combine a household's rows into a family, in which every detail stays with its person."""
+"""Combine a household's rows into a family, in which every detail stays with its person.
+
+Each row has its *own person* in ``row.values``, and may describe *relatives* in further columns,
+such as 父亲电话. Those cells are in ``row.parts``, each with a heading that names its person. HEAD
+is 户主, the head of household. The first person becomes the family's *main person*, and the rest
+its ``members``. A *situation* (field "types") is the reason why the family needs care.
+
+A person is a dict of PERSON_FIELDS. Its ``age`` is "adult", "child" or None, not a number. The
+temporary key ``is_adult`` says that her role implies an adult. ``row.inherited`` names the fields
+that come from the row above, as through a merged cell.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -70,6 +80,7 @@ def relatives_in(row: ParsedRow) -> dict[str, Document]:
             details = relatives.setdefault(getattr(part.heading, "person", ""), {})
             detail = part.field.removeprefix("relative_")
             if details.setdefault(detail, part.value) != part.value:
+                # Two columns disagree. ``_relatives`` raises the error when it builds the person.
                 details["differs"] = part.field
     return relatives
 
@@ -107,6 +118,7 @@ def drop_parent_as_carer(family: Document, rows: Sequence[ParsedRow]) -> None:
     parents = {m["name"] for m in family["members"] if _PARENT.fullmatch(m["relation"] or "")}
     carers = {name for name, _ in split_people(family["guardian"])}
     has_relation = any(relatives_in(row).get("监护人", {}).get("relation") for row in rows)
+    # A column of guardians without a stated relation is kept as it was written.
     if carers <= parents and (has_relation or not any(_given(rows, "guardian"))):
         family["guardian"] = ""
 
@@ -162,6 +174,7 @@ def _list_people(
 ) -> list[Document]:
     """List each person once, the main person first."""
     people = [_own_person(row, today) for row in rows if _has_own_person(row, rows)]
+    # Our own export already has one complete row for each person, the main person first.
     if rows[0].values["record"]:
         return people
     people = _without_repeats(people, rows)
@@ -175,8 +188,10 @@ def _list_people(
     for person in people:
         is_age_unknown = not (person.get("birth_date") or person.get("identity_number"))
         groups = [person.get("age_group"), person.get("age")]
+        # Any sign of a child wins, because children get the stricter safeguards.
         if is_age_unknown and (person.get("is_adult") or any(groups)):
             person["age_group"] = "child" if "child" in groups else "adult"
+    # In a list of heads and members, the head is the main person, unless the need is a child's.
     if not any(_given(rows, "name")) and not is_about_children:
         people.sort(key=lambda person: not is_same_name(person["name"], head_name))
     return people

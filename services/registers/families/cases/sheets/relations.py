@@ -1,4 +1,11 @@
-"""The words for relatives, and the names in a cell that lists several people."""
+"""The words for relatives, and the names in a cell that lists several people.
+
+HEAD (户主) is the head of household. GUARDIAN, ELDER, SPOUSE and DESCENDANT are alternatives of a
+regular expression without brackets, which also serve to read headings.
+
+A person of unknown age counts as a child. ``is_adult_role`` alone makes her an adult, so it must
+stay strict. ``is_likely_adult`` does so only together with the uploader's statement.
+"""
 
 import re
 
@@ -11,6 +18,7 @@ SPOUSE = "配偶|丈夫|妻子"
 DESCENDANT = "子女|儿子|女儿|[长次][子女]|儿媳|女婿|外?孙[子女]"
 _RELATION = f"{HEAD}|{GUARDIAN}|{ELDER}|{SPOUSE}|{DESCENDANT}|哥哥|姐姐|弟弟|妹妹|[夫妻父母子女孙]"
 _HEAD_WORDS = re.compile(r"户主|本人|户主\(?本人\)?|本人\(户主\)|head|self|headofhousehold")
+# Informal words for elders, spouses and in-laws, also as 之母 or 户主之妻.
 _OLDER_KIN = re.compile(
     "(?:户主)?[之其]?(?:[生养继岳婆公]?(?:父母|[父母]亲?)|[夫妻爸妈爹娘爷奶婆]|夫妻|爱人|老[伴公婆]"
     "|[儿孙弟]?媳妇?|女?婿|嫂子?|姥[姥爷]|[大二三小]?[姑姨叔伯舅婶]{1,2}[父母妈]?)"
@@ -24,6 +32,7 @@ _NAME_FORMS = (
 )
 # Punctuation outside brackets, or a space between names: 王兰 李军, but not the padded 王 兰.
 _SEPARATOR = re.compile(r"[、，,;；/\n]+(?![^(（]*[)）])|(?<=[一-鿿)）]{2})\s+(?=[一-鿿]{2})")
+# Two or three Chinese characters, or a transcribed name with dots such as 阿依古丽·买买提.
 _PERSONAL_NAME = re.compile(r"[一-鿿]{2,3}|[一-鿿]+(?:·[一-鿿]+)+")
 
 
@@ -62,6 +71,7 @@ def split_people(text: str) -> list[tuple[str, str]]:
         elif people and not people[-1][1]:
             people[-1] = people[-1][0], item
         else:
+            # Two relations in a row, as in 爷爷、奶奶: the first is a person without a name.
             people += [(relation, relation)] * bool(relation)
             relation = item
     return people + [(relation, relation)] * bool(relation)
