@@ -9,6 +9,10 @@ Besides its case fields, a plan item may have ``position``, ``line`` (its place 
 ``position`` is the order of entry. An item that was assigned from a higher office has ``above``:
 the ids of the items that it descends from, nearest first. In plans and drafts, ``commands`` holds
 the latest command ids, by which a retry is recognised.
+
+Items are stored in the collection TASKS, and a cancelled one has the status "void". A ``Span`` is
+(year, end_year), with None as the end of an annual plan. FIELD is a document's outbox of events,
+which reads leave out.
 """
 
 from collections import Counter
@@ -155,6 +159,7 @@ class Plans:
     def count_items(
         self, organisation_id: str, year: int, session: ClientSession | None = None
     ) -> int:
+        """Count the items that begin in a year, including cancelled and long-term ones."""
         query = {"organisation_id": organisation_id, "year": year}
         return self._tasks.count_documents(query, session=session)
 
@@ -208,6 +213,7 @@ class Plans:
         if not (stored := self._drafts.find_one({"_id": key}, session=session)):
             raise NoSuchDraft
         draft = cast(Draft, {**unrepaired(len(stored["blocks"])), **stored})
+        # A draft of an earlier release lacks the text positions of its proposals.
         if "revision" not in stored:
             add_positions(draft)
         return draft
@@ -276,6 +282,8 @@ class PlanItems:
             (row for row in below if row["above"][0] == key),
             key=lambda row: (row["status"] != "void", row["at"]),
         )
+        # The last row of each organisation wins. Cancelled rows sort first, so one of them wins
+        # only if there is no other.
         latest = {row["organisation_id"]: row for row in rows}
         return [
             row for row in rows if row["status"] != "void" or row is latest[row["organisation_id"]]

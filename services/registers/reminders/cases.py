@@ -3,7 +3,8 @@
 Each recipient gets one message per type and deadline, covering all their records.
 
 A record's ``reminded`` holds the date that the last reminder was about, not the day it was sent:
-the deadline, or a venue's last use. A postponed deadline therefore gets a new reminder.
+the deadline, or a venue's last use. A postponed deadline therefore gets a new reminder,
+except a plan item's: nothing clears its ``reminded``.
 """
 
 from collections import defaultdict
@@ -58,6 +59,11 @@ def send_reminders(*, context: Context) -> int:
 
 
 def _unscheduled_tasks(context: Context) -> DueRecords:
+    """Find the plan items that end soon and have no session or course, held or scheduled.
+
+    Those of the items assigned from them to lower organisations count too. Only items without
+    ``reminded`` are considered.
+    """
     records: DueRecords = defaultdict(list)
     for year, month in months_ending_soon(context.today):
         items = _find(TASKS, case_store.unreminded_tasks(year, month), context)
@@ -73,6 +79,8 @@ def _due_projects(context: Context) -> DueRecords:
     """Find projects whose mid-term review or closing date is near."""
     records: DueRecords = defaultdict(list)
     days = context.today.isoformat(), (context.today + MILESTONE_NOTICE).isoformat()
+    # ``check_on`` is the day of the mid-term review, and "midway" the state after it. The reminder
+    # goes to the project's creator (``by``).
     for status, field in (("open", "check_on"), ("open", "ends"), ("midway", "ends")):
         for project in _find(PROJECTS, case_store.with_milestone(status, field, *days), context):
             if (project.get("reminded") or "") < project[field]:
@@ -91,6 +99,10 @@ def _due_calls(context: Context) -> DueRecords:
 
 
 def _idle_places(context: Context) -> DueRecords:
+    """Find the unused venues by their person in charge, with "" as the deadline.
+
+    A venue that was never used counts from the day on which it was recorded.
+    """
     records: DueRecords = defaultdict(list)
     places = _find(PLACES, case_store.MANAGED_PLACES, context)
     last_used = context.store.lines.last_days(place["_id"] for place in places)

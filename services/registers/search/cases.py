@@ -1,4 +1,8 @@
-"""Find cases through their policies: by number, and ordinary records also by title."""
+"""Find cases through their policies: by number, and ordinary records also by title.
+
+A *case* is any record with a workflow, and its type's *policy* decides who may read it. SYSTEM
+bypasses the policy. Searches fetch one hit over the limit, to show whether there are more.
+"""
 
 from collections.abc import Iterator
 from itertools import islice
@@ -34,6 +38,7 @@ NUMBERED = (
     CaseLink(NOMINATIONS, "/desk/nominations"),
 )
 _LINKS = {path: CaseLink(case_type, f"/desk/{path}") for path, case_type in KINDS.items()}
+# The case types that are searched by title, by the name of their group in the results.
 _TITLED = {
     "venues": (_LINKS["places"],),
     "plan_items": (_LINKS["tasks"],),
@@ -96,12 +101,17 @@ def _find_plans(query: Query, user: Identity, context: Context) -> list[Hit]:
             short_title(translate_lines(block["text"])),
         )
         for plan in context.store.plans.search(homes, query.spellings(), query.limit + 1)
+        # The query returns only the first matching block of each plan.
         for span, [block] in [(Span.of(plan), plan["blocks"])]
     ]
 
 
 def _own_only(link: CaseLink, user: Identity, context: Context) -> Filter:
-    """Leave out the copies of a notice that hundreds of organisations below have."""
+    """Leave out the copies of a notice that hundreds of organisations below have.
+
+    Only the notices that the user or their own organisations sent are matched, and the returns
+    (replies to a notice) that those organisations owe.
+    """
     if link.url not in (NOTICES_URL, RETURNS_URL):
         return {}
     ids = own_organisation_ids(user, context)
@@ -133,5 +143,8 @@ def _find_by_number(number: CaseNumber, user: Identity, context: Context) -> Ite
 
 
 def _years_in_office(case: CaseView) -> str:
-    """Distinguish a committee member's records, of which each term has one."""
+    """Distinguish a committee member's records, of which each term has one.
+
+    Only those records have a ``holder_id``. Any other gives "".
+    """
     return f"{case['since'][:4]}–{(case['until'] or '')[:4]}" if "holder_id" in case else ""

@@ -94,6 +94,7 @@ def write_report(
         record = report.context.store.reports.get(
             report.organisation, report.year, report.half, session
         )
+        # This command has been applied already.
         if is_retry(record):
             return record
         if bool(record["sent"]) is not sent:
@@ -153,13 +154,21 @@ def reword_sentence(report: EditableReport, edit: SentenceEdit) -> Document:
 
 
 def _pieces(report: EditableReport, edit: SentenceEdit) -> list[Piece]:
-    """Return the text to store, or [] to keep generating it."""
+    """Return the text to store, or [] to keep generating it.
+
+    ``rounded`` makes the figures approximate, as in 1300多. A *template* is the editable text, with
+    {{label}} for each figure. An *echo* is the current text sent back, as a template or with its
+    numbers filled in. If it comes with a move or a change of ``left``, the stored text stays, so
+    that its live figures do not become plain digits.
+    """
     name = edit.name or ""
     language = edit.language
     labels = report.labels[edit.language]
     text = edit.text.replace("\r\n", "\n")
     stored = report.edited(name, language)
     paragraphs = {row.name: row.pieces for row in report.draft(language).paragraphs()}
+    # A name that lists topics, such as homes-places, is valid even if they are now grouped
+    # otherwise.
     if name and not (name in paragraphs or name in report.record["texts"] or topics_in(name)):
         raise NoSuchSentence
     # Programs send a sentence back as they read it, in order to round, exclude or include it.
@@ -176,7 +185,10 @@ def _pieces(report: EditableReport, edit: SentenceEdit) -> list[Piece]:
 
 
 def _placement(report: EditableReport, name: str, edit: SentenceEdit) -> Document:
-    """Return the record's ``placed`` and ``order`` after a move."""
+    """Return the record's ``placed`` and ``order`` after a move.
+
+    ``placed`` maps moved paragraphs to their sections, and ``order`` lists all paragraph names.
+    """
     sections = {
         section["name"]: [row["name"] for row in section["paragraphs"]]
         for section in report.live_sections(edit.language)
@@ -208,6 +220,9 @@ def edit_section(report: EditableReport, edit: SectionEdit) -> Document:
     """Apply the edit. A new section goes before the shortcomings unless it has a position.
 
     Raises OutOfScope, ReportSent, NoSuchSection, SectionNotEmpty, ReportFull.
+
+    An empty title restores a generated section's title. It deletes an added section, which must
+    have no paragraphs. Positions count from 1.
     """
     name = edit.name or f"own-{command_id()}"
     sections = {section["name"]: section for section in report.live_sections(edit.language)}

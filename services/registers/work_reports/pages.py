@@ -1,4 +1,10 @@
-"""Work report routes (/desk/report): view, edit, submit and download."""
+"""Work report routes (/desk/report): view, edit, submit and download.
+
+The text is generated from statistics. ``report.record`` holds the coordinator's edits and, under
+``sent``, the submitted snapshot. A form's ``sent`` only means that it was posted. ``left`` means
+left out of the report. Forms call a paragraph a *sentence*, and a ``Clause`` is one figure's
+definition and wording. ``report.is_own`` is true for a coordinator of that very organisation.
+"""
 
 import re
 from datetime import date
@@ -174,6 +180,7 @@ def _apply_form(form: Form, report: Report) -> None:
             submit(report)
         case "take_back":
             withdraw_report(report)
+        # Browsers omit unticked boxes, so a missing ``left`` or ``annexes`` must clear the value.
         case "section":
             data = form.load(ReportSectionInput()) | {"left": "left" in form.submitted}
             edit_section(report, SectionEdit(language(), **data))
@@ -319,7 +326,11 @@ def _figure_label(value: float | None, clause: Clause | None) -> str:
 def _figure_view(
     figure: JsonDict, clause: Clause | None, before: Number | None, report: Report
 ) -> JsonDict:
-    """Add a figure's link, labels, last year's value and any change since the submission."""
+    """Add a figure's link, labels, last year's value and any change since the submission.
+
+    ``value`` is the number in the text, and ``lines`` the API URL of the rows behind it. Only a
+    submitted report's figures have ``now``, their current value.
+    """
     has_changed = figure.get("now", figure["value"]) != figure["value"]
     last_year = before.value if before else None
     return {
@@ -387,6 +398,7 @@ def _sentence_view(
         "questions": questions_for(
             (clauses[name].figure for name in figures if name in clauses), unclear, report.scope
         ),
+        # The paragraph was typed for a plan item or project that has since left the report.
         "is_orphan": report.is_orphan(sentence["name"]),
         "unknown": [match[0] for match in placeholders if match[2] not in labels],
     }
@@ -397,6 +409,7 @@ def _merged_drafts(report: Report, context: Context) -> list[tuple[str, str]]:
     copies = context.store.copies
     year = report.year
     half = report.half
+    # The first id is the organisation's own.
     ids = copies.with_predecessors([report.organisation["_id"]])[1:] if report.is_own else []
     return [
         (row["name"], report_url(key, year, half))

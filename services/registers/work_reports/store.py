@@ -19,6 +19,11 @@ commands  recent command ids, for idempotency
 activity's id first, and then the ids that it is linked to, such as a plan item's. An activity that
 also counts as a course has an extra course row of kind LOGGED. The parameters ``held``, ``match``,
 ``sessions`` and ``attendances`` are MongoDB filters for the report's rows.
+
+A row's ``what`` is its type, and SCHEDULED matches the types "session" and "course". ``kind`` is
+otherwise the activity's category, and ``people`` the number reached. DUTIES is a reserved id in the
+``ids`` of every shift of a standing duty (值班). The hinted indexes other than "largest" belong to
+figures/store.
 """
 
 from collections.abc import Collection, Iterable
@@ -103,7 +108,11 @@ class Reports:
 
 
 class ActivityTotals(TypedDict):
-    """An activity's session and course rows in a period, summed."""
+    """An activity's session and course rows in a period, summed.
+
+    ``first`` and ``last`` are days, and ``guests`` the people reached. Course rows add only their
+    days, so a course has 0 sessions. ``ids``, ``kind`` and ``path`` come from the first row read.
+    """
 
     _id: str
     ids: list[str]

@@ -97,6 +97,8 @@ def find_obstacle(person: Volunteer, today: date, *, is_protected: bool) -> Refu
         return StandingUnfit()
     if person["password_hash"]:
         return HasAccount()
+    # An *unclaimed* profile was entered by staff and has no password. Only a child whom a guardian
+    # brought has a ``stated_age``, and ``adult`` is a statement that the person is of age.
     is_plain = is_unclaimed(person) and is_ordinary_adult(person, today)
     if is_protected or not is_plain or person.get("stated_age") or may_have_been_used(person):
         return CodeInPersonNeeded()
@@ -134,6 +136,9 @@ def _has_authority(inviter: Volunteer, person: Volunteer, invitation: AccountInv
     """Return whether the inviter still has her account, and her role over the person.
 
     Organisations are compared by id, because the paths in grants follow a move only later.
+
+    The role must be a coordinator's or administrator's, and date from before the invitation. Losing
+    and regaining it therefore does not revive the link.
     """
     return inviter.get("generation", 0) <= invitation["inviter_generation"] and any(
         grant["role"] != "organiser"
@@ -144,7 +149,11 @@ def _has_authority(inviter: Volunteer, person: Volunteer, invitation: AccountInv
 
 
 def can_withdraw(person: Volunteer) -> bool:
-    """Return whether the invitation is unused, or nobody has confirmed the account it opened."""
+    """Return whether the invitation is unused, or nobody has confirmed the account it opened.
+
+    A used invitation also stays if the profile was merged away, or if its history shows that it may
+    have had another password.
+    """
     invitation = person.get("invitation")
     if not invitation or invitation["withdrawn_at"]:
         return False

@@ -46,6 +46,7 @@ _CERTAIN_LETTERS = 6
 _CERTAIN_DIGITS = 8
 _MIN_PART = 4
 
+# *Free* attempts and codes cause no delay. After them, it doubles each time; see ``delay_after``.
 FREE_ATTEMPTS = 5
 FREE_ATTEMPTS_PER_IP = 300
 FREE_ATTEMPTS_PER_ACCOUNT = 50
@@ -65,6 +66,7 @@ CODES_PER_IP_A_DAY = 300
 RESEND_SECONDS = 60
 
 DORMANT_DAYS = 90  # carriers reissue a number no sooner than this after it was given up
+# To open a dormant account by SMS, the caller also types the end of its ID number.
 ID_ENDING_LENGTH = 6
 ID_GUESSES_A_DAY = 5
 
@@ -229,6 +231,10 @@ def _compact(text: str) -> str:
 
 
 def _remove_parts(parts: Iterable[str], text: str) -> str:
+    """Remove the parts, longest first.
+
+    Each leaves a space until the end, so that its neighbours cannot join into another part.
+    """
     for part in sorted(parts, key=lambda part: (-len(part), part)):
         text = text.replace(part, " ")
     return text.replace(" ", "")

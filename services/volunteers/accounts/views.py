@@ -3,6 +3,9 @@
 After a step such as a password reset, a coordinator *confirms* in person that the account is in its
 owner's hands. That may need the *check number*, six digits that only a session with the present
 password can see. See people/domain/evidence.py.
+
+A session stores a ``method`` only if it began without the password. An *office* is a coordinator's
+or administrator's role in an organisation.
 """
 
 from datetime import datetime
@@ -111,10 +114,14 @@ def _list_confirming_staff(person: Volunteer, store: Store) -> list[Volunteer]:
     ]
     county = store.organisations.find_county(path)
     has_powers = bool(store.powers.by_holder([person["_id"]]).get(person["_id"]))
+    # Someone who never had a role and has no access to others' data (*powers*) need not travel to
+    # the city.
     if county and roles.is_confirmed_within_county(person, has_powers=has_powers):
         county_staff = [row for row in staff if _has_office_in(row, county)]
         staff = county_staff or staff
     uninvolved = [row for row in staff if row["_id"] not in participants]
+    # The used account of a present or former coordinator or administrator needs someone uninvolved,
+    # even if that leaves nobody.
     if uninvolved or roles.needs_second_person(person):
         return uninvolved
     return staff

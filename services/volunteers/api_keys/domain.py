@@ -12,6 +12,7 @@ MAX_ACTIVE = 50
 RENEWAL = timedelta(days=14)
 """How long before its last day a key is due to be replaced by one of the same name."""
 Status = Literal["active", "expired", "revoked"]
+# Why a key was revoked: by an administrator, by ``find_void_cause``, or after restoring a backup.
 Cause = Literal["administrator", "creator", "organisation", "restore"]
 
 
@@ -75,6 +76,8 @@ def find_void_cause(key: ApiKey, creator: Volunteer, organisation: Organisation)
     if organisation["status"] != "active":
         return "organisation"
     since = key["created_at"]
+    # "taken" means revoked. After such a loss, only a role from before the key counts, so that
+    # granting the role again does not save the key.
     has_lost_a_role = any(
         step["step"] == "taken" and step["role"] == "administrator" and step["at"] > since
         for step in roles.history(creator)
@@ -86,6 +89,7 @@ def find_void_cause(key: ApiKey, creator: Volunteer, organisation: Organisation)
         and (grant["at"] <= since or not has_lost_a_role)
         for grant in creator["grants"]
     )
+    # ``standings`` is the history of status changes: suspended, left and returned.
     is_active = creator["status"] == "active" and all(
         step["at"] <= since for step in creator["standings"]
     )

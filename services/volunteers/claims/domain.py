@@ -10,6 +10,10 @@ and number. That files a claim with the evidence "phone". An SMS code or a coord
 
 A *pair* is a claim that a shift's staff can *check*, by asking the volunteer in person. A *walk-in*
 is someone whom an organiser entered on site.
+
+A record's ``not_duplicates`` lists the profiles that were found to be other people. Its
+``standings`` are its status changes, and its ``merge_chain`` begins with the profile that it was
+directly merged into.
 """
 
 from collections.abc import Sequence
@@ -30,12 +34,14 @@ STATUSES: Final = ("pending", "accepted", "declined", "closed", "undone")
 
 MAX_CANDIDATES = 10
 PENDING_DAYS = 90
+# How many final digits of the account's volunteer number are typed in a check.
 NUMBER_TAIL = 4
 
 _ENTERED_FIELDS: Final = (
     *("name", "sex", "birth_date", "organisation_id", "phone", "email", "wants_email"),
     *("language", "residence_code", "guardian", "consents", "password_hash"),
 )
+# The fields in which the claimant's values always replace the record's, even if they are empty.
 _OWN_FIELDS: Final = ("phone", "email", "wants_email", "language", "password_hash")
 
 
@@ -146,6 +152,8 @@ def has_conflict(record: Volunteer, claimant: Volunteer) -> bool:
     if (stated := record.get("stated_age")) and not record["birth_date"]:
         age = age_range(claimant["birth_date"], date.fromisoformat(stated["on"]))
         return abs(age.youngest - stated["years"]) > 1
+    # An incomplete profile that came from no list is a walk-in's. A record's birth date may be
+    # "1970-05", "1970" or "", so it is compared as a prefix.
     is_estimated = record.get("by_name_only") and not record.get("from_list")
     return not (is_estimated or claimant["birth_date"].startswith(record["birth_date"]))
 
@@ -159,6 +167,7 @@ def find_evidence(record: Volunteer, account: Volunteer) -> Evidence | None:
     # An ancestor's path sorts first, so this tests whether one organisation contains the other.
     upper, lower = sorted((record["organisation_path"], account["organisation_path"]))
     is_plausible = lower.startswith(upper) and not has_conflict(record, account)
+    # A shared name and organisation are not enough if the record has an ID document of its own.
     return "organisation" if is_plausible and not has_document(record) else None
 
 
@@ -224,5 +233,6 @@ def takeover_changes(record: Volunteer, entered: VolunteerChanges) -> VolunteerC
     changes: dict[str, object] = {name: entered[name] for name in _OWN_FIELDS}
     changes |= {name: entered.get(name) for name in optional if not record.get(name)}
     changes["consents"] = [*record["consents"], *entered["consents"]]
+    # This records who typed each contact, and None means the owner.
     changes["reached_by"] = {"sms": None, "email": None}
     return cast(VolunteerChanges, changes | {"sign_in_code": None})

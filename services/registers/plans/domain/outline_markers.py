@@ -4,6 +4,9 @@ Such a number is a *marker*, and its *style* is the way of numbering, named afte
 group: "han" for 一、 and "point" for 一是. A candidate inside a line, or a loose one such as "3 ",
 is *doubtful*, and counts only within a sequence. So 一是 in the middle of a line is a marker only
 if a 二是 follows.
+
+The patterns run on text with half-width digits and punctuation (``fold``), so "(" also matches （.
+The first alternative that matches wins. A *schedule* line only names a time, such as 3、4月份.
 """
 
 import re
@@ -29,6 +32,7 @@ _ANYWHERE = (
     r"\( ?(?P<bracketed_digit>[0-9]{1,2}) ?\)[、.]?",
     rf"(?P<point>{_HAN})[是要]",
     rf"(?P<han>{_HAN}) ?[、.]",
+    # A dot before a digit is a decimal point, unless a year or month follows: 1.2031年, 2.3月.
     r"(?P<digit>[0-9]{1,3}) ?(?:、|\.(?![0-9])|\.(?=[0-9]{4}|[0-9]{1,2}(?:[-~至][0-9]{1,2})?月))",
     r"(?P<circled>[①-⑳])[、.]?",
     r"(?P<enclosed_han>[㈠-㈩])",
@@ -38,6 +42,7 @@ _ANYWHERE = (
     r"(?P<half_bracketed>[0-9]{1,2})\)[、.]?",
 )
 _AT_START = (
+    # 1.2 numbers a subsection, but 1.2万 is an amount and 1.2月 names a month.
     r"(?P<decimal>[0-9]{1,2}(?:\.[0-9]{1,2}){1,3})(?![0-9]|[-~至][0-9]| ?[月万亿%元倍个])[.、]?",
     *_ANYWHERE,
     r"(?P<roman>[IVX]{1,4})[.、](?![A-Z]\.)",
@@ -57,8 +62,11 @@ _SAME_STYLE = {
 }
 _ALSO_IN_SENTENCES = ("article", "half_bracketed")  # 依照第三条, (见附件1)
 _NEXT_MONTH = re.compile(rf"([0-9]{{1,2}}|{_HAN})(?:、[0-9一-十]{{1,2}})?两?个?(?:月|季度)")
+# A character that makes the next numeral part of a word: 周一、 or 统一、 or 附件1、.
 _PART_OF_WORD = re.compile(r"[周期第初高统唯之件表图见级A-Za-z0-9.、/+~-]")
 _CONTENTS_LINE = re.compile(r"(?:[.·…]{3}|……|\t) ?[0-9]{1,3}$")
+# The styles of top-level headings. Order matters: outline_levels.py lets only the first two contain
+# the others.
 OUTERMOST = ("chapter", "section", "han", "roman")
 SECTION_STYLES = (*OUTERMOST, "bracketed_han")
 
@@ -110,6 +118,7 @@ def find_markers(lines: Sequence[str]) -> list[list[Marker]]:
     for marker in reversed(candidates):
         successor = nearest.get((marker.style, marker.number + 1))
         rival = nearest.get((marker.style, marker.number))
+        # Markers compare by line and position, so ``<`` means earlier in the text.
         is_taken = successor and rival and rival.follows_break and rival < successor
         following.append(None if is_taken else successor)
         nearest[marker.style, marker.number] = marker
@@ -124,6 +133,11 @@ def find_markers(lines: Sequence[str]) -> list[list[Marker]]:
 
 
 def _number_of(name: str, numeral: str) -> int:
+    """Return a marker's number, or 0 if it is unreadable.
+
+    The number of 2.3 is 3. Bullets and Roman numerals are never doubtful, so they need no sequence
+    and all count as 1.
+    """
     if name == "letter":
         return ord(numeral.lower()) - ord("a") + 1
     if name in ("bullet", "roman"):
@@ -159,6 +173,7 @@ def _are_months(marker: Marker, previous: Marker | None, lines: Sequence[str]) -
     """Return whether 3、4月份 is a schedule line, and not the third of a numbered list."""
     if marker.start or not marker.is_doubtful or lines[marker.line][marker.end - 1] not in "、.．":
         return False
+    # After the entry 2、3月, the line 3、4月 is entry 3 of a list whose entries begin with a month.
     if previous and previous.number == marker.number - 1:
         periods = find_periods(lines[previous.line][previous.end :][:20])
         if periods and not periods[0].start:
@@ -173,6 +188,8 @@ def _is_numbering(marker: Marker, previous: Marker | None, successor: Marker | N
     step = marker.number - previous.number if previous else 0
     if not marker.start:
         return step == 1 or successor is not None
+    # The rest concerns candidates inside a line. A 1 needs a 2 after it, and any other number needs
+    # its predecessor. Within one line, a number may be skipped after punctuation: 一是…；三是….
     if marker.number == 1:
         return successor is not None and (successor.line == marker.line or successor.follows_break)
     if previous and previous.line == marker.line:

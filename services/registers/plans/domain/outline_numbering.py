@@ -74,12 +74,16 @@ class Numbering:
         self._styles = styles
         self._lists = {entry.get("numId"): entry for entry in numbering.findall("num")}
         definitions = numbering.findall("abstractNum")
+        # A definition with ``numStyleLink`` only points to the one with the same ``styleLink``.
         linked = {value_of(entry, "styleLink"): entry for entry in definitions}
         self._definitions = {
             entry.get("abstractNumId"): linked.get(value_of(entry, "numStyleLink") or "", entry)
             for entry in definitions
         }
+        # The latest number at each depth, by definition. Lists that share a definition count on
+        # from one another.
         self._counters: dict[Element, dict[int, int]] = {}
+        # The (list, depth) pairs seen so far. A ``startOverride`` applies only on first use.
         self._started: set[tuple[Element, int]] = set()
 
     def next_marker(self, paragraph: Element) -> str:
@@ -101,6 +105,7 @@ class Numbering:
         if restart and (entry, depth) not in self._started:
             counters[depth] = int(restart)
         self._started.add((entry, depth))
+        # Deeper levels start again under each new number, unless their ``lvlRestart`` is 0.
         for deeper in [at for at in counters if at > depth]:
             if value_of(levels.get(deeper), "lvlRestart") != "0":
                 del counters[deeper]

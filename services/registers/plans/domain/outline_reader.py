@@ -3,6 +3,11 @@
 The steps are: restore the paragraphs, divide them into blocks, and propose years, items and
 targets. For example, 1.举办培训班10期。 gives one item with a target of 10 期. outline.py defines
 the result.
+
+A *block* is a heading, a table, a paragraph or a piece of one. It is *run-in* if it continues the
+paragraph of the block before it. Its ``marker`` is its number, such as 一、, and its ``level`` is 1
+for the outermost sections and 0 for unnumbered text. A *schedule* line only names a time, and dates
+the work below it. ``Source(block index, offset, words)`` says where a proposal was read.
 """
 
 import re
@@ -80,7 +85,12 @@ def read_blocks(blocks: Sequence[Block]) -> Outline:
 
 
 def _propose(blocks: Sequence[Block], years: Years | None) -> Iterator[Row]:
-    """Yield the items with their targets, and the targets that belong to no item, in order."""
+    """Yield the items with their targets, and the targets that belong to no item, in order.
+
+    Each result is (item or None, targets). Sections that review the past are skipped, as are
+    remarks about the document, such as its list of copies. A single paragraph that looks back is
+    still read, but gives an item only if it goes on to set a target.
+    """
     items = {item.source.block: item for item in find_items(blocks)}
     reviews = find_reviews(blocks, years.first if years else None)
     past = _find_past_paragraphs(blocks)
@@ -127,6 +137,9 @@ def _without_doubtful_months(
     A month inside a block may be the next schedule line: 召开执委会3月. It ends the schedule above
     it, and need not date the words before it.
     """
+    # Both hold block indexes. ``inside`` has the blocks with a month in mid-paragraph that has no
+    # label such as 完成时限. ``joined`` has those where it also ends the block or is attached to
+    # the word before it.
     inside = []
     joined = set()
     for at, block in enumerate(blocks):

@@ -46,7 +46,11 @@ Row = tuple[ItemProposal | None, list[TargetProposal]]
 
 
 def read_table(rows: Rows, block: int, section: int | None) -> Iterator[Row]:
-    """Yield each item with its targets. A table that lists no work yields only targets."""
+    """Yield each item with its targets. A table that lists no work yields only targets.
+
+    ``rows`` is a full grid, in which a merged cell has its text at its top left only. ``block`` and
+    ``section`` are the indexes of the table and of its outermost heading among the plan's blocks.
+    """
     first_row, headings = _read_header(rows)
     time_column, work_column = _find_columns(rows[first_row:], headings)
     time_cells: list[Source] = []  # the cell that dates the current row, if there is one
@@ -108,7 +112,12 @@ def _is_header(texts: Sequence[str]) -> bool:
 
 
 def _find_columns(rows: Rows, headings: Sequence[str]) -> tuple[int, int | None]:
-    """Return the columns of the time (or -1) and the work, by their headings or their contents."""
+    """Return the columns of the time (or -1) and the work, by their headings or their contents.
+
+    Without a heading, the time column is the one with the most cells that only name a time. Among
+    equally preferred work headings, the column with the most filled cells wins. If no heading names
+    the work, it is the column with the most text, but only in a table that has a time column.
+    """
     columns = range(len(headings))
     schedules = [sum(is_schedule(row[column].text) for row in rows) for column in columns]
     time = next((column for column in columns if _TIME.search(headings[column])), -1)
@@ -125,6 +134,7 @@ def _find_columns(rows: Rows, headings: Sequence[str]) -> tuple[int, int | None]
 
 def _split_cell(cell: Source) -> Iterator[Source]:
     """Yield the numbered parts of a cell, or the whole cell."""
+    # Read the cell as one line, so that the positions of its numbers are offsets in the cell.
     markers = find_markers([cell.words.replace("\n", "。")])[0]
     if len(markers) < 2 or markers[0].start:
         yield cell

@@ -17,6 +17,9 @@ before and after it decide whether it is a target:
 
 Most patterns run on the result of ``mask_quotes``, which hides quoted names and has ASCII commas,
 colons and brackets. It keeps the text's length, so a position in it is valid in the original.
+
+Each hidden character becomes MASK. ``Source(block index, offset, words)`` is a piece of the plan's
+text. The targets are only proposals, which a coordinator confirms or discards.
 """
 
 import re
@@ -73,6 +76,7 @@ _QUALIFIER = re.compile(
     + "|".join(f"(?<![a-z])(?P<{bound}>{words})(?![a-z])" for bound, words in _BOUNDS.items()),
     re.IGNORECASE,
 )
+# The qualifiers that make an amount apply to each year of the plan.
 _YEARLY = re.compile("每年|年均| year|annually", re.IGNORECASE)
 _ACTION = (
     "举办|举行|开展|组织(?!$)|召开|开办|开设|建立|建成|建设(?!$)|创建|打造|组建|成立|完成|实现"
@@ -119,6 +123,7 @@ _PAST = re.compile(
 # The opening of a review: 五年来 or 回顾, but not 今年.
 _REVIEW = re.compile(" ?(?:[一二三四五十近几]{1,2}年来|过去|去年|回顾)")
 _FUTURE = re.compile("今年|明年|今后|未来|将|力争|争取|计划|确保|再|到20[0-9]{2}年|will")
+# Verbs that turn past results into new work: 巩固去年成果.
 _BUILDS_ON = re.compile("巩固|深化|拓展|用好")
 # A figure of speech that repeats "one": 成熟一个、发展一个, but not 建立一个.
 _IDIOM = re.compile("[一-鿿]{2}一([个批家户名项件次场])(?:[、,]?[一-鿿]{2}一\\1)+")
@@ -202,6 +207,10 @@ def _blank_baselines(words: str) -> str:
 
 
 def _is_shared(qualifier: re.Match[str]) -> bool:
+    """Return whether a qualifier also applies to the later clauses of its sentence.
+
+    A deadline does, and so does 每年 as a clause of its own: 每年，举办培训2期，慰问10户.
+    """
     stands_alone = qualifier[0] == qualifier.string.strip() and _YEARLY.search(qualifier[0])
     return bool(qualifier["year"] or qualifier["deadline"] or stands_alone)
 
@@ -209,6 +218,12 @@ def _is_shared(qualifier: re.Match[str]) -> bool:
 def _read_clause(
     masked: str, source: Source, shared: list[re.Match[str]], previous: str
 ) -> Iterator[TargetProposal]:
+    """Yield the targets of one clause.
+
+    ``shared`` holds the matches of _QUALIFIER that carry over from earlier clauses. A quantity
+    without a subject takes that of the quantity before it, or else ``previous``: in
+    举办培训班，不少于10期 it is 培训班.
+    """
     is_english = masked.replace(MASK, "").replace("’", "").isascii()
     matches = list((_ENGLISH if is_english else _CHINESE).finditer(masked))
     subject = _trim(previous)
@@ -227,6 +242,7 @@ def _read_clause(
             subject = _english_subject(match, before, after)
         else:
             before_number = before.rstrip()
+            # In 全县12个乡镇、200个村, the second number describes the area too.
             is_listed = is_area and before_number.endswith("、")
             is_area = match["unit"] != "%" and bool(is_listed or _IN_AREA.search(before_number))
             amounts = None if is_area else _read_chinese(match, before_number, after.lstrip())
@@ -254,6 +270,11 @@ def _unit(match: re.Match[str]) -> str:
 def _qualify(
     target: TargetProposal, match: re.Match[str], qualifiers: list[re.Match[str]]
 ) -> TargetProposal:
+    """Add the bound and deadline that the qualifiers state.
+
+    Of conflicting bounds, the first in _BOUNDS wins. Of several years the last wins, so a clause's
+    own year overrides an earlier clause's.
+    """
     bounds = [bound for bound in _BOUNDS for qualifier in qualifiers if qualifier[bound]]
     if match.re is _CHINESE and (match["over"] or match["more"]):
         bounds.append("at_least")
@@ -360,7 +381,12 @@ def _is_count(amount: Decimal, unit: str, before: str, after: str) -> bool:
 
 
 def _subject(match: re.Match[str], before: str, after: str, *, is_last: bool) -> str:
-    """Return the thing counted, after the number (两期培训班) or before it (妇女100人)."""
+    """Return the thing counted, after the number (两期培训班) or before it (妇女100人).
+
+    The words after the number win, unless they lead straight into the next quantity, as 培训妇女
+    does in 举办讲座2场培训妇女100人. A percentage keeps a rate that is named before it, such as
+    覆盖率.
+    """
     end = _SUBJECT_END.search(mask_quotes(after))
     following = after[: end.start() if end else len(after)].removeprefix("的").strip()
     leading = _trim(before)

@@ -17,6 +17,7 @@ _YEAR_WITHOUT_ZERO = re.compile(
     r"(?<![一二三四五六七八九十])二 ?([一二三四][一二三四五六七八九])(?=年)"
 )
 _HAN_DIGITS = str.maketrans(_ZEROS + "一二三四五六七八九", "0" * len(_ZEROS) + "123456789")
+# A private-use character that replaces each character of a quoted name, and its quotation marks.
 MASK = "\ue000"
 
 

@@ -1,4 +1,8 @@
-"""Find the words of a paragraph that name its work."""
+"""Find the words of a paragraph that name its work.
+
+``masked`` is the text with quoted names hidden and with ASCII commas, colons and brackets, which is
+what the patterns expect. A position in it is valid in the original.
+"""
 
 import re
 
@@ -14,6 +18,7 @@ _LEAD_IN = re.compile(
     r"|(?:首先|其次|再次|最后|同时|此外|另外|因此|20[0-9]{2}年),|另?一方面,?"
     r"|(?:我们|.{0,4}妇联)还?(?:将要?|要(?!求)|打算)"
 )
+# Exceptions to _LEAD_IN. A clause that ends like 在广泛开展调研基础上 still only leads in.
 _TASK_AFTER_LEAD = re.compile(  # 在社区新建妇女之家 is the work itself
     "(?:在|结合|围绕|依托|利用|针对).+(?:开展|举办|召开|新建|建立|成立|设立|组建|创建|发放)"
     "[^,的]{2,}(?<![中上下时后]),"
@@ -85,6 +90,7 @@ def _find_title_end(masked: str, start: int, preferred_length: int) -> int:
     for separators, length in attempts:
         if end - start <= length:
             continue
+        # A cut must leave a title of at least six characters.
         cuts = [at for at in range(start + 6, start + length) if masked[at] in separators]
         if cuts:
             # Beyond the preferred length, stop at the first clause. Otherwise keep all that fits.

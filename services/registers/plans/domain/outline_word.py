@@ -32,6 +32,7 @@ _CHANGES = (
     "文档含有修订，已按接受全部修订后的文字读入。",
     "Tracked changes were read as if all were accepted.",
 )
+# The (Chinese, English) note for the user, by the tag whose presence in the body causes it.
 _NOTES = {
     **dict.fromkeys(("blip", "imagedata"), _PICTURES),
     **dict.fromkeys(("chart", "relIds", "OLEObject", "altChunk", "subDoc"), _OBJECTS),
@@ -46,7 +47,11 @@ _NOTES = {
 
 
 class _Tree(XmlReader):
-    """A builder of element trees without namespaces, with one size limit for all parts."""
+    """A builder of element trees without namespaces, with one size limit for all parts.
+
+    ``XmlReader.read`` calls ``start`` and ``end`` for each tag, and collects the characters between
+    them in ``texts``. ``field`` is the form field that an error names.
+    """
 
     def __init__(self, field: str) -> None:
         super().__init__()
@@ -88,6 +93,7 @@ class WordDocument:
         self._body = self._part(main)
         self._styles = Styles(self._part("styles.xml"))
         self._numbering = Numbering(self._part("numbering.xml"), self._styles)
+        # Each note's printed number, by ("footnote" or "endnote", id), in order of first mention.
         self._references: dict[tuple[str, str | None], int] = {}
         self._cells = 0
         self.tags = {element.tag for element in self._body.iter()}
@@ -100,6 +106,7 @@ class WordDocument:
             for kind in ("footnote", "endnote")
             for note in self._part(f"{kind}s.xml")
         }
+        # Iterate over a copy, because reading a note may add references.
         for key, number in list(self._references.items()):
             if key in texts:
                 paragraphs.append(Paragraph(f"[{number}] {self._read_plain(texts[key])}"))
@@ -165,6 +172,12 @@ class WordDocument:
         return "\n".join(filter(None, lines))
 
     def _read_rows(self, rows: list[Element]) -> Rows:
+        """Return a full grid, in which a merged cell has its text and size at its top left.
+
+        The places that it covers hold empty cells. ``gridBefore`` counts a row's skipped columns,
+        ``gridSpan`` is a cell's width, and ``vMerge`` continues the cell above unless it says
+        "restart". A continuation that has text stays a cell of its own, so that no text is lost.
+        """
         grid: list[list[Cell]] = []
         tops: dict[int, int] = {}  # the row in which each column's vertical merge began
         for at, row in enumerate(rows):

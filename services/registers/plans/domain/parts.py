@@ -3,6 +3,10 @@
 A file titled 2030年工作总结 may go on to a heading 2031年工作计划. It then has two parts, a review
 and a plan, so that last year's results need not be read as targets. A block's *marker* is its
 number, such as 一、, and ``at`` is always the index of a block.
+
+A *block* is a heading, paragraph or table (which has ``rows``). Its ``level`` is 1 for the
+outermost sections and 0 for unnumbered text. A *run-in* block continues the paragraph before it. A
+"schedule" block only names a time, so 工作总结 below 12月 is planned work and begins no review.
 """
 
 import re
@@ -57,7 +61,11 @@ class Part(TypedDict):
 
 
 def find_parts(blocks: Sequence[Block]) -> list[Part]:
-    """Return the parts, which cover all blocks, or nothing if the text is a single plan."""
+    """Return the parts, which cover all blocks, or nothing if the text is a single plan.
+
+    The result is also empty if no part is a plan, or if there are more than _MAX_PARTS. Each part's
+    ``last`` is 0 until all the starts are known.
+    """
     title = next((block.text for block in blocks[:4] if block.kind == "title"), blocks[0].text)
     parts = [Part(kind=_opening_kind(title), title=_label(title), first=0, last=0)]
     review_level = 0  # of the numbered heading that began the current review
@@ -246,6 +254,8 @@ def _is_opening(blocks: Sequence[Block], part: Part, end: int) -> bool:
     own = blocks[part["first"] : end]
     if any(block.marker or block.rows or block.kind == "schedule" for block in own):
         return False
+    # One full sentence is content in a later part or a dated review. Only the file's general title
+    # may have a short introduction and still be absorbed by the next part.
     if part["first"] or _is_review(_plain(part["title"])):
         return not any("。" in block.text for block in own)
     return sum(len(block.text) for block in own) <= _MAX_OPENING

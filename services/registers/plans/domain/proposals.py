@@ -3,6 +3,9 @@
 The *outline* is what the reader found in a plan's text, and the *draft* is what the user reviews. A
 *measure* is what a target is tracked in: 举办讲座30场 becomes 30 in "sessions". An empty measure
 leaves the choice to the user.
+
+A *position* is an offset in the plan's text without its white space, which ``compact`` removes. A
+``Span`` is the plan's year or years. Keys are indexes in the outline, as strings.
 """
 
 import re
@@ -59,6 +62,7 @@ def proposals(
     taken = set()
     clauses = Counter(target.source for target in outline.targets)
     for index, target in enumerate(outline.targets[:MAX_PROPOSALS]):
+        # The target is dropped if this key is not in ``items``: "None", or an item over the limit.
         item_key = str(target.item)
         if target.item is None and len(items) < MAX_PROPOSALS:
             item_key = str(len(outline.items) + index)
@@ -67,6 +71,8 @@ def proposals(
         if item_key in items:
             at, start, words, _ = target.source
             sentence = outline.blocks[at].text[max(start - 80, 0) : start].rpartition("。")[2]
+            # If a clause has several targets, each is matched by its subject alone, so that it does
+            # not take a neighbour's measure.
             is_named = clauses[target.source] == 1 and target.subject in words
             own_words = words if is_named else target.subject
             measure = match_measure(target, Wording(own_words, sentence + words), indicators)
@@ -116,7 +122,11 @@ def _is_trackable(target: TargetProposal, span: Span | None) -> bool:
 def _proposed_target(
     target: TargetProposal, position: int, item_key: str, span: Span | None, measure: Measure | None
 ) -> ProposedTarget:
-    """Build a proposal that names an existing measure, a kind of new indicator, or neither."""
+    """Build a proposal that names an existing measure, a kind of new indicator, or neither.
+
+    The kind is "amount" for something that adds up over time, "stock" for a level such as a
+    percentage, and "" if no new indicator is offered.
+    """
     amount = target.amount
     unit = target.unit
     kind = "" if measure else new_kind(target)

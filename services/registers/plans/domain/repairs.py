@@ -3,6 +3,10 @@
 A *draft* holds an imported plan's text as blocks, and the items and targets *proposed* from it. A
 *repair* is one correction by the user, such as {"action": "join_items", "item": "4", "to_item":
 "3"}. Positions are offsets in the text without its white space (see draft_text.py).
+
+The *chosen range* is the blocks from the draft's ``first`` to its ``last``, inclusive. Only
+proposals inside it are reviewed. A *part* is a ready-made range, such as the plan that follows last
+year's review in the same file.
 """
 
 import re
@@ -50,6 +54,8 @@ ARGUMENTS = {
 MAX_UNDO_STEPS = 50
 _MAX_TITLE = 100
 _MAX_HEADING_WIDTH = 90
+# The keys of the draft and of each block that undo restores, besides the proposals. ``read`` lists
+# the blocks whose proposals have already been read.
 _SETTINGS = ("first", "last", "is_part_chosen", "year", "end_year", "is_year_stated", "read")
 _LOOK = ("kind", "level", "is_run_in")
 _NUMBER = re.compile("[0-9]+(?:[,.][0-9]+)*[千万亿]*|[零一二两三四五六七八九十百千万]+")
@@ -68,7 +74,12 @@ class NothingToUndo(Conflict):
 
 
 class Repair(TypedDict, total=False):
-    """One of ARGUMENTS, with its arguments. ``revision`` is that of the draft that the user saw."""
+    """One of ARGUMENTS, with its arguments. ``revision`` is that of the draft that the user saw.
+
+    ``words`` is text selected in the block, and ``occurrence`` says which match is meant if it
+    appears several times. ``item``, ``to_item`` and ``target`` are keys of proposals, and ``part``
+    is an index in the draft's ``parts``.
+    """
 
     action: str
     revision: int
@@ -113,8 +124,11 @@ def apply_repair(draft: Draft, repair: Repair, measures: Sequence[Measure]) -> O
             )
         after = _state(draft)
         earlier = {name: _differences(before[name], after[name]) for name in before}
+        # The review page fills ``entries`` afterwards, with the form values that the repair
+        # changed.
         step = UndoStep(block_id=outcome.block_id, earlier=earlier, entries=[])
         draft["undo"] = [*draft["undo"], step][-MAX_UNDO_STEPS:]
+    # The offer to restyle similar blocks lasts only until the next repair.
     if repair["action"] != "restyle":
         draft["similar"] = {}
     draft["revision"] += 1
@@ -152,7 +166,12 @@ def _undo(draft: Draft) -> Outcome:
 
 
 class DraftEditor(DraftItems):
-    """The repairs of one draft. Each of ARGUMENTS, except "undo", is a method."""
+    """The repairs of one draft. Each of ARGUMENTS, except "undo", is a method.
+
+    ``_items``, ``_targets`` and ``_blocks`` are the draft's own collections, changed in place.
+    ``_text.starts[i]`` is the position at which block i begins, and ``_text.index_at`` finds the
+    block at a position.
+    """
 
     def add_item(self, repair: Repair) -> Outcome:
         """Make words an item, with the targets in them and after them in their paragraph."""
@@ -187,6 +206,8 @@ class DraftEditor(DraftItems):
         key = self._new_item(start, words)
         new = self._items[key]
         head = self._text.words(old["position"], start)
+        # ``joined`` lists the items that ``join_items`` absorbed. Each goes to the half that holds
+        # its text.
         if parts := old.get("joined"):
             old["joined"] = [part for part in parts if part["position"] < start]
             new["joined"] = [part for part in parts if part["position"] >= start]
@@ -241,6 +262,7 @@ class DraftEditor(DraftItems):
             self._span,
             self._measures,
         )
+        # Selecting an existing target again returns that target instead of adding a second.
         known = {
             self._targets[key]["amount"]: key for key in self._targets_in(place.start, place.stop)
         }
@@ -357,6 +379,7 @@ class DraftEditor(DraftItems):
         return min([*later, self._text.starts[self._draft["last"] + 1]])
 
     def _targets_in(self, start: int, end: int) -> list[str]:
+        """Return the keys of the targets whose quantity overlaps these positions."""
         return [
             key
             for key, target in self._targets.items()
@@ -371,6 +394,7 @@ class DraftEditor(DraftItems):
         return key
 
     def _give(self, item_key: str, target_keys: Sequence[str]) -> Outcome:
+        """Move the targets to the item, and return that as the repair's outcome."""
         for key in target_keys:
             self._targets[key]["item"] = item_key
         return Outcome(self._items[item_key]["block"], item_key, tuple(target_keys))

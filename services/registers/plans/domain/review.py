@@ -4,6 +4,9 @@ Importing a text creates a ``Draft``. From 举办讲座30场 it *proposes* an it
 sessions. The user may correct the reading with *repairs*, such as splitting an item, and then
 confirms proposals in ``Decisions``. A file can have several *parts*, such as last year's review and
 the plan; only the *chosen* range of blocks is reviewed.
+
+A *block* is a heading, paragraph or table. A *position* is an offset in the whole text without its
+white space. Proposals are keyed by numbers written as strings.
 """
 
 import re
@@ -132,7 +135,11 @@ class EntryChange(TypedDict):
 
 
 class UndoStep(TypedDict):
-    """The place of a repair, and the values that it replaced: None for a proposal that it added."""
+    """The place of a repair, and the values that it replaced: None for a proposal that it added.
+
+    ``earlier`` has the groups "items" and "targets" (by key), "looks" (styles, by block id) and
+    "settings" (by the draft's field name).
+    """
 
     block_id: str
     earlier: dict[str, dict[str, Any]]
@@ -147,6 +154,7 @@ class RepairState(TypedDict):
     last: int
     is_part_chosen: bool  # False while the text holds several plans and nobody has picked one
     read: list[int]  # the blocks that were read as a plan, and are not read again
+    # The next proposal's key. Undo does not lower it, so no key is ever reused.
     next_key: int
     revision: int
     undo: list[UndoStep]
@@ -155,7 +163,12 @@ class RepairState(TypedDict):
 
 
 class Draft(RepairState):
-    """A plan that was read and awaits its review."""
+    """A plan that was read and awaits its review.
+
+    ``notes`` holds [Chinese, English] pairs about the file, such as pictures that were not read.
+    ``commands`` holds the latest command ids, by which a retry is recognised. ``end_year`` is None
+    for an annual plan.
+    """
 
     _id: str
     organisation_id: str
@@ -192,7 +205,12 @@ class ConfirmedTarget(TypedDict):
 
 
 class Decisions(TypedDict):
-    """The result of a review. Proposals that it does not name remain plain text."""
+    """The result of a review. Proposals that it does not name remain plain text.
+
+    ``replace`` agrees to replace the year's existing text. ``whole_year`` accepts January and
+    December for missing months. ``only_part`` saves only the chosen range of the text. ``styles``
+    maps block ids to new styles.
+    """
 
     year: int
     end_year: int | None
@@ -282,7 +300,11 @@ def chosen(draft: Draft) -> Draft:
 def match_existing(
     draft: Draft, items: Sequence[Mapping[str, Any]], current: Iterable[TextBlock]
 ) -> dict[str, Mapping[str, Any]]:
-    """Pair proposals with the plan's items: by their title, or else by their unchanged text."""
+    """Pair proposals with the plan's items: by their title, or else by their unchanged text.
+
+    The result maps proposal keys to saved items, each used once. ``current`` is the saved plan's
+    text.
+    """
     unmatched = [*items]
     matches = {}
     texts = {key: _wording(block) for block in visible(current) for key in block["item_ids"]}

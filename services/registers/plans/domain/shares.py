@@ -1,4 +1,10 @@
-"""Divide a plan item's targets among the organisations to which it is assigned."""
+"""Divide a plan item's targets among the organisations to which it is assigned.
+
+An item stores two kinds of target. Those in TARGETS are counted from activities, and are whole
+numbers in fields of their own: {"sessions": 10}. The others are in ``indicator_targets``, as
+decimal strings by indicator key. An *assignment* is a lower organisation's item, whose targets are
+its shares.
+"""
 
 from collections.abc import Mapping, Sequence
 from decimal import ROUND_CEILING, Decimal
@@ -36,7 +42,10 @@ class Allocation(NamedTuple):
         return self.goal if self.is_rate else max(self.goal - self.assigned, Decimal(0))
 
     def equal_share(self, among: int) -> Decimal:
-        """Divide what is left, rounding up."""
+        """Divide what is left, rounding up.
+
+        The shares may add up to more than the goal: 10 sessions among 3 organisations gives each 4.
+        """
         if self.is_rate:
             return self.goal
         places = self.measure.decimal_places if isinstance(self.measure, Indicator) else 0

@@ -3,6 +3,11 @@
 A *block* is a heading, paragraph or table. The query opens an editor: ?edit=<block id> changes the
 block, ?add=<block id> adds text after it (?add=end below the body), and ?item=<block id> attaches a
 plan item to it.
+
+A block of the kind ITEM has no text. It holds the place of an item without a paragraph, for which a
+sentence is generated. ``plan.home`` is the plan's organisation, and ``plan.span`` its years.
+``form.attempt`` runs an action, and stores either its ``result`` or the errors. ``form.trouble`` is
+an error about the whole form.
 """
 
 from dataclasses import replace
@@ -122,6 +127,7 @@ def _respond(plan: Plan) -> Response:
         return form.result if is_done else _page(plan, form, None)
     editor = _open_editor(plan, mode, request.args[mode])
     if editor is None:
+        # The block may be gone because an earlier attempt of this same request removed it.
         if is_retry(plan.stored):
             return done(_url(plan), "已保存。", "Saved.")
         return done(_url(plan), NoSuchBlock.zh, NoSuchBlock.en, is_refusal=True)
@@ -188,6 +194,11 @@ def _open_editor(plan: Plan, mode: str, key: str) -> Editor | None:
 
 
 def _save(plan: Plan, editor: Editor) -> Response:
+    """Apply the open editor's form, and redirect.
+
+    ``action`` is the pressed button. Every button of the edit form except "remove" saves the text
+    first, including those that open another editor.
+    """
     commands = editor_of(plan)
     form = editor.form
     block = editor.block
@@ -240,6 +251,7 @@ def _confirmation(plan: Plan, before: list[TextBlock]) -> tuple[str, str]:
 
 
 def _entered(form: Form, block: TextBlock) -> BlockChange:
+    """Load a block's edit form. A table's fields are named cells.<row>.<column>.text."""
     schema = schemas.ChangedPlanBlock()
     body = form_to_json(schema, form.submitted)
     if block["rows"]:
@@ -302,6 +314,7 @@ def _row_options(block: TextBlock) -> list[tuple[str, str]]:
 
 
 def _passage(paragraphs: list[list[TextBlock]], rows: dict[str, PlanRow]) -> Passage:
+    """Build a passage. Only its first paragraph can have items; ``rows`` has them by id."""
     first = paragraphs[0]
     own = [rows[key] for block in first for key in block["item_ids"] if key in rows]
     if first[0]["kind"] == ITEM:

@@ -6,6 +6,10 @@ pressed button decides what a POST does: ``repair`` applies a correction such as
 
 The page's script sends the digests of the passages that it displays in ``shown``, so that the
 response can leave out the unchanged ones.
+
+A *passage* is a paragraph with its proposals and the plain prose after it. A *subject* names a
+place on the page: "block-<id>", "item-<key>" or "target-<key>". ``home`` is the plan's
+organisation. A *measure* is what a target is tracked in, such as sessions or an indicator.
 """
 
 from collections import defaultdict
@@ -157,11 +161,14 @@ def _review_page(context: Context, key: str) -> Response:
     if draft["is_saved"]:
         url = plan_url(home["_id"], Span.of(draft))
         return done(url, review.DraftSaved.zh, review.DraftSaved.en, is_refusal=True)
+    # Keep only the proposals in the part of the file that the user chose as the plan.
     draft = review.chosen(draft)
     proposed = review_form.proposed_values(draft)
     # Render from these merged values, and not from the request, by treating the form as unsent.
     form.first = proposed | review_form.read_entries(draft, data)
     form.sent = False
+    # The form sends the proposed years back, so that they can be told from years that the user
+    # typed.
     form.first |= {f"proposed.{name}": proposed[name] for name in Span._fields}
     if "tick_all" in data:
         form.first |= dict.fromkeys(review_form.tick_names(draft, _may_define(home)), "on")
@@ -184,6 +191,7 @@ def _save(form: Form, draft: Draft, home: Document, context: Context) -> Respons
         text.format(tracked=tracked, left=total - tracked) if total else ""
         for text in _TARGET_COUNTS
     )
+    # The result says whether an earlier text was replaced. A failure raises an error.
     if not save_review(draft["_id"], decisions, by=current(), context=context):
         return done(url, f"计划已保存。{zh}", f"Plan saved. {en}".strip())
     zh = f"已替换正文，原有工作事项和进展不变。{zh}"
@@ -340,6 +348,8 @@ def _compared(
     """
     sent = request.form.to_dict()
     shown = {*sent.get("shown", "").split()}
+    # Digests leave out field values, so also resend a passage whose values differ from those
+    # submitted. A missing checkbox is unticked, and any other missing field is unchanged.
     changed = {
         _subject_of(name)
         for name, value in form.first.items()
@@ -352,6 +362,7 @@ def _compared(
 
 
 def _may_define(home: Document) -> bool:
+    """Return whether the caller may create indicators for the organisation."""
     return current().reaches("coordinator", home["path"])
 
 

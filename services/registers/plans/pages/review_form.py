@@ -28,6 +28,8 @@ from shared.web.problems import language
 
 NEW_INDICATOR = "new"
 """The choice of measure that defines an indicator."""
+# The form's general checkboxes: replace the existing text, accept January and December for missing
+# months, and save only the chosen part of the text.
 _BOXES = ("replace", "whole_year", "only_part")
 _MAX_STORED_VALUE = 1000
 
@@ -59,6 +61,7 @@ def proposed_values(draft: Draft) -> dict[str, str]:
 
 def read_entries(draft: Draft, data: Mapping[str, str]) -> dict[str, str]:
     """Return what differs from the proposals: as submitted or, for rows not sent, as stored."""
+    # They are stored as [field name, value] pairs.
     entries = {entry[0]: entry[1] for entry in draft["entries"]}
     rows = {name.rpartition(".")[0] for name in data}
     for name, proposed in proposed_values(draft).items():
@@ -66,6 +69,8 @@ def read_entries(draft: Draft, data: Mapping[str, str]) -> dict[str, str]:
         # Browsers omit unticked boxes, so a box that is missing from a submitted row is unticked.
         if name in data or (row in rows and field in ("tick", "define", *_BOXES)):
             entries[name] = data.get(name, "")[:_MAX_STORED_VALUE]
+            # For the years, compare with the proposal that the page showed ("proposed.year"), since
+            # a repair may have changed the draft's.
             if entries[name] == data.get(f"proposed.{name}", proposed):
                 del entries[name]
     return entries
@@ -74,7 +79,12 @@ def read_entries(draft: Draft, data: Mapping[str, str]) -> dict[str, str]:
 def store_entries(
     entered: Mapping[str, str], before: Draft, repair: Repair, draft: Draft, outcome: Outcome
 ) -> None:
-    """Keep the entries in a repaired draft. Undoing restores those that only the repair changed."""
+    """Keep the entries in a repaired draft. Undoing restores those that only the repair changed.
+
+    ``before`` and ``draft`` are the draft before and after the repair. ``outcome`` has the keys of
+    the resulting item and its targets. A value of None removes an entry, so the proposal shows
+    again.
+    """
     entries: dict[str, str | None] = {**entered}
     if repair["action"] == "undo":
         if before["undo"]:
@@ -104,6 +114,8 @@ def _months(
     keys = [repair["item"], outcome.item] if is_join else [outcome.split_from]
     values = {**proposed_values(before), **entered}
     months = {}
+    # Take the earliest first month and the latest last month. For other repairs, ``split_from`` is
+    # "", which matches no field.
     for field, end in (("first_month", 0), ("last_month", -1)):
         names = [f"items.{key}.{field}" for key in keys]
         if any(map(entered.get, names)):
@@ -120,6 +132,7 @@ def _with_ticks(entered: Mapping[str, str], repair: Repair, outcome: Outcome) ->
         entries |= {
             f"targets.{key}.{box}": "on" for key in outcome.targets for box in ("tick", "define")
         }
+    # The selected words become the title, in place of one that was typed earlier.
     if action == "add_item":
         entries.pop(f"items.{outcome.item}.title", None)
     sources = [f"items.{repair.get('item')}.tick"] + [
@@ -217,6 +230,7 @@ def _read_amount(row: Mapping[str, str], indicators: Mapping[str, Indicator]) ->
     measure = row.get("measure", "")
     text = row.get("amount", "")
     indicator = indicators.get(measure)
+    # The indicator does not exist yet, so parse with a stand-in that has only its name and unit.
     if measure == NEW_INDICATOR and (unit := row.get("new_indicator.unit", "").strip()):
         indicator = Indicator("", row.get("new_indicator.name", ""), "", unit)
     return str(parse_value(indicator, text, "amount")) if indicator and text.strip() else text

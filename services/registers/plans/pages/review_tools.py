@@ -2,6 +2,10 @@
 
 A *repair* corrects what was read from an imported plan (see domain/repairs.py). Each is a button
 whose value is a query string, such as "action=join_items&item=4&to_item=3".
+
+The draft's ``first`` and ``last`` are the indexes of the blocks (paragraphs) between which the plan
+lies, inclusive. Its ``parts`` are such ranges, found in the file. Callers pass the result of
+``review.chosen``, whose items are in the order of the text.
 """
 
 import re
@@ -159,7 +163,12 @@ def _item_tools(key: str, draft: Draft, titles: dict[str, str]) -> Tools:
 
 
 def _splits(text: DraftText, start: int, end: int) -> list[RepairButton]:
-    """Offer an item's later sentences or, if it has only one, its later clauses."""
+    """Offer an item's later sentences or, if it has only one, its later clauses.
+
+    ``start`` and ``end`` are offsets in the text without its white space, and ``text.starts`` has
+    each block's offset.
+    """
+    # Stop before a block that is not prose, or of which only the number precedes the next item.
     for index in range(text.index_at(start) + 1, text.index_at(end - 1) + 1):
         if text.blocks[index]["kind"] != "prose" or text.after_marker(text.starts[index]) >= end:
             end = text.starts[index]
@@ -195,6 +204,7 @@ def _target_tools(key: str, draft: Draft, titles: dict[str, str]) -> Tools:
         t("单列为一项", "An item of its own"), request_for("detach_target", target=key)
     )
     tools = Tools(f"target-{key}", {t("把目标移到", "Move the target to"): [*choices, own]})
+    # The menu of all items is needed only if some have no button.
     if nearby == keys:
         return tools
     move = RepairButton(t("移到所选事项", "Move there"), request_for("move_target", target=key))

@@ -1,4 +1,10 @@
-"""View models of plan items and of the blocks of a plan's text."""
+"""View models of plan items and of the blocks of a plan's text.
+
+A ``Progress`` describes one target: ``wanted`` is its goal, ``reached`` the result so far, and
+``arranged`` that plus the scheduled activities. ``behind`` is the shortfall against the part of the
+goal that is due by today. A target without an ``indicator`` is *counted* from activities. ``t(zh,
+en)`` picks the reader's language.
+"""
 
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
@@ -102,6 +108,7 @@ def target_meter(progress: Progress, year: int) -> TargetMeter:
     if (earlier := progress.last_year) is not None:
         notes.append(t(f"上年{earlier}{unit}", f"{earlier:,} in {year - 1}"))
     behind = t(f"落后序时进度{progress.behind}{unit}", f"{progress.behind} behind schedule")
+    # A percentage is not due in parts, so it can be behind only after the item's deadline.
     if progress.is_percentage:
         behind = t("到期未达标", "Not reached in time")
     return TargetMeter(progress, name, figures, notes, behind if progress.behind else "")
@@ -122,6 +129,11 @@ def targets_cell(targets: Sequence[Progress], attribute: str) -> str:
 
 
 def _target_texts(targets: Sequence[Progress], attribute: str, *, is_brief: bool) -> list[str]:
+    """Word one value of each target.
+
+    ``attribute`` names it: "wanted", "reached" or "remaining". ``is_brief`` gives "40 sessions"
+    instead of "sessions held: 40".
+    """
     parts = []
     for progress in targets:
         target = progress.target

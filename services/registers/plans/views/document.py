@@ -1,4 +1,10 @@
-"""A plan's text with its items, and the same as an official Word document."""
+"""A plan's text with its items, and the same as an official Word document.
+
+The text is a list of *blocks*: headings, paragraphs and tables. A block of the kind ITEM has no
+text, and holds the place of the one item in its ``item_ids``. A "schedule" block only names a time.
+CLOSING_KINDS are the signature and the date. An item's ``unit`` is the responsible organisation,
+whereas a target's is its unit of measure.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -23,7 +29,10 @@ MONTH_NAMES = _MONTHS.split()
 
 @dataclass(frozen=True)
 class Plan:
-    """An organisation's plan as one caller sees it. Its parts are loaded on first use."""
+    """An organisation's plan as one caller sees it. Its parts are loaded on first use.
+
+    ``home`` is the organisation, ``span`` the plan's year or years, and ``by`` the caller.
+    """
 
     home: Document
     span: Span
@@ -127,6 +136,8 @@ def plan_as_docx(plan: Plan, language: str) -> bytes:
     """Render the plan in the layout of an official paper."""
     paper = OfficialDocument(plan.title(language))
     texts = plan.block_texts(language)
+    # The paper already has the whole title. Its first block stays in the body only to mark where it
+    # goes, since other text may precede it.
     in_title = [block["id"] for block in plan.title_blocks]
     body = document.paragraphs(block for block in plan.blocks if block["id"] not in in_title[1:])
     for is_closing, run in groupby(body, lambda blocks: blocks[0]["kind"] in CLOSING_KINDS):

@@ -3,6 +3,11 @@
 Targets in TARGETS, such as sessions, are counted from the activities linked to an item. Other
 targets are read from an indicator. An open item is *behind* by its shortfall against the elapsed
 time: with 12 sessions planned for the year and 4 held by mid-July, it is 2 behind.
+
+A ``Figure`` defines a statistic, and a ``FigureScope`` computes figures for one organisation,
+period and caller. ``Progress`` takes, in order: the target's name, its goal, the value reached,
+that value with the scheduled activities, the shortfall, and the URL of the underlying rows
+(``lines``).
 """
 
 from collections import Counter
@@ -121,6 +126,7 @@ def item_events(item: Record, by: Identity, context: Context) -> list[TimelineEv
 
 
 def _scope(organisation: Document, span: Span, by: Identity, context: Context) -> FigureScope:
+    """Build the scope for a plan's years. A merged organisation is counted in its successor."""
     last_year = span.years[-1]
     period = Period(period_of(span.year).first, period_of(last_year).last)
     return FigureScope(counting_organisation(organisation, last_year, context), period, by, context)
@@ -144,6 +150,7 @@ def _progress(
     progress: dict[str, list[Progress]] = {key: [] for key in items_by_id}
     for (key, name), figure in figures.items():
         done = arranged = value_from_sums(figure, completed(sums[key]))
+        # Only the numbers of sessions and courses include those that are still to come.
         if figure.aggregate == "rows" and figure.filters["what"] in TIMED_TYPES:
             arranged = value_from_sums(figure, sums[key])
         url = figure_api_url(figure, until_today)
@@ -167,6 +174,8 @@ def indicator_progress(
         return
     indicators = get_measures(keys, context)
     homes = context.store.copies.organisations({item["organisation_id"] for item in items})
+    # RATES are computed by the system: the share of help requests handled, and the coverage of
+    # organisations.
     entered = [row for row in indicators.values() if row.key not in RATES]
     readings = read_indicators(entered, [*homes.values()], period, by, context)
     for item in items:
@@ -176,6 +185,7 @@ def indicator_progress(
                 value = read_rate(key, FigureScope(home, period, by, context))
             else:
                 value = readings[home["_id"]][key].value
+            # None means missing, or hidden for privacy. ``has_value`` tells that from a real zero.
             reached = 0 if value is None else plain_number(value)
             target = Progress(key, plain_number(goal), reached, reached, indicator=indicators[key])
             if indicators[key].register_id:

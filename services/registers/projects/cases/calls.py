@@ -3,6 +3,10 @@
 A *call* offers funding, and the issuing organisation and those below it apply. Pages call an
 application a *proposal*. ``yuan`` is its whole budget and ``own_yuan`` its match funding, so 10,000
 and 2,000 request a grant of 8,000. The stored state "judged" means approved.
+
+A transition without ``sources`` starts from the first of the ``states``, and one without a ``role``
+needs a coordinator. ``store.copies`` holds the replicated organisations. A path starts with those
+of the organisations above it, and ``successor_path`` also follows mergers.
 """
 
 from collections.abc import Iterator, Mapping
@@ -179,6 +183,7 @@ def _start_project(change: CaseChange) -> None:
         for field in PROJECTS.input_fields
     }
     values |= {"fund": call["fund"] or call["title"], "application_id": record["_id"]}
+    # The id derives from the application's, so an application can start only one project.
     key = record["project_id"] = id_from("signed", record["_id"])
     values["by"] = record["by"]
     CaseRepository.joining(change, PROJECTS).create(values, by=change.by, case_id=key)
@@ -216,6 +221,8 @@ def _application_details(record: Record, context: Context) -> list[DetailRow]:
     return details
 
 
+# Approving and rejecting share one API route, whose ``verdict`` selects between them. The
+# application's creator is barred from both.
 _REVIEW_OPTIONS: dict[str, Any] = {
     "guard": _require_call_coordinator,
     "barred": NOT_THE_CREATOR,

@@ -4,6 +4,10 @@ Every number in a pasted budget must be an amount, or clearly part of a name.
 
 For example, "场地 3000；讲师 500x4；合计 5000" gives {"场地": 3000, "讲师": 2000}. The total is
 only checked. "场地约3000" is refused, because the amount is not exact.
+
+A project stores that text as ``budget``, its total as ``yuan``, and the part that it funds itself
+as ``own_yuan``. The text is parsed again on every read, and expenses refer to its lines by name. A
+change to how names are read therefore affects stored projects.
 """
 
 import re
@@ -19,6 +23,7 @@ from shared.refusal import Invalid
 
 MAX_YUAN = 1_000_000_000
 _LEGACY_SEPARATOR = re.compile(r"[\r\n，；;]|,(?!\d{3})")
+# The groups are the name, the amount and an optional 万. See ``budget_lines``.
 _LEGACY_ITEM = re.compile(
     r"(.+?)(?:[\s:：=-]+|(?<=[^\W\d_)）]))(\d[\d,]{0,11}(?:\.\d{1,4})?)\s*(万)?元?"
 )
@@ -118,6 +123,7 @@ def budget_total(project: Mapping[str, Any]) -> int | None:
     """
     total: int | None = project.get("yuan")
     if lines := sum(read_budget(project.get("budget") or "").values()):
+        # Capping the default makes lines above MAX_YUAN fail the next check.
         total = total or min(lines, MAX_YUAN)
         if lines > total:
             raise LinesAboveBudget(field="budget", lines=lines, whole=total)
@@ -190,6 +196,7 @@ def _read_item(item: str, number: int) -> tuple[str, int]:
             name = re.sub(r"[\s:：=—…-]+$", "", head)
             if _is_name(name) and not yuan % 1:
                 return name, int(yuan)
+            # Do not try a shorter ending, which could read only a part of the amount.
             break
     raise NoAmount(field="budget", number=number, line=item)
 
@@ -222,6 +229,7 @@ def _read_amount(text: str) -> Decimal | None:
         number_in(re.sub(rf"(?:/月|/?(?:{_QUANTITY_UNITS}))\s*$", "", factor), YUAN)
         for factor in factors
     ]
+    # An unreadable factor makes the product 0, which is refused.
     product = Decimal(prod(amount or 0 for amount in amounts))
     agrees = all(number_in(result, YUAN) == product for result in results)
     return product if agrees and 0 < product < 10**16 else None

@@ -2,6 +2,10 @@
 
 A *call* invites applications for funding, with the deadlines ``apply_by``, ``judge_by`` (review)
 and ``sign_by``. The errors named "…Turned" mean that dates are out of order.
+
+Dates are ISO strings, and ``check_on`` is a project's mid-term review. ``yuan`` is an application's
+whole budget, but a call's total funding. A call's ``granted`` is the sum of the grants signed so
+far.
 """
 
 from collections.abc import Mapping
@@ -11,6 +15,9 @@ from typing import Any
 from services.registers.plans.domain import Target
 from shared.refusal import Conflict, Forbidden, Invalid
 
+# After the labels and unit come the aggregate and the type of row that it reads. "rows" counts
+# them, "different:who" counts distinct people, and a "presence" is one attendance. Rows hold
+# minutes and fen (0.01 yuan).
 FIGURES = (
     Target("活动场次", "sessions held", "场", "rows", "session"),
     Target("受益人次", "people reached", "人次", "sum:people", "session"),

@@ -11,6 +11,12 @@ A *desk* is the coordinators appointed to handle an organisation's confidential 
 *chain* is its handling desk and those above it. For example, a request that reports violence alerts
 the town's desk. If nobody acknowledges within ``alert_minutes``, the town is alerted again, and so
 is the county.
+
+A case is *urgent* if one of its ``dangers`` is ticked, or if it is ``reportable``: the law requires
+a police report. A member is *eligible* unless the case excludes them. ``change.record`` is the case
+being saved, and ``change.before`` its previous state, which is empty for a new case. A case stores
+the latest use of each transition here under its name, such as "escalate". An alert's ``started`` is
+the sequence number by which delivery results are matched to it.
 """
 
 from collections.abc import Callable, Collection, Iterable, Sequence
@@ -62,6 +68,8 @@ from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 _MAX_LISTED = 30
+# How long after the first escalation is due a reporter without a password sign-in still sees the
+# case.
 _TIME_TO_CALL = timedelta(minutes=90)
 UNDELIVERED = "escalate_undelivered"
 _ESCALATIONS = ("escalate", UNDELIVERED)
@@ -72,6 +80,7 @@ _DELIVERY_LABELS: dict[DeliveryStatus, tuple[str, str]] = {
     "failed": ("未能发出", "could not be sent"),
     "off": ("本站未开通", "not set up"),
 }
+# These override the labels above, by (the desk's delivery status, the carrier's report).
 _REPORT_LABELS: dict[tuple[DeliveryStatus | None, SmsReport | None], tuple[str, str]] = {
     ("sent", "delivered"): ("已送达", "delivered"),
     ("partial", "failed"): ("部分成员未送达", "not delivered to some members"),
@@ -142,6 +151,7 @@ class Alerts:
             end_alerts(change)
             return set()
         notified = self._notify_members(change, chain, due)
+        # These people's alerts stay in force. Everyone else's unsent messages are cancelled.
         remaining = notified | _awaited_ids(record, chain) | self._notify_reporter(change, chain)
         if not isinstance(change.principal, Identity):  # so nobody has acknowledged anything
             remaining |= _alerted_ids(change.before, tree) & _readers(record, chain)
@@ -216,6 +226,7 @@ class Alerts:
         reporter = change.context.store.desks.person(record["by"])
         if not record["alerted_at"] or not reporter.is_active or reporter.is_excluded(record):
             return set()
+        # The earlier state has neither transition's key if the case has never escalated.
         is_first = change.transition in _ESCALATIONS and not any(map(before.get, _ESCALATIONS))
         # Someone who passed a request on must not learn of later danger or of a transfer.
         is_own = any(alert["sent_at"] == record["at"] for alert in record["alerts"])
@@ -276,6 +287,7 @@ def reported_cases(
     A relative may hold the phone, so without a full password sign-in only recent cases are listed.
     """
     person = context.store.desks.person(user.volunteer_id)
+    # In the first two cases, a member of staff may control the account instead of its owner.
     if user.provisional or user.proof == "staff" or not person.is_active:
         return {"items": [], "next_cursor": None}
     where: Document = {"by": person.id, "locked_at": None, "$nor": exclusion_filters(person)}
@@ -449,6 +461,7 @@ def _take_charge(change: CaseChange) -> None:
 
 
 def _has_reached_superior(record: Record) -> bool:
+    """Return whether a desk above the case's own organisation has been alerted."""
     return not alerts_of(record).keys().isdisjoint(ids_on_path(record["organisation_path"])[1:])
 
 
@@ -491,6 +504,8 @@ ESCALATION = (
         on_apply=_flag_undelivered,
     ),
 )
+# No transition meets this deadline: clearing ``alerted_at`` ends it. ``is_urgent`` lets it escalate
+# even while the server's clock is in doubt.
 ALERT_DEADLINE = Deadline(
     "alert",
     "确认紧急提醒",

@@ -86,6 +86,7 @@ def announce_work(
         if recipients and record["status"] == "triage" and not _is_by_staff(change):
             throttles = change.context.store.throttles
             key = flood_key(work.desk)
+            # The first hit opens a pause and may send. ``usage.since`` is when that pause began.
             usage = throttles.hit(key, change.at, FLOOD_PAUSE, change.session)
             if usage.hits > 1:
                 if usage.since <= last_arrival(record):
@@ -99,6 +100,7 @@ def announce_work(
                 case_url=f"{url}/{record['_id']}",
             )
         informed.update(recipients)
+        # This lists every member whom the case does not exclude, also those who needed no message.
         record["announced"].append(_announcement(work, record))
 
 
@@ -119,7 +121,10 @@ def _is_by_staff(change: CaseChange) -> bool:
 
 
 def _waiting_work(case: CaseRecord, tree: DeskTree) -> list[Work]:
-    """List an unfinished case's work, the most specific first."""
+    """List an unfinished case's work, the most specific first.
+
+    The order decides which message a member gets, because only the first is sent.
+    """
     handler = tree.handling(case)
     unacknowledged = sorted(waiting_desk_ids(case))
     # Danger has alerts of its own.

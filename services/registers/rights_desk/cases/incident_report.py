@@ -2,6 +2,10 @@
 
 Notes, exclusions, the safety plan and the reporter stay out of a paper that leaves the desk, and
 its title names no person or place.
+
+A *desk* is the coordinators who handle an organisation's confidential cases, and has that
+organisation's id. In an incident, ``what`` is the reporter's account and ``measures`` the first
+steps taken. ``stated`` is set once the federation has stated its position.
 """
 
 from collections.abc import Iterator, Sequence
@@ -67,6 +71,7 @@ _STEPS = {
     "void": ("{day}，该事件的登记作废，原因是{text}", "The record was voided on {day}: {text}"),
     "reopen": ("{day}，该事件恢复办理，原因是{text}", "The incident was reopened on {day}: {text}"),
 }
+# One numeral for each part that ``_describe_handling`` can return.
 _NUMERALS = "一二三四五"
 
 
@@ -78,6 +83,7 @@ def write_report(
     copies = context.store.copies
     case = export_case(cases, case_id, reason, by)
     desks = own_desks(by, context)
+    # A caller who sits on several desks writes for one that was alerted to this incident.
     issuer = next((desk for desk in desks if desk.id in alerts_of(case)), desks[0])
     subject = t(
         *next((_SUBJECTS[key] for key in _SUBJECTS if key in case["dangers"]), _ANY_SUBJECT)
@@ -126,6 +132,7 @@ def _describe_incident(case: Record, context: Context) -> Iterator[str]:
     if case.get("source"):
         source = t(*_SOURCES[case["source"]])
         setting.append(t(f"线索来自{source}。", f"It became known through {source}."))
+    # Mark the account as hearsay, unless its first clause already does: 邻居反映，….
     hearsay = "" if "反映" in case["what"].partition("，")[0] else "据反映，"
     yield _join([*setting, t(hearsay, "The account is as follows: ") + _sentence(case["what"])])
     if case.get("persons"):

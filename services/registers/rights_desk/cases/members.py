@@ -7,6 +7,10 @@ A *desk* is the coordinators who handle an organisation's confidential cases. A 
 appointment to it, which *lapses* when the member stops being an active coordinator. An *invitation*
 gives an outside adviser access to one case. A *waiver* lets a coordinator decide alone where there
 is no second one. ``keep_from`` is a case's free text on who must not know of it.
+
+In an appointment, ``volunteer_id`` is the nominee and ``by`` the proposer. A transition's
+``barred`` names the field whose person must not apply it. "set_contact" and "make_head" need no
+hook: the record stores their latest use, from which store/desks.py builds the desk.
 """
 
 from collections import defaultdict
@@ -80,6 +84,10 @@ def _seat_conditions(
 
 
 def _confirm(change: CaseChange) -> None:
+    """Exclude the new member from the earlier cases that name them in ``keep_from``.
+
+    The lock makes concurrent appointments to one desk conflict, so that the later one is retried.
+    """
     change.context.store.desks.lock(change.record["organisation_id"], change.session)
     for case_type in desk_types():
         # The first of these fields is ``keep_from``.
@@ -338,6 +346,9 @@ def exclude_before_renaming(states: Sequence[Record], context: Context) -> None:
     """Exclude by id those whom ``keep_from`` names, before a change loses the name.
 
     Call this before storing the states. A name is lost by a correction, an erasure or a merge.
+
+    ``states`` are the data of incoming volunteer events. ``has_keep_from`` is a searchable flag for
+    the encrypted text. Locked cases are skipped, because their text cannot be read.
     """
     if not (names := _changing_names(states, context)):
         return

@@ -8,6 +8,11 @@ a lawyer, who is invited to one case until a set date.
 A *pause* suspends a volunteer's pairings after an allegation. The requests and incidents that
 concern the volunteer are its *sources*. Their exclusions apply to the pause too, including those
 added later.
+
+A *desk* is the coordinators who handle an organisation's confidential cases, and has that
+organisation's id. A member is *eligible* unless the case excludes them. ``offered_to`` is the desk
+to which a hand-over is pending. ``Access.METADATA`` allows a transition to someone who cannot read
+the case's content.
 """
 
 from collections.abc import Iterable
@@ -68,6 +73,7 @@ BASIS = CaseField(
 
 _ADVISER = CaseField(name="adviser_id", zh="协办人", en="adviser", kind="person")
 
+# The free texts of incidents and help requests in which ``concerns`` looks for a volunteer.
 _TEXT_FIELDS = ("what", "persons", "measures", "story", "wants", "name", "keep_from")
 
 
@@ -115,6 +121,7 @@ _EXCLUDED_ORGANISATION = CaseField(
     kind="organisation",
     options=organisation_options,
 )
+# ``keep_from`` must stay first: members.py refers to it by position.
 EXCLUSION_FIELDS = (
     CaseField(
         name="keep_from",
@@ -197,6 +204,7 @@ def route_case(change: CaseChange) -> Desk:
     invitations = record.get("advisers", ())
     advisers = {row["id"]: store.desks.person(row["id"]) for row in invitations}
     if record.get("keep_from"):
+        # The text is encrypted, so queries need this flag to find such cases.
         record["has_keep_from"] = True
         readers = store.copies.people([*store.desks.appointee_ids(), *advisers])
         named = (key for key, row in readers.items() if _must_not_know(row.get("name", ""), record))
@@ -401,6 +409,7 @@ def desk_transitions(states: Iterable[str]) -> tuple[Transition, ...]:
     """Build the transitions of every desk case. Access can also be narrowed after closing."""
     always = tuple(states)
     return (
+        # Advisers need have no staff role. The policy still requires access to the case.
         replace(NOTE, role="volunteer"),
         replace(ATTACH, role="volunteer"),
         Transition(

@@ -76,6 +76,8 @@ def announce_waiting_work(*, context: Context) -> None:
         }
         for case in cases.iterate(where, by=SYSTEM):
             if needs_announcing(case, tree) or alerts.is_outdated(case, tree):
+                # No field needs editing. The save hook itself works out and sends the missing
+                # messages.
                 cases.update(case["_id"], case_type.on_save, by=SYSTEM)
 
 
@@ -102,6 +104,7 @@ def _escalate_undelivered(case_id: str, context: Context, session: ClientSession
     for case_type, _ in _TYPES:
         cases = CaseRepository(case_type, context, session)
         case = cases.find_one({"_id": case_id}, by=SYSTEM)
+        # ``alerted_at`` is set only while a danger alert awaits its acknowledgement.
         if case and case.get("alerted_at") and newly_undelivered(case, deliveries):
             cases.apply(case_id, UNDELIVERED, by=SYSTEM)
 
@@ -113,6 +116,7 @@ def maintain_desks(*, context: Context) -> None:
         _move_unattended(CaseRepository(case_type, context), tree)
     announce_waiting_work(context=context)
     now = context.clock()
+    # ``is_trusted`` is false while the server's clock is in doubt.
     if now.astimezone(context.zone).hour >= DIGEST_HOUR and is_trusted(context.store.database, now):
         _send_digests(tree, context)
 
@@ -175,6 +179,7 @@ def _move_unattended(cases: CaseRepository, tree: DeskTree) -> None:
             continue
         for case in cases.iterate(where, by=SYSTEM):
             with suppress(NoDesk):  # it waits for the next appointment
+                # Even SYSTEM cannot read a locked case, so that is moved without a transition.
                 if case.has_content:
                     cases.apply(case["_id"], "inherit", by=SYSTEM)
                 else:
@@ -186,10 +191,12 @@ def _send_digests(tree: DeskTree, context: Context) -> None:
     today = context.today.isoformat()
     member_ids = {key for desk in tree.staffed for key in desk.eligible_ids()}
     for member_id in member_ids - desks.notified_of(today):
+        # Count as the member, so that the numbers do not reveal cases that exclude them.
         grants = tuple(Grant("coordinator", desk.path) for desk in tree.of_member(member_id))
         counts: Counter[str] = Counter()
         for case_type in desk_types():
             counts.update(count_work(case_type, Identity(member_id, "", grants), context))
         data = {"volunteer_id": member_id, "counts": dict(counts)}
         digest = outbox_entry(DeskWorkDue, member_id, data, at=context.clock())
+        # The day is recorded even without a digest, so each member's work is counted once a day.
         desks.notify_once(member_id, today, [digest] if counts.total() else [])

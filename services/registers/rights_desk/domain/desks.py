@@ -10,6 +10,9 @@ when the case was recorded, so nobody escapes it by leaving, and joining later i
 A *tie* connects a person with an account of theirs, or with an organisation where they belong or
 hold a role. For example, a coordinator who left a village in June is barred from a case of May that
 excludes the village, but not from one of July.
+
+A *replica* is this service's copy of a volunteer or organisation. A *path* lists organisation ids
+from the root down: "/city/county/town/".
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -154,7 +157,11 @@ def deactivated_at(person: Replica) -> datetime:
 
 
 def lost_role_at(person: Replica, path: str) -> datetime:
-    """Return when the person last ceased to be an active coordinator at ``path``, or ``NEVER``."""
+    """Return when the person last ceased to be an active coordinator at ``path``, or ``NEVER``.
+
+    Each of ``role_losses`` names the organisation of the lost role, and in ``remaining_ids`` those
+    where the person kept one. A loss does not count if a remaining role also covers the path.
+    """
     offices = set(ids_on_path(path))
     losses = (
         datetime.fromisoformat(loss["at"])
@@ -167,7 +174,12 @@ def lost_role_at(person: Replica, path: str) -> datetime:
 def follow_links(
     start: Iterable[tuple[str, datetime]], links_from: Callable[[str], Iterable[Link]]
 ) -> Ties:
-    """Return these ties and all that they lead to, each with its latest end."""
+    """Return these ties and all that they lead to, each with its latest end.
+
+    A link is followed only if it began before the tie ended. Someone who left a village in May gets
+    no tie to the town under which it moved in June. The new tie ends when the old tie or the link
+    does, whichever is first.
+    """
     ties: Ties = {}
     pending = [*start]
     while pending:
@@ -180,7 +192,12 @@ def follow_links(
 
 
 def account_links(person: Replica) -> Iterator[Link]:
-    """Link an account with those of the same person: merged, once merged, or deleted earlier."""
+    """Link an account with those of the same person: merged, once merged, or deleted earlier.
+
+    ``merged_ids`` were merged into this account, and ``merge_chain`` lists those that it was merged
+    into. ``former_merges`` were undone. A deleted account does not name its successor, so that link
+    is added in both directions here.
+    """
     own_id = person["_id"]
     for key in (*person.get("merged_ids", ()), *person.get("merge_chain", ())):
         yield Link(own_id, key)
@@ -286,6 +303,8 @@ def results_of(
         row["volunteer_id"]: row
         for row in deliveries
         if row["channel"] == channel
+        # A member of two desks gets one message, under the later alert's number. It counts for
+        # both.
         and row["started"] >= alert.get("started", 0)
         and row["volunteer_id"] in alert.get("member_ids", ())
     }
@@ -294,6 +313,10 @@ def results_of(
 def delivery_status(
     alert: Alert, channel: str, deliveries: Iterable[AlertDelivery]
 ) -> DeliveryStatus:
+    """Sum up the results known so far, ignoring members who have none yet.
+
+    "off" means that the channel is not set up, and "partial" that only some results are "sent".
+    """
     outcomes = {row["outcome"] for row in results_of(alert, channel, deliveries).values()}
     if "sent" in outcomes:
         return "sent" if len(outcomes) == 1 else "partial"

@@ -1,4 +1,12 @@
-"""The categories of help requests, and the rules for closing one."""
+"""The categories of help requests, and the rules for closing one.
+
+A request has ``police_report`` and ``safety_plan`` once staff have recorded those steps.
+``police_required`` is set by ``must_report_by_law`` or by staff, and outlasts later edits.
+``involves_child`` and ``involves_adult`` can be read without decrypting the age.
+
+An *addition* is a further message from an online sender. It starts the deadline "addition", whose
+``met_at`` is set when staff mark the message as read.
+"""
 
 from datetime import datetime
 
@@ -90,6 +98,7 @@ def needs_police_report(request: CaseRecord) -> bool:
 
 def needs_safety_plan(request: CaseRecord) -> bool:
     """Return whether a competent adult in danger has yet to hear the options and decide."""
+    # If the police must be told anyway, there is no decision for the person to take.
     is_settled = request.get("police_required") or request.get("safety_plan")
     return is_dangerous(request) and not is_settled
 

@@ -1,4 +1,10 @@
-"""The desk's pages for help requests."""
+"""The desk's pages for help requests.
+
+A *desk* is the coordinators who handle an organisation's confidential cases. Anyone else may pass a
+request on to it, but cannot read it afterwards. ``case.has_content`` is false for a caller who may
+see only metadata, such as the number and state. Most public methods override hooks of
+``CasePages``, and the ``…_context`` ones return template variables.
+"""
 
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
@@ -122,11 +128,16 @@ class HelpRequestPages(CasePages):
         return ["acknowledge"] if case.has_content and self._awaits_user(case) else []
 
     def _awaits_user(self, case: CaseView) -> bool:
+        """Return whether one of the caller's desks has yet to acknowledge a danger alert."""
         own_ids = {desk.id for desk in own_desks(current(), self.context)}
         return is_urgent(case) and bool(own_ids & waiting_desk_ids(case))
 
     def _latest_additions(self, case: CaseView) -> list[HistoryEntry]:
-        """Return the sender's messages that are unread, or were last marked as read."""
+        """Return the sender's messages that are unread, or were last marked as read.
+
+        The first unread message starts the deadline "addition". Nothing is returned once the case
+        has no running deadline (``next_due``).
+        """
         if not (state := case["deadlines"].get("addition")) or not case["next_due"]:
             return []
         entries = self.cases.history(case["_id"], by=current(), transitions=["add"])["items"]

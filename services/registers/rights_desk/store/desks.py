@@ -9,6 +9,9 @@ A *seat* is a confirmed appointment. It has *lapsed* if the member has lost the 
 since. A *tie* connects a person with an account or organisation, now or until some time, and
 decides which exclusions apply to them (see domain/desks.py). A notice's key is the day of a digest
 or the id of an event, and prevents sending that message twice.
+
+``Ties`` maps ids to the end of each tie, which is CURRENT while it lasts. A ``Link`` extends a tie
+from its source to its target, such as from a village to its town.
 """
 
 from collections import defaultdict
@@ -82,6 +85,11 @@ class Desks:
 
     @cacheable
     def tree(self) -> DeskTree:
+        """Load every desk that has ever had a confirmed member.
+
+        An ended appointment keeps its ``active`` entry, so its desk stays in the tree, perhaps
+        without members. The desk of a closed organisation has none.
+        """
         confirmed = self._appointments.find(
             {"active": {"$ne": None}}, _SEAT_FIELDS, sort=_HEAD_FIRST
         ).to_list()
@@ -123,7 +131,10 @@ class Desks:
         return self._appointments.distinct("volunteer_id", {"status": _PROPOSED_OR_CONFIRMED})
 
     def lock(self, organisation_id: str, session: ClientSession) -> None:
-        """Make concurrent appointments to one desk conflict, so that the later one is retried."""
+        """Make concurrent appointments to one desk conflict, so that the later one is retried.
+
+        Only the write matters, and not the value of ``desk_locks``.
+        """
         organisations = self._replicas.kept["organisations"].rows
         organisations.update_one(
             {"_id": organisation_id}, {"$inc": {"desk_locks": 1}}, session=session
@@ -181,6 +192,7 @@ class Desks:
         people = {}
         for person_id in ids:
             own = accounts.ties(person_id)
+            # A tie through another account ends no later than the tie to that account.
             direct = [
                 (key, min(end, own[account])) for account in own for key, end in offices[account]
             ]
@@ -205,6 +217,7 @@ def _has_lapsed(seat: Document, person: Person, row: Document, path: str) -> boo
 
 
 def _person(person_id: str, row: Document, accounts: Ties, organisations: Ties) -> Person:
+    # Administrators count as coordinators.
     roles = (role for role in row.get("roles", ()) if role["role"] != "organiser")
     ties = accounts | organisations
     former = {key: until for key, until in ties.items() if until != CURRENT}
@@ -212,6 +225,7 @@ def _person(person_id: str, row: Document, accounts: Ties, organisations: Ties) 
         id=person_id,
         name=row.get("name", ""),
         is_active=row.get("status") == "active",
+        # ``merge_targets`` are all profiles that this one was ever merged into, even if undone.
         record_ids=frozenset([*(accounts.keys() - former.keys()), *row.get("merge_targets", ())]),
         organisation_ids=frozenset(organisations.keys() - former.keys()),
         coordinator_of=frozenset(role["organisation_id"] for role in roles),

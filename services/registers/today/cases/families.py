@@ -1,4 +1,10 @@
-"""A coordinator's care tasks: due visits, new team members, repeated grants and visit hours."""
+"""A coordinator's care tasks: due visits, new team members, repeated grants and visit hours.
+
+A *pairing* assigns a volunteer or a team to visit a family. ``next_due`` is a record's earliest
+running deadline. Care records are read by the coordinators of their own organisation
+(``local_organisations``), and not by those above it. ``shorten`` keeps the most urgent tasks and
+adds one line for the rest.
+"""
 
 from collections.abc import Iterator
 from datetime import timedelta
@@ -70,8 +76,10 @@ def list_care_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
         # A pairing is its helper's task, and the coordinator's only once it is overdue.
         overdue = {**local, "next_due": {"$lte": now}, "family_id": {"$nin": overdue_ids}}
         yield from list_case_tasks(PAIRING, pairings, overdue, _pairing_task, by=by, order="due")
+        # WHOLE_TEAM matches the open pairings with a team that name no individual visitors.
         yield from MEMBER.shorten(_member_tasks({**local, **WHOLE_TEAM}, by, context))
         gifts = CaseRepository(GIFTS, context)
+        # These gifts repeat a grant that is meant to be given once, and await a decision.
         repeated = {**local, "repeat": "pending"}
         yield from list_case_tasks(REPEATED_GRANT, gifts, repeated, _grant_task, by=by)
     if count := count_overdue(by, context):
@@ -113,6 +121,7 @@ def _pairing_task(pairing: CaseView) -> Task:
 
 def _member_tasks(where: Filter, by: Identity, context: Context) -> Iterator[Task]:
     cases = CaseRepository(PAIRINGS, context)
+    # SYSTEM only checks whether anything matches. The rows are read with the caller's access.
     pairings = [*cases.iterate(where, by=by)] if cases.exists(where, by=SYSTEM) else []
     members = list_members(pairings, context)
     teams = context.store.copies.teams(row["team_id"] for row in pairings if row["_id"] in members)

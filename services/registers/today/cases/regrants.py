@@ -3,6 +3,9 @@
 A pairing, an adviser's invitation or a seat on a rights desk does not pass to the *kept* profile,
 into which the duplicate was merged. For example, if the duplicate was paired with a family, a local
 coordinator is asked to confirm the pairing for the kept profile.
+
+``merged_ids`` are the duplicates' ids. Queries by SYSTEM only check whether anything matches; the
+tasks are built from what the caller may read.
 """
 
 from collections.abc import Iterator
@@ -62,6 +65,7 @@ def _pairing_tasks(merged_ids: list[str], by: Identity, context: Context) -> Ite
         "$or": [{name: {"$in": merged_ids}} for name in ("volunteer_id", "visitors.volunteer_id")],
     }
     for pairing in CaseRepository(PAIRINGS, context).iterate(where, by=by):
+        # Each row has a duplicate (``from_id``) whose kept profile cannot use the pairing yet.
         if missing := missing_regrants(pairing, context):
             yield PAIRING.task(
                 pairing["_id"],
@@ -86,6 +90,7 @@ def _adviser_tasks(
     policy = DeskPolicy()
     caller = Caller(by, context, case_type.organisation)
     for case in cases.iterate(where, by=by):
+        # Ask only the desk that handles the case, and not others who may read it.
         if not case.has_content or policy.tree(caller).handling(case) not in policy.desks(caller):
             continue
         invited = {row["id"] for row in case["advisers"] if row["until"] >= today}

@@ -4,6 +4,10 @@ The *keeper* is the person in charge. A shelter's address is *withheld*: it is n
 ``since`` is the day from which a venue counts, and ``since_period`` the date as stated, if that is
 no full day. "2016" gives 2016-12-31 and "2016"; a blank cell gives today and "" (unknown).
 ``model_since`` dates the recognition as a model venue in the same way.
+
+The import framework calls ``interpret`` to adjust the columns, ``entry`` for each row, ``check``
+for a refused row's further problems, and ``write`` to save. An error with ``asking`` puts a
+question to the user, whose reply is in ``row.answers`` when the row is read again.
 """
 
 import json
@@ -69,6 +73,7 @@ _START_HELP = (
         "import, but not as newly opened."
     ),
 )
+# The labels of each built-in type: Chinese first, then English, then other accepted names.
 _TYPES = {key: (row.zh, row.en, *domain.SYNONYMS[key]) for key, row in domain.PRESETS.items()}
 _LEVELS = {
     "county": (*_FIELDS["level"].choices["county"], "县级", "区级", "区级示范", "县(区)级"),
@@ -198,6 +203,10 @@ class PlaceImporter(RegisterImporter):
         self._types: dict[str, dict[str, domain.VenueType]] = {}
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
+        """Read unused columns such as 建筑面积(平方米) as areas.
+
+        Their cells become ``row.parts``.
+        """
         for layout in layouts:
             for heading in layout.headings_of(""):
                 if _AREA.fullmatch(normalise_heading(heading.name)):
@@ -216,6 +225,7 @@ class PlaceImporter(RegisterImporter):
         types = self._types_for(row, job)
         venue["type"] = _type_of(row, types)
         if types[venue["type"]].is_shelter:
+            # This replaces the address with a placeholder, and clears the coordinates.
             venue |= domain.LOCATION_FIELDS
         elif is_withheld(venue):
             raise domain.PublicAddressMissing(field="address")
@@ -225,6 +235,7 @@ class PlaceImporter(RegisterImporter):
             if not venue["map"]:
                 raise MapMissing(field="map")
             position_of(venue)
+        # Saving resets ``model_since`` to today unless ``model_of`` equals the level.
         if "model_since" in venue:
             venue["model_of"] = venue["level"]
         if self._is_stored(venue, row, job):
@@ -344,6 +355,7 @@ class PlaceImporter(RegisterImporter):
 
 def _type_from_name(title: str, types: Mapping[str, domain.VenueType]) -> str | None:
     """Return the type that a venue's name contains, such as 妇女之家 in 东村妇女之家."""
+    # Only an office's own types have an id, and their key is their title.
     custom_types = [value for value, kind in types.items() if kind.id and value in title]
     # Any sign of a shelter comes first, because a shelter's address must never be stored.
     for value in custom_types:
@@ -440,6 +452,7 @@ def export_venues(scope: ExportScope, context: Context) -> ExportTable:
             if venue["status"] != "open":
                 continue
             keeper = replicas.person(venue.get("keeper_id") or "") or {}
+            # Name only a keeper who still belongs to the exported organisations.
             is_listed = (
                 keeper.get("organisation_path", "").startswith(scope.path)
                 and keeper.get("status") != "left"

@@ -3,6 +3,10 @@
 The code calls a venue a *place*. A shelter's address is *withheld*: a placeholder is stored
 instead. ``level`` is the level at which a venue is recognised as a model. ``model_of`` repeats the
 level that ``model_since`` dates, so that a change of level restarts the date.
+
+``point`` holds the coordinates as typed, and ``map`` says which map they came from, since Chinese
+maps shift them. *Fact rows* are what a record contributes to the statistics. ``model_since_period``
+is an imported date that was no full day, such as "2016".
 """
 
 from services.registers.case_forms.cases.options import (
@@ -90,15 +94,19 @@ def _apply_type(change: CaseChange) -> None:
             raise domain.PublicAddressMissing(field="address")
         return
     if is_converted:
+        # Becoming a shelter erases the location for good. The user confirms that by typing 保密 or
+        # "withheld" (NO_ADDRESS) as the address.
         if has_address:
             raise domain.ShelterUnconfirmed(field="address")
         store.erase_earlier_locations(database, record["_id"], change.session)
         # This edit's history entry stores the previous values, so remove the location there too.
         change.before = {**before, **domain.LOCATION_FIELDS}
+    # This replaces the address with the placeholder, and clears the point, map and radius.
     record |= domain.LOCATION_FIELDS
 
 
 def _find_type(change: CaseChange, path: str) -> domain.VenueType:
+    """Return a built-in type, or one that an office defined. Raises UnknownVenueType."""
     if (value := change.record["type"]) in domain.PRESETS:
         return domain.PRESETS[value]
     store.lock_types(change.context.store.database, change.session)

@@ -45,11 +45,14 @@ def is_list_of_tasks(heading: str) -> bool:
 
 def subheadings(blocks: Iterable[TextBlock]) -> dict[str, str]:
     """Return by item id the second-level heading above it in a plan's text, if it names a theme."""
+    # The headings that enclose the current block, outermost first. A heading is added only after
+    # its own items are handled, so that it is not their theme.
     above: list[TextBlock] = []
     themes: dict[str, str] = {}
     for block in visible(blocks):
         if block["kind"] == "heading":
             above = [heading for heading in above if heading["level"] < block["level"]]
+        # An ITEM block only holds the place of an item that the text does not mention.
         if above[1:] and block["item_ids"] and block["kind"] != ITEM:
             themes |= dict.fromkeys(block["item_ids"], theme_of(above[1]["text"]))
         if block["kind"] == "heading":
@@ -62,5 +65,10 @@ def _wording(heading: str) -> str:
 
 
 def _consists_of(words: str, heading: str) -> bool:
+    """Return whether nothing is left of a heading once the pattern ``words`` is removed.
+
+    The first matching alternative is removed, so a word must precede its own prefix: 年度 before
+    年.
+    """
     text = "".join(_wording(heading).lower().split()).rstrip("。：:")
     return not re.sub(words, "", text)

@@ -3,6 +3,10 @@
 For example, an office's own indicator 美丽庭院, in 户, gets the clause 美丽庭院{}户. In such a
 template, {} marks the number and [s] or [person|people] an English plural, so ``NO_MARKUP``
 replaces these brackets in names. A *suppressed* value is hidden because it could identify people.
+
+An indicator's ``kind`` is "amount" (summed over the period), "stock" (a level at its end) or
+"ratio". One with a ``register_id`` counts the rows of a custom register, or sums their ``column``.
+One with an ``organisation_id`` was defined by an office.
 """
 
 from collections.abc import Iterable, Mapping
@@ -75,6 +79,7 @@ def indicator_sentence(
 ) -> Sentence:
     """Build one clause for each indicator that ``others`` lack, or omit as an entered zero."""
     figures = [clause.figure for sentence in others for clause in sentence.clauses]
+    # A figure that reads an indicator has the filters {"what": "reported", "kind": <its key>}.
     stated = {figure.filters["kind"] for figure in figures if figure.filters["what"] == "reported"}
     denominators = {figure.denominator for figure in figures}
     clauses = [
@@ -106,6 +111,7 @@ def wording_of(measure: Indicator | Target) -> Wording:
 def _clause(indicator: Indicator, answer: Answer) -> Clause:
     is_ratio = indicator.kind == "ratio"
     has_dated_rows = bool(indicator.register_id) and indicator.kind == "amount"
+    # A retired indicator is stated only if its value comes from this period's own data.
     is_current = answer.has_entries or has_dated_rows or not indicator.is_retired
     return Clause(
         f"value_{indicator.key}",

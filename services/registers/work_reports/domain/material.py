@@ -27,6 +27,7 @@ from services.registers.work_reports.domain.precision import rate_of_change, rou
 from services.registers.work_reports.domain.sentences import Clause, Words
 from shared.language.english import agree
 
+# The figures that also get ".before" and ".change".
 HEADLINES = (
     "held.sessions",
     "held.guests",
@@ -124,7 +125,11 @@ class Highlight:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlanItem:
-    """A plan item, with its progress from January to the end of the report's period."""
+    """A plan item, with its progress from January to the end of the report's period.
+
+    ``is_due`` means that its result is final for this report, usually because its deadline has
+    passed. ``chapter`` is the heading of its section in the plan.
+    """
 
     id: str
     title: str
@@ -208,6 +213,9 @@ def source_of(figure: Figure) -> str:
     """Return a figure's source: checked_in (attendance, also if recorded afterwards), counted (a
     sum of typed numbers), reported (entered from a document) or recorded.
     """
+    # "what" is the type of row counted, and a "presence" is one attendance. IMPORTED marks imported
+    # hours. LOGGED marks a class recorded as an ordinary activity, whose learners are a typed
+    # number.
     if figure.filters["what"] == "reported" or figure.filters.get("kind") == IMPORTED:
         return "reported"
     if figure.filters["what"] in _CHECKED_IN and figure.filters.get("kind") != LOGGED:
@@ -262,6 +270,8 @@ def target_facts(item: PlanItem, subject: Words) -> dict[str, Fact]:
         ):
             label = (target.zh + zh, f"{target.en}, {name}")
             lines = f"/api/v1/tasks/{item.id}" if name == "goal" else progress.lines
+            # An item of next year's plan has no measured progress and no URL, so only its goal is
+            # added.
             if lines:
                 facts[f"{item.id}.{progress.name}.{name}"] = Fact(
                     number, subject, label, "recorded", lines

@@ -45,7 +45,11 @@ _REMIND_AFTER = timedelta(days=30)
 
 
 class Section(TypedDict):
-    """A section; ``heading`` is its numbered title, and ``left`` marks an excluded one."""
+    """A section; ``heading`` is its numbered title, and ``left`` marks an excluded one.
+
+    Of a paragraph, this module uses ``text``, ``left`` (excluded) and ``marker`` (its number, such
+    as 一是).
+    """
 
     name: str
     title: str
@@ -103,6 +107,8 @@ def add_numbering(sections: Sequence[Section], language: str) -> None:
 
     An only section or paragraph has no number, since no 二 follows.
     """
+    # ``included`` copies the sections but shares their paragraphs. So headings are set through this
+    # mapping, and markers directly.
     by_name = {section["name"]: section for section in sections}
     titled = [section for section in included(sections) if section["title"]]
     for number, section in enumerate(titled, 1):

@@ -5,6 +5,9 @@ The same text in its three forms, while ``held.sessions`` is 12:
 stored     ["开展活动", {"figure": "held.sessions", "about": False}, "场。"]
 edited     开展活动{{活动·场次}}场。       {{~活动·场次}} would round the figure
 rendered   开展活动12场。
+
+``numbers`` and ``labels`` are keyed by figure name. ``threshold`` is the privacy limit: with 5, a
+suppressed count reads "fewer than 5".
 """
 
 import re
@@ -125,6 +128,7 @@ def piece_text(piece: Piece, numbers: Mapping[str, Number], language: str, thres
         return _format_change(value, language)
     if piece["about"] and unit != PERCENT:
         approximate = format_approximate(value, unit, language)
+        # If rounding changes nothing, use the report's usual format below.
         if approximate != format_exact(value, unit, language):
             return approximate
     return format_value(value, unit, language)

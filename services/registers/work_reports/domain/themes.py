@@ -7,6 +7,9 @@ figure later is written beside the edited text instead of being hidden by it.
 
 Sections that would have a single line share one paragraph under "Other work", whose name says so:
 ``other-places-indicators``.
+
+Moving a section there is called *folding*. Edits are stored under paragraph names, so renaming a
+topic detaches them. A topic's name must not contain a hyphen.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -66,6 +69,7 @@ def group_topics(
     """
     paragraphs: dict[str, list[str]] = {}
     free = {topic for topic, count in figures.items() if count}
+    # If two changed paragraphs list the same topic, the one with the shorter name gets it.
     for name in sorted(filter(topics_in, changed), key=lambda name: (len(name), name)):
         paragraphs[name] = [topic for topic in topics_in(name) if topic in free]
         free -= {*paragraphs[name]}

@@ -2,6 +2,10 @@
 
 Labels are (Chinese, English) pairs, so ``label[english]`` picks one with a bool. Likewise, ``[cell]
 * compared`` adds last year's column only if that year has data.
+
+A rendered *sentence* has its ``text``, its ``pieces`` ({text, figure name or None}) and its
+``figures`` ({name, value, unit, source}). A figure is named like "held.sessions". A breakdown's row
+is {name, now, before}, with this year's and last year's totals by the keys of _MEASURES.
 """
 
 from calendar import month_name
@@ -125,6 +129,7 @@ def _main_figures(report: Report, english: bool) -> Table:
     heads += [*([_earlier(report)] * compared), ("数据来源", "Source")]
     ordered = [rows[name] for name in _in_order_of_text(rows, paper_of(report, language))]
     table = _numbered(("主要数据统计表", "Main figures"), heads, ordered, english)
+    # The sixth width is that of last year's column, which may be absent.
     return table._replace(widths=(*_WIDTHS[language][: 5 + compared], _WIDTHS[language][-1]))
 
 
@@ -141,6 +146,8 @@ def _amounts(
     """Return a figure's unit, value and last year's value, in the precision of the text."""
     name = figure["name"]
     value = figure["value"]
+    # CHANGE is the unit of a rate of change. An English figure has a translated unit, which is
+    # mapped back because the formatting rules go by the Chinese one.
     unit = PERCENT if figure["unit"] == CHANGE else figure["unit"]
     base_unit = {"yuan": YUAN, "hours": HOURS}.get(unit, unit)
     texts = [piece["text"] for piece in sentence["pieces"] if piece["figure"] == name]

@@ -3,6 +3,11 @@
 Each row has a ``name``, this period's totals (``now``) and the previous year's (``before``).
 
 Rows are in calendar or tree order and are deliberately not ranked.
+
+``report.record["sent"]`` is the snapshot stored on submission, or None. ``scope.held`` sums the
+sessions that have ended into groups: ``_id`` has the month ("2026-05") or organisation, ``rows``
+counts the sessions, and ``people`` those reached. A ``Series`` holds a year's totals of volunteer
+service, of which ``Slots`` select a period. There, "people" counts attendances.
 """
 
 from collections import defaultdict
@@ -65,11 +70,15 @@ def paper_of(report: Report, language: str) -> Paper:
 
 
 def annexes_of(report: Report) -> list[str]:
+    """List the chosen annexes in their fixed order. Until the author chooses, all are included."""
     return [name for name in ANNEXES if name in report.record["layout"].get("annexes", ANNEXES)]
 
 
 def monitoring_of(report: Report) -> list[MonitoringRow]:
-    """Return the annexed results up to the end of the report's period, or as submitted."""
+    """Return the annexed results up to the end of the report's period, or as submitted.
+
+    These are the results of the development plans for women and children (两规).
+    """
     if sent := report.record["sent"]:
         return [*sent.get("monitoring", ())]
     if "monitoring" not in annexes_of(report):

@@ -1,6 +1,10 @@
 """Export a work report to Word or Excel, with its tables and charts.
 
 Charts use tones that survive black-and-white printing.
+
+Labels are (Chinese, English) pairs, indexed by a number or a bool. ``[cell] * compared`` adds last
+year's cell only if that year has data. A breakdown's row is {name, now, before}, with this year's
+and last year's totals by the keys of COLUMNS.
 """
 
 import io
@@ -188,7 +192,8 @@ def as_docx(report: Report, language: str) -> bytes:
         document.annex(
             f"{'Annex ' if english else '附件'}{number if len(annexes) > 1 else ''}",
             name,
-            # English headings are too long for the columns of an upright page.
+            # ``name`` is the translated title. Monitoring is landscape in both languages. The
+            # sources are so only in English, whose headings are too long for an upright page.
             landscape=name in (*ANNEXES["monitoring"], ANNEXES["sources"][1]),
         )
         for index, part in enumerate(parts, 1):
@@ -203,6 +208,7 @@ def as_docx(report: Report, language: str) -> bytes:
 
 
 def _charts(report: Report, language: str) -> Iterator[Picture]:
+    """Yield each monthly chart that has a value this year, with last year's bars if it has any."""
     rows = {int(row["name"]): row for row in by_month(report)}
     english = language == "en"
     first, last = (int(day[5:7]) for day in report.scope.period)

@@ -8,6 +8,11 @@
 - A *former* plan item or project has left the report, but edited text still refers to it. For
   example, a coordinator rewords an item's paragraph and then cancels the item. The item is still
   loaded, so that the figures in that paragraph keep their values.
+
+``scope.held`` and ``Examples`` return *groups* of summed rows. A group's ``_id`` has the category
+(``kind``) and, where needed, the linked ids (``links``). Its ``rows`` counts sessions or courses,
+and its ``people`` the guests. An activity's *owners* are the plan items and projects that it counts
+towards. A *duty* (值班) is a standing rota, and "held" names the opening paragraph.
 """
 
 from collections import Counter, defaultdict
@@ -77,6 +82,7 @@ class MaterialLoader:
         home = self.scope.organisation
         progress = self._progress()
         plan = self._plan_items(self.plan, progress)
+        # A first-half report looks ahead to the rest of this year, and any other to next year.
         if self.half == 1:
             next_plan = [item for item in plan if not item.is_due]
         else:
@@ -160,6 +166,8 @@ class MaterialLoader:
             facts |= target_facts(item, (item.title, item.title))
         for item in self.material.next_plan:
             facts |= target_facts(item, (f"明年{item.title}", f"{item.title} next year"))
+        # This must come last. In a first-half report, ``next_plan`` holds this year's items, whose
+        # "next year" labels are overwritten here.
         for item in self.material.plan:
             facts |= target_facts(item, (item.title, item.title))
         for row in (row for row in self._totals if row["_id"] in self._activities):
@@ -266,6 +274,7 @@ class MaterialLoader:
             due = goal if self._is_due(item) else pro_rata_goal(item, goal, self._cut_off)
             behind = max(due - reached, 0)
             url = figure_api_url(figures[key, name], scope)
+            # The second ``reached`` is the value with scheduled activities, which a report ignores.
             progress[key, name] = Progress(name, goal, reached, reached, behind, url)
         return progress
 
@@ -335,6 +344,8 @@ class MaterialLoader:
             elif vacant := [key for key in owners if len(groups[key]) < MAX_ACTIVITIES]:
                 groups[vacant[0]].append(row)
         finished = self._examples.count_unplanned("activities")
+        # Categories with the most activities come first. ``unplanned`` may hold only a sample, and
+        # ``finished`` lacks the activities that are still running, so take the larger count.
         kinds = sorted(unplanned, key=lambda kind: -max(finished[kind], len(unplanned[kind])))
         for kind in kinds[:MAX_CATEGORIES]:
             groups[_category_name(kind)] = unplanned[kind][:MAX_ACTIVITIES]
@@ -356,6 +367,7 @@ class MaterialLoader:
             organisation_id_of(row["path"]) for rows in self._groups.values() for row in rows
         }
         hosts = {key: row["name"] for key, row in store.copies.organisations(host_ids).items()}
+        # ``belongings`` are all the ids that an activity is linked to. Only venues will match.
         venues = store.items.venues(
             {key for row in activities.values() for key in row["belongings"]}
         )
@@ -389,6 +401,7 @@ class MaterialLoader:
 
         highlights = {}
         for name, rows in self._groups.items():
+            # Of activities with the same title, only the largest is named.
             by_title: dict[str, Highlight] = {}
             for activity in map(highlight, filter(can_name, rows)):
                 by_title.setdefault(activity.title, activity)
@@ -400,6 +413,7 @@ class MaterialLoader:
 
 
 def _plan_order(item: Document) -> tuple[float, str]:
+    """Sort by ``line``, the place in the plan's text. Items without one follow by chapter."""
     return item.get("line", float("inf")), chapter_sort_key(item.get("chapter") or "")
 
 

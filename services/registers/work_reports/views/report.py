@@ -11,6 +11,10 @@ its source and the URL of the rows behind it (``lines``).
 ``Report.record`` holds the coordinator's changes: ``texts`` (edited wording), ``own`` (added
 paragraphs), ``left`` (paragraphs left out), ``placed`` (paragraphs moved to another section) and
 ``sent`` (the submitted snapshot).
+
+A *topic* is a sentence that can share a paragraph: ``topics_in("homes-places")`` gives two, and the
+name of any other kind of paragraph gives none. *Former* plan items and projects have left the
+report, but edited text still quotes them; ``_records.former`` is (items, projects).
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -120,6 +124,8 @@ class Report:
             for pieces in texts.values()
             for name in figure_names(pieces)
         }
+        # A figure's name starts with its record's id. Goals are kept apart, because they may belong
+        # to next year's plan, whose items must not be loaded as former ones.
         goals = {name for name in figures if name.endswith(".goal")}
         quoted_ids, goal_ids = (
             {name.partition(".")[0] for name in names} for names in (figures - goals, goals)
@@ -146,6 +152,7 @@ class Report:
         venue_types = own_types(self.organisation["path"], self.context)
         written[written.index(yearly.HOMES)] = yearly.homes_sentence(venue_types)
         readings = self.scope.readings(self.scope.indicators)
+        # The wording differs if a value comes from *returns*, which lower organisations submit.
         if any(readings[clause.name].has_returns for clause in yearly.OTHERS.clauses):
             written[written.index(yearly.OTHERS)] = yearly.OTHERS_FROM_RETURNS
         answers = {
@@ -422,6 +429,8 @@ class Report:
         self, scope: FigureScope, definitions: Mapping[str, tuple[Figure, str]]
     ) -> dict[str, Number]:
         figures = {name: figure for name, (figure, _) in definitions.items()}
+        # Sessions and courses have rows before they take place, so they are counted only up to
+        # today.
         scheduled = {
             name: figure
             for name, figure in figures.items()
@@ -450,7 +459,10 @@ class Report:
                     "unit": unit_of(fact.number.unit, language),
                     "source": fact.source,
                     "lines": fact.lines,
+                    # Whether the value includes counts of confidential cases.
                     "from_cases": self._counts_cases(piece["figure"]),
+                    # Earlier releases linked typed numbers to figures by their value. Only a
+                    # placeholder that the author typed is "explicit".
                     "linked_automatically": is_edited and "explicit" not in piece,
                 }
                 for piece in pieces

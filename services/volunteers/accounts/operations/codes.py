@@ -5,6 +5,9 @@ notifications service sends it from the outbox, so no request waits for a provid
 
 A code's *subject* says what it authorises, such as one claim; that of a password reset is None. It
 is accepted for no other subject. Errors and timing do not show whether there was a recipient.
+
+``address`` is the caller's IP address. A stored code's ``by`` is its channel, and ``tries`` the
+attempts that it has left.
 """
 
 import secrets
@@ -91,6 +94,7 @@ def count_request(requester: str, address: str, *, context: Context) -> None:
 def _count_daily(name: str, limit: int, context: Context) -> int:
     """Count one code; return the seconds until the limit allows another, or 0 within it."""
     at = context.clock()
+    # ``hash_ip`` is a keyed hash of any text. It keeps phone numbers and addresses out of the key.
     usage = context.store.daily_counts.hit(context.store.vault.hash_ip(f"codes {name}"), at, _DAY)
     return int((usage.since + _DAY - at).total_seconds()) + 1 if usage.hits > limit else 0
 
@@ -136,6 +140,8 @@ def _reserve(people: Sequence[Volunteer], channel: str, context: Context) -> boo
     contact: str | None = None
     if people:
         contact = people[0]["phone"] if channel == "sms" else people[0]["email"]
+    # Both counters are written even without a recipient, to equalise timing. ``spend`` returns
+    # False for an empty list.
     is_allowed = not _count_daily(f"to {contact}", CODES_PER_RECIPIENT_A_DAY, context)
     is_allowed = is_allowed and bool(people)
     if channel != "sms":

@@ -110,6 +110,8 @@ def sign_in_limited(
     people = find_profiles(proof, context)
     if not people and not _find_unchecked(proof, context):
         return None
+    # This includes the phone's profiles that a code cannot open, such as one with a second factor.
+    # Their owner then gets a choice, instead of landing in a relative's account.
     concerned = list_on_phone(proof.subject, context) if proof.method == SMS else people
     if len(people) == len(concerned) == 1:
         return _begin(people[0]["_id"], proof, client, context)
@@ -168,6 +170,11 @@ def choose_profile(
 def _begin(
     volunteer_id: str, proof: Proof, client: Client, context: Context
 ) -> SessionTokens | None:
+    """Start the session, or return None if the proof no longer opens the profile.
+
+    The first code for a self-registered number suspends the password and ends all sessions, unless
+    the password was given too. ``note_code_sign_in`` does that, so it must precede the new session.
+    """
     store = context.store
     at = context.clock()
     if proof.method == SMS:

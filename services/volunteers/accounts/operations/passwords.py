@@ -5,6 +5,9 @@ document to a coordinator, who issues a single-use sign-in code.
 
 This two-person rule prevents account takeover: one coordinator issues the code and another checks
 the volunteer's identity in person. Until then the account is provisional.
+
+A *provisional* account has no roles, and ``provisional_by`` names the member of staff who could
+know its password. A *limited* session began with an SMS code or WeChat.
 """
 
 import secrets
@@ -174,6 +177,7 @@ def hash_new_password(person: Volunteer, new: str, context: Context) -> str:
     """Check that the password is hard to guess from the person's details, and hash it."""
     id_number = ""
     born = person["birth_date"]
+    # UNVERIFIED is the placeholder of a profile without an ID number.
     if person["identity"]["kind"] != UNVERIFIED:
         with suppress(KeyMissing, InvalidTag):  # a lost key must not lock the owner out
             id_number = context.store.vault.decrypt(person["identity"], person["_id"]).number
@@ -196,6 +200,8 @@ def save_password(
     events = [credential_changed_event(person, "password", at)]
     if reset:
         changes |= _reset_changes(person, reset, at)
+    # Other services must hear of a removed email address, and of the first password on a profile
+    # that staff entered. ``change`` publishes the profile, and ``change_silently`` only ``events``.
     if "email" in changes or is_unclaimed(person):
         store.people.change(person, changes, told="details", at=at, session=session, events=events)
     else:
@@ -211,12 +217,16 @@ def _reset_changes(person: Volunteer, reset: Reset, at: datetime) -> VolunteerCh
     If staff could have known the code, the account becomes provisional. A first proof of the phone
     also removes the email address, which a stranger who registered the number may have entered.
     """
+    # ``set_aside`` suspends a password until its user proves the phone. It must not block the new
+    # one.
     changes: VolunteerChanges = {"set_aside": None}
     if reset.by is not None:
         changes["provisional_by"] = reset.by
         if person["password_hash"] and not person.get("provisional_by"):
+            # This marks the account as having been in use, which makes its confirmation stricter.
             changes["had_own_password"] = True
     elif reset.channel:
+        # Until this step is confirmed, the account has no access to other people's data.
         changes |= evidence.add_step(person, "reset", None, at)
     if reset.is_first_proof:
         changes["phone_proved_at"] = at

@@ -87,7 +87,11 @@ def _is_own_number(person: Volunteer, context: Context) -> bool:
 
 
 def accepts_codes(person: Volunteer) -> bool:
-    """Return whether an SMS code can sign in to the account, with an ID check if need be."""
+    """Return whether an SMS code can sign in to the account, with an ID check if need be.
+
+    It cannot if staff entered the profile and its owner has set no password (it is *unclaimed*), or
+    if the code would bypass a second factor.
+    """
     return not (is_unclaimed(person) or person.get("second_factor"))
 
 
@@ -107,6 +111,7 @@ def identify(people: Sequence[Volunteer], phone: str, ending: str, context: Cont
     counts = context.store.daily_counts
     # ``hash_ip`` is a keyed hash of any text. Here it keeps the phone number out of the counter.
     key = context.store.vault.hash_ip(f"ID guesses {phone}")
+    # Count every guess before checking it, and refund a correct one below.
     if counts.hit(key, context.clock(), timedelta(days=1)).hits > ID_GUESSES_A_DAY:
         raise IdGuessesUsed(field="id_ending")
     matches = [person for person in people if _has_ending(person, ending, context)]
@@ -117,7 +122,11 @@ def identify(people: Sequence[Volunteer], phone: str, ending: str, context: Cont
 
 
 def can_pass_id_check(person: Volunteer) -> bool:
-    """Return whether the account has an ID number that counts. One that staff typed does not."""
+    """Return whether the account has an ID number that counts. One that staff typed does not.
+
+    UNVERIFIED is the placeholder for a missing number. A number that staff changed counts again
+    once the owner is confirmed in person.
+    """
     return person["identity"]["kind"] != UNVERIFIED and not evidence.get_editor(person, "identity")
 
 
@@ -140,6 +149,7 @@ def can_prove_by_code(volunteer_id: str, context: Context) -> bool:
         and can_receive_sms(person["phone"])
         and accepts_codes(person)
         and _is_own_number(person, context)
+        # The history also has past roles, so former staff need their password too.
         and not (roles.history(person) or has_powers(person, context.store))
     )
 

@@ -4,6 +4,10 @@ Anybody can register with another person's number and wait for her to sign in by
 and Paverd, *Pre-hijacked accounts*, USENIX Security 2022). So the first code that is entered
 without the password *sets aside* the password and email address, and ends all sessions and links.
 Whoever then shows both the phone and the password gets them back.
+
+The password's hash stays in place. ``set_aside`` holds the removed email settings, and while it is
+set, sign-in refuses the password alone. ``provisional_by`` names a member of staff who could have
+set the password.
 """
 
 from pymongo.client_session import ClientSession
@@ -79,6 +83,7 @@ def note_code_sign_in(
         at = context.clock()
         if latest["phone"] != phone:
             return
+        # The password was checked outside the transaction, so it counts only if it is unchanged.
         if has_password and latest["password_hash"] == person["password_hash"]:
             accept_phone(latest, context, session)
         elif is_pre_registered(latest, context):
@@ -110,6 +115,9 @@ def accept_phone(person: Volunteer, context: Context, session: ClientSession) ->
     at = context.clock()
     people = context.store.people
     changes: VolunteerChanges = {"phone_proved_at": at, "set_aside": None}
+    # Steps are changes that await confirmation in person. "claim" and "handover" mean that the
+    # profile was taken over by SMS code or on one coordinator's word, and "phone" that staff
+    # changed the number.
     if not person.get("provisional_by") and not evidence.has_step(person, "claim", "handover"):
         changes |= evidence.remove_steps(person, ["phone"]) | evidence.own_phone_changes(person)
     if (set_aside := person.get("set_aside")) and set_aside["email"] and not person["email"]:

@@ -65,6 +65,8 @@ def request_reset_code(raw_login: object, *, address: str, context: Context) -> 
     if any(is_retry(account) for account in accounts):
         accounts = []  # a retry is still counted, or the rate limit would reveal the account
     count_request(login, address, context=context)
+    # The share of the SMS limit for these accounts is used up. An error would reveal where the
+    # number is registered, so fall back to email silently.
     if not context.store.sms_counts.has_room(accounts, context.today):
         channels -= {"sms"}
     by_phone = [
@@ -98,12 +100,16 @@ def recover_password(
             return str(account["number"])
     person, stored = _find_owner(accounts, code, id_ending, context)
     channel = stored["by"]
+    # Whoever typed the contact, or else configured the channel, could have received the code.
+    # ``Reset.by`` makes the account provisional unless it is None.
     intermediary_id = context.store.accesses.contact_editors(person)[
         channel
     ] or _get_channel_editor(channel, context)
     reset = Reset(
         by=None if intermediary_id == person["_id"] else intermediary_id,
         channel=channel,
+        # A stranger may have registered with this number, so its first proof also removes the
+        # account's email address.
         is_first_proof=channel == "sms" and is_pre_registered(person, context),
     )
     replace_password(person["_id"], new, context, reset=reset)
@@ -145,6 +151,7 @@ def _find_owner(
     if len(owner_ids) > 1:
         raise SeveralAccounts(field="phone")
     person = accounts[owner_ids[0]]
+    # An account that nobody has signed in to is dormant too, so exempt those created recently.
     is_old = context.clock() - person["created_at"] > DORMANCY
     if matches[0]["by"] == "sms" and is_old and is_dormant(person, context):
         if not can_pass_id_check(person):

@@ -33,6 +33,9 @@ def reset_from_server(
     """Remove the password, end all sessions, log that, and return a code that sets a new one.
 
     Whoever controls the server needs no second person, so the account is not provisional.
+
+    A *provisional* account has no roles until a second coordinator confirms its owner in person.
+    The code's ``by`` is None, so using it does not make the account provisional again.
     """
     people = People(database)
     recovery = Recovery(new_sign_in_code(), at + _CODE_VALIDITY)
@@ -45,7 +48,10 @@ def reset_from_server(
         changes: VolunteerChanges = {
             "password_hash": None,
             "provisional_by": None,
+            # Clear the unconfirmed steps that suspend roles, such as an earlier reset by SMS.
             **evidence.remove_steps(person, evidence.CLOSING_POWERS),
+            # Without this, the missing password could make the profile look never used, and so open
+            # to an invitation link.
             "had_own_password": True,
             "sign_in_code": {"hash": hashed, "expires_at": recovery.expires_at, "by": None},
         }
@@ -56,8 +62,10 @@ def reset_from_server(
         events = [credential_changed_event(person, name, at) for name in credentials]
         people.change_silently(person, changes, session, events)
         ResetCodes(database).invalidate(volunteer_id, session)
+        # This ends the account's sessions, and its links and codes in every service.
         sessions.start_generation(volunteer_id, at, session)
         for name in credentials:
+            # The operator has no account, so the entry is logged under the volunteer's own id.
             entry = {"about": [volunteer_id], "what": f"server_reset_{name}"}
             AccessLog(database).append(volunteer_id, at, entry, session)
 

@@ -7,6 +7,10 @@
 - The *baseline* is an optional setting that gives staff a second factor and an idle limit.
 - A refresh's ``purpose`` says why it was requested. Only a user's "action" restarts the idle limit;
   a "reload", a background "poll" and a check-in "screen" do not.
+
+An account's *generation* is a number that rises to revoke its links and codes. ``not_before``
+revokes the access tokens issued before it. ``child_ids`` are the children whose guardian the user
+is.
 """
 
 from collections.abc import Sequence
@@ -130,6 +134,7 @@ def sign_in(credentials: SignInRequest, *, context: Context) -> SessionTokens:
         )
         attempt.record("failed")
         raise SignInFailed()
+    # Attempts are counted before the password is checked, so a correct one is taken back.
     if not known_ip:
         context.store.throttles.refund_attempt("account", login, at=at)
     if len(accounts) > 1:  # on a shared phone, success must not reset the failure count
@@ -291,6 +296,8 @@ def build_identity(person: Volunteer, method: str | None = None) -> Identity:
     a code or another unconfirmed step, and otherwise "password". Only the last carries roles.
     """
     proof: Proof = "password"
+    # A "handover" is a claim or merge that one coordinator accepted. The other CLOSING_POWERS are a
+    # reset or claim by code, and the removal of the second factor by staff.
     if evidence.has_step(person, "handover"):
         proof = "staff"
     elif method or evidence.has_step(person, *evidence.CLOSING_POWERS):
@@ -315,7 +322,11 @@ def build_identity(person: Volunteer, method: str | None = None) -> Identity:
 
 
 def is_newly_confirmed(actor: Identity, store: Store) -> bool:
-    """Return whether the session's next token will open the powers that this one does not."""
+    """Return whether the session's next token will open the powers that this one does not.
+
+    A ``restriction`` comes from the baseline. "network" means that the caller is outside the
+    allowed networks, which no new token changes. Any other ends once a second factor is set up.
+    """
     if actor.limited or actor.opens_powers or actor.restriction == "network":
         return False
     person = store.people.get(actor.volunteer_id)
@@ -393,6 +404,7 @@ def refresh_session(token: str, *, context: Context, purpose: Purpose = "action"
         raise SessionOver()
     child_ids = context.store.people.find_child_ids(person)
     method = session.get("method")
+    # This holds when the refresh counts as an action under the baseline.
     if active_at == at:
         context.store.sessions.record_action(session["_id"], at)
     return issue_tokens(

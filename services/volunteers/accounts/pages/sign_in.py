@@ -3,6 +3,10 @@
 A *limited* session began with an SMS code or WeChat, and opens no *powers* (access to other
 people's data). Three kinds of code occur here: a *sign-in code* is issued by a coordinator, an *own
 code* is sent by SMS or email, and a *one-time code* comes from an authenticator app.
+
+RENEWAL is the cookie with the refresh token. The *baseline* is an optional setting that gives staff
+a second factor and an idle limit. A ``next_url`` of "/" means that no page was requested.
+``form.attempt`` runs an action, and stores either its ``result`` or the errors.
 """
 
 import hashlib
@@ -55,6 +59,8 @@ from shared.web.caller import client_network
 from shared.web.origin import is_navigation, is_own
 from shared.web.staff_limits import get_purpose, is_unrecorded_action
 
+# The fields of the reset's code step. A long-unused account also needs ``id_ending``, the last
+# characters of its ID number.
 _CODE_FIELDS = ("phone", "code", "id_ending")
 _CLOCK_SKEW = timedelta(seconds=30)  # or a service whose clock is ahead would redirect in a loop
 
@@ -198,6 +204,8 @@ def _use_code(form: Form, context: Context) -> SessionTokens | None:
 def redirect_after_sign_in(next_url: str, tokens: SessionTokens, context: Context) -> Response:
     """Set the session cookies and redirect, via the consent page if required."""
     person = context.store.people.get(tokens.volunteer_id)
+    # Powers are closed after a step such as a reset by SMS, until staff confirm the owner in
+    # person.
     if has_closed_powers(person, context.store):
         next_url = "/me" if next_url == "/" else next_url  # which says how to open them
     else:
@@ -270,6 +278,11 @@ def renewal_pages(context: Context) -> Pages:
 
 
 def _refuse_renewal(refusal: NotSignedIn, next_url: str, purpose: Purpose) -> Response:
+    """Clear the cookies and redirect, usually to the sign-in page.
+
+    A background poll that passed the idle limit only gets an error. It leaves the cookies, because
+    a check-in screen in another tab may still use the session.
+    """
     sign_in_url = f"/sign-in?next={quote_local_url(_return_url(next_url))}"
     if not isinstance(refusal, SessionIdle):
         response = make_response(redirect(sign_in_url, 303))
@@ -378,6 +391,7 @@ def _render_reset_page(template: str, form: Form, context: Context) -> Response:
         back = ("/me", t("我的资料", "My profile"))
     else:
         title = t("忘记密码", "Reset your password")
+        # The parameter prevents an automatic sign-in through WeChat.
         back = ("/sign-in?wechat=no", t("登录", "Sign in"))
     login = sms.format_login(form.value("phone"), context)
     return show(template, title=title, back=back, form=form, login=login, status=form.status)

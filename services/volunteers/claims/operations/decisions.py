@@ -54,6 +54,8 @@ def check_acceptance(
         merges.check_merge(record, account, actor, context, session, is_claim=True)
     elif record["status"] != "active":
         raise duplicates_domain.MergeInactive(number=record["number"])
+    # Whoever checked the claimant in person must leave the decision to a colleague. ``waive``
+    # raises the error if there is one.
     if domain.get_witness(claim) == actor.volunteer_id:
         return waive(domain.OwnCheck(), actor, record["organisation_path"], context)
     return None
@@ -89,6 +91,7 @@ def grant_claim(claim: Claim, by: str | None, context: Context, session: ClientS
     record, account = store.claims.load_profiles(claim, session)
     before = None
     if account:
+        # A code alone must not claim a team leader's record. A coordinator may decide that.
         leads_team = by is None and bool(store.teams.led_by(record["_id"], session))
         duplicates_domain.check_merge(record, account, leads_team=leads_team)
         merges.apply_merge(record, account, by, CLAIMED, context, session)
@@ -119,8 +122,10 @@ def _take_over(
         check_phone(changes["phone"], context)
     editors = store.accesses.contact_editors(record)
     changes |= evidence.remove_steps(record, ["phone"])
-    # Record what the claim rests on, which limits the account until it is confirmed in person; see
-    # people/domain/evidence.py.
+    # Record what the claim rests on, which limits the account until it is confirmed in person. All
+    # three outcomes suspend access to other people's data. "claim" names whoever typed the phone
+    # that got the code, and "handover" also blocks spending time credits. The steps "phone" and
+    # "identity" mean that staff changed those numbers.
     if by is None:
         changes |= evidence.add_step({**record, **changes}, "claim", editors["sms"], at)
     elif _is_like_sign_in_code(record, changes["phone"], by, store, session):
@@ -131,7 +136,9 @@ def _take_over(
     changes["phone_proved_at"] = at if by is None and changes["phone"] == record["phone"] else None
     known = {**record, **get_profile_fields(record), "reached_by": editors}
     known["unconfirmed"] = evidence.list_steps(record)
+    # An undo must not bring back a sign-in code that was issued before the claim.
     before = {name: known.get(name) for name in changes} | {"sign_in_code": None}
+    # Link the same person's deleted accounts. This follows ``before``, so an undo keeps the links.
     [linked] = store.former_identities.with_former_accounts([{**record, **changes}])
     if "former_account_ids" in linked:
         changes["former_account_ids"] = linked["former_account_ids"]
@@ -222,6 +229,7 @@ def _take_back(
     changes: VolunteerChanges = {"unconfirmed": [], **before, "second_factor": None}
     changes |= {"provisional_by": None, "phone_proved_at": None, "set_aside": None}
     store.people.change(record, changes, told="details", at=at, session=session)
+    # End all sessions, links and codes. The last argument is when the wrong person took over.
     store.sessions.start_generation(record["_id"], at, session, claim.get("decided_at"))
     store.reset_codes.invalidate(record["_id"], session)
     store.data_requests.delete_downloads([record["_id"]], session)

@@ -72,6 +72,8 @@ def _publish(record_ids: Iterable[str], context: Context) -> int:
     def work(record_id: str, session: ClientSession) -> bool:
         record = store.people.get(record_id, session)
         pairs = list_pairs(record_id, store, session)
+        # Only unchecked pairs are published, and none once someone has answered "same" for the
+        # record.
         is_settled = any(domain.get_witness(pair.claim) for pair in pairs)
         ids = [pair.account["_id"] for pair in pairs if not (is_settled or pair.claim.get("check"))]
         store.claims.mark_published(record_id, session)
@@ -99,6 +101,9 @@ def get_open_check(
     """Return the profile's pairs that the caller may check now.
 
     Raises CheckNotOpen, OwnClaim and the errors of ``Identity.require_powers``.
+
+    The caller needs an unexpired entry in the claim's ``checkers``. A pair that has an answer
+    (``check``) stays open only to whoever gave it.
     """
     actor.require_powers()
     store = context.store
@@ -159,6 +164,7 @@ def answer_check(
 def _record(
     pair: Pair, answer: str, actor: Identity, context: Context, session: ClientSession
 ) -> Claim:
+    """Store the answer, renew the claim's expiry, and merge the pair if the phone is proved too."""
     store = context.store
     at = context.clock()
     claim_id = pair.claim["_id"]
@@ -170,6 +176,7 @@ def _record(
     store.claims.change(claim_id, changes, session)
     store.accesses.record(actor.volunteer_id, [pair.record["_id"]], "look_up", at, session)
     if answer == "same" and _has_proved_listed_phone(pair, context, session):
+        # None records the claim as settled by a code, and not by a coordinator.
         return grant_claim(pair.claim, None, context, session)
     return store.claims.get(claim_id, session)
 
@@ -180,6 +187,7 @@ def _has_proved_listed_phone(pair: Pair, context: Context, session: ClientSessio
     return (
         account["status"] == "active"
         and account.get("phone_proved_at") is not None
+        # Either means that the password and the phone may be in different hands.
         and not (account.get("set_aside") or evidence.needs_confirmation(account))
         and is_provable(pair.claim, context, session)
     )

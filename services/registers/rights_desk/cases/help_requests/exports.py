@@ -78,6 +78,8 @@ _WORD_WIDTHS = {  # in the order of _COLUMNS
 # The record may be shown to the other party in court. It leaves out how to find the person, the
 # safety plan, exclusions and the desk's notes.
 _RECORD_FIELDS = ("name", "received_on", "channel", "category", "dangers", "story", "wants")
+# Transitions that are printed with their inputs. Those in the next list get only their time and
+# label, and any other is left out. "add" is a further message from an online sender.
 _RECORD_STEPS_IN_FULL = ("add", "accept", "police_report", "answer", "extend", "decide_review")
 _RECORD_STEPS_DATED = (
     "answer_now",
@@ -170,7 +172,11 @@ def record_as_docx(record: DatedRecord) -> bytes:
 def _steps(
     history: Sequence[HistoryEntry], fields: Sequence[CaseField], names: Names, context: Context
 ) -> Iterator[Section]:
-    """Yield the steps, their corrections, and the earlier wording of what was edited."""
+    """Yield the steps, their corrections, and the earlier wording of what was edited.
+
+    An entry's ``corrects`` is the sequence number of the entry that it corrects. Its ``previous``
+    holds the old values of the fields that an edit changed.
+    """
     # The headings of the entries printed in full, by sequence number. Only corrections of these are
     # printed, so that a correction cannot reveal text that the record leaves out.
     quoted: dict[int | None, str] = {}
@@ -202,6 +208,8 @@ def _register_row(case: CaseView, names: Names, context: Context, *, shorten: bo
         field.name: paper_value(field, case.get(field.name), names, context)
         for field in HELP_REQUESTS.fields
     }
+    # These columns are composed. Any other key of _COLUMNS must be a field of the request.
+    # ``safe_contact`` says how the person may safely be contacted.
     combined = {
         "number": [case["number"]],
         "matter": [texts["category"], texts["story"]],

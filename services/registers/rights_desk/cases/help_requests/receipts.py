@@ -7,6 +7,11 @@ A browser resends a form on Back or Reload. Someone else may be using the device
 result must not be shown twice. Yet a sender whose response was lost needs it. The result page
 therefore reports that it has arrived, through the URL of its style sheet, which needs neither
 JavaScript nor a cookie.
+
+A *desk* is the coordinators who handle an organisation's confidential cases. *Throttles* are stored
+counters with a time window: ``hit`` adds one and returns the count and the window's start, and
+``refund`` takes one back. The first argument of ``keyed_hash`` is part of the hash, so changing
+"receipt" would invalidate every receipt.
 """
 
 import hmac
@@ -92,6 +97,7 @@ def destinations(context: Context) -> Destinations:
     tree = context.store.desks.tree()
     # Two are enough to tell whether there is exactly one county.
     counties = context.store.copies.county_paths(limit=2)
+    # Without encryption keys, no request can be stored.
     if not context.store.data_keys.available:
         return Destinations([], None)
     if len(counties) == 1 and (desk := tree.nearest(counties[0])):
@@ -130,6 +136,8 @@ class Receipts:
         if case["status"] in ("open", "triage"):
             status = ("已收到", "Received")
         replies = self._cases.history(case["_id"], by=holder, limit=_MAX_REPLIES)
+        # The holder cannot read the alerts, so SYSTEM reads them to say whether the desk was
+        # notified.
         whole = self._cases.find_one({"_id": case["_id"]}, by=SYSTEM) if is_open else None
         notified = notification_of(whole, last_arrival(whole), self._context) if whole else None
         return Progress(status, is_open, replies["items"], notified)
@@ -145,6 +153,8 @@ class Receipts:
             raise RequestFinished from None
 
     def _create(self, values: Record, holder: Anonymous) -> None:
+        # ``safe_contact`` is how the sender may be contacted. Only "any" can do with just an
+        # address.
         contact = values.get("safe_contact") or "none"
         if contact != "none" and not (
             values.get("phone") or (contact == "any" and values.get("address"))

@@ -79,6 +79,7 @@ from shared.security.auth import Identity
 from shared.storage.paging import CursorPage
 
 URL = "/desk/requests"
+# Only danger causes an alert, and at first only to the handling desk, which heads the chain.
 ALERTS = Alerts(URL, recipients=lambda chain: chain[:1], is_for_all_cases=False)
 
 
@@ -88,6 +89,7 @@ def _on_create(change: CaseChange) -> None:
     record["received_on"] = checked_day(change, "received_on", EARLIEST_DAY)
     if record.get("flood"):
         record["status"] = "triage"
+    # A desk member may record just a category. Anyone else must describe the request for the desk.
     if not record.get("story"):
         if record["by"] not in desk.eligible_ids(record):
             raise RequestEmpty(field="story")
@@ -112,6 +114,7 @@ def _on_save(change: CaseChange) -> None:
     record = change.record
     record["safe_contact"] = record.get("safe_contact") or "none"
     if HELP_REQUESTS.is_final(record["status"]):
+        # Closing withdraws a pending hand-over to another desk.
         record["offered_to"] = None
         if record["status"] != change.before.get("status") and has_unread_addition(record):
             raise AdditionUnread
@@ -152,6 +155,8 @@ def _statistics_facts(record: Record) -> list[Fact]:
     day = record["received_on"]
     if record["status"] in ("spam", "void"):
         return [Fact("spam", day)] if record["status"] == "spam" else []
+    # The deadlines for the answer: "target" is the internal one, and "decision" a petition's
+    # statutory one.
     answers = filter(None, map(record["deadlines"].get, ("target", "decision")))
     results = {
         "handled": record.get("answered_on"),
@@ -160,6 +165,7 @@ def _statistics_facts(record: Record) -> list[Fact]:
         "late": any(state["met_at"] and state["met_at"] > state["due"] for state in answers),
         "satisfied": (record.get("follow_up") or {}).get("satisfaction") == "satisfied",
     }
+    # "visits" stands for every other channel, including letters and online requests.
     indicator = "calls" if record["channel"] == "phone" else "visits"
     received = Fact(indicator, day, category=record.get("category") or "other")
     return [received, *(Fact(name, day) for name, applies in results.items() if applies)]
@@ -179,6 +185,7 @@ def assess_danger(change: CaseChange) -> None:
     if record["reportable"]:
         record["police_required"] = True
     elif change.before.get("reportable"):
+        # This person is barred from also confirming that no police report is required.
         record["reportable_cleared_by"] = actor_id(change.principal)
 
 
@@ -209,6 +216,8 @@ HELP_REQUESTS = CaseType(
     ),
     deadlines=(ALERT_DEADLINE, ADDITION_DEADLINE, *DEADLINES),
     detail_rows=alert_rows,
+    # A request that was answered on the spot and never reopened is destroyed in time without
+    # approval. One that is or may be about a child is kept by the rules for children.
     retention=Retention(
         expires=lambda record: bool(record.get("answer_now")) and not record.get("reopened"),
         involves_child=lambda record: bool(record.get("involves_child")),

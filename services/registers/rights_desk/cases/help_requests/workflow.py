@@ -6,6 +6,15 @@ The usual course is open, accepted, answered and, after a follow-up, closed. A *
 request that needs a written decision. Once it is accepted, the statutory deadline "decision"
 replaces the internal one, "target". ``answered_on`` is the day of the answer, and ``decided_on``
 that of the answer or of the latest review decision. The input ``body`` names an outside agency.
+
+Without ``sources``, a transition with a ``target`` starts from "open", and one without a target
+from any state that is not final. Its latest use is stored in the record under ``stored_as``, or
+else its target, or else its name. So ``record["safety_plan"]`` shows that this step was taken.
+Hooks find the inputs in ``change.values``.
+
+A request's ``by`` is "public" if it was sent online. ``reportable`` means that its present fields
+require a police report by law. ``police_required`` and ``was_dangerous`` stay set when those fields
+are edited.
 """
 
 from dataclasses import replace
@@ -90,6 +99,7 @@ def _answer_now(change: CaseChange) -> None:
 
 
 def _record_help(change: CaseChange) -> None:
+    """Note legal aid and mediation for the statistics. Mediation is refused if there is danger."""
     if change.values["outcome"] == "mediation" and is_dangerous(change.record):
         raise errors.NoMediation(field="outcome")
     if change.values["outcome"] == "legal_aid":
@@ -139,6 +149,7 @@ def _check_report_time(change: CaseChange) -> None:
 
 
 def _require_head_of_desk(record: Record, user: Identity, context: Context) -> None:
+    """Require the first member whom the case does not exclude, who acts as the desk's head."""
     desk = context.store.desks.tree().handling(record)
     if desk is None or not user.holds(desk.eligible_ids(record)[0]):
         raise errors.OnlyTheHead
@@ -482,6 +493,7 @@ _CORRECTIONS = (
         "确认误选，无需报案",
         "Confirm that no report is required",
         when=lambda record: needs_police_report(record) and not record["reportable"],
+        # This needs a second person: not whoever edited the grounds away or required the report.
         barred={"reportable_cleared_by": OwnCase, "require_police_report.by": OwnCase},
         inputs=(REASON,),
         on_apply=lambda change: change.record.update(police_required=False),
@@ -541,6 +553,7 @@ TRANSITIONS = (
     *HAND_OVER,
     *_CORRECTIONS,
 )
+# A period of 0 minutes is due at once, and one of 0 days on the same day.
 DEADLINES = (
     Deadline(
         "police_report",

@@ -5,6 +5,10 @@ In March, 村妇联 held “义诊” at 礼堂 together with 镇卫生院, reac
 
 ``paragraph`` is the name of a plan item's, project's or category's paragraph. ``turn`` picks among
 equivalent phrasings, so that neighbouring sentences differ. "guests" are the people reached.
+
+A ``Text`` is a list of strings and references to live figures. ``writer.figure(name, zh, en)`` puts
+such a reference at the {} of a template, and ``writer.t`` picks the language. A *duty* (值班) is a
+standing rota, whose shifts are counted as sessions.
 """
 
 from calendar import month_name
@@ -101,7 +105,11 @@ def _english_event(writer: Writer, activity: Highlight, turn: int) -> str:
 def _chinese_event(
     writer: Writer, activity: Highlight, earlier: Sequence[Highlight], turn: int
 ) -> str:
-    """Repeat neither the previous activity's month (同月, then 此外) nor its host."""
+    """Repeat neither the previous activity's month (同月, then 此外) nor its host.
+
+    ``earlier`` holds the activities already described. Each rule below overrides the template of
+    those before it. {host} includes the verb 主办, so "{host}了" reads 我会主办了.
+    """
     template = rotate(_EVENTS, turn)
     when = _months(writer, activity)
     is_same_time = [_months(writer, other) == when for other in earlier]
@@ -150,6 +158,7 @@ def _excerpt(writer: Writer, activity: Highlight) -> Text:
 
 
 def _months(writer: Writer, activity: Highlight) -> str:
+    """Word when an activity took place. Its months are 0 if only the year is known."""
     first = activity.first_month
     last = activity.last_month
     if not first:

@@ -3,6 +3,10 @@
 关爱服务。“助老行动”计划开展活动3场，3月底前完成；“暖冬行动”全年计划开展活动5场。
 Under “关爱服务”, the plan includes “助老行动” (a target of 3 sessions, by the end of March)
 and “暖冬行动” (a target of 5 sessions).
+
+An item's ``chapter`` is its heading in the plan. That is a *theme* (关爱服务), a general *list of
+tasks* (重点工作) or an *arrangement* (时间安排). A ``Text`` is a list of strings and references to
+live figures.
 """
 
 from calendar import month_name
@@ -59,7 +63,11 @@ def outlook_paragraphs(writer: Writer, customised: Collection[str]) -> Iterator[
 
 
 def _theme(item: PlanItem, customised: Collection[str]) -> tuple[str, str]:
-    """Return the name and the title of an item's paragraph."""
+    """Return the name and the title of an item's paragraph.
+
+    Items share their chapter's paragraph. A list of tasks is instead divided by subheading, or else
+    into single items. Edits are stored under the paragraph's name, so a name that has one is kept.
+    """
     name = name_from(unnumbered(item.chapter))
     if not is_list_of_tasks(item.chapter) or f"{OUTLOOK}-{name}" in customised:
         return name, theme_of(item.chapter)
@@ -85,6 +93,8 @@ def _intention(writer: Writer, item: PlanItem) -> Text:
         details.append([writer.t(f"{month}月底前完成", f"by the end of {month_name[month]}")])
     if writer.is_english:
         return [quote(title), *_in_brackets(details)]
+    # A title without numbers is quoted as the subject: “助老行动”计划开展活动3场. One such as
+    # 举办讲座3场 is a clause already.
     if goals and not stated_targets(item.title):
         return [quote(title), *join(details, "，")]
     return join([[title], *details], "，")

@@ -6,6 +6,11 @@ the annual target for sessions held. In March, …
 
 ``turn`` is the item's index, which picks among equivalent phrasings. A *class* is training that was
 recorded as an ordinary activity. "guests" are the people reached.
+
+A ``Text`` is a list of strings and references to live figures, named like "<item id>.sessions".
+``writer.clause`` is empty if its figure is zero, whereas ``writer.figure`` always writes it.
+``writer.stated`` names the figures of earlier paragraphs. A target is counted from activities
+unless it has an ``indicator``; ``wanted`` is its goal and ``behind`` its shortfall.
 """
 
 import re
@@ -50,6 +55,11 @@ _WITH_VOLUNTEERS = ("（含志愿者培训）", " (including those for volunteer
 
 
 def plan_item_paragraph(writer: Writer, item: PlanItem, section: str, turn: int) -> DraftParagraph:
+    """Write an item's paragraph, whose text is empty if there is nothing to report.
+
+    An item without totals still gets its completion rate if an earlier paragraph has stated its
+    indicator's value.
+    """
     totals = _totals(writer, item, turn)
     described, records = examples(writer, item.id, turn)
     text: Text = []
@@ -146,6 +156,7 @@ def _actions(writer: Writer, item: PlanItem, turn: int) -> dict[str, Text]:
         "learners": ("参训{}人次", "trained {} learner[s]"),
     }
     actions = {name: writer.clause(f"{item.id}.{name}", *words) for name, words in wordings.items()}
+    # The item's remaining figures are what it handed out. They share one verb.
     handouts = (
         writer.clause(name, clause.zh.removeprefix("发放"), clause.en_object or clause.en)
         for name, clause in writer.sentences[item.id].by_figure_name.items()
@@ -161,6 +172,7 @@ def _result(writer: Writer, item: PlanItem, progress: Progress) -> Text:
     target = f"{item.id}.{progress.name}"
     figure = RATE_FIGURES.get(progress.name, progress.indicator.figure)
     is_second_half = writer.material.half == 2  # targets are measured from January
+    # Using the report's own name for the figure keeps a later paragraph from repeating it.
     own_names = [
         name
         for sentence in writer.sentences.values()

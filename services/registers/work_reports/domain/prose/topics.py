@@ -5,6 +5,10 @@
 A *topic* is a group of figures, such as "help". A *statement* words some of them as one sentence,
 and its *link* is the opening that joins it to the sentence before, such as 同时. A *lead* is the
 short Chinese phrase that heads a paragraph.
+
+A ``Text`` is a list of strings and references to live figures. A ``Clause`` defines one figure, and
+an ``Item`` is its wording within a statement. A figure's value is None if it is *suppressed*,
+because it could identify people.
 """
 
 from collections import Counter
@@ -41,6 +45,7 @@ def topic_paragraphs(
         text = _state(writer, clauses, is_dated=not (writer.is_english and sections[name] in begun))
         begun.add(sections[name])
         if text and sections[name] == "honours":
+            # *Awards* are made by the organisations, and *honours* are received by them.
             awards = [key for key in clauses if not key.startswith("honours.")]
             text += awards_made(writer, topics, sum(map(writer.value, awards)))
         records: list[Citation] = []
@@ -80,6 +85,7 @@ def _state(writer: Writer, clauses: dict[str, Clause], *, is_dated: bool) -> Tex
             elif is_dated:
                 opening = writer.during_period + writer.t("", "the federation ")
             else:
+                # Only English gets here, because Chinese paragraphs are always dated.
                 opening = "The federation "
             runs = [_predicate(writer, run) for run in _runs(writer, items, clauses, statement)]
             text += writer.sentence([opening, *writer.series(runs, statement.joint)])
@@ -108,6 +114,7 @@ def _runs(
 
     巾帼共富工坊共有3处，带动就业共计73人 is one run, and 美丽庭院共计65户 another.
     """
+    # A statement joins related items with a comma, and unrelated ones with a semicolon.
     if writer.is_english or statement.joint == "，":
         yield items
         return
@@ -124,6 +131,7 @@ def _predicate(writer: Writer, items: Sequence[Item]) -> Text:
     phrases: list[Text] = []
     for verb, group in groupby(items, lambda item: item.verb):
         parts = [writer.figure(item.figure, item.zh, item.en) for item in group]
+        # ``verb`` is a (Chinese, English) pair, which is blank if the wording has its own verb.
         if any(verb):
             phrases.append([writer.t(*verb), *writer.series(parts)])
         else:
