@@ -2,6 +2,10 @@
 
 The sides are the *record*, a profile that staff entered or imported, and the *claimant*, who has
 registered and may be the same person.
+
+A claimant who registered with the record's ID document has no account, and her details are in the
+claim's ``entered``. ``check`` is the result of a shift's staff asking her in person. A merge can
+swap volunteer numbers, so each side shows the one that it was created with (``get_own_number``).
 """
 
 from datetime import datetime
@@ -61,7 +65,10 @@ class ClaimDetails(ClaimSummary):
 def list_open_claims(
     actor: Identity, cursor: str | None, limit: int, store: Store, *, only_confirmed: bool = False
 ) -> paging.CursorPage[ClaimSummary]:
-    """Return a page of the claims that the actor may decide. Raises CursorInvalid."""
+    """Return a page of the claims that the actor may decide. Raises CursorInvalid.
+
+    ``only_confirmed`` selects those whose check found the two sides to be one person.
+    """
     page, next_cursor = store.claims.list_open(
         actor.paths("coordinator"), actor.volunteer_id, cursor, limit, only_confirmed=only_confirmed
     )
@@ -108,6 +115,7 @@ def view_claim(claim_id: str, *, actor: Identity, context: Context) -> ClaimDeta
     for person in people:
         actor.must_reach("coordinator", person["organisation_path"])
     if not _can_open(actor, record, account):
+        # The scope was checked above, so the actor must be one of the two sides.
         raise domain.OwnClaim()
     store.accesses.record(
         actor.volunteer_id, [person["_id"] for person in people], "details", context.clock()

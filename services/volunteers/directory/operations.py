@@ -1,6 +1,10 @@
 """Search, export and message the directory, and copy the hours and course passes that it shows.
 
 Each search is recorded in the access log of the people listed. Exports mask phone numbers.
+
+A *credit* is the minutes that the hours service currently counts for one attendance or imported
+row. A profile's ``service`` holds their total and the last date. Labels are (Chinese, English)
+pairs.
 """
 
 from collections import Counter
@@ -131,6 +135,7 @@ def list_all_results(
     return serialise_rows(people, context)
 
 
+# In the order of the cells that ``_cells`` returns.
 _COLUMNS = (
     ("编号", "Volunteer number"),
     ("姓名", "Name"),
@@ -191,6 +196,12 @@ def _cells(row: DirectoryRow, language_index: int) -> list[object]:
 
 @dataclass(frozen=True, slots=True)
 class MessageDraft:
+    """A message to send.
+
+    ``expected_recipients`` is the number that the sender was shown. If it has changed since,
+    nothing is sent. None skips that check.
+    """
+
     title: str
     text: str
     expected_recipients: int | None = None
@@ -294,6 +305,7 @@ def replicate_service(events: Sequence[Event], *, context: Context) -> None:
         if event["type"] == CoursePassed.type:
             store.transaction(partial(records.save_pass, event["data"]))
         elif event["type"] in (ProfilesMerged.type, ProfilesSeparated.type):
+            # Move the replicated records to the profile that now holds them.
             store.merges.follow([event["data"]["volunteer_id"]])
         elif event["type"] in (TrainingRevoked.type, TrainingReinstated.type):
             revoked = event["type"] == TrainingRevoked.type

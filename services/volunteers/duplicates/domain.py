@@ -3,6 +3,10 @@
 The duplicate keeps its own details, with the status "left". The survivor inherits its teams,
 qualifications, interests and opt-outs, but never its roles, contact details or password. An account
 also takes the number of its owner's listed record; see people/domain/numbers.py.
+
+A profile is ``by_name_only`` while it is incomplete. Unless it also came ``from_list``, it is a
+*walk-in's*, entered on site. ``grants`` are staff roles, and ``not_duplicates`` lists the profiles
+that were found to be other people. UNVERIFIED stands for no ID document.
 """
 
 from collections import Counter
@@ -202,6 +206,7 @@ def duplicate_reasons(first: Volunteer, second: Volunteer) -> list[str]:
         is_likely = same_name + same_phone + same_birth >= 2
     if not is_likely:
         return []
+    # In the order of REASONS. Both names sound alike, so different ones are a "pinyin" match.
     evidence = (same_name, not same_name, same_phone, same_birth, lacks_document)
     return [reason for reason, holds in zip(REASONS, evidence, strict=True) if holds]
 
@@ -220,7 +225,11 @@ def _may_be_one_person(first: Volunteer, second: Volunteer, *, is_age_estimated:
 
 
 def survivor_rank(person: Volunteer) -> tuple[bool, bool, bool, bool, bool, int, float]:
-    """Return a sort key that is higher for the record that is better to keep."""
+    """Return a sort key that is higher for the record that is better to keep.
+
+    Earlier criteria outweigh later ones. A longer birth date is more precise (1970-05-01 against
+    1970), and the older record wins a tie.
+    """
     return (
         person["status"] == "active",
         bool(person["grants"]),

@@ -83,6 +83,7 @@ def merge_volunteers(
         if is_retry(duplicate):
             return duplicate
         waiver = check_merge(duplicate, survivor, actor, context, session)
+        # No two profiles share an ID document, so the duplicate's differs from the survivor's.
         if duplicates_domain.has_document(duplicate) and not documents_checked:
             raise duplicates_domain.DocumentsDiffer(field="documents_checked")
         if phone_checked is False and duplicates_domain.opens_to_another_phone(duplicate, survivor):
@@ -114,6 +115,7 @@ def apply_merge(
     for person in (store.people.get(key, session) for key in absorbed):
         chain = duplicates_domain.chain_changes(person, [*person["merge_chain"], into])
         store.people.change(person, chain, told="details", at=at, session=session)
+    # End the duplicate's sessions, links and codes.
     store.sessions.start_generation(duplicate_id, at, session)
     step = MergeStep(step="absorbed", other_id=duplicate_id, by=by or into, reason=reason, at=at)
     changes = inheritance.inherit(survivor, duplicate)
@@ -143,7 +145,11 @@ def apply_merge(
 def _renumber(
     survivor_id: str, separated_id: str | None, context: Context, session: ClientSession
 ) -> None:
-    """Give the records of a saved merge or undo their numbers; see people/domain/numbers.py."""
+    """Give the records of a saved merge or undo their numbers; see people/domain/numbers.py.
+
+    An account swaps volunteer numbers with an older record that staff entered, so that its owner
+    keeps her first number. An undo swaps them back.
+    """
     people = context.store.people
     at = context.clock()
     records: dict[str, Volunteer] = {}
@@ -153,6 +159,7 @@ def _renumber(
         merged = [people.get(key, session) for key in holder.get("merged_ids", ())]
         records |= {record["_id"]: record for record in (holder, *merged)}
         updates |= numbers.assign_numbers(holder, merged)
+    # Numbers are unique, so free them before they are assigned again.
     people.release_numbers(updates, session)
     for key, changes in updates.items():
         data = {
@@ -193,6 +200,9 @@ def _note_merge(
     """Return the update that restricts the survivor until its owner is confirmed in person.
 
     people/domain/evidence.py lists what the steps "claim", "merge", "handover" and "phone" block.
+
+    In short, "claim" suspends powers, "merge" the spending of time credits, and "handover" both.
+    After "phone", a sign-in by SMS code is provisional.
     """
     at = context.clock()
     record_id = duplicate["_id"]
@@ -279,9 +289,11 @@ def separate(
     staying = [key for key in survivor["merged_ids"] if key not in (duplicate_id, *absorbed)]
     returns = store.organisations.get(duplicate["organisation_id"], session)["status"] == "active"
     leader_id = duplicate_id if returns else None
+    # Only merges of release 0.4 have ``led``: there the survivor took over the duplicate's teams.
     hand_back_leadership(before.get("led", {}), survivor["_id"], leader_id, context, session)
     if returns:
         restore_leadership(before.get("led_team_ids", []), duplicate_id, context, session)
+    # The survivor stays a member of the inherited teams that she now leads.
     led = [("team_ids", team["_id"]) for team in store.teams.led_by(survivor["_id"], session)]
     step = MergeStep(
         step="undone", other_id=duplicate_id, by=actor.volunteer_id, reason=reason, at=at
@@ -373,6 +385,7 @@ def _save(
     events = [outbox_entry(notification, key, data, at=at)] if notification else []
     events += notices
     store.accesses.record(step["by"], [key], "change", at, session)
+    # ``told`` is the type of change that the published event reports.
     status = changes.get("status", person["status"])
     if status == person["status"]:
         told = "details"

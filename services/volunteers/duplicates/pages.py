@@ -1,4 +1,8 @@
-"""Pages for finding, comparing, merging and separating duplicate volunteer records."""
+"""Pages for finding, comparing, merging and separating duplicate volunteer records.
+
+The profile in the URL is the *duplicate*. It is merged ``into`` the *survivor*, which is kept. No
+two profiles share an ID document, so the documents differ whenever the duplicate has one.
+"""
 
 from functools import partial
 from typing import NamedTuple
@@ -109,6 +113,8 @@ def _add_actions(routes: Pages, context: Context) -> None:
         submit = partial(
             merge_volunteers, volunteer_id, phone_checked=False, actor=current(), context=context
         )
+        # A ticked box overrides ``phone_checked=False``. Without that default, the check of
+        # differing phones would be skipped.
         if form.attempt(lambda: submit(**form.load(MergeInput()))):
             return done(
                 f"/office/people/{form.result['merged_into']}",
@@ -181,8 +187,11 @@ def _render_comparison(duplicate: Volunteer, into: str, form: Form, context: Con
         duplicate=merged,
         rows=_compare(survivor, duplicate, context),
         obstacle=check.trouble,
+        # The survivor may take the volunteer number of an older record that staff entered.
         kept_number=predict_number(duplicate, survivor, inside),
         documents_differ=has_document(duplicate),
+        # Whether the survivor's access to others' data will need a second coordinator's
+        # confirmation.
         closes_powers=closes_powers(duplicate, survivor, context.store),
         phones_differ=opens_to_another_phone(duplicate, survivor),
     )
@@ -190,6 +199,7 @@ def _render_comparison(duplicate: Volunteer, into: str, form: Form, context: Con
 
 def _compare(survivor: Volunteer, duplicate: Volunteer, context: Context) -> list[Comparison]:
     """Compare the profiles. Only identifying details that both have can differ."""
+    # In both results, index 0 is the survivor and index 1 the duplicate.
     identifying, others = zip(
         *(_describe(person, context) for person in (survivor, duplicate)), strict=True
     )

@@ -156,6 +156,7 @@ class HoursImport(TypedDict):
 
 
 def can_reverse(record: HoursImport) -> bool:
+    """Return whether hours are credited or being credited, also if some are still pending."""
     status = record["status"]
     return status == "approving" or (status != "reversing" and record["credited_people"] > 0)
 
@@ -245,7 +246,11 @@ class TooManyHours(Invalid):
 
 
 class Amount(NamedTuple):
-    """Minutes in a ``period``: "2019-03-05", "2019-03", "2019", or "" if it is not known."""
+    """Minutes in a ``period``: "2019-03-05", "2019-03", "2019", or "" if it is not known.
+
+    ``column`` is the import field that it was read from, which errors name. ``title`` is the
+    activity, and ``is_honorary`` marks honorary hours (荣誉时长).
+    """
 
     column: str
     period: str
@@ -257,6 +262,7 @@ class Amount(NamedTuple):
 
     @property
     def date_column(self) -> str:
+        """The field to name in a date error. An "amounts" column is dated by its own heading."""
         return self.column if self.column == "amounts" else "date"
 
 
@@ -271,6 +277,8 @@ def wallet_change(carried: CarriedAccount | None) -> int:
 def check_possible(amount: Amount, birth_date: str, today: date) -> None:
     """Check that the hours fit their date. Raises DateImpossible, TooManyHours."""
     period = amount.period
+    # Compare at the period's precision, so that the year of birth passes. So does an unknown
+    # period.
     earliest = max(birth_date, str(YEARS[0]))[: len(period)]
     if not earliest <= period <= today.isoformat():
         raise DateImpossible(field=amount.date_column, year=YEARS[0])

@@ -1,4 +1,10 @@
-"""Pages for reviewing, approving and reversing imports of earlier hours."""
+"""Pages for reviewing, approving and reversing imports of earlier hours.
+
+A submitted import needs a second coordinator's approval, unless there is none and the submitter
+approves it *alone*. A background job then credits the hours. *Reversing* takes back only the hours,
+whereas the import's *undo* also removes the people whom it added. ``carried_minutes`` are a time
+bank's balances that became time credits.
+"""
 
 from pathlib import PurePath
 
@@ -101,6 +107,7 @@ def pages(context: Context) -> Pages:
         rows = (
             [] if running else list(read_rows(record, by, after, _PAGE_SIZE + 1, context=context))
         )
+        # One extra row shows that there is a next page, which starts after the last row shown.
         last = rows[-2].group["volunteer_id"] if len(rows) > _PAGE_SIZE else ""
         staff = [*record["submitters"], *(decision["by"] for decision in record["decisions"])]
         return show(
@@ -210,6 +217,7 @@ def result_pages(context: Context) -> Pages:
 
 
 def _status_badge(record: HoursImport) -> Badge:
+    # An import returns to "pending" if the approver's own rows still await a colleague.
     if record["status"] == "pending" and record["credited_people"]:
         return Badge(t("部分待审核", "Partly approved"), "warning")
     label, tone = _STATUSES[record["status"]]

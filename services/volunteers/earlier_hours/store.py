@@ -5,6 +5,9 @@ See earlier_hours/domain.py for the documents. They hold no names, phones or ID 
 A *group* is one volunteer's rows in one import. A row's key is "<content hash>.<position among
 identical rows>". A parameter ``records`` maps a volunteer's id to the ids of all profiles merged
 with hers. ``bank`` is the balance from a time bank's file, which becomes time credits.
+
+FIELD is a document's outbox of events. ``_credits`` is this service's replica of the hours ledger,
+with the latest journal of each entry.
 """
 
 from collections.abc import Iterator, Mapping, Sequence, Set
@@ -105,6 +108,9 @@ class EarlierHours:
         """Find the records with any of these keys, and those whose numbers they bear.
 
         ``holder`` is the survivor of any merges.
+
+        ``indexes`` are keyed hashes of ID numbers. Two merged profiles may have swapped their
+        volunteer numbers (``number_exchange``), so the partner is loaded too.
         """
         keys = {"number": numbers, "phone": phones, "identity.indexes": indexes}
         alternatives = [{name: {"$in": values}} for name, values in keys.items() if values]
@@ -216,6 +222,9 @@ class EarlierHours:
         imports = {record["_id"]: record for record in listed}
         for group in groups:
             record = imports[group["import_id"]]
+            # An import can have several approvals with different terms. Each group follows its
+            # approver's. A time bank's rows (``is_banked``) earn nothing, because their balance is
+            # carried over instead.
             awarding = {item["by"] for item in record["decisions"] if item.get("time_credits")}
             earlier = EarlierGroup(
                 import_id=group["import_id"],
@@ -236,6 +245,7 @@ class EarlierHours:
             yield from ((row["title"] or "", row["minutes"]) for row in undated)
 
     def _with_deleted_accounts(self, records: Mapping[str, Sequence[str]]) -> dict[str, list[str]]:
+        """Add each person's erased accounts, so that their hours are not imported again."""
         record_ids = [key for ids in records.values() for key in ids]
         query = {"_id": {"$in": record_ids}, "former_account_ids": {"$exists": True}}
         returned = self._people.find(query, ["former_account_ids"])
@@ -351,7 +361,11 @@ class EarlierHours:
         events: Mapping[str, OutboxEntry],
         session: ClientSession,
     ) -> None:
-        """Save a locked import and its changed rows. A group with nothing left is deleted."""
+        """Save a locked import and its changed rows. A group with nothing left is deleted.
+
+        ``events`` is keyed by group id. An approval may drop a group's ``bank``, which ``$set``
+        alone would leave in the stored document.
+        """
         self._imports.replace_one({"_id": record["_id"]}, record, session=session)
         if emptied := [group["_id"] for group in groups if is_empty(group)]:
             self._rows.delete_many({"_id": {"$in": emptied}}, session=session)

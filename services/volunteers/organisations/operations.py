@@ -1,4 +1,8 @@
-"""Add, rename, move, close and reopen organisations. Moves and closures cascade to descendants."""
+"""Add, rename, move, close and reopen organisations. Moves and closures cascade to descendants.
+
+``organisations.lock`` makes concurrent changes to the tree conflict, since two moves could
+otherwise form a cycle. Reopening does not cascade.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -60,6 +64,7 @@ def add_organisation(
 
     Raises OutOfScope, NoSuchOrganisation, LevelMisplaced, CodeUnknown, OrganisationExists.
     """
+    # A retry of the request has the same id, and so finds the organisation that it created.
     node_id = command_id()
 
     def work(session: ClientSession) -> Organisation:
@@ -110,6 +115,7 @@ def add_outline(text: str, parent_id: str, *, actor: Identity, context: Context)
         context.store.organisations.lock(session)
         top = context.store.organisations.get_active(parent_id, session, field="rows")
         actor.must_reach("administrator", top["path"])
+        # ``ancestors[n]`` is the parent of the next line at depth n.
         ancestors = [top]
         created = 0
         for line in lines:
@@ -195,6 +201,8 @@ def change_organisation(
             updates |= move_changes(node, parent, context)
         if patch.get("all_years"):
             updates["former_parents"] = []
+        # A merged organisation cannot be moved or reopened. A move and ``all_years`` both set
+        # ``former_parents``.
         if node.get("merger") and (
             "former_parents" in updates or updates.get("status") == "active"
         ):
@@ -210,6 +218,7 @@ def change_organisation(
         return context.store.organisations.change(node, changes, at=at, session=session)
 
     changed = context.store.transaction(work)
+    # Publish the first batch of the descendants' events now. A background job does the rest.
     publish_cascaded_changes(context=context, rounds=1)
     return changed
 

@@ -55,11 +55,13 @@ def claim_by_document(registration: Registration, *, address: str, context: Cont
     person = build_person(
         registration, person_id=key, organisation=organisation, context=context, at=at, by=None
     )
+    # These are keyed hashes of the ID number, one for each active key.
     indexes = person["identity"]["indexes"]
     claim_id = id_from("claim", key, indexes[0], person["phone"] or "")
     holders = map(store.people.get, set(store.people.find_by_blind_indexes(indexes).values()))
     record = next(filter(is_unclaimed, holders), None)
     codes.count_request(indexes[0], address, context=context)
+    # Hash the password even without a record, so that timing does not reveal one.
     person["password_hash"] = store.passwords.hash(registration.password or "")
     if record:
         claim = domain.new_claim(claim_id, record["_id"], None, "document", at)
@@ -87,6 +89,7 @@ def request_own_code(*, address: str, actor: Identity, context: Context) -> None
     Raises TooManyTries.
     """
     account = context.store.people.get(actor.volunteer_id)
+    # This files a claim for each matching record.
     context.store.claims.recognise(account, context.clock())
     _request(_find_own(actor, context), actor.volunteer_id, address, context)
     if not can_send_codes(context):
@@ -158,6 +161,7 @@ def _prove(
         if not provable:
             raise codes.OwnCodeWrong(field="code")
         for claim in provable:
+            # None records the claim as settled by a code, and not by a coordinator.
             grant_claim(claim, None, context, session)
         return [store.people.get(claim["record_id"], session) for claim in provable]
 
@@ -165,7 +169,13 @@ def _prove(
 
 
 def is_provable(claim: Claim, context: Context, session: ClientSession | None = None) -> bool:
-    """Return whether holding the record's phone is enough. Otherwise a coordinator decides."""
+    """Return whether holding the record's phone is enough. Otherwise a coordinator decides.
+
+    A code is enough only for an ordinary adult's record that nobody has used or claimed before, and
+    that gives no access to other people's data (*powers*). Staff must not have changed its phone
+    without confirmation (``get_editor``). A claimant without an account is compared by what she
+    ``entered`` when registering.
+    """
     store = context.store
     record, account = store.claims.load_profiles(claim, session)
     if not domain.is_open(claim, record, account):

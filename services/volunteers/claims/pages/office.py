@@ -2,6 +2,10 @@
 
 One side is the *record*, a profile that staff entered or imported. The other is the *claimant*, who
 has registered and may be the same person.
+
+A claim's ``check`` is the result of a shift's staff asking the volunteer in person.
+``form.attempt`` runs an action and catches its refusal; ``form.trouble`` is one that names no
+field.
 """
 
 from collections.abc import Callable
@@ -128,6 +132,11 @@ def _render(claim_id: str, form: Form, context: Context) -> Response:
 
 
 def _has_two_documents(claim: ClaimDetails) -> bool:
+    """Return whether the record has an ID document other than the claimant's.
+
+    No two profiles share a document, so any on the record differs from the account's. A claimant
+    without an account entered the record's own. UNVERIFIED stands for no document.
+    """
     return bool(claim["account_id"]) and claim["record"]["identity_kind"] != UNVERIFIED
 
 

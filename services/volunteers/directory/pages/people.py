@@ -1,4 +1,9 @@
-"""The routes of the directory, its saved searches and the actions on a result."""
+"""The routes of the directory, its saved searches and the actions on a result.
+
+The filters stay in the query string, also for a POST. ``read_search`` parses them, and
+``results_url`` links to the directory with them and any changes. ``form.attempt`` runs an action,
+and stores either its ``result`` or the errors.
+"""
 
 from datetime import date
 from typing import NamedTuple
@@ -129,6 +134,7 @@ def _render_directory(save_form: Form, context: Context) -> Response:
     return show(
         "directory/people.html",
         title=t("人员", "People"),
+        # Respond with the error status if either form has failed.
         status=max(form.status, save_form.status),
         form=form,
         save_form=save_form,
@@ -210,7 +216,8 @@ def action_pages(context: Context) -> Pages:
         if form.sent and form.attempt(submit):
             unreachable = form.result.get("unreachable", 0)
             notice = describe_sent_message(form.result["recipients"], unreachable)
-            # The list of sent messages has the button that copies the text.
+            # *Unreachable* recipients have neither an account nor email. If there are any, open the
+            # list of sent messages, where the sender can copy the text to pass it on.
             url = f"{request.full_path.rstrip('?')}#sent" if unreachable else results_url()
             return done(url, notice.zh, notice.en)
         return show(

@@ -6,6 +6,10 @@ February's 12 hours, March's 14 add 2, and January's 10 add nothing.
 In a *time bank*, volunteers deposit hours and spend them. An *account* is one file's figures for
 one person, and her *wallet* is her time credits in Kindhours. A *complete* account states the whole
 balance, while an incomplete one only lists lines that may continue earlier ones.
+
+A *cumulative* account states the spending of all time, and ``until`` is the last period that an
+account covers. A *group* is what one earlier import holds for the person. In a ``CarriedAccount``,
+the deposited and spent minutes are the change to the wallet, and not the file's figures.
 """
 
 from collections import Counter
@@ -28,7 +32,11 @@ class Entry(NamedTuple):
 
 
 class Book:
-    """The earlier accounts that a new one continues, oldest import first."""
+    """The earlier accounts that a new one continues, oldest import first.
+
+    ``is_separate`` is the user's answer that the file comes from another bank. ``has_account`` says
+    that these very figures were carried over before.
+    """
 
     def __init__(
         self,
@@ -79,7 +87,12 @@ class Book:
 
     @property
     def is_continued(self) -> bool:
-        """Whether the figures themselves show how the new account relates to the book."""
+        """Whether the figures themselves show how the new account relates to the book.
+
+        If they do not, the caller asks the user or leaves the balance out. Dated lines can be
+        placed in the book. A stated balance must equal the book's, with or without the new lines,
+        or be an older one from the same source.
+        """
         account = self._account
         if self.has_account or not self.entries:
             return True
@@ -106,10 +119,12 @@ class Book:
         """Return the account with its change to the wallet, or None if that is nothing."""
         account = self._account
         accounts = self.accounts
+        # Place the account in the order of the imports, which may be approved in another order.
         accounts.insert(sum(item.import_id < import_id for item in self.entries), account)
         held = sum(item.carried["deposited_minutes"] for item in self.entries)
         spent_before = sum(item.carried["spent_minutes"] for item in self.entries)
         change = _balance_of(accounts) - (held - spent_before)
+        # The net change is settled. This only decides how much new spending is recorded with it.
         if self.has_account or self._is_superseded():
             spent = 0
         elif account["is_cumulative"] or not self.entries:
@@ -130,12 +145,17 @@ class Book:
         }
 
     def _new_lines(self) -> Lines:
+        """Return the account's lines that the book lacks.
+
+        The union of counters takes the larger count, so a line that two files repeat is known once.
+        """
         known: Lines = Counter()
         for account in self.accounts:
             known |= _lines_of(account)
         return _lines_of(self._account) - known
 
     def _is_superseded(self) -> bool:
+        """Return whether the book has a complete account of a later date than the new one."""
         complete = (item for item in self.accounts if item["is_complete"])
         return any(_is_before(self._account["until"], item["until"]) for item in complete)
 

@@ -8,6 +8,12 @@ one person's rows, and to *carry over* its balance is to turn it into time credi
 accounts from earlier imports; see bank_books.py. A *strict* import, such as one from the page, asks
 questions. For example, if 10 hours were deposited and 3 spent but the sheet says that 8 are left,
 it asks whether to carry over 7, 8 or nothing.
+
+An account's ``figures`` are computed from its rows, and are None if that failed. Its
+``stated_balance`` is set only if the sheet disagrees with them, whereas ``is_stated`` says that the
+sheet has a balance at all. A book ``is_continued`` if the figures show how the account follows on
+from it, and ``has_grown`` if the account looks like a later version of its all-time totals.
+Warnings are keys of the texts in preview.py.
 """
 
 from collections.abc import Iterable, Sequence
@@ -74,6 +80,8 @@ class Balances:
         self._groups: dict[str, list[EarlierGroup]] = {}
         self._outcomes: dict[Account, Outcome] = {}
         self._accepted: dict[Account, set[RowKey]] = {}
+        # The volunteers for whom this file has completed an account. Only the first is carried
+        # over.
         self._closed: set[str] = set()
 
     def load(self, people: Iterable[MatchedPerson]) -> None:
@@ -103,6 +111,7 @@ class Balances:
             accepted.add(_key_of(row))
         if _key_of(row) != account.last_row:
             return None
+        # A row was refused, skipped or matched to someone else, so the balance cannot be trusted.
         if accepted != account.rows:
             return Outcome(person.volunteer_id, warning="balance_held")
         if person.volunteer_id in self._closed:
@@ -119,6 +128,7 @@ class Balances:
             if choice not in (_STATED, _COMPUTED):
                 return self._leave(volunteer_id, "figures_differ", question, row)
             if choice == _STATED:
+                # The key identifies the figures, so another balance needs another key.
                 key = f"{figures['key']}-{account.stated_balance}"
                 figures = {**figures, "key": key, "balance_minutes": account.stated_balance}
         groups = self._groups[volunteer_id]
@@ -128,6 +138,7 @@ class Balances:
             choice = row.answers.get(question.key)
             if choice == _SEPARATE:
                 book = Book(figures, self._job["source"], groups, is_separate=True)
+            # This is the one question that is asked even if the import is not strict.
             elif choice is None and book.has_grown:  # or its hours would count twice
                 return Outcome(volunteer_id, book=book, question=question)
             elif choice != _CONTINUE:
@@ -173,6 +184,8 @@ def leave_out_restated(
         return [excess] if excess.minutes > 0 else []
     closing_balances = {item["balance_minutes"] for item in book.accounts if item["is_complete"]}
     is_known = any(item["key"] == account.figures["key"] for item in book.accounts)
+    # The opening balance is a repeat if it equals the book's balance. On a second upload the book
+    # already includes this account, so compare with the other closing balances.
     earlier = (
         closing_balances - {account.figures["balance_minutes"]} if is_known else {book.balance}
     )
@@ -208,6 +221,7 @@ def describe_figures(row: ParsedRow, account: Account) -> tuple[list[str], list[
 
 
 def _key_of(row: ParsedRow) -> RowKey:
+    """Return the sheet, the row number and the person's position among the row's names."""
     return row.sheet, row.number, row.share.position
 
 

@@ -1,4 +1,9 @@
-"""Parse the durations, dates and times of day in a register of hours."""
+"""Parse the durations, dates and times of day in a register of hours.
+
+Every column parser takes the cell's text and the date formats to try, even if it needs no formats.
+``normalise_code`` gives half-width digits and punctuation, which most patterns expect. A *caption*
+is a sheet's name or a title.
+"""
 
 import re
 from collections.abc import Sequence
@@ -15,6 +20,7 @@ from shared.parsing.numbers import HOURS, number_in
 from shared.refusal import Invalid
 
 DAY_MINUTES = 24 * 60
+# The value of a cell with one of TICKS. It means attendance, whose length is decided elsewhere.
 TICK = "tick"
 TICKS = frozenset(("√", "✓", "✔", "☑", "✅", "是", "参加", "到", "○", "●", "y", "yes", "v"))
 # Earlier hours. Matches "上年结转", "2018年以前" (before 2018); not "去年同期" (a year ago).
@@ -129,6 +135,8 @@ class When(NamedTuple):
         )
 
 
+# No date was given, so a title or another column may supply one. In contrast, ``is_undated`` says
+# that the hours belong to no single year, and blocks that.
 UNKNOWN = When()
 
 
@@ -251,6 +259,7 @@ def split_when(text: str) -> tuple[When, str]:
     year = int(match[1] or f"20{match[2]}") if match else 0
     if match := take(_MONTH_RANGE):
         months = range(int(match[1]), int(match[2]) + 1)
+        # A range across New Year, such as 11-2月, is empty and belongs to no single year.
         return When(year, months=months, label=match[0], is_undated=not months), text
     if match := take(_MONTH_AND_DAY):
         is_several_days = bool(match[3])  # 3月5日-7日 is dated only by its month
@@ -290,6 +299,7 @@ def parse_when(text: str, formats: Sequence[str] = ()) -> When:
     if BALANCE.search(text):
         return When(label=text, is_undated=True)
     try:
+        # Raising here hands ranges of months and quarters to ``split_when`` below.
         if _MONTH_RANGE.search(text) or _QUARTER.search(text):
             raise DayUnreadable
         first, last, rest = parse_span(text, formats)
@@ -366,6 +376,8 @@ def parse_time_ranges(text: str, _formats: Sequence[str] = ()) -> list[tuple[Mom
         if len(others) != 1 or not (clock := _CLOCK.fullmatch(first)):
             raise CellUnreadable(zh="起止时刻，如 9:00-14:30", en="two times such as 9:00-14:30")
         start = parse_moment(first)
+        # The end shares the start's part of the day, such as 下午, unless that puts it before the
+        # start.
         end = parse_moment(others[0], (), clock[1] or "")
         ranges.append((start, end if end.minute >= start.minute else parse_moment(others[0])))
     return ranges
@@ -403,6 +415,7 @@ def is_time_range(text: str) -> bool:
 
 
 def is_amount(text: str) -> bool:
+    """Check for a duration. A whole number of six digits or more is taken for an identifier."""
     is_code = text.isdecimal() and len(text) > 5
     return not is_code and looks_like_duration(text) and read_minutes(text) is not None
 
@@ -421,7 +434,10 @@ def _minute_of_day(clock: re.Match[str], day_part: str = "") -> int:
 
 
 def stated_day(text: str) -> str | None:
-    """Return the day that a caption starts with, as in 3月5日河道清理 or 活动日期：2019-03-05."""
+    """Return the day that a caption starts with, as in 3月5日河道清理 or 活动日期：2019-03-05.
+
+    A day that begins a range, ends a total or dates the paperwork gives None: 3月5日导出.
+    """
     labelled = LABELLED_DAY.search(text := normalise_code(text))
     when, rest = split_when(text := labelled[1] if labelled else text)
     if not (when.month and when.day and text[0].isdecimal()) or re.search(

@@ -58,6 +58,7 @@ from shared.storage.repeats import is_retry
 
 PEOPLE_PER_BATCH = 100
 _ROWS_PER_BATCH = 2_000
+# While users are active, publishing rests so that it takes only this share of the time.
 _TIME_SHARE = 0.25
 _OUTCOMES = {
     "approve": ("已通过", "Approved"),
@@ -105,6 +106,8 @@ def authorise_approval(record: HoursImport, by: Identity, context: Context) -> W
         waiver = waive(OwnImport(), by, path, context, excluding=subjects)
     if record["status"] != "pending":
         raise _already_decided(record, context)
+    # None is an ordinary approval. If only the caller's own rows are left, she needs a waiver too:
+    # ``waive`` raises the given error if a colleague could decide.
     return waiver if waiver or others else waive(OwnImportedHours(), by, path, context)
 
 
@@ -191,6 +194,7 @@ def reject_import(import_id: str, reason: str, by: Identity, *, context: Context
     def check(record: HoursImport, _: ClientSession) -> Status:
         if record["status"] != "pending":
             raise _already_decided(record, context)
+        # After a partial approval, only the rest is rejected. The credited hours stay.
         return "approved" if record["credited_people"] else "rejected"
 
     decision = Decision(
@@ -236,6 +240,8 @@ def _measure_reversal(import_id: str, context: Context, session: ClientSession) 
         for row in rows
         if row.is_approved
     }
+    # The confirmation is shared with cancelled shifts. Each row stands in for a shift without a
+    # day, with its key as the shift's id.
     unordered = []
     for group in groups:
         holder_id = holders[group["volunteer_id"]]["_id"]
@@ -346,7 +352,12 @@ def _describe_bank(group: VolunteerRows) -> JsonDict:
 def _approve_batch(
     record: HoursImport, repository: EarlierHours, session: ClientSession
 ) -> list[VolunteerRows]:
-    """Approve the next volunteers' rows, except those that are repeated or impossible by now."""
+    """Approve the next volunteers' rows, except those that are repeated or impossible by now.
+
+    This changes ``record`` and the groups in place, and the caller saves them. A batch that finds
+    no groups ends the approval. Saving deletes a group that is left empty, and publishes nothing
+    for it.
+    """
     key = record["_id"]
     approver = record["decisions"][-1]["by"]
     was_alone = record["decisions"][-1].get("decided_alone", False)
@@ -390,6 +401,7 @@ def _settle_balances(
     session: ClientSession,
 ) -> None:
     """Work out each wallet's change again, as other imports were decided since the upload."""
+    # Take every balance out of its group. Only those that still change a wallet are put back.
     submitted = {group["volunteer_id"]: group.pop("bank") for group in groups if "bank" in group}
     if not submitted or record["decisions"][-1].get("without_balances"):
         return

@@ -54,6 +54,13 @@ _FILLER = re.compile(
 
 
 class Meaning(NamedTuple):
+    """The meaning of one column's heading.
+
+    ``is_time`` says that it speaks of hours or time. ``is_total`` marks any sum (合计), and
+    ``is_cumulative`` one that runs up to a date (累计). ``is_balance`` marks hours brought forward
+    (上年结转), and rules out both of those. ``tick_minutes`` is what a √ in the column counts for.
+    """
+
     when: When = UNKNOWN
     title: str = ""
     """The words that are left, such as an activity's name."""
@@ -72,6 +79,7 @@ class Meaning(NamedTuple):
 
     @property
     def is_dated(self) -> bool:
+        """Whether the heading gives any part of a date, or a span of years such as 2018-2019."""
         return self.when != UNKNOWN
 
     @property
@@ -147,6 +155,7 @@ def read_heading(lines: tuple[str, ...]) -> Meaning:
         if match := _LENGTH.search(part):
             length = read_minutes(match[1]) or 0
         own, rest = split_when(_LENGTH.sub("", part))
+        # The lines above only fill in the parts of the date that this line lacks.
         when = own.over(when)
         if word := _strip_common_words(rest):
             words.append(word)

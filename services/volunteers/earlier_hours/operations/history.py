@@ -9,6 +9,11 @@ An *amount* is a number of minutes with a period and an activity. Its stored key
 "<content>.<position>", where the *content* is the hash of those details. So two rows of 2 hours on
 2019-03-05 get the keys "<hash>.1" and "<hash>.2". A *size* is a number of minutes, a *balance* is
 hours brought forward, and a *caption* is a hash of a table's title and sheet name.
+
+A *period* is "2019-03-05", "2019-03", "2019" or "", and DAY, MONTH and YEAR are the lengths of
+those texts. The record ID is the row's "reference". A *strict* import, such as one from the page,
+asks more questions. ``plan_of(row)`` is how the row's table was interpreted. A field is in
+``row.captioned`` if it came from a title, and in ``row.inherited`` if it came from a row above.
 """
 
 import re
@@ -110,6 +115,7 @@ class EarlierImports:
         return self._contained.get(stored.import_id, True)
 
     def is_identical_file(self, stored: StoredRow) -> bool:
+        """Check for an upload of the very same file. ``is_same_file`` also accepts edited ones."""
         return stored.import_id in self._job.get("same_file_jobs", ())
 
     def is_named_alike(self, stored: StoredRow, row: ParsedRow) -> bool:
@@ -179,6 +185,9 @@ class History:
         self._imports = imports
         self._stored = stored
         self._approved = [row for row in stored if row.is_approved]
+        # For the importer's warnings about overlaps: the periods with service recorded in
+        # Kindhours, with approved imports, and with rows in this file. The importer fills
+        # ``listed`` and ``minutes``.
         self.recorded = Periods(recorded)
         self.imported = Periods(row.period for row in self._approved)
         self.listed = Periods()
@@ -192,11 +201,13 @@ class History:
         self._keys = {row.key for row in self._approved}
         self._pending_keys = {row.key for row in stored if not row.is_approved}
         self._splits: dict[tuple[str, str], tuple[list[StoredRow], list[StoredRow]]] = {}
+        # The approved rows by each month, year and "" that contains them.
         self._within: dict[str, list[StoredRow]] = defaultdict(list)
         self._totals: dict[str, list[StoredRow]] = {}
         self._outdated: dict[str, StoredRow] | None = None
         self._listed_sizes: dict[str, dict[Amount, set[int]]] = {}
         self._resized: dict[tuple[str, Amount, str | None], list[StoredRow]] = {}
+        # By content, how many stored amounts ``_claim`` has matched to rows of this file.
         self._matched: Counter[str] = Counter()
         for row in sorted(stored, key=lambda row: row.position):
             self._by_content[row.content].append(row)
@@ -369,7 +380,11 @@ class History:
         return sizes
 
     def _claim(self, stored: StoredRow, row: ParsedRow, repeated: int) -> bool:
-        """Ask whether a stored amount is this row's, unless earlier rows account for it."""
+        """Ask whether a stored amount is this row's, unless earlier rows account for it.
+
+        ``repeated`` counts this file's amounts so far that have exactly the stored content. Those
+        and earlier claims use up the stored positions, so one stored amount excuses only one row.
+        """
         is_free = repeated + self._matched[stored.content] < stored.position
         is_same = is_free and self._imports.is_confirmed_same(stored, row)
         self._matched[stored.content] += is_same
@@ -410,6 +425,7 @@ class History:
     def _balances(self) -> list[tuple[StoredRow, str]]:
         """The approved balances, each with the year before which it was served."""
         dated = sorted((item.period, item.import_id) for item in self._approved if item.period)
+        # Reversed, so that each import's earliest year wins. Without one, "9999" covers every year.
         years = {import_id: period[:YEAR] for period, import_id in reversed(dated)}
         rows = (item for item in self._approved if not item.period and BALANCE.search(item.title))
         return [(item, years.get(item.import_id, "9999")) for item in rows]
@@ -436,6 +452,7 @@ class History:
             _EXCESS: ("包含，只导入多出的部分", "Yes: import only the excess"),
             _WHOLE: ("不包含，全部导入", "No: import all of it"),
         }
+        # This raises until there is an answer. _WHOLE has returned above, so the answer is _EXCESS.
         row.choose(MayBeImported(field="name"), _BALANCES, (zh, en), labels)
         return max(amount.minutes - earlier, 0)
 
@@ -472,6 +489,7 @@ def _clean_title(amount: Amount) -> str:
 
 @lru_cache(maxsize=4_096)
 def _hash(amount: Amount, reference: str | None) -> str:
+    """Return an amount's content. It is stored, so a change here breaks the match with old rows."""
     parts = (amount.period, normalise_name(_clean_title(amount)), str(amount.minutes))
     return id_from(*parts, reference or "") + "h" * amount.is_honorary
 

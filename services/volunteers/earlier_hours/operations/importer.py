@@ -5,6 +5,15 @@ recognised by the ledger entry in its "Record ID" column.
 
 An *amount* is a number of minutes with a period and an activity, and one row may hold several. In
 the file of a *time bank*, which also lists hours spent, an *account* is one person's rows.
+
+The import framework calls ``interpret`` for the tables, ``look_up`` for each batch, ``entry`` for
+each row, and finally ``write``. An entry's record has ``volunteer_id``, ``rows`` (its new amounts)
+and ``caption`` (a hash of the table's title). It has ``person`` if a profile is to be created. A
+time bank's record has ``bank``, which is None unless the row brings a balance.
+
+A person's ``named_id`` is the profile that the row names, and her ``volunteer_id`` the one that was
+kept after any merges. Rows are stored under the first, and compared under the second. Warnings are
+keys of the texts in preview.py.
 """
 
 from collections import Counter
@@ -153,6 +162,7 @@ class HoursImporter(Importer):
                     require(lifetime_conditions(person.death, amount.period, amount.date_column))
         self._last = person.label, amounts
         source = row.values["source"] or job["source"]
+        # An exported row goes through the history too, which counts identical amounts.
         new = history.select_new(amounts, row, person.named_id, source)
         return [] if is_exported else new
 
@@ -209,6 +219,8 @@ class HoursImporter(Importer):
     def _add_to_preview(self, new: Sequence[NewRow], person: MatchedPerson) -> set[str]:
         """Count a row's new amounts, and return the kinds of warning that they raise."""
         history = self._histories[person.volunteer_id]
+        # A *shared* amount is listed under two merged profiles. It is stored for both, but counts
+        # once.
         counted = [item for item in new if not item.is_shared]
         warnings = {kind for item in counted for kind in _overlap_warnings(item, history)}
         if len(counted) < len(new):
@@ -220,6 +232,7 @@ class HoursImporter(Importer):
                 history.listed.add(period)
             if history.minutes[period] > PLAUSIBLE_HOURS[len(period)] * 60:
                 warnings.add("implausible")
+            # Warn if the period contains the day of death, or if either is unknown.
             if person.death and (person.death["died_on"] or period).startswith(period):
                 warnings.add("deceased")
             self._preview.add(person.volunteer_id, item)
@@ -365,6 +378,8 @@ def _overlap_warnings(new: NewRow, history: History) -> Iterator[str]:
         yield "overlaps_recorded"
     if history.imported.overlaps(period):
         yield "overlaps_imported"
+    # Two rows for one day or with activities are normal. An amount for a longer period without an
+    # activity may be a total, so even an equal period counts as an overlap.
     is_total = len(period) != DAY and not row["title"]
     if new.is_identical:
         yield "identical"

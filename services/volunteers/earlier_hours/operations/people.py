@@ -51,6 +51,7 @@ class SeveralMatch(Invalid):
     en = "Several volunteers have this name and phone. Add the ID number or one of: {numbers}."
 
 
+# The errors that choosing a person can settle. Any other needs a corrected cell.
 _OPEN_TO_CHOICE = (NameUnconfirmed, NobodyMatches, DetailsDisagree, SeveralMatch)
 
 
@@ -108,6 +109,8 @@ class PersonFinder:
         self._results: dict[NamedPerson, MatchedPerson | Invalid] = {}
         self._named: dict[tuple[str | None, ...], NamedPerson] = {}
         self._previous: ParsedRow | None = None
+        # The earlier imports of this same file. ``_row_keys`` maps each person whom they created to
+        # the key of her row.
         self._job_ids: list[str] = job.get("same_file_jobs", [])
         lookups = context.store.import_lookups
         self._row_keys = lookups.created_by_jobs(self._job_ids, self._path) if self._job_ids else {}
@@ -123,7 +126,12 @@ class PersonFinder:
         return self._named[cells]
 
     def require(self, row: ParsedRow) -> MatchedPerson | None:
-        """Return the person of a row of the current batch, or None to skip it. Raises Invalid."""
+        """Return the person of a row of the current batch, or None to skip it. Raises Invalid.
+
+        If the row's numbers prove nobody, these are tried in order: a person created from this
+        file, the only namesake in the row's village, a new person if the user asked for that, and
+        the user's choice. A volunteer number or an earlier choice skips the first three.
+        """
         row = self._previous = with_place_above(row, self._previous)
         result = self._results[self._named_in(row)]
         if isinstance(result, MatchedPerson):
@@ -147,6 +155,8 @@ class PersonFinder:
         try:
             return self._choose(row, error)
         except NobodyMatches as unknown:
+            # If nobody has the name, first offer to add all unknown people. This changes the error
+            # in place.
             unknown.asking(*[QUESTION] * (can_add and is_unknown), *unknown.questions)
             raise
 
@@ -174,6 +184,7 @@ class PersonFinder:
         return next(iter(self._find_stored(cast(Volunteer, person))), None) if person else None
 
     def _find_stored(self, record: Volunteer) -> list[MatchedPerson]:
+        """Match a known record by its original number. The list is empty if it is out of scope."""
         return self._find({NamedPerson(get_own_number(record), None, None, None)})
 
     def _add_if_asked(self, row: ParsedRow, *, is_unknown: bool) -> MatchedPerson | None:
@@ -242,6 +253,7 @@ class PersonFinder:
         vault = self._context.store.vault
         born = readings and readings[0].birth_date()
         return _Keys(
+            # The last variant is the fully normalised one.
             number_variants(named.number or "")[-1],
             phone,
             [index for document in readings for index in vault.indexes(document)],
@@ -281,6 +293,8 @@ def _match(
             return False
         if by_document:
             return any(other["holder"]["_id"] == holder["_id"] for other in by_document)
+        # Nobody in scope has the row's ID number, if it gives one. It then fits only a profile
+        # without a document, whose birth date does not contradict it.
         has_no_document = holder["identity"]["kind"] == UNVERIFIED
         return not keys.indexes or (
             has_no_document and can_be_same_birth(keys.birth_date or "", holder["birth_date"])

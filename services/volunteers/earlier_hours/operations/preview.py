@@ -1,4 +1,8 @@
-"""The totals of a file of earlier hours, and its warnings."""
+"""The totals of a file of earlier hours, and its warnings.
+
+A *time bank's* file also lists hours spent. Its balances are *carried over* into the volunteers'
+*wallets* of time credits.
+"""
 
 from collections import Counter, defaultdict
 
@@ -22,6 +26,8 @@ from shared.imports.rows import format_ranges
 _MAX_LISTED_ROWS = 200
 _MAX_SUBJECTS = 10
 _LIMITS = tuple(PLAUSIBLE_HOURS[length] for length in (DAY, MONTH, YEAR, UNDATED))
+# The Chinese and English text of each kind, in the order shown. A kind that is missing here is
+# never shown. A remaining {} takes the *subjects*: the columns or cells concerned.
 _WARNINGS = {
     "implausible": (
         "时长异常：一天超过 {} 小时、一月超过 {} 小时、一年超过 {} 小时，"
@@ -205,6 +211,8 @@ class Preview:
             "balance_minutes": 0,
             "wallet_minutes": 0,
         }
+        # By kind of warning: its count, its row numbers by sheet, and its subjects as an ordered
+        # set.
         self._counts: Counter[str] = Counter()
         self._listed: defaultdict[str, dict[str, list[int]]] = defaultdict(dict)
         self._subjects: defaultdict[str, dict[str, None]] = defaultdict(dict)
@@ -235,6 +243,7 @@ class Preview:
             self._bank["served_minutes"] += carried["account"]["served_minutes"]
             self._bank["spent_minutes"] += carried["account"]["spent_minutes"]
             self._bank["balance_minutes"] += carried["account"]["balance_minutes"]
+            # This differs from the balance if an earlier import has carried over a part of it.
             self._bank["wallet_minutes"] += wallet_change(carried)
 
     def warn(self, kind: str, row: ParsedRow) -> None:

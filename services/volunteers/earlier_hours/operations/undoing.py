@@ -25,6 +25,12 @@ _EFFECT_EN = (
 
 
 class ImportedHours(Reverser):
+    """The undo of all hours of one import.
+
+    The import records them as a single change, under its job's id. So ``judge`` returns one
+    verdict: None to undo it, or GONE if nothing is left to undo.
+    """
+
     kind = HOURS
     title = ("本次导入的全部时长", "All hours of this import")
     effect = (_EFFECT_ZH, _EFFECT_EN)
@@ -48,6 +54,7 @@ class ImportedHours(Reverser):
             at=undoing.at,
             reason=undoing.reason,
         )
+        # "reversing" only starts the reversal. The background job in decisions.py carries it out.
         status: Status = "reversing" if is_credited else "rejected"
         self._repository.decide(key, status, decision, undoing.session)
         self._repository.delete_pending(key, undoing.session)

@@ -2,6 +2,10 @@
 
 A *newcomer* is such a person. To *plan* one is to build her profile, which is stored only when the
 import is written. Rows with the same details share one profile.
+
+``documents`` are the possible readings of the row's one ID number. ``listed.key()`` identifies a
+person by organisation, name, phone, birth date and sex. ``row.home`` is the organisation that the
+sheet's title names.
 """
 
 from collections import defaultdict
@@ -72,6 +76,8 @@ class UnknownPeople:
         self._newcomers = Newcomers(context)
         self._former = FormerRows(context)
         self._by_key: dict[str, Volunteer] = {}
+        # By key, the phones that a row gave but that are not stored, such as a relative's. Two rows
+        # that differ only in these would otherwise share a profile.
         self._left_out: dict[str, list[str]] = {}
         self._by_name: dict[str, list[tuple[ListedPerson, ParsedRow]]] = defaultdict(list)
 
@@ -119,6 +125,11 @@ class UnknownPeople:
         )
 
     def _check_is_new(self, listed: ListedPerson, documents: Sequence[IdentityDocument]) -> None:
+        """Refuse someone who was erased, or who is registered.
+
+        The caller found nobody of this name within the import's scope, so any match is reported as
+        being in another organisation.
+        """
         people = self._store.people
         name = normalise_name(listed.name)
         if any(self._former.is_erased(document.key()) for document in documents):
@@ -152,5 +163,7 @@ def _are_distinct(one: ListedPerson, other: ListedPerson) -> bool:
         return one.born != other.born
     if set(one.phones) & set(other.phones):
         return False
+    # An ancestor's path sorts first. A town and its village can be one person's, but two villages
+    # cannot.
     upper, lower = sorted(person.organisation["path"] for person in (one, other))
     return bool(one.phones and other.phones) or not lower.startswith(upper)

@@ -45,6 +45,7 @@ class _Tables:
         self._clock = context.clock
         self._zone = context.zone
         self._names = context.store.import_lookups.organisation_names(scope.organisation_id)
+        # By team id, each active member's id and the text that names her in a cell.
         self._members: dict[str, list[tuple[str, str]]] = defaultdict(list)
         self._qualifications: list[Cells] = []
         self._ages: list[list[object]] = []
@@ -68,6 +69,7 @@ class _Tables:
             yield {
                 **node,
                 "founded_on": began_on(node, "founded_on", self._zone),
+                # Despite its name, this import column holds the parent's label and not its id.
                 "parent_id": self._names.label(node["path"].removesuffix(f"{node['_id']}/")),
             }
 
@@ -85,8 +87,10 @@ class _Tables:
                 "note": read_notes(person, self._is_in_scope, self._store).whole or None,
                 "consent": bool(person["consents"]),
                 "organisation": self._names.label(person["organisation_path"]),
+                # Index 0 is the Chinese label, whatever the export's language.
                 "availability": [WEEKLY_SLOTS[slot][0] for slot in person.get("availability", ())],
             }
+        # The access log's names for this export, with and without ID numbers.
         action = "move_out_identity" if scope.identity_numbers else "move_out"
         for start in range(0, len(exported), _PEOPLE_PER_LOG_ENTRY):
             batch = exported[start : start + _PEOPLE_PER_LOG_ENTRY]
@@ -99,6 +103,8 @@ class _Tables:
         if person["status"] == "active":
             for team_id in person["team_ids"]:
                 self._members[team_id].append((person["_id"], format_person(person)))
+        # ``adult`` is a statement by staff, and ``stated_age`` a guardian's. The import has no
+        # columns for them, so they go into a file of their own.
         adult = person.get("adult")
         age = person.get("stated_age")
         if (adult or age) and not person["birth_date"]:
@@ -133,6 +139,7 @@ class _Tables:
 
 
 def _identity_cells(person: Volunteer, store: Store) -> Cells:
+    """Return the decrypted ID document, or nothing for the placeholder of a missing one."""
     if person["identity"]["kind"] == UNVERIFIED:
         return {}
     document = store.vault.decrypt(person["identity"], person["_id"])

@@ -2,6 +2,9 @@
 
 To *plan* a team is to build it without storing it yet. If people from two villages name the same
 new team, the user chooses between one team in the nearest organisation above both, and one in each.
+
+``home`` is a member's organisation. An error with ``asking`` puts a question to the user, and the
+file is then read again with the reply in ``row.answers``.
 """
 
 import re
@@ -51,6 +54,8 @@ class ListTeams:
         for row in rows:
             for name in self.split(row.values["team"]):
                 if not self._stored(name):
+                    # This also registers the name for the question, even if the row's place is
+                    # unknown.
                     paths = self._member_paths[name]
                     with suppress(Refusal):  # reported with its row
                         paths.add(places.find(row)["path"])
@@ -77,9 +82,12 @@ class ListTeams:
         if choice not in ("create", "create in each"):
             raise NoSuchTeam(field="team").asking(self._question)
         if choice == "create":
+            # Paths are "/id/id/", so the last part of the common path is the nearest shared
+            # ancestor.
             common = commonpath([home["path"], *self._member_paths[name]])
             home = self._places.names.find(basename(common))
         team = new_team(name, home, self._context)
+        # Later rows get the team that the first one planned, with the same id.
         return Membership(self._planned.setdefault((home["_id"], name), team), is_new=True)
 
     def _load(self, name: str) -> list[Team]:

@@ -60,6 +60,11 @@ class Members:
         """Return the person in a text such as "王芳 13800138000", or None to leave her out.
 
         Raises PersonNotFound, PersonUnclear, DeletedOnRequest and registration errors.
+
+        A certain match within the import's scope wins. Then comes a person whom an earlier import
+        added with the same details, then the user's choice among namesakes. Anybody else is created
+        in ``home``, the team's organisation, if the file-wide question UNKNOWN_PEOPLE was answered
+        with ADD.
         """
         directory = self._store.import_lookups.directory(
             job["organisation_path"], self._context.today
@@ -70,6 +75,7 @@ class Members:
             named = self._store.people.get_named(profile, text)
             return Member(named["_id"], cast(Volunteer, match.person))
         details = parse_person(text, self._context.today)
+        # Never create someone who is registered out of scope, or who is named by an unknown number.
         if match.person or details.number or not details.has_clean_name:
             raise PersonNotFound(field=field, text=redact(text))
         if names_nobody(details.name):
@@ -94,6 +100,7 @@ class Members:
             return None
         if row.answers.get(UNKNOWN_PEOPLE) != ADD:
             raise PersonNotFound(field=field, text=redact(text)).asking(self._ask(directory))
+        # Report any registration error under this cell's column.
         with blaming(field):
             person = self._newcomers.plan(listed, row, job, details.age)
         return Member(person["_id"], person)

@@ -3,6 +3,10 @@
 For example, a row for 王兰 is about the stored 王兰 if their phones match and nothing contradicts
 it, and about someone else if their birth dates differ. If they share only the name and village, the
 user is asked. An *occurrence* numbers the file's identical rows from 1.
+
+``listed`` is the person as the row gives her. A birth date may be "1970-05-01", "1970-05", "1970"
+or "". A profile is ``by_name_only`` while it is incomplete, and ``from_list`` if it was imported
+that way.
 """
 
 from collections import Counter, defaultdict
@@ -40,7 +44,11 @@ class NamesakeUnclear(Invalid):
 
 
 def compare(listed: ListedPerson, person: Volunteer) -> Literal["same", "other", "unclear"]:
-    """Decide whether a row is about this namesake."""
+    """Decide whether a row is about this namesake.
+
+    A single "same" is accepted unasked. Several of them, or only "unclear" ones, lead to a
+    question. If all are "other", the row adds a new person.
+    """
     born = person["birth_date"]
     is_walk_in = _is_walk_in(person)
     if is_walk_in and is_estimated_birth(born, person):
@@ -53,6 +61,7 @@ def compare(listed: ListedPerson, person: Volunteer) -> Literal["same", "other",
         return "other"
     if person["phone"] in listed.phones:
         return "same"
+    # An ancestor's path sorts first, so this tests whether one organisation contains the other.
     upper, lower = sorted((listed.organisation["path"], person["organisation_path"]))
     is_elsewhere = not (lower.startswith(upper) or is_walk_in)
     if is_elsewhere or (person["phone"] and listed.phones):
@@ -111,11 +120,14 @@ class KnownPeople:
         Raises NamesakeUnclear.
         """
         is_only_row = self._name_counts[normalise_name(listed.name)] == 1
+        # A shared team is evidence only if the file has this name once.
         listed = listed if is_only_row else listed._replace(team_ids=())
         verdicts: dict[str, dict[str, Volunteer]] = defaultdict(dict)
         for person in self._namesakes(listed):
+            # An import's ``source`` is set only if the person came with an ID from another system.
             has_id = not person.get("by_name_only") or person.get("imported", {}).get("source")
             if occurrence or not has_id:
+                # Profiles that are merged count as one candidate.
                 holder_id = person.get("merged_into") or person["_id"]
                 verdicts[compare(listed, person)].setdefault(holder_id, person)
         if len(verdicts["same"]) == 1:
@@ -163,6 +175,7 @@ class KnownPeople:
         row.choose(error, key, wording, labels, group if is_only_row and len(names) == 1 else None)
 
     def _reference(self, person: Volunteer) -> str:
+        """Return the value by which an answer names a person: her row if she is not stored yet."""
         row = self._rows.get(person["_id"])
         return f"row {row.reference}" if row else person["number"]
 

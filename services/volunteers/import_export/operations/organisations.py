@@ -3,6 +3,10 @@
 To *plan* a row is to build its organisation without storing it, so that a village can name a town
 from further down the file. An ``Entry`` with an empty record stands for an organisation that exists
 already or was in an earlier row.
+
+The import framework calls ``group_of`` for all rows, then ``entry`` for each, and finally
+``write``. It skips an entry with a key that ``known`` reports. A row's "parent_id" is the parent's
+name as typed. A record's ``places`` are missing ancestors that the user chose to create.
 """
 
 import re
@@ -141,6 +145,8 @@ class OrganisationImporter(BaseImporter):
             if not (names and layout.data):
                 continue
             kept = {line.number for line in layout.data}
+            # The generator sees ``kept`` grow, so a whole run of such lines below a data row is
+            # kept.
             for line in (line for line in layout.below if line.number - 1 in kept):
                 name = names[0].text_in(line)
                 is_left_out = line.hidden or layout.reference(line.number) in layout.choices.rows
@@ -149,6 +155,8 @@ class OrganisationImporter(BaseImporter):
                     kept.add(line.number)
                     layout.skipped.pop(line.number, None)
             layout.data = [line for line in layout.below if line.number in kept]
+            # A *doubtful* row may be a title or a note. It is not, directly below the header or a
+            # data row.
             follows = {layout.header[-1].number, *kept}
             layout.doubtful = {number for number in layout.doubtful if number - 1 not in follows}
 
@@ -236,6 +244,8 @@ class OrganisationImporter(BaseImporter):
         if key in self._seen or self.known([key]):
             return Entry([key], {})
         if stored := self._find_same_place(row, parent):
+            # Use the stored organisation's key, so that the row counts as known. A ``merger`` holds
+            # the parent from before it.
             last_place = stored.get("merger") or stored
             return Entry([f"{last_place['parent_id']}|{stored['name']}"], {})
         if not self._places.can_create_in(parent):
@@ -296,6 +306,7 @@ def _find_level(row: ParsedRow, parent: Organisation) -> str:
     code = row.values["code"] or ""
     key = f"level of {name}"
     workplace = "unit" if _WORKPLACE.search(place_of(name)) else None
+    # The user's answer wins, then the code's length, then the name, then a word for a workplace.
     for evident in (_LEVELS_BY_CODE_LENGTH.get(len(code)), level_of(name), workplace):
         if evident in allowed and row.answers.get(key) not in allowed:
             return evident

@@ -4,6 +4,10 @@ A *place* is an organisation. For an unknown 柯桥街道新民村, the user is 
 village 新民村 under the town 柯桥街道. It is then *planned*: later rows can find it, and
 ``create_places`` stores it when the import is written. ``row.home`` is the id of the organisation
 that the sheet's title names, if any.
+
+``names.matches`` lists the organisations that a text may mean. ``names.find`` returns the only one
+or raises, and gives the import's own organisation for an empty text. An *everyday name* lacks the
+suffix 妇联.
 """
 
 from collections.abc import Iterable, Sequence
@@ -53,6 +57,8 @@ class Places:
             if len(inside) == 1 and inside[0]["status"] == "active":
                 return inside[0]
             if not inside and all(node["level"] == "village" for node in matches):
+                # The row's town has no such village. Do not take another town's: offer to create
+                # it.
                 full_name = towns[0]["name"] + text
         try:
             node = self.names.find(text, field)
@@ -98,6 +104,7 @@ class Places:
 
     @cached_property
     def _grants(self) -> list[RoleGrant]:
+        """The current roles of whoever confirmed the import or, until then, of its uploader."""
         actor = self._context.store.people.find(self._job.get("decided_by") or self._job["by"])
         return actor["grants"] if actor and actor["status"] == "active" else []
 
@@ -116,6 +123,8 @@ class Places:
                 break
         level = level_of(name) or "village"
         above = LEVELS[LEVELS.index(level) - 1]
+        # Prefer parents of the level directly above. Without any, use the first: the named parent
+        # or the import's own organisation.
         parents = [node for node in parents if node["level"] == above] or parents[:1]
         return [
             new_node(self._new_id(parent, name), name, level, None, parent, self._context.clock())
@@ -129,6 +138,7 @@ class Places:
     def _new_id(self, parent: Organisation, name: str) -> str:
         """Return the id that a simultaneous import would choose, unless a renamed one has it."""
         key = id_from("listed place", parent["_id"], name)
+        # Never reuse the id of an organisation that an undo has removed.
         while self._context.store.undo_lookups.was_removed(key):
             key = id_from(key)
         return new_id() if self._context.store.organisations.find(key) else key
@@ -152,6 +162,9 @@ class Places:
             options.append(answer(key, parent["_id"], zh, en))
         if not options:
             raise OrganisationNotListed(field=field).asking(*questions)
+        # Existing organisations that sound like the text come before the offer to create it, as it
+        # may be a typing mistake. They head ``stored``. "Create them all" picks each question's
+        # first option, so it is offered only where that is the one way to create it.
         stored = [option for each in questions for option in each.options]
         alike = len(self.names.find_sounding_like(text)) if text and stored else 0
         question = Question(
@@ -185,6 +198,7 @@ def create_places(
             current = organisations.get_active(namesake["_id"], session, field="organisation")
         else:
             current = {**node, "parent_id": parent["_id"], "path": build_path(node["_id"], parent)}
+            # "" means that the date is unknown. Without the key, the day of creation would count.
             current.setdefault("founded_on", "")
             organisations.lock(session)
             organisations.insert(current, context.clock(), session)

@@ -3,6 +3,10 @@
 A row may name a profile that has been merged. ``named`` is then that profile, and ``person`` the
 one that was kept (its *holder*). Both get the qualification, so that it stays with the named one if
 the merge is undone.
+
+To *attest* a qualification is to record it on a coordinator's word. ``entry`` checks a row without
+storing it, and ``write`` stores it later. A row that can no longer be written by then is reported
+as *outdated*.
 """
 
 import json
@@ -54,6 +58,7 @@ class QualificationWithdrawn(Invalid):
 
 
 def _parse_name(text: str, formats: Sequence[str] = ()) -> str:
+    """Tidy a name's white space, unless it is quoted in ⟦…⟧ to be read as it stands."""
     name: str = text_up_to(40)(text, formats)
     return name if text.startswith(OPENING) else " ".join(name.split())
 
@@ -186,6 +191,8 @@ class QualificationImporter(BaseImporter):
         self._people = self._people or PeopleOfImport(directory, job)
         if not (person := cast(Volunteer | None, self._people.find(rows[0]))):
             return None
+        # An uploader may import her own qualification only if no colleague could, and must give a
+        # reason, which ``write`` logs. The result is None for anybody else's row.
         reason = check_own_row(OwnQualification(field="name"), person, rows[0], job, self._context)
         details = read_person(values, directory.today)
         profile = cast(Volunteer, directory.named_profile(dict(person), details))
@@ -196,6 +203,8 @@ class QualificationImporter(BaseImporter):
         if is_withdrawn and not row.is_held_by(person) and not _is_restored(row, person, rows[0]):
             return None
         self._description = _describe(row, person)
+        # Nothing is saved here. ``attest`` raises if the earlier rows and this one exceed the
+        # limit.
         person["qualifications"] = self._planned.get(person["_id"], person["qualifications"])
         self._planned[person["_id"]] = attest(person, row.name, row.until)["qualifications"]
         return Entry([json.dumps(row)], row._asdict() | {ALONE_REASON: reason})
@@ -240,6 +249,8 @@ class QualificationImporter(BaseImporter):
             if named.get("merged_into"):
                 entry = ("qualifications", row.name)
                 person = give_to_duplicate(named, entry, row.last_day, self._context, session)
+                # ``give_to_duplicate`` stored only the last day. Also keep the month or year as it
+                # was stated.
                 if periods := changes.get("expiry_periods"):
                     store.people.change_silently(person, {"expiry_periods": periods}, session)
             else:

@@ -1,4 +1,8 @@
-"""Turn a row of a list of people into a registration, asking about what it leaves open."""
+"""Turn a row of a list of people into a registration, asking about what it leaves open.
+
+An error with ``asking`` puts a question to the user, and the file is then read again with the reply
+in ``row.answers``. ``row.present`` lists the columns that the sheet has.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
@@ -96,6 +100,7 @@ def read_phones(row: ParsedRow, region: str, doubts: Doubts) -> list[str]:
     """Return the row's phone numbers, of which the first is stored. Raises PhoneUnreadable."""
     text = row.values["phone"]
     phones = parse_phones(text, region) if text else []
+    # A cell that parses but gives no number is a landline without its area code.
     if text and not phones and row.answers.get(_LANDLINES.key) != LEAVE_OUT:
         doubts.errors.append(PhoneUnreadable(field="phone").asking(_LANDLINES))
     return phones
@@ -107,6 +112,9 @@ def read_birth_date(
     """Return the birth date as precisely as it is given, or "".
 
     The full date in an ID number wins over a cell such as 1979.08, but must agree with it.
+
+    A cell's ``readings`` are the dates that it may mean: 1979.1 could be January or October. If
+    several are plausible, the user is asked.
     """
     cell: BirthCell = row.values["birth_date"] or BirthCell()
     if from_id := document and document.birth_date():
@@ -149,6 +157,7 @@ def build_registration(
     guardian = _parse_guardian(values)
     if not (born or guardian) and gives_age_under(settings.guardian_age, values):
         raise GuardianNeeded(field="guardian", below=settings.guardian_age)
+    # Such a profile counts as complete (not ``by_name_only``) even without an ID document.
     is_known_elsewhere = has_external_id(values) and sex and is_full_date(born)
     return Registration(
         name=values["name"],
@@ -157,6 +166,8 @@ def build_registration(
         phone=next(iter(phones), None),
         has_phone=bool(phones),
         email=values["email"],
+        # This and ``organisation_id`` stay blank: the document is already parsed, and the caller
+        # passes the organisation to ``build_person`` itself.
         identity={},
         document=document or placeholder_document(placeholder_key),
         residence_code=values["residence_code"] or (area if document else None),

@@ -4,6 +4,9 @@ A *place* is an organisation. The check of the file *planned* records with their
 them may exist under another id by now. A row *completes* a known profile by filling in its blanks.
 It is *outdated* if a change since the check prevents writing it, and is then reported and skipped.
 ``named`` is the profile that a row names, and ``holder`` the one it was merged into, or itself.
+
+The ``Recorder`` notes each write for the import's undo, and needs changed records as they were
+before. A *list key* identifies a row without an ID by its details.
 """
 
 from collections.abc import Sequence
@@ -87,6 +90,7 @@ def lacks_date(team: Team, founded_on: str, context: Context) -> bool:
 
 
 def is_member(named: Volunteer, holder: Volunteer, team: Team) -> bool:
+    """Check that both profiles have the team. A merged one keeps its teams for an undo."""
     return team["_id"] in holder["team_ids"] and ("team_ids", team["_id"]) in get_holdings(named)
 
 
@@ -238,6 +242,8 @@ class ListWriter:
         if listing["completes"]:
             return
         teams = [self.find_team(row["organisation_id"], row["name"]) for row in listing["teams"]]
+        # Check every team's limit before saving any. Multiplying by ``leads`` adds her only as a
+        # leader.
         leader_ids = [
             teams_domain.check_leaders([*team["leader_ids"], *[person["_id"]] * row["leads"]])
             for team, row in zip(teams, listing["teams"], strict=True)
@@ -279,16 +285,20 @@ class ListWriter:
         """Save the details, and remember the row so that it finds her after later edits."""
         store = self._store
         by = self._job["by"]
+        # The row's key is kept as a hashed former ID document, by which a later import finds her.
         former = [placeholder_document(key)] if key else []
         if "identity" in changes:
+            # Encryption is bound to the profile's id, so encrypt it again for the stored profile.
             document = store.vault.decrypt(listed["identity"], listed["_id"])
             changes["identity"] = store.vault.seal(document, person["_id"])
             former.append(store.vault.decrypt(person["identity"], person["_id"]))
         changes["former_identities"] = store.former_identities.with_documents(person, former)
+        # Record that staff typed these details, so that they do not prove who owns the account.
         editors = {"sms": by} if "phone" in changes else {}
         editors |= {"email": by} if "email" in changes else {}
         changes["reached_by"] = {**person.get("reached_by", {}), **editors}
         changes |= evidence.note_edits(person, changes, by, self._at)
+        # The new details may match a deleted account of the same person, which is then linked.
         [linked] = store.former_identities.with_former_accounts([{**person, **changes}])
         if "former_account_ids" in linked:
             changes["former_account_ids"] = linked["former_account_ids"]

@@ -2,6 +2,11 @@
 
 A team may take several rows. ``entry`` *plans* each row without storing anything, and ``write``
 stores the result. A profile's *holder* is the one that it was merged into, or else itself.
+
+A record has the fields of ``_TeamRow``, and the organisations (``places``) and ``people`` to create
+first. ``row.home`` is the organisation that the sheet's title names. SELECTED is the cell text
+本级, which means the import's own organisation. ``Doubts`` collects a row's questions, to ask them
+all at once.
 """
 
 import json
@@ -149,6 +154,7 @@ class TeamImporter(BaseImporter):
         self._members = Members(context)
         self._places: Places | None = None
         self._planned: dict[str, dict[str, Team]] = defaultdict(dict)  # by name and organisation
+        # Each holder's team ids, including those that earlier rows add.
         self._memberships: dict[str, list[str]] = {}
         self._names_in_row: dict[str, str] = {}
 
@@ -183,6 +189,8 @@ class TeamImporter(BaseImporter):
         self._names_in_row = {key: person["name"] for key, person in holders.items()}
         if renamed := find_renamed_teams(values["name"], values["organisation"], job, self._store):
             return self._earlier_entry(row, renamed)
+        # ``join`` and ``check_leaders`` may refuse the row, so it is remembered only after both
+        # pass.
         joined = {}
         for person in holders.values():
             team_ids = self._memberships.get(person["_id"], person["team_ids"])
@@ -228,6 +236,8 @@ class TeamImporter(BaseImporter):
             try:
                 writer.create_places(record.get("places", ()))
                 team = writer.find_team(record["organisation_id"], record["name"])
+                # This maps planned ids to stored ones, which differ if the person was added since
+                # the check.
                 ids = writer.add_listed(record.get("people", ()))
                 members, leaders = (
                     [ids.get(key, key) for key in record[field]]
@@ -285,4 +295,5 @@ class TeamImporter(BaseImporter):
                 return False
             if named["_id"] in row.leader_ids and holder["_id"] not in team["leader_ids"]:
                 return False
+        # A planned person is not found, so her row is not stored yet.
         return len(people) == len(row.member_ids)

@@ -9,6 +9,11 @@ A *list key* identifies a row without any ID by its organisation, name, phone, b
 and by its *occurrence*, which numbers identical rows from 1. A row with an ID has occurrence 0. So
 uploading "王兰, 东村" a second time adds nobody. A record's ``listing`` holds the further writes
 that its row needs, such as new teams; see saving.py.
+
+The import framework calls ``group_of`` for all rows, then ``look_up`` for each batch and ``entry``
+for each row, and finally ``write``. It skips an entry with a key that ``known`` reports. ``Doubts``
+collects a row's questions, to ask them all at once. A profile is ``by_name_only`` while it is
+incomplete, and ``row.parts`` are the cells of the remark columns.
 """
 
 from collections import Counter
@@ -153,6 +158,7 @@ class VolunteerImporter(Importer):
         self._store = context.store
         self._former = FormerRows(context)
         self._phones: Counter[str] = Counter()
+        # By phone, the keys of each earlier row that would add an account to it.
         self._pending_by_phone: dict[str, list[Sequence[str]]] = {}
         self._areas: dict[str, str | None] = {}
         self._batch: Sequence[ParsedRow] = ()
@@ -160,6 +166,7 @@ class VolunteerImporter(Importer):
         self._predecessor_ids: list[str] | None = None
         self._rows_with_teams: list[ParsedRow] = []
         self._name_counts: Counter[str] = Counter()
+        # Whether any row lacks an ID. If none does, only incomplete profiles can be namesakes.
         self._has_listed_rows = False
         self._occurrences: Counter[str] = Counter()
         self._is_started = False
@@ -186,6 +193,7 @@ class VolunteerImporter(Importer):
         for text in filter(None, (row.values["phone"] for row in rows)):
             with suppress(PhoneUnreadable):
                 phones.update(parse_phones(text, self._context.settings.phone_region)[:1])
+        # The union keeps the larger count, so a phone in several batches is not counted twice.
         self._phones |= self._store.import_lookups.phone_counts(phones)
         self._batch = rows
 
@@ -425,6 +433,7 @@ class VolunteerImporter(Importer):
         today = self._context.today
         person["registered_on"] = check_stated(stated, today, "registered_on")
         _restore_exported_state(person, row.values)
+        # The user has declared that the list's people of unknown age are adults.
         if job.get("adults") and _lacks_age(person, row):
             stated_by = job.get("adults_by") or submitters(job)[0]
             person["adult"] = {"by": stated_by, "at": person["created_at"]}
@@ -478,6 +487,7 @@ class VolunteerImporter(Importer):
         is_new_document = row.values["identity_number"] and self._holders.keys().isdisjoint(
             person["identity"]["indexes"]
         )
+        # The row's ID number cannot be added to this profile. Refuse the row rather than drop it.
         if is_new_document and holder.get("by_name_only") and "identity" not in additions:
             raise AlreadyEnteredByName(field="name", number=holder["number"])
         can_join = in_scope and kept["status"] == "active"

@@ -4,6 +4,10 @@
 *going* if the same undo removes it, so a village whose people are all going can go too. ``revert``
 keeps a ``copy``, from which ``bring_back`` restores an organisation that turns out to be in use. A
 change's ``use`` is another service's reason for keeping it.
+
+GONE means that nothing is left to undo. The other reasons are keys of the texts in
+shared/imports/undo/reasons.py. ``judge_again`` runs after the deletion, to catch uses that arose
+meanwhile. ``after["digest"]`` is a hash of the organisation as it was imported.
 """
 
 from collections.abc import Sequence
@@ -33,6 +37,7 @@ class AddedOrganisations(Reverser):
         "这些组织将被删除，不再计入统计。",
         "These organisations are deleted and leave all figures.",
     )
+    # Other services are asked whether they use these records.
     is_shared = True
 
     def __init__(self, context: Context) -> None:
@@ -59,6 +64,7 @@ class AddedOrganisations(Reverser):
         return verdicts
 
     def _find_uses(self, ids: Sequence[str], undoing: Undoing) -> dict[str, str]:
+        # These existing people were moved by the import, and the undo moves them back.
         moving_out = undoing.list_going(domain.DETAILS, {"before.organisation_id": {"$ne": None}})
         going = [*undoing.list_going(domain.PERSON), *undoing.list_going(domain.TEAM), *moving_out]
         tied = self._lookups.list_dependants(ids, set(list_record_ids(going)), undoing.session)
@@ -69,11 +75,13 @@ class AddedOrganisations(Reverser):
         self._context.store.organisations.lock(undoing.session)
         ids = list_record_ids(changes)
         nodes = self._lookups.organisations(ids, undoing.session)
+        # ``delete`` returns the events still in the documents' outboxes, which must not be lost.
         undoing.events.extend(self._lookups.delete("organisations", ids, undoing.session))
         for change in changes:
             node = nodes[change["record_id"]]
             change["copy"] = dict(node)
             change["revision"] = node["revision"] + 1
+            # Other services learn of the deletion as a closure that is marked ``undone``.
             state = event_payload({**node, "status": "closed", "revision": change["revision"]})
             state["undone"] = True
             event = outbox_entry(OrganisationChanged, node["_id"], state, at=undoing.at)
@@ -119,8 +127,10 @@ def find_home(path: str, undoing: Undoing, context: Context) -> Organisation:
 def _find_obstacle(node: Organisation | None, change: RecordChange, by: Identity) -> str | None:
     if node is None:
         return GONE
+    # It was merged itself, or handed to the successor of its merged parent.
     if node.get("merger") or node.get("handover"):
         return "merged"
     if digest_content(node) != change["after"]["digest"]:
         return "edited"
+    # This reason says that only an administrator may delete it.
     return None if by.reaches("administrator", node["path"]) else "administrator"

@@ -4,6 +4,9 @@
 ``use`` is another service's reason. ``revert`` replaces the profile by a *blank* without personal
 details, and keeps a ``copy`` in the change. If her hours arrive afterwards, ``bring_back`` restores
 the profile from that copy.
+
+GONE means that nothing is left to undo. A change's ``after`` has a hash of the profile as it was
+imported (``digest``), and the teams that the import made her lead (``led_ids``).
 """
 
 import secrets
@@ -36,11 +39,15 @@ from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.references import find_referenced
 
+# The fields that the blank keeps. They hold no personal details: ``commands`` recognises retries,
+# and ``generation`` and ``not_before`` keep old links and tokens revoked.
 _KEPT_FIELDS = (
     *("_id", "language", "revision", "commands", "created_at", "created_by", "grants"),
     *("service", "service_days", "summary_writes", "former_account_ids", "generation"),
     "not_before",
 )
+# Hours and course passes from other services. They still arrive on the blank, so a restored profile
+# takes them from there and not from the copy.
 _REPLICATED_TOTALS = ("service", "service_days", "summary_writes", "earned")
 
 
@@ -54,6 +61,7 @@ class AddedPeople(Reverser):
             "registered again."
         ),
     )
+    # Other services are asked whether they use these records.
     is_shared = True
 
     def __init__(self, context: Context) -> None:
@@ -69,6 +77,7 @@ class AddedPeople(Reverser):
         for change, use in zip(changes, self.judge_again(changes, undoing), strict=True):
             person = people[change["record_id"]]
             if set(led.get(person["_id"], ())) - set(change["after"].get("led_ids", ())):
+                # She has since been made leader of another team.
                 verdicts.append("power")
             else:
                 verdicts.append(_judge(person, change, use or change.get("use"), undoing.by))
@@ -78,6 +87,7 @@ class AddedPeople(Reverser):
         """Look for the uses that this service knows of."""
         ids = list_record_ids(changes)
         uses = find_referenced(undoing.database, REFERENCES, self.kind, ids, {}, undoing.session)
+        # Hours that this same undo reverses are no reason to keep her.
         ending_ids = list_record_ids(undoing.list_going(domain.HOURS))
         uses |= dict.fromkeys(self._lookups.with_hours(ids, ending_ids, undoing.session), "hours")
         return [uses.get(change["record_id"]) for change in changes]
@@ -141,6 +151,7 @@ class AddedPeople(Reverser):
         person["organisation_path"] = home["path"]
         person["team_ids"] = find_teams(person["team_ids"], undoing, self._context)
         person["identity"] = reseal(person["identity"], person["_id"], undoing, self._context)
+        # Her ID document is unreadable or now on another profile, so she returns as incomplete.
         if person["identity"]["kind"] == UNVERIFIED and copy["identity"]["kind"] != UNVERIFIED:
             person["by_name_only"] = True
             person["from_list"] = True
@@ -185,6 +196,7 @@ def _bring_back_if_served(volunteer_id: str, context: Context, session: ClientSe
         return  # the reversal of her imported hours is on its way
     kept = {"record_id": volunteer_id, "kind": domain.PERSON, "copy": {"$ne": None}}
     for change in find_changes(database, kept, session=session):
+        # A change's id is "<job id>/<kind>/<key>".
         job_filter = {"_id": change["_id"].partition("/")[0]}
         if job := database[jobs.COLLECTION].find_one(job_filter, session=session):
             undoing = Undoing(job, identity_of(job["undo"]), "", context.clock(), database, session)

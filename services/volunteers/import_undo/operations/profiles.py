@@ -7,6 +7,9 @@ In a change of details, ``before`` maps each field to [its old value], or to [] 
 and ``after`` to a hash of the imported value. ``_merges`` and ``_minutes`` in ``after`` are the
 profile's number of merge steps and its credited minutes at the time. ``judge`` returns a reason to
 leave a profile alone, such as "edited", or GONE if nothing is left to undo, or None to undo it.
+
+In a change of a qualification, ``_name`` is its name. ``held`` is [] if she lacked it, [None] if it
+never expires, and otherwise [its expiry].
 """
 
 from typing import cast
@@ -89,6 +92,8 @@ class CompletedProfiles(_ProfileReverser):
         self, person: Volunteer, change: RecordChange, undoing: Undoing
     ) -> str | None:
         names = change["before"].keys() & change["after"].keys()
+        # These details, such as the phone, open the account. They stay once its owner may rely on
+        # them.
         if not domain.ACCOUNT_FIELDS.isdisjoint(names):
             if reason := domain.find_account_obstacle(person):
                 return reason
@@ -97,8 +102,12 @@ class CompletedProfiles(_ProfileReverser):
                 return "account"
         if "identity" in names and domain.count_minutes(person) > change["after"]["_minutes"]:
             return "hours"  # they were credited to the holder of this ID
+        # The path also changes when an organisation moves, which is no edit of the profile.
         compared = names - {"organisation_path"}
         if any(digest_field(person, name) != change["after"][name] for name in compared):
+            # ``handover`` means that a merger of organisations has moved her. From here on,
+            # "merged" is about organisations, and also stands for a former one that is closed or
+            # gone.
             return "merged" if "organisation_id" in names and person.get("handover") else "edited"
         if "organisation_id" in names:
             [home_id] = change["before"]["organisation_id"]
@@ -152,6 +161,7 @@ class Qualifications(_ProfileReverser):
             return GONE
         if held != change["after"]["held"]:
             return "edited"
+        # Nobody may change her own qualification this way, unless she submitted the import herself.
         is_own = person["_id"] == undoing.by.volunteer_id
         return "own" if is_own and person["_id"] not in submitters(undoing.job) else None
 

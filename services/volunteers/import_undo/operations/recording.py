@@ -3,6 +3,11 @@
 Each change has a ``before``, with what to restore, and an ``after``, by which the undo notices
 later edits. For example, filling in a phone stores {"phone": [None]} and a hash of the new number.
 Call ``Recorder.save`` last in the transaction, because it reads changed new people again.
+
+If one record is noted several times, ``ChangeLog.update`` keeps each field's first ``before`` and
+last ``after``. Its optional last argument tells apart several changes of one record, and orders
+them. The undo compares the recorded numbers of merges and credited minutes, to notice a later merge
+or service.
 """
 
 from collections.abc import Iterable
@@ -26,6 +31,7 @@ _MAX_DEPTH = 99
 
 
 def digest_content(record: Volunteer | Team | Organisation) -> bytes:
+    """Hash the fields that only an edit changes. A team's leaders are compared separately."""
     return digest_of(domain.own_content(record), ignored=["leader_ids"])
 
 
@@ -62,9 +68,11 @@ class Recorder:
         """Note changes before they are saved. An empty list stands for no earlier value."""
         if self._is_new(person["_id"]):
             return
+        # Links to her deleted accounts are never undone, because exclusions from cases follow them.
         names = changes.keys() - {"former_account_ids"}  # safeguards follow her for good
         before = {name: [person.get(name)] if name in person else [] for name in names}
         if "organisation_id" in names:
+            # Saving a move adds to ``former_homes``, although that is not among the changes.
             before["former_homes"] = [person.get("former_homes", [])]
         after: Document = {name: digest_field(changes, name) for name in names}
         after["_minutes"] = domain.count_minutes(person)
@@ -84,6 +92,7 @@ class Recorder:
         self._log.update(domain.MEMBERSHIP, person["_id"], before, after, key)
 
     def note_qualification(self, person: Volunteer, name: str, until: str | None) -> None:
+        """Note a qualification before it is saved. ``held`` is [its expiry], or [] without it."""
         before = {"held": domain.read_attested(person, name)}
         after = {"_name": name, "held": [until], "_merges": domain.count_merges(person)}
         key = f"{person['_id']}/{id_from(name)}"
@@ -107,6 +116,7 @@ class Recorder:
         self._log.add(domain.ORGANISATION, node["_id"], {"digest": digest_content(node)}, key)
 
     def note_hours(self) -> None:
+        """Note all of the import's hours as one change, since they are reversed together."""
         self._log.update(domain.HOURS, self._job_id, {}, {})
 
     def save(self) -> None:

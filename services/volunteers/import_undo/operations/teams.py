@@ -4,6 +4,11 @@
 or None to undo it. A record is *going* if the same undo removes it, so a team whose members are all
 going can go too. A change's ``use`` is another service's reason for keeping the team, and its
 ``copy`` lets ``bring_back`` restore a deleted team that turns out to be in use.
+
+A team's change has in ``after`` its ``leader_ids`` and a hash of the rest (``digest``). A date's
+``before`` has [the old value], or [] if the field was absent. A membership's ``record_id`` is the
+volunteer. Its ``after`` has ``team_id``, her number of ``merges``, and ``leads`` if the import made
+her a leader.
 """
 
 from typing import cast
@@ -42,6 +47,7 @@ class AddedTeams(_TeamReverser):
         "这些服务队将被删除，不再计入统计。",
         "These teams are deleted and leave all figures.",
     )
+    # Other services are asked whether they use these records.
     is_shared = True
 
     def judge(self, changes: Changes, undoing: Undoing) -> list[str | None]:
@@ -72,11 +78,13 @@ class AddedTeams(_TeamReverser):
     def revert(self, changes: Changes, undoing: Undoing) -> None:
         ids = list_record_ids(changes)
         teams = self._lookups.teams(ids, undoing.session)
+        # ``delete`` returns the events still in the documents' outboxes, which must not be lost.
         undoing.events.extend(self._lookups.delete("teams", ids, undoing.session))
         for change in changes:
             team = teams[change["record_id"]]
             change["copy"] = dict(team)
             change["revision"] = team["revision"] + 1
+            # Other services learn of the deletion as a dissolution that is marked ``undone``.
             state = event_payload({**team, "status": "dissolved", "revision": change["revision"]})
             state["undone"] = True
             undoing.events.append(outbox_entry(TeamChanged, team["_id"], state, at=undoing.at))
@@ -96,6 +104,7 @@ class AddedTeams(_TeamReverser):
 def _find_obstacle(team: Team | None, change: RecordChange, by: Identity) -> str | None:
     if team is None:
         return GONE
+    # The erasure of a person has emptied this change, so there is nothing to compare with.
     if change.get("is_erased"):
         return "erased"
     has_new_leader = set(team["leader_ids"]) - set(change["after"]["leader_ids"])
@@ -150,6 +159,8 @@ class Memberships(_TeamReverser):
         team_ids = [*{change["after"]["team_id"] for change in changes}]
         teams = self._lookups.teams(team_ids, undoing.session)
         people = self._lookups.people(list_record_ids(changes), undoing.session)
+        # A team that the import created but that must stay keeps its members, for the reason
+        # "team".
         staying_ids = {
             added["record_id"]
             for added in undoing.find(domain.TEAM, {"record_id": {"$in": team_ids}})
@@ -174,8 +185,10 @@ class Memberships(_TeamReverser):
         if team is None or team["_id"] not in person["team_ids"]:
             return GONE
         leads = person["_id"] in team["leader_ids"]
+        # The import only made her a leader, and she no longer is one.
         if change["before"]["was_member"] and not leads:
             return GONE
+        # Someone has made her a leader since the import.
         if leads and not change["after"].get("leads"):
             return "power"
         return None if by.reaches("coordinator", team["organisation_path"]) else "out_of_scope"

@@ -37,6 +37,7 @@ _PARTS = re.compile(r"[,，]|\s+(?=单位$)|(?<!\d)[\s:：(（]{0,4}(\d{6,})[)�
 # Matches "东村、西村" (two villages); not "东村 妇联" (one name with a space).
 _SEVERAL_NAMES = re.compile(r"[;；|\n]|[镇乡道村区联会][、/\s]+(?!妇)\w")
 _STRAY_SPACE = re.compile(f"(?<=[{HAN}]) (?=[{HAN}])")  # as in 南 湾社区
+# The first match wins, so 社区 (a village) must come before 区 (a county).
 _LEVEL_SUFFIXES = {"town": "镇|乡|街道", "village": "村|社区", "grid": "网格", "county": "县|区"}
 
 
@@ -92,6 +93,8 @@ def parse_outline(text: str) -> list[Line]:
     if len(rows) > 1 and all(_HEADING.fullmatch(cell) for cell in rows[0].cells if cell):
         rows = rows[1:]
     lines: list[Line] = []
+    # The indents of the current line's ancestors. Any deeper indent makes a child, whatever its
+    # size.
     indents: list[int] = []
     for row in rows:
         try:
@@ -114,7 +117,10 @@ def line_error(number: int, text: str, reason: Refusal) -> LineRefused:
 
 
 def level_below(level: str, unit: bool) -> str:
-    """Return the default level for a child. The caller must still validate its placement."""
+    """Return the default level for a child. The caller must still validate its placement.
+
+    LEVELS runs city, county, town, village, grid, unit.
+    """
     return "unit" if unit or level == "unit" else LEVELS[LEVELS.index(level) + 1]
 
 
@@ -134,6 +140,7 @@ def _infer_level(name: str) -> str | None:
 
 def _read_row(row: PastedRow) -> list[tuple[int, Line]]:
     """Return the row's organisations, each with its indent. Raises NameUnclear."""
+    # By column. A code or 单位 belongs to the last name before it.
     lines: dict[int, Line] = {}
     for column, part in _split_row(row):
         last = max(lines, default=-1)
@@ -156,6 +163,7 @@ def _split_row(row: PastedRow) -> Iterator[tuple[int, str]]:
     """Yield names, codes and unit flags with their column, without list and row numbers."""
     first, *others = dropwhile(lambda cell: not cell, row.cells)
     first = strip_list_marker(re.sub(r"^\d{1,3}(?:\.\d{1,3})*(?:\s+|$)", "", first))
+    # A first cell that held only a row number does not count as a column.
     for column, cell in enumerate([first, *others] if first else others):
         for part in _PARTS.split(re.sub(r"[^\S\n]+", " ", cell).rstrip("。；;、")):
             if part and part.strip():

@@ -12,8 +12,10 @@ from typing import Any
 from services.volunteers.records.domain.types import FormerParent, Organisation
 from shared.refusal import Conflict, Invalid
 
+# Highest first. A child may skip levels, so a village can lie directly under a county.
 LEVELS = ("city", "county", "town", "village", "grid", "unit")
 MAX_DEPTH = 12
+# The largest subtree that one transaction moves or closes; see TooManyBelow.
 MAX_DESCENDANTS = 5_000
 _CODE_PATTERNS = {
     "city": re.compile(r"\d{4}(00)?"),
@@ -185,6 +187,7 @@ def event_payload(node: Organisation) -> dict[str, Any]:
         **{key: node[key] for key in ("status", "revision")},
         "successor_id": merger["successor_id"] if (merger := node.get("merger")) else None,
         "former_parents": node.get("former_parents", []),
+        # A missing key means the day of creation, whereas "" means unknown, so no default is added.
         **({"founded_on": node["founded_on"]} if "founded_on" in node else {}),
     }
 

@@ -51,6 +51,7 @@ class MovePage(Input):
     """The form for selecting a new parent."""
 
     organisation_id = Id(required=True)
+    # If set, the statistics of earlier years also count under the new parent.
     all_years = fields.Boolean(load_default=False)
 
 
@@ -81,12 +82,16 @@ def _add_read_routes(routes: Pages, store: Store) -> None:
         """Show the organisation tree in the caller's scope, or search results."""
         query = request.args.get("q", "").strip()[:100]
         paths = current().paths("coordinator")
+        # In the translated example data, ``stored_phrase`` turns a displayed name back into the
+        # stored one.
         rows = (
             organisations_views.search_organisations(store, stored_phrase(query), paths, limit=100)
             if query
             else _tree_rows(store, paths)
         )
         trails = organisations_views.build_breadcrumbs(store, rows) if query else {}
+        # A path is "/id/id/", so its slashes give the depth. Search results show their ancestors
+        # instead.
         top = min((row["path"].count("/") for row in rows), default=0)
         editable = (row for row in rows if current().reaches("administrator", row["path"]))
         return show(
@@ -183,6 +188,7 @@ def _add_move_route(routes: Pages, store: Store, change: Change) -> None:
 
         if picker.submit_unless_search(form, submit):
             return _redirect_after_save(organisation_id)
+        # The picker calls its field "organisation_id", but the operation's errors name "parent_id".
         if errors := form.errors.pop("parent_id", None):
             form.errors["organisation_id"] = errors
         return show(

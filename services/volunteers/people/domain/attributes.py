@@ -59,6 +59,7 @@ def list_qualifications(person: Volunteer) -> list[Qualification]:
         for name in person["qualifications"]
     ]
     for attested in held:
+        # A stated month or year applies only while it still ends on the stored last day.
         if period := periods.get((attested["name"], attested["until"] or "")):
             attested["period"] = period
     held += [
@@ -94,6 +95,7 @@ def note_withdrawn(person: Volunteer, changes: VolunteerChanges) -> VolunteerCha
     """Remember what these changes remove or shorten, so that no old list restores it unasked."""
     before = _attested_until(person)
     after = _attested_until({**person, **changes})
+    # A removed qualification compares as "", before every date. The latest end ever cut is kept.
     if not (cut := {name: end for name, end in before.items() if after.get(name, "") < end}):
         return {}
     for entry in person.get("withdrawn_qualifications", ()):
@@ -182,6 +184,7 @@ def check_link(child: Volunteer, guardian: Volunteer, linked_children: int, toda
             raise AdulthoodUnknown(name=person["name"])
     if child["status"] != "active" or not is_minor(child, today):
         raise NotAChild()
+    # Staff changed an adult's birth date to a minor's, and nobody else has confirmed that yet.
     if has_step(child, "age"):
         raise AgeUnconfirmed()
     if guardian["status"] != "active" or is_minor(guardian, today):
@@ -210,6 +213,7 @@ def sum_credits(entries: Iterable[tuple[str | None, int]]) -> ServiceTotals | No
         total += minutes
         if day and minutes:
             last = max(last, day)
+            # Add to the year and the month. For a date that is only a year, the two keys are one.
             periods.update(dict.fromkeys((day[:4], day[:7]), minutes))
     if not total:
         return None

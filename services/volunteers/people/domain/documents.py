@@ -65,6 +65,7 @@ _FORMAT_HINTS = {
     ),
 }
 
+# The kind of a placeholder. It is not in KINDS, so nobody can enter it.
 UNVERIFIED = "unverified"
 
 
@@ -110,6 +111,8 @@ class IdentityDocument:
         """Return the canonical key used to detect duplicate documents.
 
         The last two digits of a Hong Kong or Macau permit count renewals and are omitted.
+
+        Stored indexes are hashes of this key, so its format must not change.
         """
         if _NATIONAL_ID_PATTERN.fullmatch(self.number):
             return f"cn18|{self.number}"
@@ -144,6 +147,7 @@ def parse_document(kind: str, number: str, country: str = "") -> IdentityDocumen
     if kind not in KINDS:
         raise UnknownDocumentKind(field="identity.kind", kinds=", ".join(KINDS))
     normalised = normalise_number(number)
+    # A foreigner's card is in both tables: the 2023 card has 18 characters, and the older one 15.
     prefix = _PREFIXES.get(kind)
     if prefix and prefix.match(normalised) and _NATIONAL_ID_PATTERN.fullmatch(normalised):
         _validate_national_id(normalised)
@@ -233,6 +237,9 @@ def check_age(
     """Validate a birth date, which may be only a month or year, and the guardian.
 
     Raises DayInFuture, TooYoung, AgeUnknown, GuardianNeeded or CompanionNeeded.
+
+    A month or year gives a range of ages. ``is_under`` holds if all of it is below the limit, and
+    ``may_be_under`` if any of it is.
     """
     if birth_span(str(birth_date))[0] > today:
         raise DayInFuture(field="birth_date")

@@ -36,6 +36,7 @@ from services.volunteers.records.domain.types import (
 from shared.time.births import age_range
 from shared.time.dates import ADULT_AGE
 
+# The steps marked "no powers" and "no spending" in the table above.
 CLOSING_POWERS: Final = ("reset", "claim", "handover", "factor")
 _CLOSING_SPENDING: Final = ("handover", "merge")
 _EVIDENCE_FIELDS: Final = ("phone", "identity")
@@ -144,6 +145,7 @@ def get_editor(person: Volunteer, name: str) -> str | None:
     if step := next((step for step in list_steps(person) if step["step"] == name), None):
         return step["by"]
     editor = person.get("reached_by", {}).get("sms") if name == "phone" else None
+    # A number that was entered with the profile, or by its owner, is no change by staff.
     return None if editor in (person["_id"], person.get("created_by")) else editor
 
 
@@ -157,6 +159,8 @@ def is_cleared_by_second_factor(person: Volunteer) -> bool:
 def list_participants(person: Volunteer) -> set[str | None]:
     """Return who took the unconfirmed steps. None stands for the holder of the phone."""
     participants = {step["by"] for step in list_steps(person)}
+    # None is dropped only on the right, where it means "nobody". A step's None stays, so that a
+    # reset by code still needs confirmation.
     return participants | ({person.get("provisional_by"), get_editor(person, "phone")} - {None})
 
 
@@ -177,6 +181,8 @@ def own_phone_changes(person: Volunteer) -> VolunteerChanges:
     """Return the update after which the phone counts as the owner's, whoever typed it."""
     return {
         "reached_by": {
+            # This is only a default: without a record, the profile's creator typed the email
+            # address.
             "email": person.get("created_by"),
             **person.get("reached_by", {}),
             "sms": None,

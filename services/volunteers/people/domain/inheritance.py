@@ -45,6 +45,8 @@ def inherit(survivor: Volunteer, duplicate: Volunteer) -> VolunteerChanges:
         source = InheritedFrom(volunteer_id=duplicate["_id"], until=until)
         _inherit_entry(holdings, inherited, entry, source)
     changes = _to_changes(holdings, inherited.values())
+    # ``expiry_periods`` holds expiries as they were stated, such as "2027-05". An undo can leave
+    # them.
     own = survivor.get("expiry_periods", [])
     if periods := [row for row in duplicate.get("expiry_periods", ()) if row not in own]:
         changes["expiry_periods"] = [*periods, *own]  # each applies only while its date is held
@@ -64,6 +66,7 @@ def give(person: Volunteer, entry: Entry, until: str, source_id: str | None) -> 
     else:
         holdings[entry] = max(holdings.get(entry, ""), until)
     changes = _to_changes(holdings, inherited.values())
+    # The holdings include teams that only wait to be restored, which must not become current ones.
     team_ids = changes.pop("team_ids")
     if entry[0] != "team_ids":
         return changes
@@ -79,6 +82,7 @@ def disinherit(
     holdings = get_holdings(survivor)
     inherited = list[Inherited]()
     for entry, row in _get_inherited(survivor).items():
+        # It stays in the holdings and leaves ``inherited``, so it becomes the survivor's own.
         if entry in keeping:
             continue
         sources = [source for source in row["sources"] if source["volunteer_id"] != duplicate_id]
@@ -102,6 +106,7 @@ def adopt_edited(person: Volunteer, changes: VolunteerChanges) -> VolunteerChang
         return {}
     before = get_holdings(person)
     after = get_holdings(edited)
+    # If an entry's row in ``inherited`` changes too, the change comes from ``give`` and is no edit.
     rows = _get_inherited(person)
     edited_rows = _get_inherited(edited)
     unchanged = (entry for entry in rows if rows[entry] == edited_rows.get(entry))  # else given
@@ -111,6 +116,7 @@ def adopt_edited(person: Volunteer, changes: VolunteerChanges) -> VolunteerChang
 def _inherit_entry(
     holdings: Holdings, inherited: dict[Entry, Inherited], entry: Entry, source: InheritedFrom
 ) -> None:
+    """Add an entry to both mappings in place, unless the profile's own lasts at least as long."""
     row = inherited.get(entry) or Inherited(
         field=entry[0], value=entry[1], own_until=holdings.get(entry), sources=[]
     )

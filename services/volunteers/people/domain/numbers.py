@@ -35,13 +35,21 @@ def get_shown_number(person: Volunteer) -> str:
 
 
 def offers_number(duplicate: Volunteer, survivor: Volunteer) -> bool:
-    """Return whether a merge brings a record of the office's list into an account."""
+    """Return whether a merge brings a record of the office's list into an account.
+
+    An *unclaimed* survivor was entered by staff and has no password, so it is no account. The merge
+    stores the result in the duplicate's ``before_merge``, where ``_has_offered`` reads it.
+    """
     is_listed = is_from_staff(duplicate) and not awaits_confirmation(duplicate)
     return is_listed and not is_unclaimed(survivor)
 
 
 def find_lender(holder: Volunteer, merged: Sequence[Volunteer]) -> Volunteer | None:
-    """Return the merged record whose own number the holder is to bear, if any."""
+    """Return the merged record whose own number the holder is to bear, if any.
+
+    Only a record that is older than the holder and offered its number qualifies. The present lender
+    stays. Otherwise the one merged first wins, and then the oldest.
+    """
     exchange = holder.get("number_exchange")
 
     def precedence(record: Volunteer) -> tuple[bool, datetime, datetime]:

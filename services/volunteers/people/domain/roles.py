@@ -1,4 +1,8 @@
-"""Rules for granting and revoking roles. Each role applies to one organisation subtree."""
+"""Rules for granting and revoking roles. Each role applies to one organisation subtree.
+
+A *grant* is one role in one organisation. Its path, "/id/id/", is a prefix of every path below it.
+A *power* is any access to other people's data, such as leading a team.
+"""
 
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta
@@ -13,6 +17,7 @@ from shared.refusal import Conflict, Forbidden, Invalid
 from shared.time.births import is_too_young_for_staff
 
 ROLES = ("organiser", "coordinator", "administrator")
+# The roles that the holder of each role may grant and revoke.
 _GRANTABLE_ROLES = {
     "organiser": frozenset[str](),
     "coordinator": frozenset({"organiser"}),
@@ -179,6 +184,7 @@ def with_role(grants: list[RoleGrant], new_grant: RoleGrant) -> list[RoleGrant]:
     size = sum(
         len(grant["role"] + grant["organisation_path"]) + _ROLE_OVERHEAD for grant in updated
     )
+    # Granting an existing role again is allowed even over the budget.
     if len(updated) > len(grants) and size > _MAX_ROLES_SIZE:
         raise TooManyRoles(field="organisation_id")
     return updated
@@ -209,6 +215,7 @@ def needs_second_person(person: Volunteer) -> bool:
     use: it was self-registered, had its own password, or has changed status.
     """
     held = {entry["role"] for entry in history(person)}
+    # ``standings`` is the history of status changes: suspended, left and returned.
     was_in_use = (
         not person.get("created_by") or person.get("had_own_password") or person["standings"]
     )

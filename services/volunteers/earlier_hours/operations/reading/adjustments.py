@@ -3,6 +3,9 @@
 An *offer* (``Tick``) is a checkbox in the review of an imported table. ``on`` and ``off`` are the
 effects of accepting and declining it. These offers start declined (``is_on=False``). If the heading
 itself says to add or deduct, no answer is preselected (``is_open``), so the user must decide.
+
+A ``Layout`` is one table, and a ``Heading`` one of its columns. In ``meanings``, ``is_other`` marks
+a heading of counts, points or the like.
 """
 
 import re
@@ -79,10 +82,12 @@ def _offer_adjustment(layout: Layout, heading: Heading) -> Tick | None:
     if not is_named and (largest > _MAX_SMALL or _repeats_hours(layout, heading)):
         return None
 
+    # Offer a deduction unless the heading only says to add.
     field = "additions" if is_added and not is_deducted else "deductions"
     column = next(column for column in COLUMNS if column.name == field)
     stated_units = units_in_heading(heading, column)
     likely_unit = MINUTES if largest > _MAX_LIKELY_HOURS else HOURS
+    # If several units are stated, ``min`` only makes the choice repeatable.
     units = {heading.name: min(stated_units, default=likely_unit)}
     example = next(iter(sizes))
     tick = offer_column(replace(layout, units=units), heading, column, example)
@@ -93,6 +98,7 @@ def _offer_adjustment(layout: Layout, heading: Heading) -> Tick | None:
 
 
 def _repeats_hours(layout: Layout, heading: Heading) -> bool:
+    """Check whether a column mostly has the same cells as a column of hours that is in use."""
     return any(is_twin(layout, hours, heading) for hours in layout.headings_of(*DURATION_FIELDS))
 
 

@@ -8,6 +8,11 @@ checked. A row whose ``findings`` is None has no plan, because a mapping file na
 columns, such as the months above (a *grid*). ``row.share`` is the person's position among the names
 in the row, and their number. An amount with ``is_balance`` is brought forward from before the
 table. A *time bank* also lists spending; bank_model.py defines the flags of its ``Bank``.
+
+A ``When`` holds the known parts of a date, and ``a.over(b)`` fills the gaps in a from b. UNKNOWN
+has no parts and can be filled, whereas ``is_undated`` marks hours that belong to no single year. A
+``Slot`` is the period and activity of one grid column. "recognised" is the field of approved hours,
+and ``row.present`` lists the fields that the table has.
 """
 
 from collections import defaultdict
@@ -96,7 +101,11 @@ class BankNeedsHeadings(Invalid):
 
 
 def read_amounts(row: ParsedRow) -> list[Amount]:
-    """Return a row's non-zero amounts, with the corrections that follow from other rows."""
+    """Return a row's non-zero amounts, with the corrections that follow from other rows.
+
+    ``plan.adjusted`` replaces the amounts of some rows, for example a running total by its
+    increase. ``plan.unassignable`` holds the rows of different people that share one total.
+    """
     plan = plan_of(row)
     is_shared = row.share.people > 1
     if row.number in plan.unassignable or (is_shared and row.number in plan.adjusted):
@@ -142,7 +151,12 @@ def _require_sharing(row: ParsedRow) -> None:
 
 
 def _read_bank_cells(row: ParsedRow, bank: Bank) -> list[Amount]:
-    """Return the service in a row of a time bank. Spending is none, and never reduces it."""
+    """Return the service in a row of a time bank. Spending is none, and never reduces it.
+
+    Without ``counts_as_service``, the figures change only time credits. With ``derives_service``,
+    the table lists no deposits. ``is_carried`` is False for points without a rate in hours, and a
+    *passbook* has a line for each deposit or withdrawal.
+    """
     if row.number in plan_of(row).unmatched_corrections:
         raise NothingToCancel(field="change")
     if not bank.counts_as_service or bank.entry_types.get(row.number) is EntryType.TOTAL:
@@ -224,6 +238,7 @@ def _read_cells(row: ParsedRow) -> list[Amount]:
     parts = _adjust(parts, row)
     for restatement in restatements:
         _check_restatement(restatement, parts, plan, unadjusted=stated, balance=balance)
+    # Months without a year cannot be dated, so they are imported as one total.
     if served and total and _are_months_of_unknown_year(served, plan):
         parts = [total[0]._replace(minutes=_sum(parts))]
     return balances + parts
@@ -253,6 +268,7 @@ def _adjust(amounts: list[Amount], row: ParsedRow) -> list[Amount]:
     """Deduct from or add to a row's one amount. Raises AdjustmentUnclear, DeductionTooLarge."""
     if not (changes := [part for part in row.parts if part.field in _SIGNS and part.value]):
         return amounts
+    # Errors name the largest deduction or, without any, the smallest addition.
     largest = min(changes, key=lambda part: _SIGNS[part.field] * part.value)
     amount, *others = [item for item in amounts if item.minutes] or amounts
     if others:
@@ -358,6 +374,8 @@ def _read_total(row: ParsedRow, plan: TableInterpretation) -> tuple[str, int | N
     if column == "hours" and minutes is not None:
         if hours is None:
             return "minutes", minutes
+        # Minutes either add to the hours (2 and 30) or restate them (2.5 and 150). The plan says
+        # which. Without a plan, fewer than 60 minutes are added unless they equal the hours.
         is_same = abs(hours - minutes) <= ROUNDING_MINUTES
         if plan.adds_minutes or (row.findings is None and minutes < 60 and not is_same):
             return column, hours + minutes
@@ -424,6 +442,8 @@ def _read_grid(row: ParsedRow, when: When, plan: TableInterpretation) -> list[Am
             periods = [amount.period, *(_within(other.when, when).period for other in others)]
             amount = amount._replace(period=common_period(periods), title="")
         amounts[name] = amount._replace(is_honorary=slot.is_honorary)
+    # ``covers`` lists the sets of columns that the subtotal may add up, likeliest first. One must
+    # agree, within a minute per column of the first. ``own`` is the subtotal's period.
     for name, (covers, own) in plan.subtotals.items():
         if (minutes := cells.get(name)) is None:
             continue
@@ -449,6 +469,7 @@ def _within(own: When, row: When) -> When:
 
 
 def _minutes_in(part: Part, slot: Slot, row: ParsedRow) -> int:
+    """Return a grid cell's minutes. TICK is a √, and with ``counts_ticks`` a 1 is one too."""
     if part.field == "service_counts" and part.value:
         if row.values["service_length"] is None:
             raise CellMissing(field="service_length")

@@ -5,6 +5,11 @@ row's corrected amounts in ``plan.adjusted``, and those are imported instead of 
 
 A ``Service`` is one valid row, and its ``own`` are the amounts in its cells. A *series* is one
 person's totals, oldest first. A *balance* is hours brought forward from before the table.
+
+A service's ``own`` is None if its duration is blank, and ``amounts`` includes the corrections so
+far. ``origin`` is the row whose merged cell it shares, or 0. ``running`` is its cell in a column of
+running totals. ``plan.is_cumulative`` says that the table calls its hours 累计, and
+``plan.row_notes`` holds a warning's key by row number.
 """
 
 from collections import Counter
@@ -117,13 +122,18 @@ def _series(services: Sequence[Service]) -> Series:
         if not amount.is_balance and (service.plan.is_cumulative or amount.column == "total")
     ]
     periods = [amount.period for _, amount in series]
+    # The sort is stable, so turn a newest-first list round to get rows of one period in order.
     if periods and periods[0] > periods[-1]:
         series.reverse()
     return sorted(series, key=lambda pair: pair[1].period)
 
 
 def _may_be_running(people: Sequence[Series]) -> bool:
-    """Judge by the numbers. A column that is only called a total needs more evidence."""
+    """Judge by the numbers. A column that is only called a total needs more evidence.
+
+    True makes the import ask the user, and False adds the amounts up. A plain total is questioned
+    only if it repeats unchanged within a year, or rises at every step and there are at least two.
+    """
     steps = [(item, other) for series in people for (_, item), (_, other) in pairwise(series)]
     rising = [item.minutes <= other.minutes for item, other in steps]
     within = [item.minutes <= other.minutes for item, other in steps if _is_same_year(item, other)]
@@ -185,6 +195,7 @@ def net_balances(workbook: Workbook) -> None:
     """
     for services in workbook.by_person():
         earlier = 0
+        # A balance that is repeated on each of a person's rows gets no further warning.
         seen = {0}
         for service in sorted(services, key=lambda service: service.period):
             balance = sum(amount.minutes for amount in service.amounts if amount.is_balance)

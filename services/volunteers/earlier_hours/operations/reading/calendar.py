@@ -2,6 +2,11 @@
 
 For example, the headings 1 to 12 are months, and 1 to 31 are days. ``meanings`` holds what each
 heading says, and is updated in place. A *tick* is a mark such as √ in place of a number of hours.
+
+A ``Layout`` is one table, and ``layout.stated`` holds what its titles or sheet name say of all
+rows. ``layout.ask`` blocks the import until the user answers, and the file is then read again with
+``layout.answers``. A heading's ``parts`` are its lines from the top. In a ``When``, 0 means
+unknown.
 """
 
 import re
@@ -30,7 +35,11 @@ _WEEKLY = "weekly"
 
 
 def date_numbers(layout: Layout, meanings: Meanings, candidates: Sequence[Heading]) -> None:
-    """Read the headings 1, 2, 3 as days of a month or as months, where that is clear."""
+    """Read the headings 1, 2, 3 as days of a month or as months, where that is clear.
+
+    They are days if the month is known or they end at 28 to 31. They are months if they end at 12,
+    or earlier under a line such as 月份. Otherwise the number joins the activity's name.
+    """
     numbered = [item for item in candidates if meanings[item].number]
     highest = max((meanings[item].number for item in numbered), default=0)
     months = [item for item in layout.stated.get("month", ()) if item.text.isdecimal()]
@@ -132,7 +141,11 @@ def _first_year(layout: Layout, monthly: Sequence[Heading]) -> int:
 def repeat_weekly_ticks(
     layout: Layout, plan: TableInterpretation, served: Sequence[Heading]
 ) -> None:
-    """Ask whether a tick under 星期一 is one Monday, or each Monday of the title's month."""
+    """Ask whether a tick under 星期一 is one Monday, or each Monday of the title's month.
+
+    The answer multiplies the tick's length in the column's ``Slot``. Four Mondays of 2 hours are
+    imported as one amount of 8 hours.
+    """
     slots = {item.name: plan.slots[item.name] for item in served if _WEEKDAY.search(item.label)}
     slots = {name: slot for name, slot in slots.items() if slot.tick_minutes and not slot.when.day}
     if not slots or _is_about_one_week(layout, list(slots)):

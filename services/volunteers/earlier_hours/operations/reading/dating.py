@@ -9,6 +9,12 @@ file has no other table to read. ``layout.is_on_page`` marks an import through t
 the user confirms every guess, except those about the fields and columns in ``layout.covered``.
 ``plan.has_new_dates`` marks a date column whose heading is not among ``FIRST_DATE_HEADINGS``. A
 year that is missing there gives a warning instead of a question.
+
+A ``Layout`` is one table. ``assign`` gives a column a field, where "" means unused, unless the user
+has chosen one. ``ask`` blocks the import until it is answered, and an *offer* (``Tick``) is a
+checkbox. SPAN_FIELDS are the fields for times of day. A date is UNKNOWN if none is given, but
+``is_undated`` if the hours belong to no single year. ``plan.is_cumulative`` says that the hours are
+called 累计.
 """
 
 import re
@@ -45,6 +51,7 @@ from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.questions import Option, Question, Tick, answer
 from shared.imports.years import propose_own_years
 
+# The user's answer that the year is unknown, after which the hours are imported without a date.
 UNDATED = "undated"
 _PARSERS: dict[str, Parse] = {
     "month": cells.parse_month,
@@ -79,6 +86,7 @@ def assign_date_columns(layout: Layout, plan: TableInterpretation) -> None:
         _assign_by_contents(layout, heading)
     if layout.headings_of(*DURATION_FIELDS, "service_counts"):
         _drop_times(layout)
+    # Separate columns of months, quarters or days are not needed beside dates with year and month.
     has_days = any(_mostly(layout, item, _parse_full_date) for item in layout.headings_of("date"))
     for field, parse in _PARSERS.items():
         for heading in layout.headings_of(field):
@@ -228,7 +236,11 @@ def _assume_year(layout: Layout, texts: Sequence[str], year: int) -> None:
 
 
 def _is_day_of_service(layout: Layout, statement: Statement, *, is_alone: bool) -> bool:
-    """Tell the day of an activity from the day on which a list was made."""
+    """Tell the day of an activity from the day on which a list was made.
+
+    A sheet's name counts only among several tables. A title counts only if it has words besides the
+    date, as 3月5日河道清理 does.
+    """
     if statement.caption == SHEET_NAME:
         return not is_alone
     titles = (text for text in layout.titles if cells.stated_day(text) == statement.text)
@@ -350,6 +362,7 @@ def _build_year_question(layout: Layout, key: str) -> Question:
 
 def ask_about_blanks(layout: Layout) -> None:
     """Ask whether a date or activity that stands only in the first of some rows holds for all."""
+    # A table with record IDs or sources is not asked about, and its blanks stay unknown.
     if layout.headings_of("reference", "source"):
         return
     # Columns that are blank in the same rows share one question.
@@ -364,6 +377,8 @@ def ask_about_blanks(layout: Layout) -> None:
         if blanks and (field == "title" or _is_first_row_only(layout, field, texts, blanks)):
             groups.setdefault(tuple(blanks), []).append(heading)
     for blanks_of_group, headings in groups.items():
+        # Blank activities alone raise no question. "title" comes last in ``fields``, so it heads a
+        # group only if no date column is in it.
         if layout.fields[headings[0].name] != "title":
             layout.ask(_ask_if_above(layout, headings, blanks_of_group[0]))
 
@@ -382,6 +397,8 @@ def _is_first_row_only(
     names = [layout.texts(item) for name in ("name", "number") for item in layout.headings_of(name)]
     titles = [layout.texts(item) for item in layout.headings_of("title")[:1]]
     details = list(zip(*names, *titles, strict=True))
+    # Each entry starts with the person and ends with the activity, if the table has one. Blank rows
+    # that all repeat the person above and name no activity do not look like further services.
     is_distinct = not details or any(
         details[index][0] != details[index - 1][0] or not details[index][0] or details[index][-1]
         for index in blanks

@@ -6,6 +6,10 @@ field "" leaves a column out. The package's docstring defines the other terms.
 
 ``meanings`` holds what each heading says: ``is_other`` marks another measure, such as a count or
 points. ``layout.is_on_page`` marks an import through the web page, where guesses are confirmed.
+
+"recognised" is the field of approved hours. "amounts" are columns per period or activity, each with
+a ``Slot`` in the plan. SPAN_FIELDS are "start", "end" and "times" (a range), in that order. A
+column is *chosen* if the user gave it its field, which ``layout.assign`` never overrides.
 """
 
 import re
@@ -54,7 +58,9 @@ def settle_durations(layout: Layout, plan: TableInterpretation, meanings: Meanin
         for heading in filter(is_in_minutes, hours):
             layout.assign(heading, "minutes")
     _find_running_total(layout, meanings)
+    # ``is_undated`` marks hours brought forward or of several years, and not a mere lack of a date.
     has_amounts = any(not slot.when.is_undated for slot in plan.slots.values())
+    # The user has chosen to compute the hours from times or from the length of one service.
     is_built = any(map(layout.is_chosen, layout.headings_of(*SPAN_FIELDS, "service_length")))
     if not (has_amounts or is_built or layout.headings_of(*_OWN_DURATION_FIELDS)):
         _find_own_amount(layout, meanings)
@@ -68,6 +74,7 @@ def settle_durations(layout: Layout, plan: TableInterpretation, meanings: Meanin
     own = next((item for name in DURATION_FIELDS for item in layout.headings_of(name)), None)
     if own and not (has_amounts or layout.headings_of("running")):
         text = " ".join([*own.parts, *layout.titles])
+        # This flag makes balances.py look for running totals among a person's rows.
         plan.is_cumulative = bool(CUMULATIVE.search(text)) and not _THIS_PERIOD.search(own.name)
 
 
@@ -86,6 +93,7 @@ def pair_times(layout: Layout, plan: TableInterpretation, meanings: Meanings) ->
     """Pair the starts and ends from left to right. The headings of several may date them."""
     starts, ends, ranges = map(layout.headings_of, SPAN_FIELDS)
     plan.pairs = [(start.name, end.name) for start, end in zip(starts, ends, strict=False)]
+    # A start and end beside a range restate it, unless the user chose all of these columns.
     plan.adds_pair = bool(ends) and all(map(layout.is_chosen, (*starts, *ends, *ranges)))
     several = (item for group in (starts, ranges) if len(group) > 1 for item in group)
     plan.slots |= {h.name: Slot(meanings[h].when) for h in several if meanings[h].is_dated}
@@ -150,6 +158,7 @@ def _is_running(
     >>> _is_running(["王兰", "王兰"], amounts=[60, 120], totals=[60, 120])
     False
     """
+    # Each person's previous (amount, total).
     last: dict[str, tuple[int, int]] = {}
     steps = []
     for person, amount, total in zip(people, amounts, totals, strict=True):
@@ -206,6 +215,7 @@ def _names_only_hours(layout: Layout, heading: Heading, meanings: Meanings) -> b
 def _relate_minutes(layout: Layout, plan: TableInterpretation) -> None:
     """Decide whether minutes add to the hours or restate them, or ask."""
     hours, minutes = (layout.headings_of(name)[0] for name in ("hours", "minutes"))
+    # The substitute heading makes bare numbers read as minutes.
     rests = column_minutes(layout, minutes._replace(parts=("分钟",)))
     texts = zip(column_minutes(layout, hours), rests, strict=True)
     pairs = [(whole, rest) for whole, rest in texts if whole is not None and rest is not None]

@@ -16,6 +16,12 @@ through the web page, where the user confirms every guess, except for columns in
 In a heading's ``Meaning``, ``is_time`` says that it speaks of hours, and ``is_other`` of another
 quantity, such as a count. ``title`` is its remaining words, usually an activity, and ``measure`` is
 a word that qualifies the hours, such as 申报 (claimed).
+
+A ``Layout`` is one table. A column is *chosen* if the user gave it its field, which
+``layout.assign`` never overrides; the field "" means unused. ``layout.ask`` blocks the import, and
+the file is read again with the answer. So a method that asks may return no columns, which come back
+as chosen ones. A ``Slot`` is the period and activity of one column, and DURATION_FIELDS are the
+fields of ordinary columns of hours.
 """
 
 import re
@@ -98,6 +104,7 @@ class GridFinder:
         self._tick_key = f"length of ticks in {layout.key}"
         self.meanings = {item: self._read(item) for item in layout.headings}
         captions = " ".join([layout.sheet_name, *layout.titles, *layout.notes])
+        # The columns of days in an attendance sheet, whose cells are marks such as √ or 假.
         self._marked: list[Heading] = []
         # Whether the captions speak of hours, and whether they speak of counts, points or money.
         self._says_hours = bool(TIME_WORD.search(captions) or "服务时间" in captions)
@@ -138,6 +145,8 @@ class GridFinder:
             served += filter(self._is_earlier, balances)
         served.sort(key=lambda heading: heading.position)
         for heading in served:
+            # A column that the user chose as "service_counts" keeps that field, and only gets a
+            # slot.
             layout.assign(heading, "amounts")
             self._plan.slots[heading.name] = pairs.get(heading) or self._build_slot(heading)
         if parts := [item for item in served if item not in balances]:
@@ -183,7 +192,10 @@ class GridFinder:
         return is_period and is_usual and (is_hours or not (layout.titles or layout.sheet))
 
     def _is_earlier(self, balance: Heading) -> bool:
-        """Ask about 历年累计, which may or may not include the table's own hours."""
+        """Ask about 历年累计, which may or may not include the table's own hours.
+
+        Return whether a balance is imported besides them. Only 历年 and 历史 leave a doubt.
+        """
         layout = self._layout
         name = label([balance])
         if layout.is_chosen(balance) or not re.search("历[年史]", name):
@@ -311,7 +323,11 @@ class GridFinder:
         subtotals: Sequence[Heading],
         balances: Sequence[Heading],
     ) -> list[Heading]:
-        """Return the columns that are hours. A total proves it, and otherwise the user is asked."""
+        """Return the columns that are hours. A total proves it, and otherwise the user is asked.
+
+        The first rule that applies decides: empty columns, ticks, a total that adds up, ordinary
+        hours beside the grid, rival measures, and finally the words of headings and captions.
+        """
         layout = self._layout
         columns = [*periods, *activities]
         in_grid = (*columns, *subtotals, *balances)
@@ -452,6 +468,11 @@ class GridFinder:
         return bool(self.meanings[heading].tick_minutes) and texts == {"1"}
 
     def _tick_minutes(self, heading: Heading) -> int:
+        """Return a tick's length, or 0 if it is unknown.
+
+        The user's answer for the column wins, then its heading, then the answer for the whole
+        table.
+        """
         typed = self._layout.answers.get(f"length of {heading.name}", "")
         common = cells.read_minutes(self._layout.answers.get(self._tick_key, "")) or 0
         return cells.read_minutes(typed) or self.meanings[heading].tick_minutes or common
@@ -490,7 +511,11 @@ class GridFinder:
         self._layout.ask(Question(f"hours in {names}", zh, en, options, ticks=ticks))
 
     def _ask_about_measures(self, columns: Sequence[Heading]) -> bool:
-        """Ask about 申报时长 beside 审核时长, which may be two accounts of the same service."""
+        """Ask about 申报时长 beside 审核时长, which may be two accounts of the same service.
+
+        Return whether a question was asked. Credit and honorary hours add up, so they are no
+        rivals.
+        """
         by_measure: dict[str, list[Heading]] = {}
         for heading in columns:
             measure = self.meanings[heading].measure
@@ -518,6 +543,7 @@ class GridFinder:
         meaning = self.meanings[heading]
         if meaning.is_balance:
             part = next(filter(cells.BALANCE.search, heading.parts), heading.name)
+            # ``is_undated`` keeps the year of the row or title from dating hours brought forward.
             return Slot(When(label=split_unit(part)[0] or part, is_undated=True))
         return Slot(
             meaning.when,

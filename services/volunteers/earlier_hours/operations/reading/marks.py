@@ -4,6 +4,11 @@ A *mark* is one or two characters without a digit, such as √ or 假 (leave). T
 in the sheet's titles or notes, which is read as in the import of a duty's rota. Each mark becomes a
 duration, "0" or a *tick*, whose length is settled in grid.py. For example, a mark that the key
 explains as a shift from 8:00 to 12:00 becomes 240 minutes.
+
+"amounts" is the field of the columns under days. ``layout.choices.values["amounts"]`` maps a cell's
+text to the text that is read in its place. ``served`` are the columns imported as hours, and
+``marked`` the result of ``find_marked_days``. ``Key.read`` gives a mark's ``kind`` ("on" duty,
+"off", "blank" or "unknown"), its ``words`` in the legend, and its ``shifts``.
 """
 
 import re
@@ -77,6 +82,7 @@ def settle_marks(layout: Layout, served: Sequence[Heading], marked: Sequence[Hea
         elif is_explained or is_doubtful or (mark in under_days and not is_readable):
             layout.ask(_ask_about(mark, key.read(mark).words))
     if values:
+        # The right side wins, so the user's own replacements override the key.
         layout.choices = Choices(values={_FIELD: values}) | layout.choices
 
 
@@ -89,6 +95,8 @@ def _translate(mark: str, key: Key) -> str:
         return ""
     if stated := _HOURS.search(meaning.words):
         return stated[0] if cells.read_minutes(stated[0]) else ""
+    # Each shift gives [start, end] in minutes, or fewer times if it is only named or has no end.
+    # The modulo below handles a shift past midnight.
     spans = [list_minutes(shift) for shift in meaning.shifts]
     if not spans:
         return _TICK

@@ -97,6 +97,8 @@ def name_by_columns(layouts: Sequence[Layout]) -> None:
             likely = (item for item in unused if _LIKELY_WORKER.fullmatch(item.label))
             workers = [item for item in likely if not ANOTHERS.search(item.label)]
         candidates = [item for item in unused if _says_volunteer(item)]
+        # A heading that says "volunteer" wins. One such as 值班人员 counts only in a file with one
+        # table.
         if not candidates and len(layouts) == 1:
             candidates = workers
         for heading in candidates:
@@ -225,7 +227,11 @@ def _has_full_name(text: str) -> bool:
 def _offer_to_add_names(
     layout: Layout, other: Heading, name_column: Heading, participants: Sequence[list[str]]
 ) -> None:
-    """Offer to append the people in another column to each row's cell of participants."""
+    """Offer to append the people in another column to each row's cell of participants.
+
+    The cell edits do the work. The answer, KEEP or SKIP, only keeps the offer from being made
+    again.
+    """
     rows = [*zip(layout.data, participants, _list_names(layout, other), strict=True)]
     adds_somebody = any(name not in own for _, own, more in rows for name in more)
     key = f"companions in {layout.key} {other.letter}"

@@ -3,6 +3,9 @@
 For example, 日期 | 白班 | 夜班 | 时长 (date, day shift, night shift, hours) has names under both
 shifts. If a row's people share its day and hours, the user may join those columns into one.
 Otherwise the table is refused, with a pointer to the import of a duty's rota.
+
+A ``Layout`` is one table, and ``is_verbatim`` marks an export of Kindhours. ``holds`` checks that
+at least half of a sample of a column's filled cells pass a test.
 """
 
 import re
@@ -27,6 +30,7 @@ from shared.rotas.tokens import shape_of, tokenise
 
 _ON_DUTY = re.compile(r"(?:值[班勤守](?:人员?|员)|志愿者|[组队]员|人员) ?[\d一二三四甲乙AB]$")
 _ANY_NAME = re.compile(r"[^\W\d_]{2,}(?:·[^\W\d_]+)*")
+# Headings are tokenised without any volunteers' names to recognise.
 _NOBODY = KnownNames(())
 
 
@@ -49,8 +53,11 @@ def settle_rota(layout: Layout) -> bool:
     if len(columns) < 2 or has_other_name or layout.is_verbatim:
         return False
     lists = [_list_names(columns, line.cells) for line in layout.data]
+    # Someone who is named twice in a row served two shifts, which one cell of names cannot express.
     if _can_join(layout, columns) and all(len(set(names)) == len(names) for names in lists):
         layout.ask(_ask_to_join(layout, columns, lists))
+    # The table is also held back while the question is open. Accepting moves all names into one
+    # column, so the next reading finds no rota.
     layout.problem = SheetIsRota(field="file", columns=label(columns))
     return True
 

@@ -8,6 +8,11 @@ column that may hold hours too.
 confirmed that is already applied. ``layout.covered`` holds the columns that need no further
 proposal, and ``layout.stated`` the values that apply to all rows. ``layout.label`` names the table
 if the file has several sheets or tables side by side, and is otherwise empty.
+
+A ``Layout`` is one table, and a *field* is a column's meaning. SPAN_FIELDS are "start", "end" and
+"times" (a range), in that order. "amounts" are columns that are added up, and "recognised" is
+approved hours. A column is *chosen* if the user gave it its field. In ``meanings``, ``is_time``
+marks a heading that speaks of hours, and ``is_other`` one of counts or points.
 """
 
 import re
@@ -94,6 +99,12 @@ class SourceFinder:
         self._length_key = f"{_LENGTH} in {layout.key}" if layout.label else _LENGTH
 
     def run(self) -> None:
+        """Complete, question or propose the source of hours.
+
+        It is *counted* if it has numbers of services but no length, and *missing* if there is
+        nothing or only half a span. It is *blank* if its columns are empty while times of day could
+        replace them.
+        """
         layout = self._layout
         fields = set(self._used.values())
         fields |= {*layout.choices.constants, *layout.stated}.intersection(_FIELDS)
@@ -153,6 +164,8 @@ class SourceFinder:
             en=f"“Hours” was not found. {question.en} If every row has the same hours, type them.",
             typed=("answers", self._length_key),
         )
+        # Once the user has typed a length for one table, ask about this one too before leaving it
+        # out.
         if layout.label and any(key.startswith(_LENGTH) for key in layout.answers):
             skip = Option("不导入此表", "Leave this table out", Choices(sheets={layout.key: SKIP}))
             layout.ask(question._replace(options=[*question.options, skip]))
@@ -253,6 +266,7 @@ class SourceFinder:
             if way := {item: SPAN_FIELDS[at % 2] for at, item in enumerate(paired)} | ranges:
                 yield way
         yield from ({item: "times"} for item in ranges)
+        # An even number of columns pairs up as 1-2 and 3-4. Of an odd number, any neighbours may.
         pairs = [*pairwise(clocks)][:: 1 if len(clocks) % 2 else 2]
         yield from ({start: "start", end: "end"} for start, end in pairs)
 
@@ -261,6 +275,7 @@ class SourceFinder:
         yield from islice(self._span_ways(), _MAX_WAYS)
         dated = [item for item in self._counts if self._meanings[item].is_dated]
         lengths = [item for item in self._numbers if not self._meanings[item].is_other]
+        # The list is read backwards below, so headings that say hours are offered first.
         lengths.sort(key=lambda item: self._meanings[item].is_time)
         single = [[item] for item in self._counts if item not in dated]
         counts = [
@@ -321,6 +336,7 @@ def _describe(layout: Layout, way: Way, meanings: Meanings) -> tuple[str, str]:
         for heading, field in way.items()
         if (text := heading.text_in(line))
     ]
+    # [2:] drops the sign before the first term.
     formula = " ".join(terms[:_MAX_QUOTED])[2:] + " …" * (len(terms) > _MAX_QUOTED)
     if set(way.values()) == {"service_counts"}:
         return f"{formula} × 每次时长（下一步填写）", f"{formula} × a length that you type next"

@@ -2,6 +2,10 @@
 
 A *span* is a start and an end. 8:30-11:30 and 14:00-16:30 make 330 minutes. For 9:00-2:00, the user
 is asked whether it ends that afternoon or the next day.
+
+A ``Moment`` is a date (``when``, whose unknown parts are 0) and the minutes since midnight.
+``row.choose`` returns the user's answer, or raises the error with the question. ``field`` is the
+column that an error names.
 """
 
 from collections.abc import Sequence
@@ -85,12 +89,15 @@ def _delay_end(start: Moment, end: Moment, row: ParsedRow, field: str) -> int:
         (_NEXT_DAY, DAY_MINUTES, "次日", "The next day"),
     ):
         hours = round((end.minute + delay - start.minute) / 60, 2)
+        # The afternoon is possible only for an end up to 12:00 that then follows the start. So
+        # 22:00-6:00 is offered only the next day, and still has to be confirmed.
         if hours > 0 and end.minute <= delay:
             if row.answers.get(key) == value:
                 return delay
             options.append(answer(key, value, f"{zh} → {hours:g} 小时", f"{en} → {hours:g} h"))
     zh = f"{start}–{end} 是什么时候结束的？"
     en = f"When does {start}–{end} end?"
+    # A ``group`` lets the page answer all such questions at once with their first option.
     is_night = len(options) == 1 and end.minute < DAY_MINUTES // 2
     group = ("都是跨夜的，次日结束", "All of these end the next day") if is_night else None
     raise EndBeforeStart(field=field).asking(Question(key, zh, en, options, group=group))

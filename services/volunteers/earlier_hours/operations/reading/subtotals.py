@@ -2,6 +2,11 @@
 
 In 1月 | 2月 | 3月 | 一季度, the months are the *parts*, and the quarter *covers* them. Reading a
 row checks a subtotal against the parts that it covers, and never adds it to them.
+
+``layout.assign`` gives a column its field. "amounts" are the parts and the *balances* (hours
+brought forward). A row is refused if its "total" or "subtotals" differ from them, but only warned
+of if its "running" total does. "" leaves a column out. A heading ``is_cumulative`` if it says 累计
+or the like, and ``Heading.parts`` are its lines from the top.
 """
 
 from collections.abc import Sequence
@@ -24,6 +29,7 @@ def assign_subtotals(
     if not (parts := [item for item in served if not meanings[item].is_balance]):
         return
     balances = [item for item in served if item not in parts]
+    # Columns such as 截至3月 | 截至6月 may be running totals, which balances.py then asks about.
     plan.is_cumulative = len(parts) > 1 and all(
         meanings[part].is_cumulative and meanings[part].is_dated for part in parts
     )
@@ -41,6 +47,7 @@ def assign_subtotals(
     for heading in sorted(subtotals, key=lambda total: len(parts_in_period[total] or parts)):
         meaning = meanings[heading]
         inner = parts_in_period[heading]
+        # Such a total may include hours from before the table, so it must not refuse rows.
         if meaning.is_cumulative and not add_up(layout, inner or parts, (), [heading]):
             layout.assign(heading, "" if meaning.is_dated else "running")
             continue
@@ -53,6 +60,10 @@ def assign_subtotals(
 
 
 def _build_subtotal(covers: Sequence[Sequence[Heading]], when: When) -> Subtotal:
+    """Build a subtotal that must equal the sum of any one of ``covers``.
+
+    Unless ``when`` is UNKNOWN, it is imported for that period in a row whose parts have no hours.
+    """
     names = [frozenset(part.name for part in cover) for cover in covers if cover]
     return Subtotal(names or [frozenset()], when)  # reading a row expects at least one cover
 

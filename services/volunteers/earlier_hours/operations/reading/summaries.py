@@ -71,6 +71,8 @@ def leave_out_summaries(workbook: Workbook) -> None:
     for services in people:
         for key in {id(service.layout) for service in services}:
             people_of[key].append(services)
+    # Last table first. One that is left out no longer counts as details of another, and one that
+    # the user chose to KEEP is not questioned.
     for layout in reversed(candidates):
         kept = map(layout.choices.sheets.get, (layout.sheet_name, layout.key))
         if not layout.problem and KEEP not in kept:
@@ -88,6 +90,7 @@ def _named_summaries(layouts: Sequence[Layout]) -> list[Layout]:
 
 
 def _stated_period(layout: Layout) -> tuple[str, ...]:
+    """Return the year and the month that the captions give, leaving out whichever is missing."""
     return tuple(
         item.text for name in ("year", "month") for item in layout.stated.get(name, [])[:1]
     )
@@ -104,6 +107,9 @@ def _compare(summary: Layout, people: Sequence[Sequence[Service]], *, is_named: 
 
     ``people`` holds each person's rows in all tables. ``is_named`` says that the table's name or
     title calls it a summary.
+
+    A named summary is left out unasked if everybody agrees, and is otherwise questioned. An unnamed
+    one is questioned only if at least half agree, and is otherwise imported with the rest.
     """
     people_agreeing = 0
     people_with_details = 0
@@ -200,6 +206,8 @@ def check_total_rows(layout: Layout, plan: TableInterpretation) -> None:
     """Note the 合计 rows that are not the sum of the rows above them, or of all rows."""
     if TOTAL_ROW not in layout.skipped.values():
         return
+    # If hours and minutes add up to one duration, a total carries minutes over into hours. Neither
+    # column can then be checked alone.
     parts = ("hours", "minutes") if plan.adds_minutes else ()
     columns = layout.headings_of(*{*DURATION_FIELDS, "amounts"}.difference(parts))
     plan.notes += [
@@ -219,6 +227,8 @@ def _differing_totals(layout: Layout, heading: Heading) -> list[int]:
     data = {item.number for item in layout.data}
     sums = [0]  # the running sum after each record
     starts = [0]  # the running sum at each total row and section title
+    # Each entry is (row number, stated minutes, running sum there, sums at which its run may end).
+    # The last is the list itself and no copy, so it also gets the rows further down.
     stated = []
     for line in layout.below:
         minutes = read_minutes(heading.text_in(line), unit)

@@ -21,7 +21,10 @@ from shared.imports.units import split_unit
 from shared.parsing.numbers import HOURS, MINUTES
 from shared.spreadsheets.number_formats import Money
 
+# The fields that state a row's duration. "recognised" is approved hours, and "credit" and
+# "honorary" are 信用时长 and 荣誉时长. Some callers use the first that a table has.
 DURATION_FIELDS = ("recognised", "hours", "minutes", "total", "credit", "honorary")
+# Times of day, where "times" is a range such as 9:00-11:30. Callers unpack them in this order.
 SPAN_FIELDS = ("start", "end", "times")
 SAMPLE_SIZE = 200
 # Matches "每次2小时" (2 hours each); not "每次不超过2小时" (at most 2 hours each).
@@ -100,6 +103,7 @@ def offer_title(layout: Layout, text: str, field: str, value: str, *, is_on: boo
 
 
 def noted_lengths(layout: Layout) -> list[str]:
+    """List the lengths of one service that titles and notes state, as texts such as "2小时"."""
     texts = _NOTED_LENGTH.findall("；".join([*layout.titles, *layout.notes]))
     return [text for text in dict.fromkeys(texts) if cells.read_minutes(text)]
 
@@ -132,6 +136,8 @@ def holds_amounts(layout: Layout, heading: Heading) -> bool:
     """Check for durations or ticks, or an empty column."""
 
     def is_entry(text: str) -> bool:
+        # ``Money`` is the text of a cell formatted as currency. Six digits or more are an
+        # identifier.
         is_other = isinstance(text, Money) or re.fullmatch(r"\d{6,}", text)
         return not is_other and cells.can_read(cells.parse_grid_cell, text)
 
@@ -147,6 +153,8 @@ def add_up(
     """Check whether a total is the sum of these columns in at least half of the rows.
 
     The sum may include ``balances`` (hours brought forward), and be off by a minute per column.
+
+    Only rows with both a total and some hours in ``columns`` are compared.
     """
     if not (columns and totals):
         return False
@@ -170,7 +178,12 @@ def _row_sums(layout: Layout, columns: Sequence[Heading]) -> list[int]:
 
 
 def lies_in(meanings: Meanings, heading: Heading, outer: Heading) -> bool:
-    """Check whether a column is a part of another's period."""
+    """Check whether a column is a part of another's period.
+
+    3月 lies in 一季度. Within the same period, 3月 lies in 3月合计, and 3月探访 lies in 3月. A
+    date's ``span`` is its months, and its unknown parts are 0. ``is_dated`` says that a heading
+    names any period, and ``is_undated`` that this period crosses years.
+    """
     inner = meanings[heading]
     around = meanings[outer]
     own = inner.when

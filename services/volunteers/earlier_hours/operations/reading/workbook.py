@@ -2,6 +2,9 @@
 
 An *amount* is a number of minutes with a period and an activity. For example, summaries.py compares
 a person's amounts in a summary sheet with those in the monthly sheets.
+
+A ``Layout`` is one table. It is unhashable, so ``id()`` is its key. An amount with ``is_balance``
+is brought forward from before the table.
 """
 
 from collections import Counter, defaultdict
@@ -19,11 +22,16 @@ from shared.imports.layout import Layout
 from shared.refusal import Invalid
 from shared.storage.names import normalise_name
 
+# The fields that tell namesakes apart. Only the first that all rows of a name have is used.
 DETAILS = ("number", "identity_number", "phone", "organisation")
 
 
 class Service(NamedTuple):
-    """The essentials of one valid row."""
+    """The essentials of one valid row.
+
+    ``number`` is the row's number in its sheet. ``details`` has its values of DETAILS, or "" each.
+    ``period`` is the earliest of its amounts: "2019-03-05", "2019-03", "2019" or "".
+    """
 
     layout: Layout
     number: int
@@ -45,6 +53,7 @@ class Service(NamedTuple):
 
     @property
     def amounts(self) -> list[Amount]:
+        """The row's amounts after the corrections that rules have stored in the plan."""
         return self.plan.adjusted.get(self.number, self.own or [])
 
     @property
@@ -115,6 +124,9 @@ def _read_services(layout: Layout) -> Iterator[Service]:
         column = amounts.total_column(row)
         try:
             period = amounts.read_when(row).period
+            # Keep a row without any duration, since it may share the total of a row above. In a
+            # time bank such a row may be spending, so it is blank only if its cell continues one
+            # above.
             is_blank = row.values[column] is None and column in row.present and not row.parts
             is_blank = is_blank and not any(map(row.values.get, ("minutes", "credit", "honorary")))
             is_blank = is_blank and (not layout.findings.bank or column in row.inherited)

@@ -236,6 +236,7 @@ def _reconcile_best(rows: Sequence[_Row], *, uses_all: bool) -> _Result:
 
 
 def _fill_account(account: Account, result: _Result, served: int) -> None:
+    """Store the result. Without all spending or a stated balance, the account gets no figures."""
     if _omits_spending(result.rows) and not result.tally.stated:
         account.warning = "spending_incomplete"
     else:
@@ -340,6 +341,7 @@ def _add_row(tally: _Tally, row: _Row, *, is_first: bool) -> None:
     deposits = _list_deposited_service(row)
     # ``brought`` is brought forward from before the table. It raises the balance, but is no line.
     brought = sum(item.minutes for item in deposits if item.is_balance)
+    # ``spent_total`` is the spending of all time, so it replaces the sum instead of adding to it.
     spent = tally.spent + figures.spent if figures.spent_total is None else figures.spent_total
     outflow = spent - tally.spent
     if is_first and figures.opening is not None:
@@ -392,6 +394,7 @@ def _explain_difference(rows: Sequence[_Row], tally: _Tally, closing: int) -> _R
     may_start_late = tally.opening is None and all(bank.is_periodic for bank in banks)
     lists_no_spending = not any(bank.has_outflow for bank in banks)
     if lists_no_spending:
+        # A balance that never changes is the final one, whichever rows it stands in.
         if len(set(tally.stated)) == 1:
             closing = tally.stated[-1]
         if closing < tally.balance or may_start_late:

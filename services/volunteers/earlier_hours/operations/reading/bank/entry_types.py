@@ -10,6 +10,10 @@ A *passbook* is a time bank's table with one line for each deposit or withdrawal
 The user is asked about the words of lines that remain UNKNOWN. ``layout`` is the table,
 ``headings_of("")`` lists its unused columns, and ``is_on_page`` marks an import through the web
 page. In ``names_deposits`` and ``names_spending``, "names" is a verb: the lines mention them.
+
+SERVED counts a line's hours as service. RECEIVED (a gift), REFUND and SPENT change only the
+balance, CORRECTION cancels earlier service, and TOTAL repeats other lines. An *index* counts the
+table's data rows from 0, whereas a *number* is the row's number in the sheet.
 """
 
 import re
@@ -34,6 +38,7 @@ DESCRIPTION = re.compile("摘要|事[由项]|用途|内容|项目|说明|descrip
 # Matches "业务类型" (type of transaction), "存/取" (in or out); not "摘要" (description).
 _TYPE_HEADING = re.compile("类[型别]|种类|性质|业务|操作|方向|[存收].?[取支]|type", re.I)
 _REMARK = re.compile("备注|note|remark", re.I)
+# Headings such as 兑换状态 (status), whose cells may look like types but are none.
 _STATUS = re.compile("是否|状态|意[愿向]|方式")
 _FILLER = re.compile(r"时长|时间|积分|小时|记录|\s")
 # Matches "存入" (deposit), "志愿服务" (service); not "存入有误" (wrong deposit).
@@ -48,6 +53,7 @@ _MAYBE_SPENDING = re.compile(rf"(?:{SPENDING}|捐赠|转[出赠给]|使用|领�
 _SERVICE = re.compile(
     "值[班守]|活动|志愿|协助|维权|宣[传讲]|培训|指导|工作|引导|现场|整理|分发|搬运"
 )
+# The first match wins, so 撤销兑换 (cancelled redemption) is a refund and no correction.
 _FIXED_TYPES = {
     EntryType.TOTAL: re.compile("过次页|结?转下[页月年期]|本[月年页](?:[合小累]计|结余)"),
     EntryType.OPENING: re.compile(
@@ -95,6 +101,8 @@ class Passbook:
         self._texts = _filled_down(layout, columns[0]) if columns else [""] * len(layout.data)
         self._remarks = _filled_down(layout, remarks[0]) if remarks else self._texts
         self._names_deposits = any(map(_DEPOSIT.fullmatch, set(self._texts)))
+        # The column holds types and no free descriptions, so an unfamiliar word in it is
+        # questioned.
         self._lists_only_types = self._names_deposits and not any(
             item in described for item in columns[:1]
         )
@@ -183,6 +191,8 @@ class Passbook:
         if named in (EntryType.TOTAL, EntryType.OPENING):
             return named
         if not amount:
+            # SERVED is only the default here: the line has no hours. Spending without an amount is
+            # UNKNOWN, because the balance cannot be computed without it.
             lacks_amount = amount is None and _is_spending(text) and not has_spent_column
             return EntryType.UNKNOWN if lacks_amount and not self._is_remark else EntryType.SERVED
         if amount < 0 or (direction < 0 and not _DEPOSIT.fullmatch(text)):
@@ -286,5 +296,6 @@ def _filled_down(layout: Layout, heading: Heading) -> list[str]:
 
 
 def _numbers(layout: Layout, heading: Heading) -> list[float | None]:
+    """Return each row's signed amount, reading bare numbers as hours. None if it has none."""
     figures = (parse_figure(text).minutes for text in layout.texts(heading))
     return [None if minutes is None else minutes / 60 for minutes in figures]

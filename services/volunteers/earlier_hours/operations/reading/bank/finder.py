@@ -16,6 +16,11 @@ the hours served. ``is_alone`` says that the file has no other table to read.
 
 ``layout.covered`` holds the columns whose meaning needs no further confirmation, and
 ``layout.is_on_page`` marks an import through the web page, where the user confirms every guess.
+
+Among the roles, PLAIN has only words for hours or totals (服务时长), and OTHER_OUTFLOW is spending
+only in a bank (捐赠). A heading ``is_cumulative`` for all time (累计), ``is_periodic`` for the
+current period (本月), and ``is_dated`` for a named one (3月). FIELDS are the fields that only a
+bank has. A *grid* has a column of hours per period, with the field "amounts".
 """
 
 import re
@@ -90,6 +95,8 @@ class BankFinder:
         self._is_alone = is_alone
         self._bank = Bank()
         self._captions = " ".join([layout.sheet_name, *layout.titles])
+        # Discard the bank fields that were guessed from headings alone. ``assign`` keeps the user's
+        # choices.
         for heading in layout.headings_of(*FIELDS, "entry_type"):
             layout.assign(heading, "")
         free = (item for item in layout.headings_of("", *DURATION_FIELDS) if item.parts)
@@ -109,6 +116,8 @@ class BankFinder:
         self._assign_details(passbook.type_column if passbook else None)
         if self._wallet_is_in_points(passbook) and not self._settle_points():
             return
+        # Order matters. Each step takes its columns out of ``_meanings``, and the later ones read
+        # the fields assigned so far.
         self._assign_outflows()
         self._assign_balances()
         self._assign_inflows()
@@ -125,6 +134,7 @@ class BankFinder:
         self._layout.covered.add(heading.name)
         self._meanings.pop(heading, None)
         if field in FIELDS:
+            # A figure in a cell that is merged over several rows counts once, and not in each row.
             self._layout.merged_amounts[heading.name] = ONCE
 
     def _drop_other_measures(self) -> None:
@@ -265,7 +275,12 @@ class BankFinder:
         return False
 
     def _settle_points(self) -> bool:
-        """Ask what points are worth. Return whether their columns are to be read."""
+        """Ask what points are worth. Return whether their columns are to be read.
+
+        Without a rate, points beside hours are left out with a warning, and a rate is offered. A
+        table with only points needs the rate, unless it is one of several in an import without the
+        page: it is then not read as a bank.
+        """
         layout = self._layout
         bank = self._bank
         hours = [item for item in self._meanings if self._is_time(item)]
@@ -302,6 +317,8 @@ class BankFinder:
 
     def _assign_own_deposits(self, deposits: Sequence[Heading]) -> None:
         """Let one of these columns raise the balance, in place of the hours served."""
+        # Prefer the period's deposits to those of all time. "received" adds nothing to the hours
+        # served.
         ranked = sorted(deposits, key=lambda item: self._meanings[item].is_cumulative)
         for heading in ranked:
             self._assign(heading, "received" if heading == ranked[0] else "")
@@ -375,6 +392,8 @@ class BankFinder:
             if outflow:
                 agree.append(abs(before + inflow - outflow - stated) <= _TOLERANCE)
             last[person] = stated
+        # Most rows with spending must agree. If nobody has spent anything, an opening column is
+        # enough.
         return bool(served) and (2 * sum(agree) > len(agree) or bool(opening and not agree))
 
     def _assign_entries(self, passbook: Passbook, amount: Heading) -> None:
@@ -439,7 +458,12 @@ class BankFinder:
         return others
 
     def _assign_served(self, own: list[Heading], totals: list[Heading]) -> None:
-        """Name the hours of the period, and those of all time. A grid is left to its own rules."""
+        """Name the hours of the period, and those of all time. A grid is left to its own rules.
+
+        Only the last all-time column is used. Alone, it is imported ("total"). Beside the period's
+        hours, a passbook's is at most checked ("running"), and any other table's also gives the
+        hours from before the period ("served_total").
+        """
         layout = self._layout
         is_grid = layout.headings_of("amounts") or any(m.is_dated for m in self._meanings.values())
         if is_grid:
@@ -549,6 +573,8 @@ def _propose_wallet_only(layout: Layout) -> None:
 
 
 def _holds_figures(layout: Layout, heading: Heading) -> bool:
+    """Check for a column of amounts. An empty one counts, unless it is headed as a date or time."""
+
     def is_figure(text: str) -> bool:
         is_code = text.isdecimal() and len(text) > 5
         return (

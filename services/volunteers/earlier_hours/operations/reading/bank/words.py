@@ -51,6 +51,7 @@ _GOODS = re.compile("物品|实物|商品|礼品")
 # Words that do not affect a role. Matches "个人账户" (personal account); not "余额" (balance).
 _FILLER = re.compile(
     "时间银行|爱心|志愿者?|服务|公益|个人|账[户面]|存折|当前|目前|现在|实际|[期月年][末底]|[合小共]计|情况"
+    # 存取 and 收支 are filler in 收支余额. Alone or in 存取数量 they stay, and mean CHANGE.
     r"|存取(?=.)(?!时|小时|数)|收支(?=.)(?!时|小时|数)|[已共]经?|时间|数额?|额度|current|closing|served"
     r"|[\s/:_、]|\(\)"
 )
@@ -67,6 +68,8 @@ class Role(Enum):
     BALANCE = auto()
 
 
+# The first full match wins. SPENT also matches the words of OTHER_OUTFLOW, so it must follow it.
+# PLAIN matches when nothing is left of the heading.
 _ROLES = {
     Role.PLAIN: re.compile(""),
     Role.DEPOSIT: re.compile(f"(?:{DEPOSITING}|折[合算])+"),
@@ -114,6 +117,8 @@ def read_bank_heading(heading: Heading) -> BankHeading | None:
     is_periodic = is_yearly or bool(_THIS_PERIOD.search(text))
     is_cumulative = bool(_CUMULATIVE.search(text)) and not is_yearly
     role = _read_role(text, is_time=is_time, is_cumulative=is_cumulative)
+    # ``is_undated`` marks a span across years, such as 2018-2019. A heading without a date is
+    # UNKNOWN.
     if role is None or not whole or when.is_undated:
         return None
     return BankHeading(
@@ -131,6 +136,7 @@ def read_bank_heading(heading: Heading) -> BankHeading | None:
 def _read_role(text: str, *, is_time: bool, is_cumulative: bool) -> Role | None:
     """Strip the words for periods and units from a heading, and look up the role of the rest."""
     rest = text
+    # _FILLER must come last, or it would take 时间 out of 时间币, and 月末 out of 上月末.
     for pattern in (_EARLIER, _THIS_YEAR, _THIS_PERIOD, _CUMULATIVE, POINTS, _TIME, _FILLER):
         rest = pattern.sub("", rest)
     if is_time:
