@@ -17,6 +17,7 @@ second, equal line from matching it, where equal lines are separate rows.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from functools import cache, partial
 from typing import Any
 
@@ -55,6 +56,7 @@ from services.registers.custom_registers.domain.rows import (
     ending_day,
 )
 from services.registers.figures.domain.rows import organisation_id_of
+from shared.cases import SYSTEM
 from shared.cases.import_undo import NEW_CASE
 from shared.cases.indexes import HISTORY_LENGTH
 from shared.ids import new_id
@@ -235,6 +237,7 @@ class RowImporter(RegisterImporter):
         log.save()
 
     def _update(self, record: Document, job: Document, session: ClientSession) -> bool:
+        """Edit a stored row. If that is refused, give it back its end date and return False."""
         rows = RegisterRows(self.register, self._context, session)
         row = record["row"]
         values = {item["key"]: row[item["key"]] for item in self._own if item["key"] in row}
@@ -242,13 +245,20 @@ class RowImporter(RegisterImporter):
         by = uploader_of(job)
         if record.get("moves"):
             values["organisation_id"] = row["organisation_id"]
+        earlier_end = None
         try:
             if record.get("reopens"):
+                stored = rows.list_stored([row_id], by=SYSTEM)
                 rows.apply(row_id, "reopen", {}, by=by)
+                earlier_end = stored[row_id].get("until")
             rows.edit(row_id, values, by=by)
             if row.get("until"):
                 rows.apply(row_id, "end", {"day": row["until"]}, by=by)
         except Refusal:
+            # The batch's transaction goes on, so it would commit the reopening.
+            if earlier_end:
+                with suppress(Refusal):
+                    rows.apply(row_id, "end", {"day": earlier_end}, by=by)
             return False
         return True
 
@@ -309,6 +319,10 @@ class RowImporter(RegisterImporter):
             return None
         if choice == "update" and len(similar) == 1:
             [stored] = similar
+            if until := line.row.get("until"):
+                # A blank cell keeps the stored date, which the end must not precede either.
+                updated = {**stored, **line.values}
+                ending_day(self.register, updated, until, self._context.today, ENDED_COLUMN.name)
             self._matcher.claim(stored)
             update = {
                 "updates": stored["_id"],

@@ -5,6 +5,8 @@ from io import BytesIO
 
 import pytest
 
+from services.registers.custom_registers.cases.rows import RegisterRows
+from services.registers.custom_registers.domain.errors import OutsideRegister
 from tests.integration.registers.custom_registers.conftest import Workshops
 
 GIFTS = "序号,名称,成立日期,产值\n1,爱心人士,2026-06-01,2\n2,爱心人士,2026-06-01,2\n"
@@ -52,6 +54,30 @@ def test_a_corrected_export_updates_its_row_even_in_name_place_and_end(workshops
     updated = county.ok("County", row)
     assert (updated["organisation_id"], updated["until"]) == (county.ids["Lake"], "2026-02-05")
     assert workshops.names() == ["竹艺坊"]
+
+
+def test_an_end_before_the_stored_date_is_refused_in_the_preview(workshops, county):
+    row = workshops.add(c2="2020-05-06")
+    county.ok("County", f"{row}/end", {"day": "2024-06-01"})
+    text = export(workshops).replace("2020-05-06", "").replace("2024-06-01", "2019-06-01")
+
+    job = bring(workshops, text)
+
+    assert county.ok("County", row)["until"] == "2024-06-01"
+    assert "from 2020-05-06" in job["problems"][0]["en"]
+
+
+def test_an_ended_row_keeps_its_end_if_its_update_is_refused(workshops, county, monkeypatch):
+    def refuse(*arguments, **options):
+        raise OutsideRegister(field="organisation_id")
+
+    row = workshops.add(c2="2020-05-06")
+    county.ok("County", f"{row}/end", {"day": "2024-06-01"})
+    monkeypatch.setattr(RegisterRows, "edit", refuse)
+
+    job = bring(workshops, export(workshops).replace("2024-06-01", "2025-06-01"))
+
+    assert (job["refused"], county.ok("County", row)["until"]) == (1, "2024-06-01")
 
 
 @pytest.mark.parametrize("has_ids", [True, False])
