@@ -4,6 +4,7 @@ A plan *item* runs from ``first_month`` of its ``year`` to ``last_month`` of tha
 long-term plan, of ``end_year``. Its ``weight`` is its assessment points. Goals are above zero.
 """
 
+import re
 from collections.abc import Iterable, Mapping
 from datetime import date, timedelta
 from decimal import ROUND_HALF_UP, Decimal
@@ -14,13 +15,13 @@ from services.registers.figures.domain.figures import Figure
 from services.registers.figures.domain.indicators import Indicator
 from shared.fields import Words
 from shared.language.english import agree
-from shared.parsing.numbers import PERCENT
+from shared.parsing.numbers import PERCENT, number_in
 from shared.refusal import Conflict, Invalid
 
 POINTS = ("个百分点", " percentage point[s]")
 _ALMOST_ALL = 99.9
-# 、 becomes a space, so that 十、 sorts before 十一、. The order is right up to 十九.
-_NUMERAL_ORDER = str.maketrans("一二三四五六七八九十、", "abcdefghij ")
+# A Chinese numeral from 1 to 99.
+_NUMERAL = re.compile("[二三四五六七八九]?十[一二三四五六七八九]?|[一二三四五六七八九]")
 
 
 class EndMonthBeforeStart(Invalid):
@@ -128,7 +129,9 @@ class Progress(NamedTuple):
 
 def chapter_sort_key(chapter: str) -> str:
     """Return a sort key that orders Chinese numerals by value (二 before 三)."""
-    return chapter.translate(_NUMERAL_ORDER)
+    # 三 becomes "a03", which sorts after digits and before Chinese words.
+    key = _NUMERAL.sub(lambda numeral: f"a{int(number_in(numeral[0]) or 0):02}", chapter)
+    return key.replace("、", " ")
 
 
 def validate_months(first_month: int, last_month: int) -> None:

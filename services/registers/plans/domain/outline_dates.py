@@ -52,8 +52,9 @@ _PERIOD = re.compile(
 _IN_DIGITS = rf"(?:({_YEAR})[-./])?(1[0-2]|0?[1-9])(?:[-./]([0-3]?[0-9]))?"
 # A date or a range in digits: 2026.10 or 4.15-5.20, but not 13.5.
 _DIGIT_PERIOD = re.compile(rf"{_IN_DIGITS}(?:{_TO}{_IN_DIGITS})?(前)?")
-# Words directly before a period that put it in the past, as in 去年6月.
-_PAST = re.compile("(?:去|上|前|历|往)年?$")
+# Words that put a period in the past, followed by the period's first character: 去年6月, 上年底 or
+# 上一季度, but not 线上6月 or 原则上年底.
+_PAST = re.compile("(?:[去前历往]年?.|(?<!原则|基本|总体|基础|时间)(?<![线网])上(?:年.|[年一]))$")
 _LABEL = r"(?:完成|活动|实施|起止)?(?:时间|时限|期限|月份)(?:安排)?|[Ww]hen|[Dd]eadline|[Dd]ue"
 # A label directly before a period: "完成时限:" or "Deadline:", but not "地点:".
 _LABELLED = re.compile(rf"(?:{_LABEL}) ?: ?$")
@@ -117,7 +118,7 @@ def _iter_periods(text: str) -> Iterator[Period]:
     masked = mask_quotes(text)
     for match in _PERIOD.finditer(masked):
         before = masked[max(match.start() - 10, 0) : match.start()]
-        if not _PAST.search(before) and match["edge"] != "以来":
+        if not _PAST.search(before + match[0][0]) and match["edge"] != "以来":
             is_labelled = bool(_LABELLED.search(before))
             # 完成时限：6月底 is a deadline even without 前, so it states no first month.
             is_due = is_labelled and re.search("完成|限", before) and match[0][-1] in "底末"

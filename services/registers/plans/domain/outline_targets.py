@@ -61,10 +61,13 @@ _ENGLISH = re.compile(
 )
 _SENTENCE = re.compile(r"(?:[^。;!?\n.]|\.(?! ))+")
 _CLAUSE = re.compile(r"(?:[^,:()]|(?<=[0-9]),(?=[0-9]{3}))+")
+# A negation before a comparison: 不超过 or 不得超过.
+_NOT = "(?:不(?:[得能宜准要许]|应[当该]?|可以?|允许)?|严禁|禁止)"
 _BOUNDS: dict[Bound, str] = {
-    "at_least": "不少于|不低于|至少|最少|(?<!不)超过|(?<![岁级及])及?以上|≥"
+    "at_least": f"{_NOT}[少低]于|至少|最少|(?<!不)超过|(?<![岁级及])及?以上|≥"
     "|at least|more than|no fewer than|over",
-    "at_most": "不超过|不高于|不多于|最多|以内|(?<![岁级及])及?以下|≤|at most|no more than|up to",
+    "at_most": f"{_NOT}(?:超过|[高多]于)|最多|以内|(?<![岁级及])及?以下|≤"
+    "|at most|no more than|up to",
     "about": "大约|(?<![预节公签合条相邀])约(?![谈定])|左右|about|around",
 }
 _EACH = "每(?:个?(?:乡镇|街道|社区|季度|[村镇乡县区校月])|半年|[年周人名户期场次])|年均"
@@ -115,9 +118,11 @@ _NOT_BEFORE = re.compile(
     "方面|维护|意识|自信|确立|代表|文明|全面|一[百批体]|规定|阶段"
     "|步骤|层面|结合|到位|转变|一$|性|全会|万[户家]"
 )
-# A clause about results so far: 去年 or 截至目前, but not 比去年.
+# A clause about results so far: 去年, 截至目前 or 充实现有, but not 比去年. Nor do characters count
+# that belong to two words: 原则上年底, 项目前期, 实现有效.
 _PAST = re.compile(
-    "(?<![比较])[去上]年|过去|年来|以来|据统计|截[至止]|目前|现有|共有|已经?[有建达]"
+    "(?<![比较])(?<!原则)[去上]年|过去|年来|以来|据统计|截[至止]|(?<!项)目前|共有|已经?[有建达]"
+    "|(?:(?<!实)|(?<=[落充夯做抓核]实))现有(?![效序])"
     "|[Ll]ast year|[Cc]urrently"
 )
 # The opening of a review: 五年来 or 回顾, but not 今年.

@@ -6,10 +6,13 @@ from decimal import Decimal
 
 import pytest
 
+from services.registers.plans.domain import chapter_sort_key
 from services.registers.plans.domain.document import add_row, remove_row
 from services.registers.plans.domain.outline import MAX_CHARACTERS, Block, Cell, PlanUnreadable
+from services.registers.plans.domain.outline_dates import find_periods
 from services.registers.plans.domain.outline_reader import read_text
 from services.registers.plans.domain.review import stored_block
+from shared.language.numerals import chinese_numeral
 
 PLAN = """青妇发〔2026〕3号
 青禾县妇联
@@ -182,6 +185,35 @@ def test_targets_are_read_from_sentences(sentence, expected):
     assert [
         (target.amount, target.unit, target.subject, target.bound) for target in targets
     ] == expected
+
+
+def test_a_negated_comparison_gives_the_opposite_bound():
+    bounds = dict.fromkeys(("不超过", "不得超过", "不能高于", "严禁超过"), "at_most")
+    bounds |= dict.fromkeys(("超过", "不低于", "不得低于", "不应少于"), "at_least")
+    for words, bound in bounds.items():
+        [target] = read_text(f"1、投诉率{words}5%").targets
+        assert (target.subject, target.bound) == ("投诉率", bound), words
+
+
+def test_parts_of_two_words_do_not_put_a_target_in_the_past():
+    for words in ("实现有效覆盖", "实现有阵地覆盖", "原则上年底前覆盖", "项目前期覆盖"):
+        assert [target.amount for target in read_text(f"1、{words}100个村").targets] == [100], words
+    for words in ("现有", "充实现有", "上年建成", "目前建成"):
+        assert read_text(f"1、{words}妇女之家100个").targets == (), words
+
+
+def test_the_end_of_another_word_does_not_put_a_period_in_the_past():
+    months = {"原则上6月底前": 6, "原则上年底前": 12, "原则上一季度": 3, "县级以上5月": 5}
+    for words, month in months.items():
+        assert [period.last for period in find_periods(f"{words}完成")] == [month], words
+    for words in ("上年6月", "以上年底为准", "上一季度", "前三季度", "去年底", "往年3月"):
+        assert find_periods(words) == [], words
+
+
+def test_chapters_sort_by_the_value_of_their_numerals():
+    for pattern in ("{}、工作", "第{}章", "（{}）工作"):
+        chapters = [pattern.format(chinese_numeral(number)) for number in range(1, 100)]
+        assert sorted(chapters, key=chapter_sort_key) == chapters
 
 
 def test_a_target_keeps_its_range_and_qualifiers():
