@@ -220,6 +220,11 @@ def test_households_are_found_or_asked_about(text, expected):
     assert refusal.value.questions
 
 
+def test_a_chinese_numeral_that_ends_a_heading_is_no_part_of_the_relation():
+    sheet = table("户主姓名,成员姓名一,成员姓名二 韩梅,施军,施雨")
+    assert people(read(sheet), "relation")[0][1:] == ["施军", "施雨"]
+
+
 def test_a_relative_under_a_skipped_head_does_not_join_the_household_above():
     sheet = table("姓名,与户主关系 韩梅,户主 邵兰,户主 施军,配偶")
     with pytest.raises(Refusal, match="rows 2 and 4 are one household"):

@@ -250,7 +250,7 @@ def _read_heading(heading: Heading, field: str) -> _Meaning | None:
         if match := re.fullmatch(f"(?:{words})(?:{_NUMBER})?", rest):
             if detail == "relation" and HEAD in rest and owner == HEAD:
                 return _Meaning("", detail)  # 与户主关系 cannot describe the head
-            return _numbered_meaning(owner, detail, match[1] or "")
+            return _numbered_meaning(owner, detail, numeral_to_digits(match[1] or ""))
     if field == "guardian":
         return _Meaning("监护人", "name")
     return _Meaning("", field) if field in PERSON_FIELDS else None
