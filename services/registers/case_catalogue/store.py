@@ -1,7 +1,7 @@
 """MongoDB collection names, indexes, filters and queries for the office's cases.
 
 tasks         plan items; ``above``: the items it was assigned from, nearest first;
-              ``reminded``: its deadline, once the owner has been reminded
+              ``reminded``: the deadline last reminded of
 projects      ``application_id``: the application it came from
 calls         ``reminded``: the deadline last reminded of; ``granted``: signed grants in yuan
 applications  ``project_id``: the resulting project
@@ -12,6 +12,9 @@ expenses      project expenses
 All have _id, organisation_id, organisation_path, by, at, status, revision, outbox, commands and
 their kind's fields. Each transition stores its actor, time and input in its own field.
 """
+
+from calendar import monthrange
+from datetime import date
 
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
@@ -90,8 +93,10 @@ MANAGED_PLACES = {"status": "open", "keeper_id": {"$ne": None}}
 
 
 def unreminded_tasks(year: int, month: int) -> Document:
-    """Match the open plan items due in a month whose owners have had no reminder."""
-    return {"status": "open", "year": year, "end_year": None, "last_month": month, "reminded": None}
+    """Match the open plan items due in a month that have had no reminder of this deadline."""
+    deadline = date(year, month, monthrange(year, month)[1]).isoformat()
+    due = {"status": "open", "year": year, "end_year": None, "last_month": month}
+    return {**due, "reminded": {"$ne": deadline}}
 
 
 def with_milestone(status: str, field: str, first: str, last: str) -> Document:

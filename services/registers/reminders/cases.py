@@ -3,8 +3,7 @@
 Each recipient gets one message per type and deadline, covering all their records.
 
 A record's ``reminded`` holds the date that the last reminder was about, not the day it was sent:
-the deadline, or a venue's last use. A postponed deadline therefore gets a new reminder,
-except a plan item's: nothing clears its ``reminded``.
+the deadline, or a venue's last use. A postponed deadline therefore gets a new reminder.
 """
 
 from collections import defaultdict
@@ -61,8 +60,8 @@ def send_reminders(*, context: Context) -> int:
 def _unscheduled_tasks(context: Context) -> DueRecords:
     """Find the plan items that end soon and have no session or course, held or scheduled.
 
-    Those of the items assigned from them to lower organisations count too. Only items without
-    ``reminded`` are considered.
+    Those of the items assigned from them to lower organisations count too. An item is left out if
+    its owner has been reminded of its current deadline.
     """
     records: DueRecords = defaultdict(list)
     for year, month in months_ending_soon(context.today):

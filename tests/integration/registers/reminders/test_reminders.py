@@ -68,6 +68,21 @@ def test_owner_is_reminded_of_plan_items_that_end_soon_without_activities(
     assert reminder == {"volunteer_id": USER_ID, "titles": ["甲", "乙"], "last_day": "2026-05-31"}
 
 
+def test_owner_is_reminded_again_of_a_postponed_plan_item(
+    api: Api, store: Store, clock: SettableClock, remind: Any
+) -> None:
+    clock.now = SOON
+    task_id = api("POST", "tasks", {**TASK, "last_month": 5}).json["task_id"]
+    assert remind() == 1
+    editable = {name: value for name, value in TASK.items() if name != "organisation_id"}
+    assert api("PUT", f"tasks/{task_id}", {**editable, "last_month": 6}).status_code == 200
+    assert remind() == 0
+    clock.now = datetime(2026, 6, 12, 4, tzinfo=UTC)
+    assert (remind(), remind()) == (1, 0)
+    reminders = published_reminders(store, "tasks", "tasks_due")
+    assert [reminder["last_day"] for reminder in reminders] == ["2026-05-31", "2026-06-30"]
+
+
 def test_owner_is_reminded_once_of_a_projects_review_and_end(
     api: Api, store: Store, clock: SettableClock, remind: Any
 ) -> None:
