@@ -160,7 +160,8 @@ def due_on(today: date, days: tuple[str, str]) -> DueReport | None:
     ``days`` holds the half-year and annual deadlines, like "07-10". An annual deadline before July
     refers to the previous year.
     """
-    for year in (today.year, today.year + 1):
+    # Last year comes last, so that an overdue report does not hide the next one.
+    for year in (today.year, today.year + 1, today.year - 1):
         for text, half in zip(days, (1, None), strict=True):
             day = date.fromisoformat(f"{year}-{text}")
             if day - REMIND_BEFORE <= today <= day + _REMIND_AFTER:

@@ -33,6 +33,8 @@ USUAL = ("07-10", "01-10")
         ("2026-12-28", USUAL, DueReport(2026, None, date(2027, 1, 10))),
         ("2027-01-20", USUAL, DueReport(2026, None, date(2027, 1, 10))),
         ("2026-12-20", ("06-30", "12-20"), DueReport(2026, None, date(2026, 12, 20))),
+        ("2027-01-19", ("06-30", "12-20"), DueReport(2026, None, date(2026, 12, 20))),
+        ("2027-01-20", ("06-30", "12-20"), None),
     ],
 )
 def test_report_is_due_from_two_weeks_before_until_a_month_after_its_date(
