@@ -88,6 +88,7 @@ _DOTTED_TIMES = re.compile(
 )
 _EXCEL_EPOCH = date(1899, 12, 30)
 _LONGEST_STEP = 20
+_MINUTES_A_DAY = 24 * 60
 
 
 def write_in_digits(text: str) -> str:
@@ -188,31 +189,41 @@ def read_weekdays(text: str) -> Slot:
 
 
 def read_clock(text: str) -> Slot:
-    """Read a match of CLOCK. 11:00-1:00 ends at 13:00."""
+    """Read a match of CLOCK. 11:00-1:00 ends at 13:00.
+
+    An end on the next day counts past midnight: 次日6:00 is 30:00 until ``combine_shifts`` has run.
+    """
     minutes = [
         60 * int(hour) + int(minute or 0) + 30 * bool(half)
         for hour, minute, half in re.findall(r"(\d\d?)(?:[:点时](\d\d?)?(?::00)?(半)?)?", text)
     ]
-    if len(minutes) == 2 and minutes[1] < minutes[0] < 13 * 60 and "次日" not in text:
+    if "次日" in text:
+        minutes[-1] += _MINUTES_A_DAY
+    elif len(minutes) == 2 and minutes[1] < minutes[0] < 13 * 60:
         minutes[1] += 12 * 60
     return Slot(shifts=(_write_clock(minutes),))
 
 
 def _write_clock(minutes: Sequence[int]) -> str:
-    return "-".join(f"{minute // 60 % 24:02}:{minute % 60:02}" for minute in minutes)
+    return "-".join(f"{minute // 60:02}:{minute % 60:02}" for minute in minutes)
 
 
 def combine_shifts(shifts: Sequence[str]) -> tuple[str, ...]:
-    """Let times replace the word before them: 下午 and 02:00-04:00 are 14:00-16:00."""
+    """Let times replace the word before them: 下午 and 02:00-04:00 are 14:00-16:00.
+
+    An end that is already after the new start stays: 下午 and 02:00-17:00 are 14:00-17:00.
+    """
     combined: list[str] = []
     for shift in shifts:
         minutes = list_minutes(shift)
         before = list_minutes(combined[-1]) if combined else []
         if minutes and combined and not before:
             if _LATE.match(combined.pop()) and 60 <= minutes[0] < 12 * 60:
-                minutes = [minute + 12 * 60 for minute in minutes]
+                start = minutes[0] + 12 * 60
+                minutes = [minute if minute > start else minute + 12 * 60 for minute in minutes]
         elif len(minutes) == len(before) == 1:  # a start and an end in two cells
             combined.pop()
             minutes = before + minutes
+        minutes = [minute % _MINUTES_A_DAY for minute in minutes]
         combined.append(_write_clock(minutes) if minutes else shift)
     return tuple(dict.fromkeys(combined))

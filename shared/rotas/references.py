@@ -268,10 +268,22 @@ def _has_day(slot: Slot, wanted: Slot) -> bool:
     last = slot.last or slot.first
     if slot.last and slot.weekdays and set(slot.weekdays).isdisjoint(_list_weekdays(wanted)):
         return False
-    if last.day < slot.first.day:  # across the month's end
+    first_month = _month(slot)
+    last_month = _month(replace(slot, first=last)) if slot.last else first_month
+    month = _month(wanted)
+    if first_month and last_month and month:
+        return _is_between((month, day), (first_month, slot.first.day), (last_month, last.day))
+    if last.day < slot.first.day:  # across the month's end, with a month unknown
         return day >= slot.first.day or day <= last.day
-    months = {_month(slot), _month(wanted)} - {0}
+    months = {first_month, month} - {0}
     return len(months) < 2 and slot.first.day <= day <= last.day
+
+
+def _is_between(day: tuple[int, int], first: tuple[int, int], last: tuple[int, int]) -> bool:
+    """Return whether a (month, day) lies in a range, which may cross New Year."""
+    if last < first:
+        return day >= first or day <= last
+    return first <= day <= last
 
 
 def _list_weekdays(slot: Slot) -> tuple[int, ...]:

@@ -131,3 +131,35 @@ def test_a_request_to_tell_the_sender_is_not_her_leave(words):
     turns = read_pasted_rota(f"王芳 2026/10/30 19:42\n11月2日 沈桂芳\n\n{words}", PEOPLE)
 
     assert describe(turns) == ["沈桂芳 2"]
+
+
+@pytest.mark.parametrize(
+    ("times", "shift"),
+    [
+        ("晚上8:00-次日6:00", "20:00-06:00"),
+        ("下午5:30-次日8:30", "17:30-08:30"),
+        ("下午2:00-17:00", "14:00-17:00"),
+        ("晚上8:00-24:00", "20:00-00:00"),
+        ("晚上8:00-6:00", "20:00-06:00"),
+        ("晚上10点-12点", "22:00-00:00"),
+        ("8:00-次日8:00", "08:00-08:00"),
+    ],
+)
+def test_a_late_shift_ends_at_the_written_time(times, shift):
+    assert describe(read_pasted_rota(f"11月2日 {times} 王芳", PEOPLE)) == [f"王芳 2 {shift}"]
+
+
+@pytest.mark.parametrize(
+    ("days", "day", "absent"),
+    [
+        ("11月28日-12月3日", "11月2日", []),
+        ("11月28日-12月3日", "12月29日", []),
+        ("11月2日-12月3日", "11月20日", ["王芳"]),
+        ("11月28日-12月3日", "12月2日", ["王芳"]),
+        ("12月28日-1月3日", "1月2日", ["王芳"]),
+    ],
+)
+def test_a_stand_in_replaces_only_within_a_range_across_months(days, day, absent):
+    turns = read_pasted_rota(f"{days} 王芳\n{day} 改成李娟", PEOPLE)
+
+    assert [turn.name for turn in turns if turn.is_off] == absent
