@@ -27,7 +27,17 @@ from shared.refusal import Invalid
 from shared.web.conditions import unmet_conditions_field
 from shared.web.problems import language
 from shared.web.schema_fields import Measure, SchemaField, input_field, response_field
-from shared.web.schemas import CursorArgs, Id, Input, Instant, Lines, Prose, QueryNumber, Text
+from shared.web.schemas import (
+    CursorArgs,
+    FieldGroup,
+    Id,
+    Input,
+    Instant,
+    Lines,
+    Prose,
+    QueryNumber,
+    Text,
+)
 
 ALL_STATES = "all"
 REASON = CaseField(name="reason", zh="理由", en="reason", minimum=2, maximum=500)
@@ -348,7 +358,7 @@ def _custom_input(case_type: CaseType, form: FormSettings | None) -> dict[str, S
     if not case_type.load_form_settings:
         return {}
     if form is not None:
-        return {CUSTOM_VALUES: fields.Nested(form.schema(for_form=True), load_default=None)}
+        return {CUSTOM_VALUES: FieldGroup(form.schema(for_form=True), load_default=None)}
     metadata = {"description": _CUSTOM_DESCRIPTION}
     return {CUSTOM_VALUES: fields.Dict(load_default=None, metadata=metadata)}
 

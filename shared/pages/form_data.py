@@ -17,7 +17,7 @@ from shared.pages.words import zone
 from shared.parsing.cells import split_list
 from shared.parsing.numbers import COUNT, number_in
 from shared.parsing.text import clean_text
-from shared.web.schemas import Instant, Lines, Text
+from shared.web.schemas import FieldGroup, Instant, Lines, Text
 
 FormData = MultiDict[str, str]
 # Both limits are above any real form. Rows are limited because each scans all submitted fields.
@@ -54,6 +54,8 @@ def form_to_json(schema: Schema, form_data: FormData, prefix: str = "") -> dict[
 
 
 def _parse_field(field: fields.Field[Any], form_data: FormData, name: str) -> Any:
+    if isinstance(field, FieldGroup):  # empty only if the form has none of its fields
+        return form_to_json(field.schema, form_data, f"{name}.") or None
     if isinstance(field, fields.Nested):
         return _nested(field, form_data, name)
     if isinstance(field, fields.List):
@@ -73,6 +75,7 @@ def _nested(field: fields.Nested, form_data: FormData, name: str) -> Any:
         return _rows(field.schema, form_data, name)
     inner = form_to_json(field.schema, form_data, f"{name}.")
     # A group with only None and False counts as not filled in. As 0 == False, so does one of zeros.
+    # A schema uses ``FieldGroup`` where such values must be saved.
     return inner if any(value not in (None, False) for value in inner.values()) else None
 
 

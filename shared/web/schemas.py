@@ -167,5 +167,9 @@ class CursorArgs(Input):
     limit = QueryNumber(load_default=50, min=1, max=200)
 
 
+class FieldGroup(fields.Nested):
+    """Independent optional fields, which a form submits even if all are empty, 0 or unticked."""
+
+
 class Lines(fields.List[Any]):
     """A list that a form takes one item to a line, so that an item may contain commas."""

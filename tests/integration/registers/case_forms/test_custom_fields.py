@@ -177,6 +177,22 @@ def test_an_edit_that_omits_custom_values_keeps_them(api: Api, town_browser: Any
     assert api("PUT", f"places/{place_id}", {**editable, "own": {}}).json["own"] == {}
 
 
+@pytest.mark.parametrize(
+    ("kind", "stored", "entered", "saved"),
+    [("measure", 5, "0", {AREA: 0}), ("measure", 5, "", {}), ("yes", True, False, {AREA: False})],
+    ids=["zero", "emptied", "unticked"],
+)
+def test_the_only_custom_value_can_be_cleared_on_the_page(
+    api: Api, town_browser: Any, kind: str, stored: Any, entered: Any, saved: dict[str, Any]
+) -> None:
+    add_field(town_browser.get("/desk/places/asked"), AREA, kind)
+    place_id = api("POST", "places", {**PLACE, "own": {AREA: stored}}).json["place_id"]
+    change = town_browser.get(f"/desk/places/{place_id}/change").forms[0]
+    change[change.html.select_one("[name^='own.']")["name"]] = entered
+    change.submit().follow()
+    assert api("GET", "places").json["items"][0]["own"] == saved
+
+
 def test_removing_a_custom_field_keeps_its_stored_values(api: Api, town_browser: Any) -> None:
     """Adding a field of the same name fills the value in again."""
     page = add_field(town_browser.get("/desk/places/asked"), "面积", "measure").follow()
