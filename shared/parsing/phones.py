@@ -10,6 +10,7 @@ from shared.refusal import Invalid
 
 _INPUT_PATTERN = re.compile(r"\+?[\d\s().\-‐-―/]{3,30}")
 _CHINA = "+86"
+_MIN_HIDDEN_DIGITS = 4
 
 
 class PhoneUnreadable(Invalid):
@@ -59,12 +60,15 @@ def readable_phone(phone: str) -> str:
 
 
 def mask_phone(phone: str | None) -> str | None:
-    """Mask the middle of a number: 138****8000. Short numbers show only their last digits."""
+    """Mask the middle of a number: 138****8000. Short numbers show only their last digits.
+
+    Leading digits are shown only as far as four stay hidden: 9123 4567 becomes ****4567.
+    """
     if phone is None:
         return None
     digits = national_digits(phone)
     tail = 4 if len(digits) > 7 else 2
-    start = 3 if len(digits) > 7 else 0
+    start = min(3, len(digits) - tail - _MIN_HIDDEN_DIGITS) if len(digits) > 7 else 0
     return digits[:start] + "*" * (len(digits) - start - tail) + digits[-tail:]
 
 

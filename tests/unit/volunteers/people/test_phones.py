@@ -68,3 +68,15 @@ def test_every_mobile_prefix_is_read_as_the_library_reads_it(region: str) -> Non
             assert found == read(f"{code}{prefix} 0138000")  # a space leaves it to the library
             if found:
                 assert found[1] == national_digits(f"{found[0][:-1]} 0")
+
+
+@pytest.mark.parametrize(
+    ("phone", "mask"),
+    [
+        ("+85291234567", "****4567"),
+        ("+12025550123", "20****0123"),
+        ("+8657188001234", "057*****1234"),
+    ],
+)
+def test_a_mask_hides_at_least_four_digits(phone: str, mask: str) -> None:
+    assert mask_phone(phone) == mask
