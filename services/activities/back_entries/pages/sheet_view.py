@@ -323,6 +323,8 @@ def _count_minutes(shift: ShiftView, place: PlaceView) -> int:
         if typed is None:
             return default
         difference = 60 * (typed.hour - shift.start.hour) + typed.minute - shift.start.minute
+        if difference == 0 and length == _MINUTES_A_DAY:
+            return default  # from 08:00 to 08:00, an arrival is the start and a departure the end
         return min(difference % _MINUTES_A_DAY, length)
 
     return max(0, offset(place.departure, length) - offset(place.arrival, 0))

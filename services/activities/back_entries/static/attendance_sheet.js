@@ -32,7 +32,10 @@
     var length = Number(mark.parentNode.getAttribute("data-length"));
     function offset(value, otherwise) {
       var time = /^(\d\d):(\d\d)/.exec(value);
-      return time ? Math.min((time[1] * 60 + Number(time[2]) - start + DAY) % DAY, length) : otherwise;
+      if (!time) { return otherwise; }
+      var minutes = (time[1] * 60 + Number(time[2]) - start + DAY) % DAY;
+      /* From 08:00 to 08:00, an arrival is the start and a departure the end. */
+      return minutes === 0 && length === DAY ? otherwise : Math.min(minutes, length);
     }
     return Math.max(0, offset(typed(mark, "to"), length) - offset(typed(mark, "from"), 0));
   }

@@ -2,6 +2,7 @@
 
 from webtest import Upload
 
+from services.activities.back_entries.pages.sheet_view import PlaceView, ShiftView, _count_minutes
 from tests.integration.activities.back_entries.town import (
     DUTY_DAYS,
     MONTH,
@@ -211,3 +212,11 @@ def test_somebody_extra_is_not_ticked_again_after_a_reversal(town):
     assert form[f"came.{town.key(page, 13, '王芳')}"].checked
     assert not form[f"came.{town.key(page, 13, '赵兰')}"].checked
     assert "赵兰 Reversed" in page.html.get_text(" ", strip=True)
+
+
+def test_a_departure_at_the_end_of_a_24_hour_shift_counts_the_whole_shift():
+    shift = ShiftView("key", at(13, 8), at(14, 8), "", True, "time", [], [], "")
+    place = PlaceView("key", "id", "open", "王芳", arrival="08:00", departure="08:00")
+
+    assert _count_minutes(shift, place) == 24 * 60
+    assert _count_minutes(shift._replace(end=at(13, 12)), place) == 0
