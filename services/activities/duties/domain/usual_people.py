@@ -92,5 +92,12 @@ def _find_cover(month: Month, cell: Cell, seats: list[Seat], absences: Absences)
         # A drafted seat has no sign-up time. The shift's end makes it the latest addition.
         added_at[seat.volunteer_id] = row["signed_up_at"] if row else cell.end
     candidates = sorted(added_at, key=added_at.__getitem__, reverse=True)
-    pairs = zip(candidates, absences.values(), strict=False)
-    return [key for key, since in pairs if since is None or added_at[key] >= since]
+    # The latest absence has the fewest candidates, so it is matched first.
+    times = sorted((since for since in absences.values() if since), reverse=True)
+    cover_ids = []
+    for since in times:
+        if candidates and added_at[candidates[0]] >= since:
+            latest = candidates.pop(0)
+            cover_ids.append(latest)
+    # Any addition may cover an absence without a time.
+    return cover_ids + candidates[: len(absences) - len(times)]

@@ -111,6 +111,29 @@ def test_copying_gives_a_covered_shift_back_to_its_usual_person(service, duty, p
     ]
 
 
+def test_copying_leaves_out_both_covers_of_a_shift_with_two_leaves(service):
+    duty = DutyOffice(service, weekdays=["wed"], places=3)  # the third place could take a cover
+    usual = [service.put_volunteer(name=name) for name in ("李梅", "王芳")]
+    leave_order = {2: usual, 9: usual[::-1]}
+    for day in leave_order:
+        for volunteer_id in usual:
+            duty.assign(day, volunteer_id)
+    duty.act("confirm", {})
+    for day, absent in leave_order.items():
+        days = dict.fromkeys(("first_day", "last_day"), f"2026-12-{day:02}")
+        for volunteer_id in absent:
+            service.clock.advance(minutes=5)
+            duty.ok("POST", "/leave", {"volunteer_id": volunteer_id, **days})
+            duty.assign(day, service.put_volunteer())
+            duty.act("confirm", {})
+
+    copied = duty.act("copy", month=JANUARY)["shifts"]
+
+    assert [{seat["volunteer_id"] for seat in row["people"]} for row in copied[:2]] == [
+        {*usual}
+    ] * 2
+
+
 def test_copying_adds_no_week_to_an_assignment_for_every_other_one(service, duty):
     mei = duty.staff(2, "fortnightly")
     duty.act("copy", month=JANUARY)
