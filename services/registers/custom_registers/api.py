@@ -1,4 +1,13 @@
-"""The routes at /api/v1/custom-registers, and those of a register's imports."""
+"""The routes at /api/v1/custom-registers, and those of a register's imports.
+
+A register (台账) is a table whose columns an office defines. In a *stock* register, such as one of
+clubs, a row counts in every period until it is ended. In the other kind, such as one of loans
+granted, a row counts only in the period of its date and cannot be ended.
+
+The API nests a row's cells by column key, as in {"values": {"c1": "王芳", "c2": "12.5"}}. A stored
+row has c1 and c2 at its top level. Numbers, dates and ids are all stored and returned as strings,
+which keeps decimals exact. Only a file's value is a dict.
+"""
 
 from functools import partial
 
@@ -195,6 +204,10 @@ def _add_lists(routes: Blueprint, context: Context) -> None:
 
 
 def _add_rows(routes: Blueprint, context: Context) -> None:
+    # A write with an Idempotency-Key normally has its response stored for replay. ``secret=True``
+    # turns that off, since a row may hold personal data and the copy would outlast an erasure. A
+    # retry runs the route again, and the repository recognises it. Reads are never stored, and a
+    # definition holds no rows, so neither needs the flag.
     @routes.post(_ROWS)
     @allow("organiser", secret=True)
     @routes.arguments(schemas.NewCustomRow())
@@ -260,10 +273,14 @@ def _add_transition(
     apply.__doc__ = summary
     view = routes.response(200, schemas.CustomRow())(apply)
     view = routes.arguments(schema)(view) if schema else view
+    # The response is the whole row, so it is ``secret`` like the writes in ``_add_rows``.
     routes.post(f"{_ROW}/{name}")(allow("organiser", secret=True)(view))
 
 
 def _load(rows: RegisterRows, body: JsonDict, *, is_edit: bool) -> JsonDict:
+    """Flatten a request's ``values`` and validate them against the register's columns."""
+    # A number column is a text field that is parsed on saving, so it would refuse a JSON number.
+    # ``isinstance`` would also match booleans, and let true through as the text "True".
     values = {
         key: str(value) if type(value) in (int, float) else value
         for key, value in body.pop("values").items()
@@ -278,5 +295,9 @@ def _read(rows: RegisterRows, row_id: str) -> Tagged:
 
 
 def _with_values(rows: RegisterRows, row: Record) -> JsonDict:
+    """Add the API's ``values``: every column that is not hidden, with None for an empty cell.
+
+    ``or None`` does not lose a zero, which is stored as the string "0".
+    """
     keys = (column["key"] for column in shown_columns(rows.register))
     return {**row, "values": {key: row.get(key) or None for key in keys}}

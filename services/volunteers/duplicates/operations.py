@@ -199,22 +199,30 @@ def _note_merge(
 ) -> VolunteerChanges:
     """Return the update that restricts the survivor until its owner is confirmed in person.
 
-    people/domain/evidence.py lists what the steps "claim", "merge", "handover" and "phone" block.
+    If ``closes_powers`` applies, this also revokes the survivor's access tokens in ``session``,
+    because those already issued still carry her powers. So do not call it to preview a merge.
 
-    In short, "claim" suspends powers, "merge" the spending of time credits, and "handover" both.
-    After "phone", a sign-in by SMS code is provisional.
+    The update adds at most one step (people/domain/evidence.py). "claim" blocks powers, "merge" the
+    spending of time credits, and "handover" both. After "phone", a sign-in by SMS code is
+    provisional: it allows only viewing, signing up, and checking in and out.
+
+    It is deliberate that "claim" and "handover" go to a survivor *without* powers. They block any
+    power that she is granted later, when staff may take her for the duplicate's owner. A survivor
+    who already has powers did not get them through this merge and may go on using them. She gets
+    no step after a code, and only "merge" from a coordinator unless ``closes_powers`` applies.
     """
     at = context.clock()
     record_id = duplicate["_id"]
-    if by is None:
+    if by is None:  # an SMS code proved the claim
         changes: VolunteerChanges = {"phone_proved_at": at}
         if has_powers(survivor, context.store, session):
             return changes
+        # The step names whoever entered the phone, so that a colleague must confirm the owner.
         typist = context.store.accesses.contact_editors(duplicate)["sms"]
         return changes | evidence.add_step(survivor, "claim", typist, at, record_id)
-    if by == survivor["_id"]:
+    if by == survivor["_id"]:  # a coordinator merges into her own account, under a waiver
         return {}
-    if survivor["password_hash"]:
+    if survivor["password_hash"]:  # an account, rather than a record that staff entered
         name = "merge" if has_powers(survivor, context.store, session) else "handover"
         if closes_powers(duplicate, survivor, context.store, session):
             name = "handover"
@@ -232,8 +240,14 @@ def closes_powers(
 ) -> bool:
     """Return whether the merge makes the survivor's own powers wait for a second coordinator.
 
-    One coordinator can give an invented account any power below her own role. Such a power must not
-    let it take the place of someone who used her account, or on whom others rely.
+    A survivor normally keeps her powers, which one coordinator could abuse. She registers an
+    account with a spare phone and makes it a child's guardian, which is a power. She then merges
+    the real mother's account (the duplicate) into the invented one (the survivor). The mother is
+    signed out, and the invented account would act for the child in her place.
+
+    So the powers wait if the duplicate, or a record merged into it, was in use: it has a password,
+    a proved phone or powers. A survivor who has ever held a role above organiser is exempt, since
+    a coordinator can only give an invented account powers below her own role.
     """
     is_office_staff = any(entry["role"] != "organiser" for entry in roles.history(survivor))
     if is_office_staff or not (survivor["password_hash"] and has_powers(survivor, store, session)):

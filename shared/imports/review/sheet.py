@@ -3,6 +3,14 @@
 The input is a ``Layout``, a table found in an uploaded file. The output is the stored types of
 model.py, with ID numbers and secret values masked. A *caption* is a sheet's name, a title or a
 section title, and may state a field for its rows, as a title with 2019年 states the year.
+
+``layout.choices`` holds the uploader's corrections, which override what was detected:
+
+    sheets  "skip" or "keep", by sheet name or table key
+    rows    "skip", "keep", "section" or "header", by row reference, such as 2019年!9
+    cells   the replacement text, by cell address, such as 2019年!C7
+    blanks  by heading name, whether a blank cell repeats the one "above" or stays "empty"
+    merged  by heading name, whether an amount merged over rows counts "once" or in "each" row
 """
 
 from collections.abc import Mapping, Sequence
@@ -41,13 +49,26 @@ class SheetDescriber:
         secret = {column.name for column in columns if column.secret}
         self._secret = {h.position for h in layout.headings if layout.fields.get(h.name) in secret}
         self._used = {h.position for h in layout.headings if layout.fields.get(h.name)}
+        # The last row of each merged range, by the row and position of its first cell.
         self._bottoms = {(merge.top, merge.left): merge.bottom for merge in layout.merges}
         self._spans: dict[int, list[list[int]]] = {}
         for merge in (merge for merge in layout.merges if merge.left < merge.right):
             self._spans.setdefault(merge.top, []).append([merge.left, merge.right])
 
     def table(self, is_alone: bool) -> SheetTable:
-        """Describe the table. ``is_alone`` is whether its sheet has no other."""
+        """Describe the table. ``is_alone`` is whether its sheet has no other.
+
+        A layout has five names. For a table in A3:C20 of 2019年, one of several sheets, they are:
+
+        sheet_name  "2019年", the name on the sheet's tab. It is "" for a CSV file.
+        key         "2019年!A3", which identifies this one table in ``choices.sheets``.
+        title       "2019年 (A3:C20)", which is only for display.
+        sheet       "2019年", the prefix of cell addresses. It is "" if the file has one sheet.
+        label       The prefix of row references. It equals ``sheet``, but tables that stand side
+                    by side share row numbers, so each adds its column letters.
+
+        Only the title is masked, because choices must match the other names exactly.
+        """
         layout = self._layout
         sheets = self._layout.choices.sheets
         titles = [self._line(line, "title") for line in layout.above[-_MAX_HEAD_LINES:]]
@@ -119,6 +140,12 @@ class SheetDescriber:
         return described
 
     def _column(self, heading: Heading) -> SheetColumn:
+        """Describe a column.
+
+        "blanks" is "above" or "empty", and "merged" is "once" or "each". Either is "" if no rule
+        was chosen or detected. "index" names the column's inputs in the review form, and is shared
+        by equal headings in all tables.
+        """
         layout = self._layout
         name = heading.name
         merged: Mapping[str, str] = {**layout.merged_amounts, **layout.choices.merged}

@@ -1,4 +1,14 @@
-"""The printable table of a plan's items, and its assessment."""
+"""The printable table of a plan's items, and its assessment.
+
+A ``PlanRow`` is one item, with a ``Progress`` for each of its targets: ``wanted`` is the goal and
+``reached`` the result so far. A target is either built in or a goal in an *indicator*, a statistic
+with its own label and unit. For a built-in target, ``name`` is a key of TARGETS, such as
+"sessions", and ``indicator`` is None. Otherwise ``name`` is the indicator's key. In both cases
+``target.zh`` and ``target.en`` are the labels.
+
+Programs read the downloads, so these keep their English wording (``exported``) when a page's
+wording changes.
+"""
 
 from collections.abc import Sequence
 from datetime import date
@@ -133,7 +143,10 @@ def _with_completion(table: Table, lines: list[PlanRow]) -> Table:
 
 
 def _total_progress(lines: list[PlanRow], *, only_unmet: bool = False) -> list[Progress]:
-    """Add up each type of target, except volunteers, who may serve on several items."""
+    """Add up each built-in target, except volunteers, who may serve on several items.
+
+    Goals in indicators get no total.
+    """
     totals = []
     for name in TARGETS:
         same = [target for line in lines for target in line.progress if target.name == name]
@@ -141,12 +154,17 @@ def _total_progress(lines: list[PlanRow], *, only_unmet: bool = False) -> list[P
             same = [target for target in same if target.remaining]
         if same and name != "volunteers":
             reached = sum(target.reached for target in same)
+            # The fourth field, ``arranged``, is the result plus scheduled activities. It is
+            # required but these tables never show it, so ``reached`` stands in for it.
             totals.append(Progress(name, sum(target.wanted for target in same), reached, reached))
     return totals
 
 
 def _completion_cells(targets: Sequence[Progress]) -> list[str]:
     """Return the rates, each with its target's name if there are several, and what remains."""
+    # On an English page, a built-in target's key serves as a short label: "sessions 50%". A
+    # download keeps the full label: "sessions held: 50%". So does an indicator, whose key is not
+    # meant for readers. ``has_value`` is False if an indicator's figure is missing or suppressed.
     rates = (
         (
             t(

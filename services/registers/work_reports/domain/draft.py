@@ -4,6 +4,12 @@
 text and references to figures. Each *chapter* of the work plan that names a *theme*, such as
 家庭教育 but not 时间安排, becomes a section. ``turn`` is a paragraph's index, which varies its
 phrasing.
+
+The author's edits are stored under the *names* of paragraphs and sections, and views/report.py
+applies them to this draft. Every name is therefore a stored key, and changing how it is made
+detaches existing edits. The paragraph of a plan item or project is named by that record's id. A
+section's name is OPENING, OUTLOOK, a key of SECTIONS such as "projects", or a chapter's hash from
+``_chapter_name``. The titles in ``section_titles`` are not keys and can be reworded.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -95,18 +101,27 @@ class Draft:
             yield project_paragraph(writer, project, turn)
         for turn, name in enumerate(material.categories):
             yield category_paragraph(writer, name, turn)
-        # These hold the text that was typed for items and projects that have left the report.
+        # A *former* item or project was cancelled or moved away, but the author's text refers to
+        # it. Its DraftParagraph(name, section, pieces) is an empty placeholder. If text is stored
+        # under that name, the caller shows it in this section. Otherwise nothing is shown.
         for item in material.former_plan:
             yield DraftParagraph(item.id, self._chapter_name(item), [])
         for key in material.former_project_ids:
             yield DraftParagraph(key, "projects", [])
-        # Nothing is folded into a section that is excluded.
+        # *Folding* (themes.py) moves a "care" or "building" section with under three figures into
+        # one shared paragraph of OTHER (其他工作), unless it would be alone there. ``kept`` names
+        # the sections that must not be folded: normally those that the author changed. If she has
+        # excluded OTHER, it names them all, since folded figures would vanish with that section.
         kept = SECTIONS if OTHER in self._edits.excluded_sections else self._edits.sections
         yield from topic_paragraphs(writer, self._edits.paragraphs, kept)
         yield from shortcoming_paragraphs(writer)
         yield from outlook_paragraphs(writer, self._edits.paragraphs)
 
     def _chapter_name(self, item: PlanItem) -> str:
-        """Name an item's section. Items without a theme share one."""
+        """Return the stored name of an item's section: a hash of its unnumbered chapter heading.
+
+        Chapters without a theme share the section "Main work", named by the hash of "". One that
+        already has edits under its own name keeps that name, so that they still apply.
+        """
         name = name_from(unnumbered(item.chapter))
         return name if theme_of(item.chapter) or name in self._edits.sections else name_from("")
