@@ -18,7 +18,7 @@ from shared.settings import Keys
 
 FORMAT = 1
 MAX_BLOCK_BYTES = 64 * 2**20
-_FIRST_LINE = re.compile(rb"kindhours backup (\d+), key (\d+):([0-9a-f]{16})\n")
+_FIRST_LINE = re.compile(rb"kindhours backup ([1-9]\d*), key (\d+):([0-9a-f]{16})\n")
 _MAX_LINE_BYTES = 80
 _LENGTH_BYTES = 4
 _MORE = sodium.crypto_secretstream_xchacha20poly1305_TAG_MESSAGE

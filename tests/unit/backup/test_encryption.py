@@ -8,7 +8,7 @@ import io
 from collections.abc import Sequence
 
 import pytest
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from deploy.backup.encryption import EncryptingWriter, Unreadable, decrypt_blocks
@@ -46,6 +46,7 @@ def test_a_truncated_file_is_detected(length: int) -> None:
 
 
 @given(st.integers(0, len(FILE) - 1), st.integers(1, 255))
+@example(place=FILE.index(b"1,"), change=1)  # the format becomes 0
 def test_a_changed_byte_is_detected(place: int, change: int) -> None:
     changed = bytearray(FILE)
     changed[place] ^= change
