@@ -14,6 +14,7 @@ from pymongo.errors import OperationFailure
 from rich.console import Console
 from rich.progress import Progress
 
+from deploy.admin.past_erasures import clean_dead_letters
 from deploy.admin.refill import (
     handlers_needing_replay,
     has_run,
@@ -30,7 +31,6 @@ from deploy.local.mongo import declare_users, logs_slow_operations
 from deploy.local.processes import REFUSED
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.messaging.connection import connection_to
-from shared.privacy.past_erasures import clean_dead_letters
 from shared.storage.format import Format, Unfit, migrate, plan
 from shared.storage.indexes import sync_indexes, undeclared
 from shared.storage.mongo import Db

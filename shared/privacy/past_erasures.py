@@ -10,18 +10,15 @@ migration has no broker connection, so it stores the erased ids in the document 
 
 from collections.abc import Callable, Sequence
 
-from shared.contracts.catalogue import SERVICES
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.imports import jobs
-from shared.privacy.erasure import redact_dead_letters
-from shared.privacy.redaction import Redactor
 from shared.privacy.reports import without_text
 from shared.storage import kernel
 from shared.storage.format import Migration, Progress
 from shared.storage.mongo import Db
 
 _MESSAGE_FIELDS = ("problems", "left_out", "edits")
-_PENDING = {"_id": "past_erasures"}
+PENDING_CLEANUP = {"_id": "past_erasures"}
 
 
 def past_erasures_migration(version: int, *rebuilds: Callable[[Db], None]) -> Migration:
@@ -39,24 +36,10 @@ def past_erasures_migration(version: int, *rebuilds: Callable[[Db], None]) -> Mi
 
 
 def schedule_dead_letter_cleanup(database: Db, record_ids: Sequence[str]) -> None:
-    """Store the ids for ``clean_dead_letters`` in the volunteers service's database."""
-    database[kernel.BUS_STATUS].replace_one(_PENDING, {"record_ids": record_ids}, upsert=True)
-
-
-def clean_dead_letters(amqp_uri: str, database_of: Callable[[str], Db]) -> bool:
-    """Carry out a scheduled cleanup in every service, and return whether there was one.
-
-    The ids are deleted last, so an interrupted cleanup starts again.
-    """
-    status = database_of("volunteers")[kernel.BUS_STATUS]
-    pending = status.find_one(_PENDING)
-    if pending is None:
-        return False
-    redactor = Redactor(pending["record_ids"], contacts=())  # the erasures did remove those
-    for service in SERVICES:
-        redact_dead_letters(service, database_of(service), amqp_uri, redactor)
-    status.delete_one(_PENDING)
-    return True
+    """Store the ids for deploy/admin/past_erasures.py in the volunteers service's database."""
+    database[kernel.BUS_STATUS].replace_one(
+        PENDING_CLEANUP, {"record_ids": record_ids}, upsert=True
+    )
 
 
 def _clear_import_reports(database: Db) -> None:
