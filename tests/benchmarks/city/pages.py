@@ -54,6 +54,7 @@ def _list_pages(county: MongoClient[Document]) -> list[Page]:
     [activity] = county["kindhours_activities"]["activities"].find(own).sort("starts_at", -1)[:1]
     shift = f"/office/schedule?shift={activity['shifts'][0]['shift_id']}"
     searches = _SEARCHES | {"an activity": (activity["title"][:2], "hits-activities")}
+    last_month = BUILT_AT.replace(day=1) - timedelta(days=1)
     return [
         Page("Today", "/office", ("Hours this month", "Places filled")),
         *(
@@ -63,6 +64,7 @@ def _list_pages(county: MongoClient[Document]) -> list[Page]:
         Page("Overview", "/office/overview", ('id="hours"', 'id="fill_rate"')),
         Page("Work report", f"/desk/report/{BUILT_AT.year - 1}", ("</html>",)),
         Page("Totals", "/office/reports", ("<tbody",)),
+        Page("Totals: by person", f"/office/reports?period={last_month:%Y-%m}", ('id="people"',)),
         Page("Schedule: week", "/office/schedule", ("</html>",)),
         Page("Schedule: week and a shift", shift, ("shift-summary",)),
         Page("Schedule: month", "/office/schedule/month", ("</html>",)),

@@ -18,7 +18,7 @@ from services.hours.person_totals.domain.periods import parse_period, period_key
 from services.hours.person_totals.domain.table import Grouping, TableTooLong
 from services.hours.person_totals.schemas import TableChoices
 from services.hours.person_totals.views.labels import period_label
-from services.hours.person_totals.views.tables import Tables, read_tables
+from services.hours.person_totals.views.tables import TableDeferred, Tables, read_tables
 from shared.pages import Form, t
 from shared.pages.form_data import load_query
 from shared.time.dates import add_months
@@ -43,11 +43,13 @@ class Filters:
 
     ``obstacle`` is the message for a table that is too long, or "". ``query`` has the parameters
     that links keep. ``Options`` are (value, label) pairs for a drop-down list.
+    ``deferred_period`` is the month of a large table that is offered instead of shown, or "".
     """
 
     form: Form
     tables: Tables | None
     obstacle: str
+    deferred_period: str
     grouping: Grouping | None
     by_unit: bool
     page: int
@@ -90,13 +92,17 @@ class Filters:
 
 
 def load_filters(
-    context: OfficeContext, role: str = "coordinator", *, is_strict: bool = False
+    context: OfficeContext,
+    role: str = "coordinator",
+    *,
+    is_strict: bool = False,
+    may_defer: bool = False,
 ) -> Filters:
     """Read the filters, and load the tables that they select.
 
     An invalid period becomes a form error, and a table that is too long a message in ``obstacle``.
     With ``is_strict``, both are raised instead. The organisations to choose from are those where
-    the user has ``role``.
+    the user has ``role``. With ``may_defer``, a large table is read only for a chosen period.
     """
     by = current()
     args = load_query(_Args())
@@ -105,14 +111,19 @@ def load_filters(
     days = None
     tables = None
     obstacle = ""
+    deferred_period = ""
     if is_strict or form.attempt(_read_period):
         # The dates are valid, so empty their fields. They come back as the chosen ``period``, and
         # would otherwise override the next choice from that list.
         form = Form()
         days = _read_period()
         try:
-            tables = read_tables(key, days, args["scope"], by=by, context=context)
+            tables = read_tables(
+                key, days, args["scope"], by=by, context=context, may_defer=may_defer
+            )
             days = tables.days
+        except TableDeferred as deferred:
+            deferred_period = period_key(deferred.days)
         except TableTooLong as refusal:
             if is_strict:
                 raise
@@ -125,10 +136,13 @@ def load_filters(
     }
     # ``first`` holds the form's initial values.
     form.first |= query
+    if deferred_period:
+        form.first["period"] = deferred_period
     return Filters(
         form=form,
         tables=tables,
         obstacle=obstacle,
+        deferred_period=deferred_period,
         grouping=args["group_by"],
         by_unit=args["by_unit"],
         page=args["page"],

@@ -48,6 +48,16 @@ from shared.time.births import age_of
 from shared.time.dates import ADULT_AGE
 
 Organisation = Mapping[str, Any]
+MAX_UNREQUESTED_ATTENDANCES = 50_000
+"""A larger table, such as a city's, would delay every visit to Totals by seconds."""
+
+
+class TableDeferred(Exception):
+    """The table for ``days`` is slow to read, and the user has not asked for it."""
+
+    def __init__(self, days: DateRange) -> None:
+        super().__init__()
+        self.days = days
 
 
 @dataclass
@@ -112,11 +122,13 @@ def read_tables(
     *,
     by: Identity,
     context: Context,
+    may_defer: bool = False,
 ) -> Tables:
     """Read the tables, by default of the month being reported. Follow with ``log_rows``.
 
     A village's default scope is "members", because its town hosts most activities. Raises
-    NoSuchOrganisation, OutOfScope, TableTooLong.
+    NoSuchOrganisation, OutOfScope, TableTooLong. With ``may_defer`` and no ``days``, a large table
+    raises TableDeferred.
     """
     store = context.store
     organisation = get_authorised_organisation(organisation_id, COORDINATOR, by, store=store)
@@ -127,7 +139,8 @@ def read_tables(
     if days:
         _check_size(_read_months(hosts, days, context), days)
     else:
-        days = _choose_month([*hosts, *above], context)
+        # The hours of the levels above say nothing about the size of a village's table.
+        days = _choose_month([*hosts, *above], context, may_defer=may_defer and not above)
     with one_snapshot(store.database):
         return _Reader(organisation, days, scope, context).read(by)
 
@@ -137,14 +150,19 @@ def log_rows(rows: Iterable[Row], by: Identity, context: Context) -> None:
     log_read((row.person.volunteer_id for row in rows), by, context=context)
 
 
-def _choose_month(hosts: Sequence[str], context: Context) -> DateRange:
-    """Return the likelier month, unless only the other has hours. Raises TableTooLong."""
+def _choose_month(hosts: Sequence[str], context: Context, *, may_defer: bool) -> DateRange:
+    """Return the likelier month, unless only the other has hours.
+
+    Raises TableTooLong, TableDeferred.
+    """
     months = likely_months(context.today)
     both = DateRange(parse_period(min(months)).first, parse_period(max(months)).last)
     totals = _read_months(hosts, DateRange(both.first.replace(month=1), both.last), context)
     with_hours = {row["_id"] for row in totals if row["minutes"]}
     days = parse_period(next((month for month in months if month in with_hours), months[0]))
     _check_size(totals, days)
+    if may_defer and _count_attendances(totals, days) > MAX_UNREQUESTED_ATTENDANCES:
+        raise TableDeferred(days)
     return days
 
 
@@ -159,9 +177,13 @@ def _read_months(hosts: Sequence[str], days: DateRange, context: Context) -> lis
     return list(accounts.issued_totals(hosts, _first_month(days), f"{days.last:%Y-%m}", "month"))
 
 
-def _check_size(totals: Sequence[IssuedTotal], days: DateRange) -> None:
+def _count_attendances(totals: Sequence[IssuedTotal], days: DateRange) -> int:
     read = [row for row in totals if _first_month(days) <= row["_id"] <= f"{days.last:%Y-%m}"]
-    if sum(row["attendances"] for row in read) > MAX_ATTENDANCES:
+    return sum(row["attendances"] for row in read)
+
+
+def _check_size(totals: Sequence[IssuedTotal], days: DateRange) -> None:
+    if _count_attendances(totals, days) > MAX_ATTENDANCES:
         raise TableTooLong(limit=f"{MAX_ATTENDANCES:,}")
 
 

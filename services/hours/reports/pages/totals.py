@@ -76,7 +76,7 @@ def pages(context: OfficeContext) -> Pages:
         if organisation and by.reaches("coordinator", organisation["path"]):
             # Only coordinators get the table by person. "organiser" selects the organisations to
             # choose from, which must be the same as for the rest of the page.
-            filters = load_filters(context, "organiser")
+            filters = load_filters(context, "organiser", may_defer=True)
             section = filters.tables and build_section(filters.tables, filters, context)
         year = args["year"] or year_in_review(context.today)
         # Beside the table, which the office opens every month, the year is read only on request.

@@ -67,6 +67,17 @@ def test_an_office_with_too_many_attendances_is_told_so_and_keeps_its_year(town,
     town.open("/by-person.xlsx", status=422)
 
 
+def test_a_large_table_is_read_only_on_request(town, monkeypatch):
+    town.add("1", "王秀英")
+    town.serve("1")
+    monkeypatch.setattr(tables, "MAX_UNREQUESTED_ATTENDANCES", 0)
+    page = town.open()
+    assert page.html.select("#months")
+    assert not page.html.select("#people")
+    assert "王秀英" in page.click("查看个人时长").html.select_one("#people").text
+    assert "王秀英" in town.open("/paper").text
+
+
 def test_every_page_of_a_long_table_has_the_whole_total(town, monkeypatch):
     monkeypatch.setattr(section, "PAGE_SIZE", 2)
     for number in "123":
