@@ -61,7 +61,8 @@ def column_chart(series: Sequence[Series]) -> ColumnChart:
                 width = group * _GROUP_SHARE / len(series)
                 x = group * (position + (1 - _GROUP_SHARE) / 2) + width * number
                 size = (round(x, 2), round(width * 0.9, 2), round(100 * value / top, 2))
-                label = _number(round(value) if value >= _WHOLE_FROM else value)
+                scale = 1 if value >= _WHOLE_FROM else 10
+                label = _number(math.floor(value * scale + 0.5) / scale)  # half up: 310.5 is 311
                 bars.append(Bar(*size, number, position, label))
     return ColumnChart((_number(top), _number(top / 2), "0"), bars)
 

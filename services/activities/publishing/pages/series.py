@@ -31,7 +31,7 @@ from shared.web.problems import language
 _DEFAULT_WEEKS = 4
 # The label and colour class for each status of a WeekOutcome.
 _WEEK_BADGES: Mapping[str, tuple[Bilingual, str]] = {
-    "done": (Bilingual("已创建", "Created"), "success"),
+    "done": (Bilingual("已存为草稿", "Saved as a draft"), "success"),
     "repeated": (Bilingual("已存在，未重复创建", "Already exists"), "secondary"),
     "refused": (Bilingual("未完成", "Failed"), "danger"),
 }

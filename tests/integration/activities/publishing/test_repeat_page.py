@@ -40,6 +40,7 @@ def test_second_request_creates_only_the_missing_weeks(service: ActivitiesServic
         )
         result_page = form_posting_to(page, "/repeat").submit()
         assert main_text(result_page).count("未重复创建") == existing
+        assert main_text(result_page).count("已存为草稿") == int(times) - existing
     assert service.store.activities.rows.count_documents({}) == 4
     assert service.store.activities.rows.count_documents({"status": "draft"}) == 3
 

@@ -74,7 +74,7 @@ def test_a_large_table_is_read_only_on_request(town, monkeypatch):
     page = town.open()
     assert page.html.select("#months")
     assert not page.html.select("#people")
-    assert "王秀英" in page.click("查看个人时长").html.select_one("#people").text
+    assert "王秀英" in page.click("按人列出时长").html.select_one("#people").text
     assert "王秀英" in town.open("/paper").text
 
 
