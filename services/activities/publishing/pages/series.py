@@ -57,6 +57,8 @@ def pages(context: Context) -> Pages:
             )
             return (add_lessons if lessons else repeat_weekly)(message, context=context)
 
+        if form.sent and (redirect := _preview_again()):
+            return redirect
         # Weekly copies do not redirect: the page is shown again with each week's outcome.
         if form.sent and form.attempt(submit) and lessons:
             url = f"/organise/{activity_id}"
@@ -106,6 +108,24 @@ def pages(context: Context) -> Pages:
         return confirm_cancellation(title, activity, run, context, subject=subject)
 
     return routes
+
+
+def _preview_again() -> Response | None:
+    """Redirect to a new list of dates, if the user asked for it or changed the number of weeks.
+
+    An invalid number returns None, so that submitting the form reports it.
+    """
+    form = Form()
+    if not form.attempt(lambda: form.load(RepeatInput(only=("times", "publish")))):
+        return None
+    times = str(form.result["times"])
+    if "preview" not in request.form and request.form.get("previewed", times) == times:
+        return None
+    return done(
+        f"{request.path}?times={times}&publish={int(form.result['publish'])}",
+        "尚未创建。请核对日期，再点“确认创建”。",
+        "Nothing is added yet. Check the dates, then choose “Add dates”.",
+    )
 
 
 def summarise_weeks(weeks: list[WeekOutcome]) -> tuple[str, str]:

@@ -45,6 +45,22 @@ def test_second_request_creates_only_the_missing_weeks(service: ActivitiesServic
     assert service.store.activities.rows.count_documents({"status": "draft"}) == 3
 
 
+def test_changed_number_of_weeks_is_previewed_before_anything_is_added(
+    service: ActivitiesService,
+) -> None:
+    old = service.publish_activity()
+    page = organiser_browser(service).get(f"/organise/{old['activity_id']}/repeat?times=4")
+    form = form_posting_to(page, "/repeat")
+    form["times"] = "６"
+    form["publish"].checked = True
+    preview = form.submit().follow()
+    assert "尚未创建" in preview
+    preview = form_posting_to(preview, "/repeat").submit("preview").follow()
+    assert len(starts(service)) == 1
+    form_posting_to(preview, "/repeat").submit()
+    assert service.store.activities.rows.count_documents({"status": "published"}) == 7
+
+
 def test_a_week_that_cannot_be_published_says_why_and_stays_a_draft(
     service: ActivitiesService,
 ) -> None:
