@@ -7,17 +7,24 @@ content, and a failure to use it only changes how fast bulk work runs.
 import os
 import time
 from contextlib import suppress
+from functools import lru_cache
 from pathlib import Path
 
 SETTING = "LIVE_WORK_FILE"
 LASTS_SECONDS = 3.0
-"""One request stands for this long, since another will probably follow."""
+"""One request stands for up to this long, since another will probably follow."""
 
 
 def announce_live_work() -> None:
     if name := os.environ.get(SETTING):
-        with suppress(OSError):
-            Path(name).touch(mode=0o600)
+        _touch_once(name, int(time.monotonic()))
+
+
+@lru_cache(maxsize=1)
+def _touch_once(name: str, _second: int) -> None:
+    """Touch the file. The cache skips further calls in the same second, which would slow a rush."""
+    with suppress(OSError):
+        Path(name).touch(mode=0o600)
 
 
 def is_live_work_announced() -> bool | None:

@@ -34,7 +34,7 @@ def signal(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Path:
     """The file of live work, which has just been announced and lasts for the test."""
     monkeypatch.setenv(live_work.SETTING, str(tmp_path / "live"))
     monkeypatch.setattr(live_work, "LASTS_SECONDS", 3_600)
-    live_work.announce_live_work()
+    (tmp_path / "live").touch()
     return tmp_path / "live"
 
 
@@ -90,6 +90,19 @@ def test_without_a_shared_file_the_load_decides(
     monkeypatch.delenv(live_work.SETTING)
     monkeypatch.setattr(Saturation, "check", lambda _: is_saturated)
     assert worker.work(UNPACED_RECORDS + 1, 0.5, 0.5) == [1.5] * is_saturated
+
+
+def test_a_rush_touches_the_file_once_a_second(
+    monkeypatch: pytest.MonkeyPatch, signal: Path
+) -> None:
+    touched = []
+    for now in (7.1, 7.9, 8.0):
+        signal.unlink(missing_ok=True)
+        with monkeypatch.context() as patch:
+            patch.setattr(live_work.time, "monotonic", lambda now=now: now)
+            live_work.announce_live_work()
+        touched.append(signal.exists())
+    assert touched == [True, False, True]
 
 
 def test_an_unusable_file_stops_nothing(monkeypatch: pytest.MonkeyPatch, signal: Path) -> None:
