@@ -242,23 +242,8 @@ def test_it_serves_again_after_every_process_is_killed(lab, server, phone, clock
 
 
 @pytest.mark.release
-def test_it_serves_again_after_a_full_disk(lab, server, phone, clock, state, report):
-    mongod = server.sh("pgrep -x mongod").stdout
-    server.leave_free(0)
-    assert "No space left" in server.sh("echo x | cat > /var/lib/probe", check=False).stderr
-    server.sh(f"kill -KILL {mongod}")  # as at its next write to a new block
-    wait_for(lambda: fetch(lab, phone, f"{URL}/hours/readyz").returncode, "the outage")
-    assert server.sh("kindhours doctor", check=False).returncode == 1
-    server.resize_disk("8g")
-    started = time.monotonic()
-    wait_until_serving(lab, phone)
-    report("free disk to serving", started)
-    publish(state, clock)
-    assert_whole(server, state)
-
-
-@pytest.mark.release
 def test_a_blocked_broker_is_reported_and_loses_no_event(server, clock, state):
+    """This precedes the full disk, after which the broker may log nothing until it restarts."""
     log = server.path("/var/lib/kindhours/logs/rabbitmq.log")
     alarms = log.read_text().count("alarm set")
 
@@ -279,6 +264,22 @@ def test_a_blocked_broker_is_reported_and_loses_no_event(server, clock, state):
     wait_for(is_reported, "the doctor's report", seconds=180)
     assert server.sh("kindhours verify", check=False).returncode == 1
     server.resize_disk("8g")
+    assert_whole(server, state)
+
+
+@pytest.mark.release
+def test_it_serves_again_after_a_full_disk(lab, server, phone, clock, state, report):
+    mongod = server.sh("pgrep -x mongod").stdout
+    server.leave_free(0)
+    assert "No space left" in server.sh("echo x | cat > /var/lib/probe", check=False).stderr
+    server.sh(f"kill -KILL {mongod}")  # as at its next write to a new block
+    wait_for(lambda: fetch(lab, phone, f"{URL}/hours/readyz").returncode, "the outage")
+    assert server.sh("kindhours doctor", check=False).returncode == 1
+    server.resize_disk("8g")
+    started = time.monotonic()
+    wait_until_serving(lab, phone)
+    report("free disk to serving", started)
+    publish(state, clock)
     assert_whole(server, state)
 
 
