@@ -149,15 +149,22 @@ class RosterRow(TypedDict):
 
 
 def format_phone(phone: str | None, whole: bool) -> str | None:
-    """Format an E.164 number without +86, masked as ``138****1234`` unless ``whole`` is set."""
+    """Format an E.164 number without +86, masked as ``138****1234`` unless ``whole`` is set.
+
+    A shorter number shows fewer leading digits, so that four stay hidden.
+
+    >>> format_phone("+861012345678", whole=False)
+    '10****5678'
+    """
     if phone is None:
         return None
     number = phone.removeprefix("+86")
     if whole:
         return number
-    if len(number) < 3 + VISIBLE_PHONE_DIGITS:
+    leading = min(3, len(number) - len("****") - VISIBLE_PHONE_DIGITS)
+    if leading < 0:
         return "****"
-    return f"{number[:3]}****{number[-VISIBLE_PHONE_DIGITS:]}"
+    return f"{number[:leading]}****{number[-VISIBLE_PHONE_DIGITS:]}"
 
 
 def valid_intervals(row: SignUp) -> list[Interval]:
