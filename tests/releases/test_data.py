@@ -95,6 +95,7 @@ def test_new_handlers_receive_past_events(old: InProcess) -> None:
 
     on_rosters = {"kind": "credit", "checked_in_by": {"$ne": "visit"}}
     credited = {*old.databases.hours["journals"].distinct("attendance_id", on_rosters)}
+    assert credited
     old.wait_for(lambda: credited <= credits_on_rosters(), "the credits to reach the rosters")
 
 
@@ -107,6 +108,7 @@ def test_existing_volunteers_can_be_reached_by_sms(old: InProcess) -> None:
 
 def test_the_activities_services_copies_of_people_gain_the_sex_field(old: InProcess) -> None:
     people = old.databases.activities["people"]
+    assert people.find_one()
     old.wait_for(lambda: not people.find_one({"sex": {"$exists": False}}), "every volunteer's sex")
 
 
