@@ -13,6 +13,7 @@ from zoneinfo import ZoneInfo
 
 from playwright.sync_api import Page, expect
 
+from deploy.county.waiting import wait_for
 from tests.browser.browser_sessions import Browsers, reload_until
 from tests.browser.office_steps import open_more
 from tests.browser.organiser_steps import activity_row, assert_layout, open_own_activities
@@ -151,9 +152,12 @@ def test_the_organiser_accepts_one_applicant_and_declines_another(
         expect(page.locator("main")).to_contain_text(text)
         assert_layout(page)
     _read_message(browsers, profile, chosen, title, text)
-    messages = office.get("messages", other)["items"]
-    assert not [message for message in messages if text in message["body"]]
-    assert [message for message in messages if "名额已满" in message["body"]]
+
+    def has_received(words: str) -> bool:
+        return any(words in message["body"] for message in office.get("messages", other)["items"])
+
+    wait_for(lambda: has_received("名额已满"), "the reason for declining")
+    assert not has_received(text)
 
 
 def _read_message(
@@ -163,7 +167,9 @@ def _read_message(
     with browsers.open_in_profile(profile, person) as page:
         page.goto("/")
         page.get_by_role("navigation").locator("a[href='/messages']").first.click()
-        reload_until(page, "/messages", title)
-        page.get_by_role("link", name=re.compile(f"(留言|organiser).*{title}")).click()
+        # The earlier message about her acceptance has the activity's title too.
+        subject = profile.translate(f"负责人留言：{title}", f"From the organiser: {title}")
+        reload_until(page, "/messages", subject)
+        page.get_by_role("link", name=subject).click()
         expect(page.locator("main")).to_contain_text(text)
         assert_layout(page)
