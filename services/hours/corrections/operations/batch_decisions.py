@@ -4,6 +4,9 @@ An approval credits every line that the approver may decide and that nothing blo
 lines go on waiting. For example, the approver's own line waits for a colleague, and a line whose
 volunteer needs an ID number waits for that.
 
+A batch may span several villages. If one of them has since moved to another town, the first town's
+coordinator can no longer approve, reject or reverse its lines.
+
 To *strike* a line is to reject it while approving the rest. A *waiver* lets a coordinator who has
 no colleague decide a line that would need a second person, by giving a reason.
 
@@ -47,7 +50,7 @@ from services.hours.ledger.operations.reversal import reverse_credits
 from shared.conditions import require
 from shared.language.stored_texts import CHECKED_WITH_BATCH
 from shared.refusal import Changed
-from shared.security.auth import Identity
+from shared.security.auth import Identity, OutOfScope
 from shared.sole_decisions.waivers import Waiver, decide_alone, waive
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
@@ -124,13 +127,33 @@ def _select_struck(waiting: Sequence[OpenLine], approval: Approval) -> list[Open
 def _review(
     batch: Batch, lines: Sequence[Document], by: Identity, context: Context, session: ClientSession
 ) -> list[OpenLine]:
-    """Return the lines that wait. Raises Settled, naming whoever was first, if there are none."""
-    waiting = BatchReview(by, context, session).list_open(lines)
+    """Return the waiting lines in the caller's scope.
+
+    Raises OutOfScope, or Settled (naming whoever was first) if no line waits.
+    """
+    filed = [line for line in lines if batches.status_of(line) == "filed"]
+    waiting = BatchReview(by, context, session).list_open(_select_in_scope(filed, by, context))
     if not waiting:
         # This raises the more helpful error, with the reviewer's name, if the batch was decided.
         must_await_review({**batch}, "filed", context)
         raise Settled
     return waiting
+
+
+def _select_in_scope(lines: Sequence[Document], by: Identity, context: Context) -> list[Document]:
+    """Return the lines whose host the caller coordinates today.
+
+    Raises OutOfScope if there are lines, and she coordinates none of their hosts.
+    """
+    one_line_by_host = {line["organisation_id"]: line for line in lines}
+    host_ids = {
+        host_id
+        for host_id, line in one_line_by_host.items()
+        if by.reaches("coordinator", context.store.copies.path_of(line))
+    }
+    if lines and not host_ids:
+        raise OutOfScope
+    return [line for line in lines if line["organisation_id"] in host_ids]
 
 
 def _raise_obstacle(row: OpenLine) -> None:
@@ -238,7 +261,7 @@ def decline_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
             waiver = next(row.waiver for row in waiting if row.waiver)
             step = {**step, **decide_alone(waiver, SOLE_DECISION, key, session)}
         # Clear each line's conditions, denial and waiver: once the caller may decide any line, all
-        # the waiting ones are rejected.
+        # the waiting ones in her scope are rejected.
         rows = [OpenLine(row.line, [], None, None) for row in waiting]
         _decline_lines(rows, step, by, transaction)
         return refresh_batch(key, context, session, {"decision": batch["decision"] or step})
@@ -301,7 +324,7 @@ def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
         store.back_entries.update_many(attendance_ids, changes, session, allow_resubmission=True)
         request_ids = [line["_id"] for line in approved if batches.is_request(line)]
         store.corrections.update_many(request_ids, {"is_reversed": True}, session)
-        _withdraw_waiting(lines, context, session)
+        _withdraw_waiting(_select_in_scope(lines, by, context), context, session)
         return refresh_batch(key, context, session, {"reversal": batch["reversal"] or step})
 
     return store.transaction(write)
@@ -314,6 +337,7 @@ def _select_reversible(
     approved = [line for line in lines if batches.status_of(line) == "approved"]
     if not approved:
         raise NothingToReverse
+    approved = _select_in_scope(approved, by, context)
     others = [line for line in approved if line["volunteer_id"] != by.volunteer_id]
     if len(others) == len(approved):
         return approved, None

@@ -313,3 +313,33 @@ def test_a_batch_counts_towards_the_plan_item_of_its_activity(town):
         "sessions": 1,
         "volunteers": 2,
     }
+
+
+@pytest.mark.parametrize(
+    ("decision", "expected"),
+    [("decline", ["declined", "filed"]), ("reverse", ["reversed", "approved"])],
+)
+def test_a_village_that_left_the_town_keeps_its_lines_of_the_batch(town, decision, expected):
+    county = town.county
+    east = county.organisation("East Town")
+    villages = [county.organisation(label) for label in ("Hill Village", "River Village")]
+    town.call("POST grants", volunteer_id=town.lan.id, role="coordinator", organisation_id=east.id)
+    lines = []
+    for day, village in enumerate(villages, 28):
+        times = {"start": at(day, 14).isoformat(), "end": at(day, 16).isoformat()}
+        fields = {"title": "普法宣传", "kind": "宣传", "organisation_id": village.id, **times}
+        [shift] = town.call("POST activities/held", **fields)["shifts"]
+        lines.append({"shift_id": shift["shift_id"], "volunteer_id": town.mei.id})
+    batch = town.submit(*lines)
+    if decision == "reverse":
+        town.approve(batch, town.lan)
+    west = county.organisation("West Town")
+    town.call(f"PATCH organisations/{villages[1].id}", parent_id=west.id)
+
+    def decide():
+        return town.call(f"POST {batch}/{decision}", town.lan, reason="登记错了月份")
+
+    assert statuses(decide()) == expected
+    assert refusal_of(decide).problem == "out-of-scope"
+    assert statuses(town.call(f"GET {batch}")) == expected
+    town.verify()
