@@ -62,7 +62,7 @@ def save_activity_summary(message: SaveSummary, *, context: Context) -> Activity
 @retry_on_conflict
 def save_activity_results(
     activity_id: str,
-    results: Mapping[str, Any],
+    results: Mapping[str, Any] | None,
     by: Identity,
     seen: int | None = None,
     *,
@@ -73,7 +73,7 @@ def save_activity_results(
 
     ``results`` is {guests: people reached, goods: {name: quantity}, fen: amount in fen}. They are
     published when the activity closes, and again if corrected later. ``seen`` is the revision that
-    the caller last read.
+    the caller last read. With None for ``results``, the stored ones stay.
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, NotBegun, Changed.
     """

@@ -176,7 +176,7 @@ def _save_or_close(
         )
     if save_only:
         return save_activity_results(
-            activity_id, results or {}, current(), revision, summary=summary, context=context
+            activity_id, results, current(), revision, summary=summary, context=context
         )
     message = CloseActivity(activity_id, current(), results, revision, summary)
     return close_activity(message, context=context)

@@ -146,3 +146,17 @@ def test_second_editor_sees_the_conflicting_values(finished: ShiftScenario) -> N
         "PUT", path, {"guests": 1}, by=finished.organiser_headers(), **{"If-Match": '"1"'}
     )
     assert (stale.status_code, stale.json["type"].rpartition("/")[2]) == (412, "changed")
+
+
+@pytest.mark.parametrize("sent", [{}, {"summary": "清洁了河岸"}])
+def test_saving_a_form_without_the_results_keeps_them(finished: ShiftScenario, sent) -> None:
+    put_results(finished, RESULTS)
+    browser = browser_for(finished.service, OTHER_ORGANISER, [("organiser", PATHS[COUNTY])])
+    form = form_posting_to(browser.get(f"/organise/{finished.activity_id}/summary"), "/close")
+    hidden = {field["name"]: field["value"] for field in form.html.select("input[type=hidden]")}
+
+    browser.post(form.action, {**hidden, **sent, "do": "count"}, status=303)
+
+    stored = finished.service.store.activities.require(finished.activity_id)
+    assert stored["results"] == RESULTS
+    assert stored.get("summary", "") == sent.get("summary", "")
