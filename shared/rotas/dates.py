@@ -199,9 +199,16 @@ def read_clock(text: str) -> Slot:
     ]
     if "次日" in text:
         minutes[-1] += _MINUTES_A_DAY
-    elif len(minutes) == 2 and minutes[1] < minutes[0] < 13 * 60:
-        minutes[1] += 12 * 60
+    elif len(minutes) == 2:
+        minutes = _read_range(*minutes)
     return Slot(shifts=(_write_clock(minutes),))
+
+
+def _read_range(start: int, end: int) -> list[int]:
+    """Return both times. If the start is before 13:00, an earlier end is in the afternoon."""
+    if end < start < 13 * 60:
+        return [start, end + 12 * 60]
+    return [start, end]
 
 
 def _write_clock(minutes: Sequence[int]) -> str:
@@ -214,16 +221,31 @@ def combine_shifts(shifts: Sequence[str]) -> tuple[str, ...]:
     An end that is already after the new start stays: 下午 and 02:00-17:00 are 14:00-17:00.
     """
     combined: list[str] = []
-    for shift in shifts:
+    for shift in _join_single_times(shifts):
         minutes = list_minutes(shift)
-        before = list_minutes(combined[-1]) if combined else []
-        if minutes and combined and not before:
-            if _LATE.match(combined.pop()) and 60 <= minutes[0] < 12 * 60:
+        follows_word = bool(combined) and not list_minutes(combined[-1])
+        if minutes and follows_word:
+            word = combined.pop()
+            if _LATE.match(word) and 60 <= minutes[0] < 12 * 60:
                 start = minutes[0] + 12 * 60
                 minutes = [minute if minute > start else minute + 12 * 60 for minute in minutes]
-        elif len(minutes) == len(before) == 1:  # a start and an end in two cells
-            combined.pop()
-            minutes = before + minutes
         minutes = [minute % _MINUTES_A_DAY for minute in minutes]
         combined.append(_write_clock(minutes) if minutes else shift)
     return tuple(dict.fromkeys(combined))
+
+
+def _join_single_times(shifts: Sequence[str]) -> list[str]:
+    """Join a start and an end that stand in two cells.
+
+    >>> _join_single_times(["上午", "11:00", "01:00", "晚上", "07:00"])
+    ['上午', '11:00-13:00', '晚上', '07:00']
+    """
+    joined: list[str] = []
+    for shift in shifts:
+        end = list_minutes(shift)
+        start = list_minutes(joined[-1]) if joined else []
+        if len(start) == len(end) == 1:
+            joined[-1] = _write_clock(_read_range(start[0], end[0]))
+        else:
+            joined.append(shift)
+    return joined

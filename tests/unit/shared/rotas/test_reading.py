@@ -163,3 +163,20 @@ def test_a_stand_in_replaces_only_within_a_range_across_months(days, day, absent
     turns = read_pasted_rota(f"{days} 王芳\n{day} 改成李娟", PEOPLE)
 
     assert [turn.name for turn in turns if turn.is_off] == absent
+
+
+@pytest.mark.parametrize(
+    ("cells", "shift"),
+    [
+        ("下午|2:00|5:00", "14:00-17:00"),
+        ("下午|2:00|17:00", "14:00-17:00"),
+        ("晚上|8:00|6:00", "20:00-06:00"),
+        ("上午|11:00|1:00", "11:00-13:00"),
+        ("上午|8:30|11:30", "08:30-11:30"),
+        ("夜班|19:00|8:00", "19:00-08:00"),
+    ],
+)
+def test_a_start_and_an_end_in_two_cells_are_read_as_in_one(cells, shift):
+    sheet = build_sheet(f"日期|时段|开始|结束|值班人\n11月2日|{cells}|王芳")
+
+    assert describe(read_rota([sheet], PEOPLE)) == [f"王芳 2 {shift}"]
