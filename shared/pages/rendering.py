@@ -146,6 +146,7 @@ def template_globals() -> dict[str, Any]:
         "period_end": words.period_end,
         "stars": words.stars,
         "clock": words.clock,
+        "end_time": words.end_time,
         "phone_link": words.phone_link,
         "asset": asset,
         "site": current_site,

@@ -107,6 +107,11 @@ def when(at: datetime) -> str:
     return f"{day(at)} {clock(at)}"
 
 
+def end_time(start: datetime, end: datetime) -> str:
+    """Format the end of a shift or attendance, with its day if it lasts more than 24 hours."""
+    return when(end) if end - start > timedelta(days=1) else clock(end)
+
+
 def period_end(at: datetime) -> str:
     """Format the end of a period as ``when`` does, or as its last day if it ends at midnight."""
     local = at.astimezone(zone())

@@ -21,7 +21,7 @@ from services.activities.turnout.pages import render_week
 from services.activities.turnout.views import end_of_next_week, list_short_soon
 from shared.office.task_routes import CardSources
 from shared.pages import Pages, t
-from shared.pages.words import clock, when
+from shared.pages.words import clock, end_time, when
 from shared.security.auth import Identity
 from shared.web import allow, current
 
@@ -104,7 +104,7 @@ def _list_running(by: Identity, context: Context) -> tuple[list[ShiftRow], bool]
     rows = []
     for activity, shift in running[:_MAX_RUNNING]:
         counts = context.store.on_site.counts(shift["shift_id"])  # cached for a large shift
-        hours = f"{clock(shift['start'])}–{clock(shift['end'])}"
+        hours = f"{clock(shift['start'])}–{end_time(shift['start'], shift['end'])}"
         rows.append(
             ShiftRow(
                 activity["title"],

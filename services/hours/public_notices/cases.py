@@ -136,7 +136,8 @@ def _entry_details(record: Record, context: Any) -> list[DetailRow]:
     if journal is None:
         return []
     line = serialise_entry(journal, context.zone, language())
-    span = f"{words.when(line['shift_start'])} – {words.clock(line['shift_end'])}"
+    start = line["shift_start"]
+    span = f"{words.when(start)} – {words.end_time(start, line['shift_end'])}"
     entry = line["back_entry"]["back_entry_id"] if line["back_entry"] else None
     href = f"/office/back-entries/{entry}"
     proof = DetailRow(t("补录", "Back-entry"), t("查看补录和证明材料", "View evidence"), href)

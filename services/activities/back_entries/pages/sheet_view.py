@@ -38,7 +38,7 @@ from services.activities.sign_ups.domain.intervals import interval_minutes
 from services.activities.sign_ups.domain.records import BACK_ENTRY
 from shared.office.back_entry_links import BATCHES_URL
 from shared.pages import Bilingual, t
-from shared.pages.words import clock, day, minutes, when
+from shared.pages.words import clock, day, end_time, minutes, when
 from shared.parsing.times_of_day import parse_time_of_day
 from shared.people.namesakes import Namesakes
 from shared.web import current
@@ -257,7 +257,7 @@ class SheetView:
             if not place.came:
                 parts.append(t("未到", "Absent"))
             elif times[0] and times[1] and times != (shift["start"], shift["end"]):
-                parts.append(f"{clock(times[0])}–{clock(times[1])}")
+                parts.append(f"{clock(times[0])}–{end_time(times[0], times[1])}")
             batch = self._batches[place.mark["batch_id"]]
             is_on_its_way = batch["decides_alone"] and batch["status"] == SENT
             if is_on_its_way or place.mark["state"] == "approved":

@@ -27,7 +27,7 @@ from shared.pages import Bilingual, Form, Pages, answer, done, fragment, show, t
 from shared.pages.example_texts import translate_response
 from shared.pages.notices import Undo
 from shared.pages.rendering import csrf
-from shared.pages.words import clock
+from shared.pages.words import clock, end_time
 from shared.parsing.identity_numbers import redact
 from shared.people.group_notes import MAX_TEXT_LENGTH
 from shared.web import allow, current
@@ -266,7 +266,7 @@ def _describe_arrivals(arrivals: Arrivals) -> tuple[str, str]:
 def _describe_person(person: Person, day: Day) -> str:
     """Return the line below a name: her visits or status, and her remark."""
     parts = [
-        f"{clock(visit.came_at)}–{clock(visit.left_at)}"
+        f"{clock(visit.came_at)}–{end_time(visit.came_at, visit.left_at)}"
         if visit.left_at
         else f"{clock(visit.came_at)} {_METHODS.get(visit.method, '')}".strip()
         for visit in person.visits

@@ -313,7 +313,7 @@ def format_when(period: Sequence[str], language: str) -> str:
 
 
 def format_spans(spans: Iterable[Sequence[datetime]], zone: tzinfo, language: str) -> list[str]:
-    """Format each interval as 09:02–11:30, marking an end on the next day."""
+    """Format each interval as 09:02–11:30, marking an end on a later day."""
     return [_format_span(start, end, zone, language) for start, end in spans]
 
 
@@ -327,8 +327,9 @@ def _format_span(start: datetime, end: datetime, zone: tzinfo, language: str) ->
     last, end_time = to_local_time(to_epoch_minute(end), zone)
     if last == first:
         return f"{start_time}–{end_time}"
-    return (
-        f"{start_time}–次日{end_time}"
-        if language == "zh"
-        else f"{start_time}–{end_time} (next day)"
-    )
+    is_next_day = (last - first).days == 1
+    if language == "zh":
+        day = "次日" if is_next_day else f"{last.month}月{last.day}日"
+        return f"{start_time}–{day}{end_time}"
+    day = "next day" if is_next_day else f"{last.day} {last:%b}"
+    return f"{start_time}–{end_time} ({day})"
