@@ -26,6 +26,7 @@ class OrganisationReplica(TypedDict, total=False):
     former_parents: list[FormerParent]  # oldest first; may be absent
     successor_id: str | None  # the organisation that it was merged into; may be absent
     revision: int
+    year_path: str  # not stored: ``Replicas.within_year`` adds the path at the end of that year
 
 
 class TeamReplica(TypedDict, total=False):

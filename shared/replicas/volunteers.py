@@ -198,13 +198,16 @@ class Replicas:
         query = {"name": typed, **in_subtrees("organisation_path", paths)}
         return list(self.kept["people"].rows.find(query, limit=5))
 
-    def organisation(self, organisation_id: str) -> Document | None:
-        return self.kept["organisations"].get(organisation_id)
+    def organisation(self, organisation_id: str) -> OrganisationReplica | None:
+        return cast("OrganisationReplica | None", self.kept["organisations"].get(organisation_id))
 
-    def organisations(self, organisation_ids: Iterable[str]) -> dict[str, Document]:
-        return self.kept["organisations"].get_many(organisation_ids)
+    def organisations(self, organisation_ids: Iterable[str]) -> dict[str, OrganisationReplica]:
+        rows = self.kept["organisations"].get_many(organisation_ids)
+        return cast("dict[str, OrganisationReplica]", rows)
 
-    def known_organisation(self, organisation_id: str, field: str = "organisation_id") -> Document:
+    def known_organisation(
+        self, organisation_id: str, field: str = "organisation_id"
+    ) -> OrganisationReplica:
         """Return the organisation, or raise ``missing`` for the input field ``field``."""
         if organisation := self.organisation(organisation_id):
             return organisation
@@ -228,24 +231,25 @@ class Replicas:
         return cast("dict[str, TeamReplica]", self.kept["teams"].get_many(team_ids))
 
     @cacheable
-    def within(self, paths: Iterable[str]) -> list[Document]:
+    def within(self, paths: Iterable[str]) -> list[OrganisationReplica]:
         """Return the organisations in the subtrees at ``paths``, in tree order."""
         if not (roots := list(paths)):
             return []
         rows = self.kept["organisations"].rows
-        return list(rows.find(in_subtrees("path", roots), batch_size=_TREE_BATCH).sort("path"))
+        cursor = rows.find(in_subtrees("path", roots), batch_size=_TREE_BATCH).sort("path")
+        return cast("list[OrganisationReplica]", list(cursor))
 
     @cacheable
-    def outline(self, paths: Iterable[str]) -> list[Document]:
+    def outline(self, paths: Iterable[str]) -> list[OrganisationReplica]:
         """Return only the _id, path and name of ``within``, which the index holds."""
         roots = list(paths)
         return self._find_outline(in_subtrees("path", roots)) if roots else []
 
-    def _find_outline(self, query: Document) -> list[Document]:
+    def _find_outline(self, query: Document) -> list[OrganisationReplica]:
         rows = self.kept["organisations"].rows.find(query, ["path", "name"], batch_size=_TREE_BATCH)
-        return list(rows.sort("path", ASCENDING))
+        return cast("list[OrganisationReplica]", list(rows.sort("path", ASCENDING)))
 
-    def highest(self, paths: Sequence[str]) -> Document | None:
+    def highest(self, paths: Sequence[str]) -> OrganisationReplica | None:
         """Return the topmost organisation in these subtrees."""
         top = min(paths, key=lambda path: (path.count("/"), path), default="")
         own = self.organisation(top.strip("/").rpartition("/")[2])
@@ -253,12 +257,12 @@ class Replicas:
             return own
         return min(self.within(paths), key=_depth, default=None)
 
-    def moves_since(self, year: int) -> list[Document]:
+    def moves_since(self, year: int) -> list[OrganisationReplica]:
         """Return the organisations that were moved or merged after the end of ``year``."""
         query = {"former_parents.last_year": {"$gte": year}}
-        return list(self.kept["organisations"].rows.find(query))
+        return cast("list[OrganisationReplica]", list(self.kept["organisations"].rows.find(query)))
 
-    def within_year(self, paths: Sequence[str], year: int) -> list[Document]:
+    def within_year(self, paths: Sequence[str], year: int) -> list[OrganisationReplica]:
         """Return the organisations that were in these subtrees at the end of ``year``.
 
         ``paths`` are current. Each result also has ``year_path``, its path then, as its sort key.
@@ -276,12 +280,15 @@ class Replicas:
         return {row["_id"]: row["name"] for row in rows if row["year_path"].count("/") <= top + 1}
 
     @cacheable
-    def _with_children(self, parent_path: str, paths: Iterable[str]) -> list[Document]:
+    def _with_children(self, parent_path: str, paths: Iterable[str]) -> list[OrganisationReplica]:
         return self._find_outline(children_or("path", parent_path, paths))
 
     def _as_in_year(
-        self, paths: Sequence[str], year: int, find: Callable[[Iterable[str]], list[Document]]
-    ) -> list[Document]:
+        self,
+        paths: Sequence[str],
+        year: int,
+        find: Callable[[Iterable[str]], list[OrganisationReplica]],
+    ) -> list[OrganisationReplica]:
         """Return the organisations that were under ``paths`` then, each with its ``year_path``.
 
         ``find`` loads by current path. The moved subtrees are loaded too, since a village that has
@@ -290,7 +297,7 @@ class Replicas:
         moved = self.moves_since(year)
         parent_paths = self._parent_paths(moved, year)
         roots = tuple(former_path(path, parent_paths) if path != "/" else path for path in paths)
-        candidates = (
+        candidates: Iterable[OrganisationReplica] = (
             {**row, "year_path": former_path(row["path"], parent_paths)}
             for row in find([*paths, *(row["path"] for row in moved)])
         )
@@ -301,7 +308,7 @@ class Replicas:
         """Map each organisation that moved after ``year`` to its former parent's current path."""
         return self._parent_paths(self.moves_since(year), year)
 
-    def _parent_paths(self, moved: Sequence[Document], year: int) -> dict[str, str]:
+    def _parent_paths(self, moved: Sequence[OrganisationReplica], year: int) -> dict[str, str]:
         parent_ids = {row["_id"]: former_parent(row["former_parents"], year) for row in moved}
         parents = self.organisations(parent_ids.values()) if moved else {}
         return {
@@ -312,7 +319,7 @@ class Replicas:
         """Return the ids of the organisations that have a successor."""
         return self.kept["organisations"].rows.distinct("_id", {"successor_id": {"$ne": None}})
 
-    def final_successor(self, organisation_id: str) -> Document | None:
+    def final_successor(self, organisation_id: str) -> OrganisationReplica | None:
         """Return the organisation itself or, after mergers, the one that carries on its work."""
         organisation = self.organisation(organisation_id)
         seen = {organisation_id}

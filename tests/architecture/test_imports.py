@@ -56,6 +56,7 @@ PURE = {
     "shared.parsing.numbers",
     "shared.parsing.text",
     "shared.refusal",
+    "shared.replicas.records",
     "shared.rotas.records",
     "shared.spreadsheets.csv_text",
     "shared.spreadsheets.package",

@@ -36,7 +36,7 @@ from services.activities.store import Store
 from shared.language.english import agree
 from shared.pages.words import clock, day, on_day, t, weekday_name, when, zone
 from shared.refusal import Refusal
-from shared.storage.mongo import Document
+from shared.replicas.records import OrganisationReplica
 
 _LOOKAHEAD_WINDOWS = tuple(timedelta(days=days) for days in (5, 40))
 _MAX_SCANNED = 200
@@ -325,14 +325,16 @@ def get_home_district(volunteer_id: str, *, store: Store) -> str | None:
     return _district_id(path, by_id)
 
 
-def _district_id(path: str, by_id: Mapping[str, Document]) -> str:
+def _district_id(path: str, by_id: Mapping[str, OrganisationReplica]) -> str:
     """Return the id of the town in an organisation path, or else the path's last id."""
     ids: Sequence[str] = path.strip("/").split("/")
     towns = [key for key in ids if by_id.get(key, {}).get("level") == "town"]
     return towns[0] if towns else ids[-1]
 
 
-def _organisation_name(organisations: Mapping[str, Document], organisation_id: str) -> str:
+def _organisation_name(
+    organisations: Mapping[str, OrganisationReplica], organisation_id: str
+) -> str:
     return str(organisations[organisation_id]["name"]) if organisation_id in organisations else ""
 
 

@@ -34,6 +34,7 @@ from services.activities.programme.domain.records import Activity, required
 from services.activities.programme.operations.permissions import get_activity_in_scope
 from shared.ids import id_from
 from shared.refusal import Changed
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
@@ -90,7 +91,7 @@ def _subject_key(activity: Activity, context: Context) -> str:
 
 def _choose_issuer(
     activities: Sequence[Activity], organisation_id: str | None, by: Identity, context: Context
-) -> Document:
+) -> OrganisationReplica:
     """Return the requested organisation, or else the caller's nearest one above all the hosts."""
 
     def has_all_hosts(path: str) -> bool:

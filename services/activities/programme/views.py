@@ -32,6 +32,7 @@ from services.activities.store import Store
 from shared.pages.example_texts import stored_phrases
 from shared.pages.words import on_day, t, when, zone
 from shared.refusal import Invalid
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity, OutOfScope
 from shared.storage import paging
 from shared.storage.mongo import Document
@@ -137,7 +138,7 @@ def _serialise(
     row: Activity,
     counters: Mapping[str, PlaceCounter],
     contacts: Mapping[str, Document],
-    organisations: Mapping[str, Document],
+    organisations: Mapping[str, OrganisationReplica],
 ) -> ActivityView:
     in_charge = row["person_in_charge_id"]
     organisation_id = row["organisation_id"]

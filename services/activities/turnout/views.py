@@ -29,8 +29,9 @@ from shared.office.overview.series import (
     slot_of,
 )
 from shared.refusal import NotFound
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document, one_snapshot
+from shared.storage.mongo import one_snapshot
 from shared.storage.read_cache import cacheable
 from shared.time.dates import year_in_review
 
@@ -67,7 +68,7 @@ class TurnoutFigures:
             path = self._authorise(organisation_id, by)["path"]
         return self._week(path)
 
-    def _authorise(self, organisation_id: str | None, by: Identity) -> Document:
+    def _authorise(self, organisation_id: str | None, by: Identity) -> OrganisationReplica:
         """Return the requested organisation or, for None, the caller's highest."""
         copies = self._context.store.copies
         if organisation_id:
@@ -78,7 +79,7 @@ class TurnoutFigures:
             return highest
         raise NotFound(field="organisation_id")
 
-    def _overview(self, organisation: Document, year: int) -> Overview:
+    def _overview(self, organisation: OrganisationReplica, year: int) -> Overview:
         context = self._context
         scope = overview_scope(organisation, year, context.today, context.store.copies)
         root = organisation["_id"]

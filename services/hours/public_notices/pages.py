@@ -16,7 +16,7 @@ from shared.cases.pages import CasePages
 from shared.cases.schemas import create_schema
 from shared.cases.views import CasePage
 from shared.pages import Form, Pages, done, show, t
-from shared.storage.mongo import Document
+from shared.replicas.records import OrganisationReplica
 from shared.web import allow, current
 
 HREF = "/notice"
@@ -109,7 +109,7 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _organisation_chain(store: Store) -> list[Document]:
+def _organisation_chain(store: Store) -> list[OrganisationReplica]:
     """Return the caller's organisation and its ancestors, nearest first."""
     person = store.copies.person(current().volunteer_id) or {"organisation_path": "/"}
     ids = person["organisation_path"].strip("/").split("/")

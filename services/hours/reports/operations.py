@@ -6,8 +6,8 @@ from services.hours.context import Context
 from services.hours.reports.domain import validate_export_period
 from services.hours.store import Store
 from shared.ids import new_id
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 
 PROGRESS_INTERVAL = 1_000
 """Rows between progress updates."""
@@ -22,7 +22,7 @@ def log_export(
     by: Identity,
     context: Context,
     key: str | None = None,
-) -> Document:
+) -> OrganisationReplica:
     """Log the export before it runs and return the organisation.
 
     ``kind`` is "csv" or "xlsx". ``key`` is the log entry's id, given when a page polls for

@@ -21,8 +21,9 @@ from services.hours.statistics.domain.counts import read_counts
 from services.hours.statistics.domain.periods import Period
 from services.hours.store import Store
 from shared.office.overview.series import Series
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document, one_snapshot
+from shared.storage.mongo import one_snapshot
 
 READER = "organiser"
 _SUMS = ("minutes", "back_minutes", "attendances")
@@ -58,7 +59,7 @@ def totals_by_organisation(
     """
     roots = _roots(organisation_id, by, store)
     lines: dict[str, list[Mapping[str, Any]]] = {}
-    by_path: dict[str, Document] = {}
+    by_path: dict[str, OrganisationReplica] = {}
     for year, months in period.by_year().items():
         organisations = store.copies.within_year(roots, year)
         rows = store.accounts.issued_totals(
@@ -90,7 +91,7 @@ def _row_path(path: str, roots: list[str]) -> str:
     return root + path.removeprefix(root).split("/", 1)[0] + "/"
 
 
-def _organisation_fields(path: str, by_path: dict[str, Document]) -> dict[str, Any]:
+def _organisation_fields(path: str, by_path: dict[str, OrganisationReplica]) -> dict[str, Any]:
     """Return a row's organisation fields; the name is None until it has been replicated."""
     organisation = by_path.get(path, {})
     return {
@@ -117,7 +118,7 @@ def _is_descendant(path: str, other: str) -> bool:
     return path != other and path.startswith(other)
 
 
-def _ids(organisations: Iterable[Document]) -> list[str]:
+def _ids(organisations: Iterable[OrganisationReplica]) -> list[str]:
     return [organisation["_id"] for organisation in organisations]
 
 

@@ -224,8 +224,8 @@ def _owner_names(wallets: set[str], store: Store) -> dict[str, str]:
         team_rows = store.copies.teams(teams).values()
         names |= {f"team:{team['_id']}": team["name"] for team in team_rows}
     if pools := by_kind.get("pool"):
-        owners = store.copies.organisations(pools).values()
-        names |= {f"pool:{owner['_id']}": owner["name"] for owner in owners}
+        offices = store.copies.organisations(pools).values()
+        names |= {f"pool:{office['_id']}": office["name"] for office in offices}
     return names
 
 

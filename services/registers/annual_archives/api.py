@@ -32,8 +32,8 @@ from services.registers.work_reports.views.report import Report
 from shared.annual_archives.items import Content, Enclosure, Entry, Scope, Section
 from shared.cases.display import Names, format_state, format_value
 from shared.documents.tables import Table
+from shared.replicas.records import OrganisationReplica
 from shared.storage.archives import Notice
-from shared.storage.mongo import Document
 
 _PLAN_FIELDS = ("chapter", "title", "first_month", "last_month", "unit", "owner_id")
 
@@ -77,7 +77,9 @@ def list_papers(scope: Scope, context: Context) -> Iterator[Entry | Notice]:
                 )
 
 
-def _registers(home: Document, scope: Scope, context: Context) -> Iterator[Entry | Notice]:
+def _registers(
+    home: OrganisationReplica, scope: Scope, context: Context
+) -> Iterator[Entry | Notice]:
     for name, standard in REGISTERS.items():
         if standard.unmasked_rows:  # confidential
             continue
@@ -142,7 +144,9 @@ def _plan(plan: Plan) -> Content:
     return Content([*text, Section("", columns=columns, rows=rows)])
 
 
-def _report(organisation: Document, half: int | None, scope: Scope, context: Context) -> Content:
+def _report(
+    organisation: OrganisationReplica, half: int | None, scope: Scope, context: Context
+) -> Content:
     report = Report(organisation, scope.year, half, scope.by, context)
     paper = paper_of(report, "zh")
     body = [

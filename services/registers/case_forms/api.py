@@ -12,6 +12,7 @@ from services.registers.context import Context
 from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseType
 from shared.cases.refusals import NoSuchCase
+from shared.replicas.records import OrganisationReplica
 from shared.storage import repeats
 from shared.storage.mongo import Document
 from shared.web import allow, current
@@ -51,7 +52,7 @@ def blueprint(context: Context, case_types: Mapping[str, CaseType]) -> Blueprint
     """Build the form settings routes."""
     routes = Blueprint("forms", __name__, url_prefix="/api/v1/forms")
 
-    def selected_organisation(name: str) -> Document:
+    def selected_organisation(name: str) -> OrganisationReplica:
         if name not in case_types:
             raise NoSuchCase
         role = "coordinator" if request.method == "PATCH" else "organiser"

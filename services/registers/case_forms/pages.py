@@ -14,7 +14,7 @@ from shared.cases import (
     CaseType,
 )
 from shared.pages import Bilingual, EditForm, Form, Pages, done, show, t
-from shared.storage.mongo import Document
+from shared.replicas.records import OrganisationReplica
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
@@ -81,7 +81,7 @@ def pages(path: str, kind: CaseType, context: Context) -> Pages:
     return routes
 
 
-def _add(form: Form, kind: CaseType, home: Document, context: Context) -> None:
+def _add(form: Form, kind: CaseType, home: OrganisationReplica, context: Context) -> None:
     data = form.load(NewField())
     add_field(
         kind, home, data["name"], data["kind"], data["choices"], by=current(), context=context

@@ -7,6 +7,7 @@ from pymongo.client_session import ClientSession
 from services.registers.committee.domain import Record
 from services.registers.context import Context
 from services.registers.figures.domain.figures import Figure, period_of
+from shared.replicas.records import OrganisationReplica
 from shared.storage.mongo import Document
 from shared.storage.rows import days_within
 
@@ -31,13 +32,13 @@ def credited_hours(member: Record, year: int, context: Context) -> float | None:
     return figure.to_display_units(context.store.lines.figure(figure, rows, None))
 
 
-def places_to_cover(organisation: Record, context: Context) -> list[Document]:
+def places_to_cover(organisation: Record, context: Context) -> list[OrganisationReplica]:
     """List the active villages at or below an organisation."""
     tree = context.store.copies.within([organisation["path"]])
     return [row for row in tree if row["status"] == "active" and row["level"] == "village"]
 
 
-def current_villages(ids: Iterable[str], context: Context) -> dict[str, Document]:
+def current_villages(ids: Iterable[str], context: Context) -> dict[str, OrganisationReplica]:
     """Map each village to itself or, after a merger, to its successor."""
     copies = context.store.copies
     return {

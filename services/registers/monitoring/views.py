@@ -22,6 +22,7 @@ from services.registers.monitoring.store import list_monitored
 from services.registers.plans.domain.document import Span
 from shared.documents.tables import Cell, Table
 from shared.fields import Words
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -35,14 +36,18 @@ _NOTE = (
 )
 
 
-def monitored_in(home: Document, year: int, context: Context) -> list[Document]:
+def monitored_in(home: OrganisationReplica, year: int, context: Context) -> list[Document]:
     """List the records of the plans that include a year."""
     records = list_monitored(context.store.database, home["_id"])
     return [record for record in records if year in Span.of(record).years]
 
 
 def monitoring_rows(
-    records: Sequence[Document], home: Document, by: Identity, context: Context, until: str = ""
+    records: Sequence[Document],
+    home: OrganisationReplica,
+    by: Identity,
+    context: Context,
+    until: str = "",
 ) -> list[MonitoringRow]:
     """Add the results up to the day ``until``, by default the end of this year."""
     until = until or period_of(context.today.year).last
@@ -78,7 +83,11 @@ def monitoring_rows(
 
 
 def _read_sources(
-    sources: Sequence[Indicator], home: Document, period: Period, by: Identity, context: Context
+    sources: Sequence[Indicator],
+    home: OrganisationReplica,
+    period: Period,
+    by: Identity,
+    context: Context,
 ) -> dict[str, float]:
     """Read the source indicators' values for one year, by key.
 

@@ -25,8 +25,8 @@ from shared.pages import Form, Pages, show, t
 from shared.pages.form_data import load_query
 from shared.pages.gathering import contribute, gather
 from shared.pages.rendering import current_site, include_fragment
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 from shared.time.dates import year_in_review, years_to_review
 from shared.web import allow, current
 
@@ -94,7 +94,7 @@ def cards(context: Context) -> CardSources:
     return {"figures": render}
 
 
-def _render_figures(home: Document, by: Identity, week: Markup, context: Context) -> str:
+def _render_figures(home: OrganisationReplica, by: Identity, week: Markup, context: Context) -> str:
     """Render the strip, or nothing for an office without recent hours or a plan."""
     numbers = OverviewFigures(context).today(home, by)
     year = context.today.year

@@ -38,8 +38,8 @@ from shared.office.overview.series import (
     YearSeries,
     month_slots,
 )
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 from shared.time.dates import year_in_review
 
 # Here these figures only convert values for display, such as minutes to hours.
@@ -87,7 +87,7 @@ class OverviewFigures:
         # Early in a year, the default is still the year that has just ended.
         return self._overview(home, year or year_in_review(today))
 
-    def today(self, organisation: Document, by: Identity) -> TodayFigures:
+    def today(self, organisation: OrganisationReplica, by: Identity) -> TodayFigures:
         """Return Today's figures for an organisation that the caller may read."""
         context = self._context
         today = self._context.today
@@ -116,7 +116,7 @@ class OverviewFigures:
             _plan_progress(organisation, by, context),
         )
 
-    def _overview(self, organisation: Document, year: int) -> Overview:
+    def _overview(self, organisation: OrganisationReplica, year: int) -> Overview:
         context = self._context
         today = self._context.today
         scope = overview_scope(organisation, year, today, context.store.copies)
@@ -149,7 +149,9 @@ class OverviewFigures:
         return self._context.store.series.of_units(tree.year, root, tree.units)
 
 
-def _plan_progress(organisation: Document, by: Identity, context: Context) -> PlanProgress:
+def _plan_progress(
+    organisation: OrganisationReplica, by: Identity, context: Context
+) -> PlanProgress:
     plan = current_plan_of(organisation, by=by, context=context)
     done = sum(
         item["status"] == "done" or bool(targets and not any(row.remaining for row in targets))

@@ -29,6 +29,7 @@ from services.registers.plans.domain.draft_text import add_positions
 from services.registers.plans.domain.review import Draft, NoSuchDraft, unrepaired
 from shared.context import command_key
 from shared.ids import id_from
+from shared.replicas.records import OrganisationReplica
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
@@ -105,7 +106,7 @@ class Plans:
         self._tasks = database[TASKS]
 
     def get(
-        self, organisation: Document, span: Span, session: ClientSession | None = None
+        self, organisation: OrganisationReplica, span: Span, session: ClientSession | None = None
     ) -> StoredPlan:
         """Return the stored plan, or one without text."""
         blank = StoredPlan(

@@ -4,11 +4,11 @@ from flask import request
 
 from services.registers.context import Context
 from services.registers.replicas.domain import NoOrganisation
-from shared.storage.mongo import Document
+from shared.replicas.records import OrganisationReplica
 from shared.web import current
 
 
-def selected_organisation(context: Context) -> Document:
+def selected_organisation(context: Context) -> OrganisationReplica:
     """Return the requested organisation if it is in the caller's scope, else their highest one.
 
     Raises NoOrganisation.

@@ -10,6 +10,7 @@ teams          _id = team_id, name, organisation_id, organisation_path, leader_i
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
+from typing import cast
 
 from pymongo import ASCENDING, IndexModel, UpdateOne
 
@@ -71,15 +72,15 @@ class Replicas(volunteers.Replicas):
         offices = self.organisations(
             {row.get("successor_id") or key for key, row in merged.items()}
         )
-        return merged | {
-            row["_id"]: row
-            for row in self.within(office["path"] for office in offices.values())
-            for parents in [
-                # Every parent that it has had: in "/county/town/village/", index -3 is the town.
-                {state["path"].split("/")[-3] for state in row.get("states", {}).values()}
-            ]
-            if len(parents) > 1 and parents & merged.keys()
-        }
+        # This service's rows also have ``states``, an organisation's earlier places in the tree.
+        rows = cast("list[Document]", self.within(office["path"] for office in offices.values()))
+        moved = {}
+        for row in rows:
+            # Every parent that it has had: in "/county/town/village/", index -3 is the town.
+            parents = {state["path"].split("/")[-3] for state in row.get("states", {}).values()}
+            if len(parents) > 1 and parents & merged.keys():
+                moved[row["_id"]] = row
+        return merged | moved
 
     def with_successors(self, organisation_id: str) -> list[str]:
         """Add the organisations that this one was merged into, directly or not."""

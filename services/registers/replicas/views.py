@@ -2,13 +2,13 @@
 
 from services.registers.context import Context
 from services.registers.replicas.domain import NoOrganisation
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 
 
 def resolve_organisation(
     organisation_id: str | None, by: Identity, *, context: Context, role: str = "coordinator"
-) -> Document:
+) -> OrganisationReplica:
     """Return the organisation if the caller has ``role`` there; None selects their highest one.
 
     Raises NoOrganisation, OutOfScope.
@@ -24,7 +24,9 @@ def resolve_organisation(
     return organisation
 
 
-def counting_organisation(organisation: Document, year: int, context: Context) -> Document:
+def counting_organisation(
+    organisation: OrganisationReplica, year: int, context: Context
+) -> OrganisationReplica:
     """Return the organisation, or its successor if they had merged by the end of ``year``.
 
     A merged organisation's plan items and projects still count the activities it handed over.

@@ -8,6 +8,7 @@ from services.registers.figures.domain.figures import period_of
 from services.registers.figures.views.figures import FigureScope
 from services.registers.projects.domain.rules import FIGURES
 from shared.pages import Bilingual, Pages, fragment
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import OutOfScope
 from shared.web import allow, current
 from shared.web.problems import language
@@ -32,7 +33,8 @@ def team_fragment(context: Context) -> Pages:
         record = context.store.copies.teams([team_id]).get(team_id)
         if record is None or not by.reaches("coordinator", record["organisation_path"]):
             raise OutOfScope  # the fragment then renders empty
-        everywhere = {"path": "/", "level": ""}  # include other organisations' activities
+        # Include other organisations' activities.
+        everywhere: OrganisationReplica = {"path": "/", "level": ""}
         period = period_of(context.today.year).until(context.today.isoformat())
         scope = FigureScope(everywhere, period, by, context)
         numbers = scope.compute_many({target: target.figure(team_id) for target in _TEAM_FIGURES})

@@ -33,6 +33,7 @@ from services.registers.work_reports.domain.themes import section_of, topics_in
 from shared.cases.attachments import CaseFiles, File
 from shared.ids import command_id, id_from
 from shared.pictures import resize_photo
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity, OutOfScope
 from shared.storage.mongo import Document
 from shared.storage.repeats import command_id_field, is_retry
@@ -54,7 +55,7 @@ class EditableReport(Protocol):
     """
 
     @property
-    def organisation(self) -> Document: ...
+    def organisation(self) -> OrganisationReplica: ...
     @property
     def year(self) -> int: ...
     @property

@@ -37,6 +37,7 @@ from services.registers.figures.domain.figures import DUTIES, Period
 from services.registers.figures.store.held import SCHEDULED
 from services.registers.figures.store.rows import COLLECTION
 from shared.ids import id_from
+from shared.replicas.records import OrganisationReplica
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.read_cache import cacheable
@@ -63,7 +64,7 @@ class Reports:
 
     def get(
         self,
-        organisation: Document,
+        organisation: OrganisationReplica,
         year: int,
         half: int | None,
         session: ClientSession | None = None,
@@ -72,7 +73,7 @@ class Reports:
         blank = self.blank(organisation, year, half)
         return blank | (self._rows.find_one({"_id": blank["_id"]}, session=session) or {})
 
-    def blank(self, organisation: Document, year: int, half: int | None) -> Document:
+    def blank(self, organisation: OrganisationReplica, year: int, half: int | None) -> Document:
         """Return the record of an unedited report."""
         return {
             "_id": id_from("report", organisation["_id"], str(year), str(half or "")),

@@ -12,8 +12,8 @@ from datetime import date
 from typing import NamedTuple, TypedDict
 
 from shared.refusal import Invalid
+from shared.replicas.records import OrganisationReplica
 from shared.replicas.volunteers import Replicas
-from shared.storage.mongo import Document
 
 MEASURES = ("hours", "volunteers", "fill_rate", "no_shows", "retention")
 """In display order. Each is a key of shared.pages.figure_definitions.DEFINITIONS."""
@@ -119,7 +119,7 @@ class YearScope:
 class OverviewScope:
     """The organisation and the two years of an overview."""
 
-    organisation: Document
+    organisation: OrganisationReplica
     today: date
     current: YearScope
     previous: YearScope
@@ -161,7 +161,7 @@ class OverviewScope:
 
 
 def overview_scope(
-    organisation: Document, year: int, today: date, copies: Replicas
+    organisation: OrganisationReplica, year: int, today: date, copies: Replicas
 ) -> OverviewScope:
     """Return the scope for ``year`` up to today. Raises YearNotBegun."""
     if year > today.year:

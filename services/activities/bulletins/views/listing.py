@@ -12,8 +12,8 @@ from services.activities.bulletins.domain.records import Bulletin
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity
 from shared.contracts.activity_fields import is_withheld
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 
 
 class Candidate(NamedTuple):
@@ -37,7 +37,7 @@ class Listed(NamedTuple):
     titles: list[str]
 
 
-def get_issuer(organisation_id: str | None, by: Identity, context: Context) -> Document:
+def get_issuer(organisation_id: str | None, by: Identity, context: Context) -> OrganisationReplica:
     """Return the organisation, by default the caller's highest. Raises OutOfScope."""
     # A path such as "/county/town/" ends with its organisation's id. The shortest is the highest.
     own_id = min(by.paths("organiser"), key=len).strip("/").rpartition("/")[2]
@@ -46,7 +46,7 @@ def get_issuer(organisation_id: str | None, by: Identity, context: Context) -> D
     return issuer
 
 
-def list_candidates(issuer: Document, month: date, context: Context) -> list[Candidate]:
+def list_candidates(issuer: OrganisationReplica, month: date, context: Context) -> list[Candidate]:
     """Return the month's activities by date, with each duty once."""
     sources = context.store.bulletin_sources
     rows = sources.list_in_month(issuer["path"], month, context.clock(), context.zone)
@@ -78,7 +78,7 @@ def _has_record(activity: Activity) -> bool:
     return any(activity.get(name) for name in ("summary", "results", "head_counts"))
 
 
-def list_bulletins(issuer: Document, years: Set[int], context: Context) -> list[Listed]:
+def list_bulletins(issuer: OrganisationReplica, years: Set[int], context: Context) -> list[Listed]:
     """Return the organisation's edited drafts, and its bulletins of these years."""
     bulletins = context.store.bulletins.list_for_years(issuer["_id"], years)
     ids = [key for bulletin in bulletins for key in bulletin["activity_ids"]]

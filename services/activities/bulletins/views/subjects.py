@@ -13,6 +13,7 @@ from services.activities.programme.domain.records import Activity
 from services.activities.programme.views import get_managed_activity
 from services.activities.sign_ups.domain.records import SignUp
 from shared.contracts.activity_fields import is_withheld
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -101,7 +102,7 @@ def _build_subject(
     activities: list[Activity],
     sign_ups: list[SignUp],
     photos: Sequence[Photo],
-    hosts: Mapping[str, Document],
+    hosts: Mapping[str, OrganisationReplica],
     context: Context,
 ) -> Subject:
     host = hosts.get(activities[0]["organisation_id"], {}).get("name", "")

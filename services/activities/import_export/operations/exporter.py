@@ -35,11 +35,11 @@ from shared.exports.exporter import Exporter, ExportScope
 from shared.imports.columns import OWN_SOURCE
 from shared.imports.organisations import OrganisationNames
 from shared.pages import Bilingual
+from shared.replicas.records import OrganisationReplica
 from shared.spreadsheets import write_xlsx
-from shared.storage.mongo import Document
 from shared.web.problems import language
 
-_Names = OrganisationNames[Document]
+_Names = OrganisationNames[OrganisationReplica]
 _ACTIVITIES_PER_QUERY = 100
 _DUTY_HEADINGS = (
     (

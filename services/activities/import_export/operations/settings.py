@@ -34,7 +34,7 @@ from shared.imports.organisations import OrganisationNames
 from shared.imports.people import find_named
 from shared.people.directory import Directory
 from shared.refusal import Invalid
-from shared.storage.mongo import Document
+from shared.replicas.records import OrganisationReplica
 
 _PREFIX = "setting_"
 _REQUIRED = "必答"
@@ -178,7 +178,7 @@ class SettingCells:
     """
 
     def __init__(
-        self, store: Store, names: OrganisationNames[Document], path: str, today: date
+        self, store: Store, names: OrganisationNames[OrganisationReplica], path: str, today: date
     ) -> None:
         self._find_person = cache(store.people.get)
         self._directory = Directory(store.people.rows, [path], today)

@@ -19,7 +19,7 @@ from services.activities.programme.store.writer import Announcement
 from services.activities.publishing.domain import organisation_closure
 from services.activities.sign_ups.domain.eligibility import OrganisationClosed
 from shared.contracts.activities import ActivityCancelled
-from shared.storage.mongo import Document
+from shared.replicas.records import OrganisationReplica
 
 
 def follow_closures(organisation_ids: Iterable[str] | None = None, *, context: Context) -> None:
@@ -33,7 +33,7 @@ def follow_closures(organisation_ids: Iterable[str] | None = None, *, context: C
         context.clock(), None if merged_ids else organisation_ids, brief=True
     )
     owner_ids = {activity["organisation_id"] for activity in activities}
-    organisations: dict[str, Document | None] = {**store.copies.organisations(owner_ids)}
+    organisations: dict[str, OrganisationReplica | None] = {**store.copies.organisations(owner_ids)}
     organisations |= {key: store.copies.final_successor(key) for key in owner_ids & {*merged_ids}}
     by_series: dict[str, list[str]] = {}
     for activity in activities:
@@ -59,7 +59,7 @@ def check_organisation_open(activity: Activity, context: Context) -> None:
         raise OrganisationClosed()
 
 
-def _is_closed(organisation: Document | None) -> bool:
+def _is_closed(organisation: OrganisationReplica | None) -> bool:
     return organisation is not None and organisation["status"] == "closed"
 
 

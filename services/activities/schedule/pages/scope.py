@@ -4,15 +4,15 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from services.activities.store import Store
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 
 
 @dataclass(frozen=True, slots=True)
 class Scope:
     """The user's organisations by path, and the ``roots`` among them that the page shows."""
 
-    organisations: dict[str, Document]
+    organisations: dict[str, OrganisationReplica]
     tops: list[str]  # paths of the user's highest organisations
     roots: list[str]
 
@@ -21,7 +21,7 @@ class Scope:
         root = next(filter(path.startswith, self.roots), path)
         return path if root == path else path[: path.index("/", len(root)) + 1]
 
-    def children(self) -> list[Document]:
+    def children(self) -> list[OrganisationReplica]:
         """Return the roots' active children."""
         return [row for row in self._active() if parent_path(row["path"]) in self.roots]
 
@@ -35,7 +35,7 @@ class Scope:
             or any(root.startswith(parent_path(row["path"])) for root in self.roots)
         ]
 
-    def _active(self) -> Iterable[Document]:
+    def _active(self) -> Iterable[OrganisationReplica]:
         return (row for row in self.organisations.values() if row["status"] == "active")
 
 

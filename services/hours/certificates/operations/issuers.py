@@ -8,12 +8,12 @@ from services.hours.certificates.domain.refusals import IssuerNotReplicated, Iss
 from services.hours.context import Context
 from services.hours.replicas.domain import NoSuchOrganisation
 from services.hours.store import Store
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 from shared.storage.repeats import command_id_field, is_retry
 
 
-def find_issuer(organisation_id: str, volunteer_id: str, *, store: Store) -> Document:
+def find_issuer(organisation_id: str, volunteer_id: str, *, store: Store) -> OrganisationReplica:
     """Return the organisation that holds the record after any transfers and mergers.
 
     If it has closed, its nearest active ancestor certifies instead. Raises IssuerNotReplicated if
@@ -31,7 +31,7 @@ def find_issuer(organisation_id: str, volunteer_id: str, *, store: Store) -> Doc
     return recorder
 
 
-def with_signatories(organisation: Document, *, store: Store) -> Issuer:
+def with_signatories(organisation: OrganisationReplica, *, store: Store) -> Issuer:
     """Return the issuer with its own signatories, or else those of its nearest ancestor.
 
     Raises IssuerUnprepared if none are set.

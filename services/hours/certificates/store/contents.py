@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
+from typing import cast
 
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.merges import next_reversal_id
@@ -9,6 +10,7 @@ from services.hours.ledger.domain.times import to_epoch_minute, volume_of
 from services.hours.ledger.store.journals import journal_collection
 from services.hours.public_notices.store import LISTED, NOTICES
 from shared.contracts.activity_fields import is_withheld
+from shared.replicas.records import OrganisationReplica
 from shared.storage.mongo import Db, Document
 
 _DAYS_TO_THE_NEXT_MONTH = 31
@@ -116,9 +118,10 @@ class Names:
         """Return {_id, name} by id."""
         return self._find_by_ids("people", ids, {"name": 1})
 
-    def organisations(self, ids: Iterable[str]) -> dict[str, Document]:
+    def organisations(self, ids: Iterable[str]) -> dict[str, OrganisationReplica]:
         """Return {_id, name, path, status} by id."""
-        return self._find_by_ids("organisations", ids, _ORGANISATION)
+        rows = self._find_by_ids("organisations", ids, _ORGANISATION)
+        return cast("dict[str, OrganisationReplica]", rows)
 
     def _find_by_ids(
         self, collection: str, ids: Iterable[str], fields: Document

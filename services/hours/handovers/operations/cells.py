@@ -18,6 +18,7 @@ from services.hours.reports.domain import decimal_hours, value_label
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from shared.language.stored_texts import localise_address
 from shared.people.document_kinds import DOCUMENT_KINDS
+from shared.replicas.records import OrganisationReplica
 from shared.security.identity_tickets import IdentityNumber
 from shared.spreadsheets.templates.values import Moment, Value
 from shared.storage.mongo import Document
@@ -38,7 +39,7 @@ class CellSource:
     people: Mapping[str, Document]
     numbers: Mapping[str, IdentityNumber]
     activities: Mapping[str, Document]
-    organisations: Mapping[str, Document]
+    organisations: Mapping[str, OrganisationReplica]
     language: str
     date_style: str
     zone: tzinfo

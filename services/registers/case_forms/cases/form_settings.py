@@ -17,6 +17,7 @@ from shared.cases import (
     CaseType,
 )
 from shared.cases.custom_fields import FormSettings
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -56,7 +57,7 @@ def _field(row: Document) -> CaseField:
 
 def add_field(
     kind: CaseType,
-    home: Document,
+    home: OrganisationReplica,
     name: str,
     field_type: str,
     choices: Sequence[str],
@@ -84,7 +85,7 @@ def hideable_fields(kind: CaseType) -> list[CaseField]:
 
 
 def change_form(
-    kind: CaseType, home: Document, patch: Document, *, by: Identity, context: Context
+    kind: CaseType, home: OrganisationReplica, patch: Document, *, by: Identity, context: Context
 ) -> None:
     """Replace an organisation's hidden fields (``without``), custom fields (``own``) or both.
 

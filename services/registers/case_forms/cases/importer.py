@@ -14,6 +14,7 @@ from shared.imports.importer import ParsedRow
 from shared.imports.organisations import KnownPlaces, OrganisationNames
 from shared.imports.people import find_named
 from shared.people.directory import Directory
+from shared.replicas.records import OrganisationReplica
 from shared.security import keyring
 from shared.storage.mongo import Document
 
@@ -27,7 +28,7 @@ class RegisterImporter(BaseImporter):
         super().__init__(keys=None)
         self._context = context
         self._copies = context.store.copies
-        self._names: dict[str, OrganisationNames[Document]] = {}
+        self._names: dict[str, OrganisationNames[OrganisationReplica]] = {}
         self._already_imported: set[str] = set()
 
     def seal(self, data: bytes, job_id: str) -> bytes:
@@ -49,13 +50,13 @@ class RegisterImporter(BaseImporter):
             raise EncryptionNotConfigured
         return keys.get_many([name]).get(name) or keys.get_or_create(name)
 
-    def _names_within(self, organisation_id: str) -> OrganisationNames[Document]:
+    def _names_within(self, organisation_id: str) -> OrganisationNames[OrganisationReplica]:
         if organisation_id not in self._names:
             tree = self._copies.within([self._copies.known_organisation(organisation_id)["path"]])
             self._names[organisation_id] = OrganisationNames(tree, organisation_id)
         return self._names[organisation_id]
 
-    def _find_organisation(self, row: ParsedRow, job: Document) -> Document:
+    def _find_organisation(self, row: ParsedRow, job: Document) -> OrganisationReplica:
         """Return the organisation that the row names, or else the one in ``row.home``.
 
         A sheet or section may be named after a hamlet, which has no organisation. Its rows use

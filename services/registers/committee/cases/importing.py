@@ -68,6 +68,7 @@ from shared.parsing.cells import split_list
 from shared.parsing.phones import parse_phone
 from shared.parsing.text import HAN
 from shared.refusal import Conflict, Invalid, Refusal
+from shared.replicas.records import OrganisationReplica
 from shared.storage.mongo import Document
 from shared.time.periods import first_day, is_day, last_day
 
@@ -373,7 +374,7 @@ class CommitteeImporter(RegisterImporter):
             note_member(log, members, saved["_id"], earlier_length, new_ids)
         log.save()
 
-    def _find_office(self, row: ParsedRow, job: Document) -> Document:
+    def _find_office(self, row: ParsedRow, job: Document) -> OrganisationReplica:
         """Return the row's organisation. Ask if the title names another than the selected one."""
         office = self._find_organisation(row, job)
         if row.values["organisation"] or not (title := _PLACE.search(_findings(row).title)):

@@ -144,7 +144,7 @@ def list_coverage(organisation: Record, by: Identity, context: Context) -> list[
         Coverage(
             row["_id"],
             row["name"],
-            offices.get(row["parent_id"], {}).get("name", ""),
+            offices.get(row["parent_id"] or "", {}).get("name", ""),
             contacts[row["_id"]],
             row["_id"] in covered,
         )

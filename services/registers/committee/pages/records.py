@@ -234,10 +234,10 @@ class MemberPages(CasePages):
         villages = {row["_id"]: row for row in places_to_cover(office, self.context)}
         villages.pop(office["_id"], None)
         villages |= copies.organisations(member["village_ids"])
-        towns = copies.organisations({row["parent_id"] for row in villages.values()})
+        towns = copies.organisations({row["parent_id"] or "" for row in villages.values()})
         towns = {key: row for key, row in towns.items() if key != office["_id"]}
         return [
-            (key, f"{towns.get(row['parent_id'], {}).get('name', '')} {row['name']}".strip())
+            (key, f"{towns.get(row['parent_id'] or '', {}).get('name', '')} {row['name']}".strip())
             for key, row in villages.items()
         ]
 

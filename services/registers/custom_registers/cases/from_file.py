@@ -81,8 +81,14 @@ def hold_file(file: File, organisation_id: str, by: Identity, context: Context) 
     by.must_reach("coordinator", path)
     suggestion = _suggest(file, organisation_id, context)
     now = context.clock()
-    facts = {"organisation_id": organisation_id, "organisation_path": path, "by": by.volunteer_id}
-    facts |= {"dry_run": True, "accept_valid": False, "preview": True}
+    facts = {
+        "organisation_id": organisation_id,
+        "organisation_path": path,
+        "by": by.volunteer_id,
+        "dry_run": True,
+        "accept_valid": False,
+        "preview": True,
+    }
     job = jobs.build_job(_Holder(context), jobs.Upload(file, None), ExtractedTable(), facts, now)
     job |= {"state": "done", "unmapped": True, "kept_until": now + jobs.PREVIEW_LIFETIME}
     uploads = context.store.database[jobs.COLLECTION]

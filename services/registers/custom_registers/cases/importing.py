@@ -73,6 +73,7 @@ from shared.imports.undo.reverser import Reverser
 from shared.imports.validation import SameAgain
 from shared.people.matching import PersonNotFound, PersonUnclear
 from shared.refusal import Refusal
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -373,7 +374,7 @@ class RowImporter(RegisterImporter):
         except (PersonNotFound, PersonUnclear) as error:
             raise error.asking(unknown_value(key, text, [], typed=True)) from None
 
-    def _find_owner(self, row: ParsedRow, job: Document) -> Document:
+    def _find_owner(self, row: ParsedRow, job: Document) -> OrganisationReplica:
         """Return the organisation to which the row belongs.
 
         If the sheet has no owner column, a register column with a heading like the owner's serves.

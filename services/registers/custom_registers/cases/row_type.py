@@ -53,6 +53,7 @@ from shared.cases import (
 from shared.cases.indexes import ATTACHMENTS
 from shared.cases.refusals import FieldMissing, UnknownPerson
 from shared.fields import Kind
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -91,7 +92,7 @@ def check_can_enter(
         raise errors.RegisterLevelBarred
 
 
-def get_member(register: Register, key: str, field: str, context: Context) -> Document:
+def get_member(register: Register, key: str, field: str, context: Context) -> OrganisationReplica:
     """Return an active organisation that has the register. Raises OutsideRegister."""
     copies = context.store.copies
     organisation = copies.known_organisation(key, field)

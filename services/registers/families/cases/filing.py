@@ -11,6 +11,7 @@ from services.registers.context import Context
 from services.registers.families.cases.policy import is_local_coordinator, local_coordinators
 from shared.imports.questions import Question, answer
 from shared.refusal import Invalid
+from shared.replicas.records import OrganisationReplica
 from shared.storage.mongo import Document
 
 FILING = "families without a coordinator"
@@ -29,10 +30,10 @@ class Filing:
     def __init__(self, uploader_id: str, context: Context) -> None:
         self._uploader_id = uploader_id
         self._context = context
-        self._own: dict[str, Document | None] = {}
+        self._own: dict[str, OrganisationReplica | None] = {}
         self._vacant: dict[str, bool] = {}
 
-    def own_organisation(self, listed: Document) -> Document | None:
+    def own_organisation(self, listed: OrganisationReplica) -> OrganisationReplica | None:
         """Return the nearest organisation above whose records the uploader reads."""
         if listed["_id"] not in self._own:
             above = reversed(listed["path"].strip("/").split("/")[:-1])
@@ -43,13 +44,15 @@ class Filing:
             self._own[listed["_id"]] = self._context.store.copies.organisation(key) if key else None
         return self._own[listed["_id"]]
 
-    def is_vacant(self, listed: Document) -> bool:
+    def is_vacant(self, listed: OrganisationReplica) -> bool:
         if listed["_id"] not in self._vacant:
             self._vacant[listed["_id"]] = not local_coordinators(listed["_id"], self._context)
         return self._vacant[listed["_id"]]
 
 
-def filed_above(family: Document, listed: Document, own: Document) -> Document:
+def filed_above(
+    family: Document, listed: OrganisationReplica, own: OrganisationReplica
+) -> Document:
     """Return the family as a record of ``own``, with the listed place in its address."""
     place = listed["name"].removesuffix("妇联")
     address = family["address"] or ""
@@ -57,7 +60,7 @@ def filed_above(family: Document, listed: Document, own: Document) -> Document:
     return family | {"organisation_id": own["_id"], "address": address}
 
 
-def ask_where_to_file(own: Document) -> Question:
+def ask_where_to_file(own: OrganisationReplica) -> Question:
     name = own["name"]
     return Question(
         FILING,

@@ -83,6 +83,7 @@ from shared.imports.rows import Place
 from shared.imports.store.changes import ChangeLog
 from shared.imports.undo.reverser import Reverser
 from shared.refusal import Conflict, Invalid, Refusal
+from shared.replicas.records import OrganisationReplica
 from shared.storage.mongo import Document
 
 _OLDEST_STUDENT = 25
@@ -220,8 +221,8 @@ class FamilyImporter(RegisterImporter):
         log.save()
 
     def _file(
-        self, family: Document, listed: Document, row: ParsedRow, job: Document
-    ) -> tuple[Document, Document, bool]:
+        self, family: Document, listed: OrganisationReplica, row: ParsedRow, job: Document
+    ) -> tuple[Document, OrganisationReplica, bool]:
         """Return the family, its organisation, and whether it was already filed in either place.
 
         Only the pages ask where to file a family that nobody could read. Raises NobodyCouldRead.

@@ -225,9 +225,9 @@ def _recent_mergers(by: Identity, context: Context) -> list[str]:
         for row in copies.moves_since(context.today.year - 2)
         if row.get("successor_id") and by.reaches("coordinator", row["path"])
     ]
-    successors = copies.organisations({row["successor_id"] for row in merged})
+    successors = copies.organisations({row["successor_id"] or "" for row in merged})
     return [
         t(f"{row['name']}并入{successor['name']}", f"{row['name']} into {successor['name']}")
         for row in merged
-        if (successor := successors.get(row["successor_id"]))
+        if (successor := successors.get(row["successor_id"] or ""))
     ]

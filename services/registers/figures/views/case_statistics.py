@@ -33,8 +33,8 @@ from shared.cases import SYSTEM, CaseRepository
 from shared.cases.facts import FactTotal
 from shared.fields import Words
 from shared.pages import t
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 
 SCOPES: dict[str, Words] = {
     "desk": ("本单位经办（实时）", "Handled by this desk (live)"),
@@ -96,7 +96,7 @@ class CaseStatistics:
     """The counts of one case type that a coordinator of ``organisation`` may know."""
 
     entry: ConfidentialType
-    organisation: Document
+    organisation: OrganisationReplica
     period: Period
     by: Identity
     context: Context

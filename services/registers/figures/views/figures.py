@@ -78,6 +78,7 @@ from shared.json_types import JsonDict
 from shared.office.overview.series import (
     Series,
 )
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.rows import days_within
@@ -111,7 +112,7 @@ _ROW_FIELDS = (
 class FigureScope:
     """The organisation, period and caller for which figures are computed."""
 
-    organisation: Document
+    organisation: OrganisationReplica
     period: Period
     by: Identity
     context: Context
@@ -495,7 +496,7 @@ class FigureScope:
         return build_filter(figure, self.period, subtree, linked_ids, self._now)
 
     @cached_property
-    def members(self) -> list[Document]:
+    def members(self) -> list[OrganisationReplica]:
         """Return the organisation and its descendants in the tree of the period's first year."""
         year = int(self.period.first[:4])
         return self.context.store.copies.within_year([self.organisation["path"]], year)

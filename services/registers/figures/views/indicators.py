@@ -62,6 +62,7 @@ from services.registers.figures.views.confidential_types import counted_types
 from services.registers.figures.views.mergers import load_mergers
 from shared.cases import CaseRepository
 from shared.contracts.envelope import format_instant
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -86,7 +87,7 @@ class Reading(NamedTuple):
 
 
 def usable_indicators(
-    organisation: Document,
+    organisation: OrganisationReplica,
     context: Context,
     *,
     with_retired: bool = False,
@@ -107,7 +108,7 @@ def usable_indicators(
 
 def read_indicators(
     indicators: Iterable[Indicator],
-    organisations: Sequence[Document],
+    organisations: Sequence[OrganisationReplica],
     period: Period,
     by: Identity,
     context: Context,
@@ -158,7 +159,7 @@ def _reading_from_parts(indicator: Indicator, parts: dict[str, Reading]) -> Read
 def replaced_rows(
     rows: Sequence[Line],
     indicator: Indicator,
-    organisation: Document,
+    organisation: OrganisationReplica,
     period: Period,
     by: Identity,
     context: Context,
@@ -198,7 +199,9 @@ def _ratio(indicator: Indicator, numerator: Reading, denominator: Reading) -> Re
     )
 
 
-def _over_years(indicator: Indicator, organisation: Document, years: list["_Year"]) -> Reading:
+def _over_years(
+    indicator: Indicator, organisation: OrganisationReplica, years: list["_Year"]
+) -> Reading:
     """Add up the years' readings. A stock is a level, so it is read from the last year alone."""
     if indicator.kind == "stock" or len(years) == 1:
         return years[-1].read(indicator, organisation)
@@ -228,7 +231,7 @@ class _Year:
     """The entries and records of one year of a period, in that year's organisation tree."""
 
     indicators: Sequence[Indicator]
-    organisations: Sequence[Document]
+    organisations: Sequence[OrganisationReplica]
     whole_period: Period
     year: int
     by: Identity
@@ -236,7 +239,7 @@ class _Year:
     outer_cuts: frozenset[str] = frozenset()
     """The days that bound entries from outside, such as those of a merged unit's successor."""
 
-    def read(self, indicator: Indicator, organisation: Document) -> Reading:
+    def read(self, indicator: Indicator, organisation: OrganisationReplica) -> Reading:
         path = self.path_then(organisation["path"])
         period = self._period
         entries = self.fit(indicator, self._entries.get((indicator.key, path), []))
@@ -264,7 +267,7 @@ class _Year:
         )
 
     def replaced(
-        self, rows: Sequence[Line], indicator: Indicator, organisation: Document
+        self, rows: Sequence[Line], indicator: Indicator, organisation: OrganisationReplica
     ) -> Iterator[tuple[str, str | None]]:
         """Yield the ids of the rows that add nothing, each with the organisation including it."""
         entries = self._entries.get((indicator.key, self.path_then(organisation["path"])), [])
@@ -497,7 +500,7 @@ class _Year:
             if not closed.get("successor_id")
         }
 
-    def _cases(self, key: str, organisation: Document) -> list[Entry]:
+    def _cases(self, key: str, organisation: OrganisationReplica) -> list[Entry]:
         """Return the part counted from confidential cases: the caller's own, and frozen totals."""
         path = self.path_then(organisation["path"])
         entries = []

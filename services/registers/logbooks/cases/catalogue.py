@@ -9,8 +9,8 @@ from services.registers.logbooks.cases.families import CARE_REGISTERS
 from services.registers.logbooks.cases.office import PLACES_REGISTER, PROJECTS_REGISTER
 from services.registers.logbooks.cases.service import ACTIVITIES, COURSES, HONOURS, TEAMS
 from shared.cases.refusals import NoSuchCase
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 
 REGISTERS: dict[str, Register] = {
     "activities": ACTIVITIES,
@@ -33,7 +33,7 @@ def register_of(name: str) -> Register:
 
 def register_rows(
     register: Register,
-    organisation: Document,
+    organisation: OrganisationReplica,
     year: int | None,
     half: int | None,
     context: Context,

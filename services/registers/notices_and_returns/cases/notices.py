@@ -12,9 +12,9 @@ recipient's to-do list, and raising ``revision`` outdates its answer. In a passe
 return. A new notice's id is the command id, so a retry finds it.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Any, cast
+from typing import cast
 
 from pymongo.client_session import ClientSession
 
@@ -49,6 +49,7 @@ from shared.contracts.registers_returns import (
     OfficeNoticeWithdrawn,
 )
 from shared.ids import command_id
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
@@ -179,7 +180,9 @@ def _passed_on_values(received: Notice, own: Document) -> Document:
     }
 
 
-def _recipients(sender: Document, dispatch: Dispatch, context: Context) -> list[Mapping[str, Any]]:
+def _recipients(
+    sender: OrganisationReplica, dispatch: Dispatch, context: Context
+) -> list[OrganisationReplica]:
     below = active_below(sender, context)
     return select_recipients(below, sender["_id"], dispatch.audience, dispatch.organisation_ids)
 
@@ -197,14 +200,14 @@ def create_notice(
 
 
 def _deliver(
-    writes: Writes, notice: Notice, recipients: Sequence[Mapping[str, Any]]
+    writes: Writes, notice: Notice, recipients: Sequence[OrganisationReplica]
 ) -> list[Return]:
     """Deliver a notice. A work report that has been submitted already answers it at once."""
     returns = writes.deliver(notice, recipients)
     if period := notice["asks"]["report"]:
         reports = writes.context.store.reports
         for record, organisation in zip(returns, recipients, strict=True):
-            report = reports.get(dict(organisation), period["year"], period["half"], writes.session)
+            report = reports.get(organisation, period["year"], period["half"], writes.session)
             if report["sent"]:
                 writes.save_answer(record, {}, author_id=report["sent"]["by"])
     return returns

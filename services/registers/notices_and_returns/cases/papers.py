@@ -33,8 +33,8 @@ from shared.cases import SYSTEM, CaseRepository
 from shared.documents.tables import format_full_date
 from shared.documents.word import OfficialDocument
 from shared.pages import t
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 from shared.web.problems import language
 
 _MAX_ADDRESSEES = 12
@@ -138,7 +138,9 @@ def _letter(
     )
 
 
-def _requests(notice: Notice, recipients: Sequence[Document], context: Context) -> Iterator[str]:
+def _requests(
+    notice: Notice, recipients: Sequence[OrganisationReplica], context: Context
+) -> Iterator[str]:
     """State the due day, and what is to be done by then."""
     due = _day(notice["due"])
     parts = [*_asked(notice, recipients, context)]
@@ -153,7 +155,9 @@ def _requests(notice: Notice, recipients: Sequence[Document], context: Context) 
         yield from (f"{number}. {part}{t('。', '.')}" for number, part in enumerate(parts, 1))
 
 
-def _asked(notice: Notice, recipients: Sequence[Document], context: Context) -> Iterator[str]:
+def _asked(
+    notice: Notice, recipients: Sequence[OrganisationReplica], context: Context
+) -> Iterator[str]:
     asks = notice["asks"]
     threshold = context.settings.privacy_threshold
     indicators = indicators_of(asks, context)
@@ -174,7 +178,7 @@ def _asked(notice: Notice, recipients: Sequence[Document], context: Context) -> 
 
 
 def _shares(
-    returns: Sequence[Return], homes: dict[str, Document], context: Context
+    returns: Sequence[Return], homes: dict[str, OrganisationReplica], context: Context
 ) -> Iterator[str]:
     """State the assignees' targets. Those with the same ones share a sentence."""
     assignees: dict[str, list[str]] = defaultdict(list)

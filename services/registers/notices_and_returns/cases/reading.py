@@ -36,8 +36,8 @@ from services.registers.notices_and_returns.views.tally import (
 )
 from shared.cases import SYSTEM, CaseRepository, File
 from shared.cases.refusals import NoSuchCase
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 
 _MAX_HISTORY = 200
 
@@ -55,7 +55,7 @@ class OpenReturn:
 
     standing: Standing
     notice: Notice
-    sender: Document
+    sender: OrganisationReplica
     indicators: list[Indicator]
     versions: list[Version]
     """The newest comes first."""

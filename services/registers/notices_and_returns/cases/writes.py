@@ -52,6 +52,7 @@ from shared.cases.refusals import FileNotAccepted
 from shared.contracts.envelope import Contract
 from shared.contracts.registers_returns import OfficeNoticeSent, ReturnChanged
 from shared.ids import id_from
+from shared.replicas.records import OrganisationReplica
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry, outbox_entry
 
@@ -108,7 +109,7 @@ class Writes:
     def deliver(
         self,
         notice: Notice,
-        recipients: Sequence[Mapping[str, Any]],
+        recipients: Sequence[OrganisationReplica],
         task_ids: Mapping[str, str] | None = None,
     ) -> list[Return]:
         """Create the recipients' returns and notify them. Raises NoRecipients, AreaTooSmall."""
@@ -121,7 +122,7 @@ class Writes:
         asks_more = bool(asks["columns"] or asks["needs_file"] or asks["report"] or task_ids)
         returns = []
         for organisation in recipients:
-            values = {
+            values: Document = {
                 "organisation_id": organisation["_id"],
                 "notice_id": notice["_id"],
                 "original_id": [*notice["above"], notice["_id"]][0],

@@ -7,20 +7,19 @@ and a report cannot be combined with them. Days are ISO strings.
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 from services.registers.figures.domain.figures import Period, PeriodTurned
 from services.registers.figures.domain.indicators import Indicator
 from services.registers.figures.domain.privacy import could_identify_people
 from services.registers.notices_and_returns.domain import errors
 from services.registers.notices_and_returns.domain.records import MAX_RECIPIENTS, Asks, has_form
+from shared.replicas.records import OrganisationReplica
 
 # An audience is the organisations directly below, all of one level, or a chosen list.
 CHILDREN = "children"
 CHOSEN = "chosen"
 LEVELS = ("county", "town", "village", "grid", "unit")
 AUDIENCES = (CHILDREN, *LEVELS, CHOSEN)
-Organisation = Mapping[str, Any]
 
 
 def validate_asks(asks: Asks, usable: Mapping[str, Indicator]) -> None:
@@ -60,7 +59,7 @@ def with_parts(keys: Sequence[str], usable: Mapping[str, Indicator]) -> list[str
 
 
 def asked_of(
-    organisation: Organisation, indicators: Sequence[Indicator], threshold: int
+    organisation: OrganisationReplica, indicators: Sequence[Indicator], threshold: int
 ) -> list[Indicator]:
     """Leave out confidential indicators where a small value could identify people.
 
@@ -72,8 +71,8 @@ def asked_of(
 
 
 def select_recipients(
-    below: Sequence[Organisation], sender_id: str, audience: str, chosen: Sequence[str]
-) -> list[Organisation]:
+    below: Sequence[OrganisationReplica], sender_id: str, audience: str, chosen: Sequence[str]
+) -> list[OrganisationReplica]:
     """Select among the active organisations below the sender. Raises if that is not possible."""
     if audience != CHOSEN and chosen:
         raise errors.RecipientsUnclear(field="audience")

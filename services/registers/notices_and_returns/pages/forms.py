@@ -30,7 +30,7 @@ from shared.json_types import JsonDict
 from shared.pages import Form, t
 from shared.pages.carried_files import read_carried_file
 from shared.pages.form_data import form_to_json
-from shared.storage.mongo import Document
+from shared.replicas.records import OrganisationReplica
 
 Options = list[tuple[str, str]]
 ROWS_AT_A_TIME = 3
@@ -49,7 +49,7 @@ class RecipientOptions:
     organisations: Options
 
 
-def recipient_options(sender: Document, context: Context) -> RecipientOptions:
+def recipient_options(sender: OrganisationReplica, context: Context) -> RecipientOptions:
     """List the groups and organisations below the sender. Both are empty if there are none."""
     below = active_below(sender, context)
     depth = sender["path"].count("/") + 1

@@ -15,6 +15,7 @@ from services.registers.notices_and_returns.domain.status import is_late
 from services.registers.plans.domain import TARGETS, Progress, last_day
 from services.registers.plans.views.progress import progress_below
 from shared.cases import Record
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -28,8 +29,8 @@ class Assignment:
     """An assignee's copy of an item. One copied from last year's plan has no return."""
 
     item: Document
-    organisation: Document
-    successor: Document | None
+    organisation: OrganisationReplica
+    successor: OrganisationReplica | None
     record: Return | None
     state: AssignmentState
     is_late: bool
@@ -75,7 +76,7 @@ def reached_directly(total: Progress, assignments: Sequence[Assignment]) -> floa
     return rest if rest >= 0 else None
 
 
-def _state(item: Document, record: Return | None, office: Document) -> AssignmentState:
+def _state(item: Document, record: Return | None, office: OrganisationReplica) -> AssignmentState:
     if item["status"] != "open":
         return "completed" if item["status"] == "done" else "cancelled"
     if office["status"] != "active":

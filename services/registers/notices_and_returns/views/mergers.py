@@ -32,14 +32,14 @@ from services.registers.notices_and_returns.domain.shares import (
     tree_of,
 )
 from services.registers.notices_and_returns.domain.sums import area_of, current_answer
-from shared.storage.mongo import Document
+from shared.replicas.records import OrganisationReplica
 
 
 @dataclass(frozen=True, slots=True)
 class MergedUnit:
     """An organisation that a merger, or its revocation, has moved into or out of the area."""
 
-    organisation: Document
+    organisation: OrganisationReplica
     is_own: bool
     """Whether the own part of the recipient's next answer includes this unit."""
     change: int
@@ -140,7 +140,7 @@ def _subtrees_within(
 
 
 def _describe_units(
-    organisations: Mapping[str, Document],
+    organisations: Mapping[str, OrganisationReplica],
     membership: _Membership,
     unit_returns: Sequence[Return],
     related: Sequence[Return],

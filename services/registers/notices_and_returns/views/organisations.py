@@ -4,8 +4,8 @@ from collections.abc import Iterable
 
 from services.registers.context import Context
 from services.registers.figures.domain.rows import organisation_id_of
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 
 
 def own_organisation_ids(by: Identity, context: Context) -> list[str]:
@@ -20,12 +20,14 @@ def own_organisation_ids(by: Identity, context: Context) -> list[str]:
     return copies.with_predecessors(ids)
 
 
-def active_below(organisation: Document, context: Context) -> list[Document]:
+def active_below(organisation: OrganisationReplica, context: Context) -> list[OrganisationReplica]:
     rows = context.store.copies.within([organisation["path"]])
     return [row for row in rows if row["status"] == "active" and row["_id"] != organisation["_id"]]
 
 
-def coordinators_of(organisations: Iterable[Document], context: Context) -> dict[str, list[str]]:
+def coordinators_of(
+    organisations: Iterable[OrganisationReplica], context: Context
+) -> dict[str, list[str]]:
     """Map each organisation to its active coordinators or, after a merger, its successor's."""
     copies = context.store.copies
     offices = {

@@ -24,8 +24,8 @@ from services.registers.notices_and_returns.domain.records import Asks, Return
 from services.registers.notices_and_returns.domain.sums import Cells, adjust_rows
 from services.registers.notices_and_returns.views.mergers import MergedUnit, OwnPart
 from services.registers.notices_and_returns.views.tally import Tally, indicators_of
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 
 Source = Literal["records", "entries", "answer"]
 """The records alone, the records with figures entered earlier, or this return's last answer."""
@@ -84,7 +84,9 @@ def suggest_rows(asks: Asks, part: OwnPart) -> Cells:
     return adjust_rows(asks, part.previous["own_rows"] if part.previous else [], joined, left)
 
 
-def _nearest_above(places: Mapping[str, Document], year: int, context: Context) -> dict[str, str]:
+def _nearest_above(
+    places: Mapping[str, OrganisationReplica], year: int, context: Context
+) -> dict[str, str]:
     """Map each of these organisations to the nearest of them above it in that year's tree."""
     copies = context.store.copies
     paths = {key: row["path"] for key, row in places.items()}

@@ -31,7 +31,7 @@ from services.registers.notices_and_returns.domain.sums import (
     with_ratios,
 )
 from services.registers.notices_and_returns.views.organisations import coordinators_of, names_of
-from shared.storage.mongo import Document
+from shared.replicas.records import OrganisationReplica
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,9 +39,9 @@ class Standing:
     """A return with its organisation, its state and the organisation whose answer includes it."""
 
     record: Return
-    organisation: Document
+    organisation: OrganisationReplica
     state: status.State
-    included_in: Document | None
+    included_in: OrganisationReplica | None
 
     @property
     def is_missing(self) -> bool:
@@ -64,7 +64,7 @@ class Line:
     rates_above_100: list[Indicator]
     counted_elsewhere: Figures
     """The part that the totals omit, because a village's new town has answered for it too."""
-    successor: Document | None
+    successor: OrganisationReplica | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -130,7 +130,9 @@ def standings_of_own(records: Sequence[Return], context: Context) -> list[Standi
     ]
 
 
-def _standings(returns: Sequence[Return], organisations: dict[str, Document]) -> list[Standing]:
+def _standings(
+    returns: Sequence[Return], organisations: dict[str, OrganisationReplica]
+) -> list[Standing]:
     covering = covering_ids(returns)
     standings = []
     for record in returns:
@@ -141,7 +143,9 @@ def _standings(returns: Sequence[Return], organisations: dict[str, Document]) ->
     return sorted(standings, key=lambda standing: _tree_order(standing, organisations))
 
 
-def _tree_order(standing: Standing, organisations: dict[str, Document]) -> list[tuple[str, str]]:
+def _tree_order(
+    standing: Standing, organisations: dict[str, OrganisationReplica]
+) -> list[tuple[str, str]]:
     """Order by the official codes of the listed organisations, and otherwise as they were added."""
     ids = standing.organisation["path"].strip("/").split("/")
     # "~" sorts after digits and letters, so organisations without a code come last.
@@ -235,7 +239,7 @@ def _tally(returns: Sequence[Return], asks: Asks, context: Context) -> Tally:
         values = with_ratios(sum_figures([figures]), asked)
         has_coordinator = bool(staff[standing.organisation["_id"]])
         rates = rates_above_100(figures, asked)
-        successor = successors.get(standing.organisation.get("successor_id", ""))
+        successor = successors.get(standing.organisation.get("successor_id") or "")
         lines.append(Line(standing, has_coordinator, reader, values, rates, elsewhere, successor))
     keys = {key for line in lines for key in line.figures}
     shown = [indicator for indicator in indicators if indicator.key in keys]

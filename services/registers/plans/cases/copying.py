@@ -25,6 +25,7 @@ from shared.cases import (
     Record,
 )
 from shared.cases.batches import BatchOutdatedError, CaseBatch, retry_outdated
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document, one_snapshot
 from shared.storage.repeats import is_retry
@@ -44,7 +45,7 @@ def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context
     return retry_outdated(lambda: _copy(home, year, by, context))
 
 
-def _copy(home: Document, year: int, by: Identity, context: Context) -> list[CaseView]:
+def _copy(home: OrganisationReplica, year: int, by: Identity, context: Context) -> list[CaseView]:
     store = context.store
     tasks = CaseRepository(TASKS, context)
     with one_snapshot(store.database):
@@ -85,7 +86,11 @@ def _copy(home: Document, year: int, by: Identity, context: Context) -> list[Cas
 
 
 def _copies(
-    items: list[Document], planned: list[Document], home: Document, year: int, context: Context
+    items: list[Document],
+    planned: list[Document],
+    home: OrganisationReplica,
+    year: int,
+    context: Context,
 ) -> dict[str, Document]:
     """Return the copies' values by id, skipping items already entered or assigned this year."""
     keys = {copy_id(item["_id"]): item for item in items}

@@ -33,6 +33,7 @@ from services.registers.plans.views.document import Plan
 from shared.cases import CaseRepository
 from shared.cases.refusals import FieldMissing
 from shared.ids import command_id, id_from
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
@@ -66,7 +67,7 @@ class ItemChoice(TypedDict, total=False):
 class PlanEditor:
     """The commands on one plan. Each is a transaction, and does nothing when it is retried."""
 
-    home: Document
+    home: OrganisationReplica
     span: Span
     by: Identity
     context: Context

@@ -41,6 +41,7 @@ from shared.cases import (
 )
 from shared.cases.changes import Hook
 from shared.pages import t
+from shared.replicas.records import OrganisationReplica
 from shared.storage.mongo import Document
 from shared.web import current
 from shared.web.problems import language
@@ -268,7 +269,7 @@ TASKS = CaseType(
 )
 
 
-def new_item_values(values: Document, home: Document, span: Span) -> Document:
+def new_item_values(values: Document, home: OrganisationReplica, span: Span) -> Document:
     """Complete a new item's values. A long-term item lasts for the whole of the plan's years."""
     blanks = {field.stored_name: field.blank for field in TASKS.input_fields}
     values = blanks | values | {"organisation_id": home["_id"], "year": span.year}

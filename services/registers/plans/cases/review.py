@@ -22,15 +22,21 @@ from services.registers.plans.domain.review import (
 from services.registers.plans.views.measures import usable_measures
 from services.registers.replicas.views import resolve_organisation
 from shared.ids import command_id
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 
 _ATTEMPTS = 5
 
 
 def read_plan(
-    home: Document, span: Span, text: str, file: bytes | None, *, by: Identity, context: Context
+    home: OrganisationReplica,
+    span: Span,
+    text: str,
+    file: bytes | None,
+    *,
+    by: Identity,
+    context: Context,
 ) -> Draft:
     """Read a text or a file into a draft. ``span`` stands in if the plan names no year.
 
@@ -52,14 +58,14 @@ def read_plan(
     return draft
 
 
-def _measures(home: Document, context: Context) -> list[Measure]:
+def _measures(home: OrganisationReplica, context: Context) -> list[Measure]:
     return [
         Measure(row.key, row.zh, row.unit, adds_up=row.kind in ("amount", "running"))
         for row in usable_measures(home, context).values()
     ]
 
 
-def load_draft(key: str, *, by: Identity, context: Context) -> tuple[Draft, Document]:
+def load_draft(key: str, *, by: Identity, context: Context) -> tuple[Draft, OrganisationReplica]:
     """Return a draft and its organisation. Raises NoSuchDraft, OutOfScope."""
     draft = context.store.plans.draft(key)
     home = resolve_organisation(draft["organisation_id"], by, context=context, role="organiser")

@@ -51,6 +51,7 @@ from shared.cases import CaseRepository
 from shared.cases.batches import BatchOutdatedError, CaseBatch, Write, retry_outdated
 from shared.ids import id_from
 from shared.refusal import Refusal
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
@@ -84,7 +85,12 @@ class _Saving:
     """One attempt to apply decisions: it writes the items and links them to the draft's blocks."""
 
     def __init__(
-        self, draft: Draft, decisions: Decisions, home: Document, by: Identity, context: Context
+        self,
+        draft: Draft,
+        decisions: Decisions,
+        home: OrganisationReplica,
+        by: Identity,
+        context: Context,
     ) -> None:
         self.draft = draft
         self.decisions = decisions

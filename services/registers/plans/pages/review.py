@@ -47,7 +47,7 @@ from shared.ids import id_from
 from shared.pages import Form, Pages, done, fragment, show, t
 from shared.pages.form_data import form_to_json
 from shared.pages.notices import Undo
-from shared.storage.mongo import Document
+from shared.replicas.records import OrganisationReplica
 from shared.web import allow, current
 
 _TARGET_COUNTS = (
@@ -179,7 +179,7 @@ def _review_page(context: Context, key: str) -> Response:
     return _show_review(form, draft, home, context, tools, message)
 
 
-def _save(form: Form, draft: Draft, home: Document, context: Context) -> Response:
+def _save(form: Form, draft: Draft, home: OrganisationReplica, context: Context) -> Response:
     if not (draft["is_part_chosen"] or draft["is_saved"]):
         raise review.PartNotChosen(field="part")
     measures = usable_measures(home, context)
@@ -252,7 +252,7 @@ def _group_items_by_block(
 def _show_review(
     form: Form,
     draft: Draft,
-    home: Document,
+    home: OrganisationReplica,
     context: Context,
     tools: review_tools.Tools | None,
     message: Message | None,
@@ -361,12 +361,12 @@ def _compared(
         yield passage._replace(digest=digest, is_unchanged=is_unchanged)
 
 
-def _may_define(home: Document) -> bool:
+def _may_define(home: OrganisationReplica) -> bool:
     """Return whether the caller may create indicators for the organisation."""
     return current().reaches("coordinator", home["path"])
 
 
-def _measure_options(home: Document, context: Context) -> list[tuple[str, str]]:
+def _measure_options(home: OrganisationReplica, context: Context) -> list[tuple[str, str]]:
     may_define = _may_define(home)
     options = [(review_form.NEW_INDICATOR, t("新建指标…", "New indicator…"))] if may_define else []
     options += [

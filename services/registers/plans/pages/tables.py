@@ -29,7 +29,7 @@ from services.registers.replicas.pages import selected_organisation
 from shared.cases.display import Names
 from shared.documents.tables import Table
 from shared.pages import Pages, t
-from shared.storage.mongo import Document
+from shared.replicas.records import OrganisationReplica
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -110,7 +110,7 @@ def _table(lines: list[PlanRow], year: int, name: str) -> Table:
 
 
 def _with_custom_columns(
-    table: Table, lines: list[PlanRow], home: Document, context: Context
+    table: Table, lines: list[PlanRow], home: OrganisationReplica, context: Context
 ) -> Table:
     """Append the organisation's custom fields as columns."""
     custom = TASKS.form_settings(home["path"], context).custom

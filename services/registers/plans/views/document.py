@@ -20,6 +20,7 @@ from services.registers.plans.views.progress import long_term_plan_of, plan_of
 from shared.documents.tables import Table
 from shared.documents.word import OfficialDocument
 from shared.pages import t
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -34,7 +35,7 @@ class Plan:
     ``home`` is the organisation, ``span`` the plan's year or years, and ``by`` the caller.
     """
 
-    home: Document
+    home: OrganisationReplica
     span: Span
     by: Identity
     context: Context

@@ -11,11 +11,11 @@ from services.registers.figures.domain.indicators import Indicator
 from services.registers.figures.views.figures import FigureScope
 from services.registers.figures.views.indicators import usable_indicators
 from services.registers.plans.domain.rates import RATE_FIGURES, RATES
-from shared.storage.mongo import Document
+from shared.replicas.records import OrganisationReplica
 
 
 def usable_measures(
-    home: Document,
+    home: OrganisationReplica,
     context: Context,
     *,
     with_retired: bool = False,

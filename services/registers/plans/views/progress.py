@@ -34,12 +34,13 @@ from services.registers.plans.store import copy_id
 from services.registers.plans.views.measures import get_measures, read_rate
 from services.registers.replicas.views import counting_organisation
 from shared.cases import Record, TimelineEvent
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 
 def plan_of(
-    organisation: Document, year: int, *, by: Identity, context: Context
+    organisation: OrganisationReplica, year: int, *, by: Identity, context: Context
 ) -> list[tuple[Document, list[Progress]]]:
     """List an organisation's plan items for a year, with progress and last year's results."""
     items = context.store.plan_items.plan(organisation["_id"], year)
@@ -66,7 +67,7 @@ def plan_of(
 
 
 def current_plan_of(
-    organisation: Document, *, by: Identity, context: Context
+    organisation: OrganisationReplica, *, by: Identity, context: Context
 ) -> list[tuple[Document, list[Progress]]]:
     """List this year's plan items with their progress, without last year's results."""
     year = context.today.year
@@ -76,7 +77,7 @@ def current_plan_of(
 
 
 def long_term_plan_of(
-    organisation: Document, span: Span, *, by: Identity, context: Context
+    organisation: OrganisationReplica, span: Span, *, by: Identity, context: Context
 ) -> list[tuple[Document, list[Progress]]]:
     """List the items of a plan of several years, with progress overall and in each year so far."""
     items = context.store.plans.items(organisation["_id"], span)
@@ -125,7 +126,9 @@ def item_events(item: Record, by: Identity, context: Context) -> list[TimelineEv
     return activity_events(item["_id"], _scope(organisation, Span.of(item), by, context))
 
 
-def _scope(organisation: Document, span: Span, by: Identity, context: Context) -> FigureScope:
+def _scope(
+    organisation: OrganisationReplica, span: Span, by: Identity, context: Context
+) -> FigureScope:
     """Build the scope for a plan's years. A merged organisation is counted in its successor."""
     last_year = span.years[-1]
     period = Period(period_of(span.year).first, period_of(last_year).last)
@@ -133,7 +136,11 @@ def _scope(organisation: Document, span: Span, by: Identity, context: Context) -
 
 
 def _progress(
-    items: Sequence[Document], organisation: Document, span: Span, by: Identity, context: Context
+    items: Sequence[Document],
+    organisation: OrganisationReplica,
+    span: Span,
+    by: Identity,
+    context: Context,
 ) -> dict[str, list[Progress]]:
     """Return each item's progress by id, separating completed from scheduled activities."""
     items_by_id = {item["_id"]: item for item in items}

@@ -35,6 +35,7 @@ from services.registers.rights_desk.domain.desks import (
     memberships,
     successor_links,
 )
+from shared.replicas.records import OrganisationReplica
 from shared.replicas.volunteers import Replicas
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry
@@ -167,7 +168,7 @@ class Desks:
         return set(self._appointments.distinct("volunteer_id", {"notices": key}))
 
     def _holders(
-        self, appointments: Iterable[Document], organisations: Mapping[str, Document]
+        self, appointments: Iterable[Document], organisations: Mapping[str, OrganisationReplica]
     ) -> Iterator[tuple[Document, Person | None]]:
         """Yield each appointment that has not ended with its member, or None if it has lapsed."""
         seats = [row for row in appointments if row["status"] == "active"]

@@ -66,6 +66,7 @@ from services.registers.work_reports.domain.sentences import (
 from services.registers.work_reports.domain.themes import THEME_OF, follow_order, topics_in
 from services.registers.work_reports.views.material import MaterialLoader
 from shared.json_types import JsonDict
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -76,7 +77,7 @@ LANGUAGES = ("zh", "en")
 class Report:
     """An organisation's annual or half-year work report, as seen by one caller."""
 
-    organisation: Document
+    organisation: OrganisationReplica
     year: int
     half: int | None
     by: Identity
