@@ -1,0 +1,18 @@
+"""A phone shows every column of the hours by person, without scrolling the table sideways."""
+
+import pytest
+
+from tests.moments import START
+
+_LIST_HIDDEN_WIDTHS = """(tables) => tables.map(
+  (table) => table.parentElement.scrollWidth - table.parentElement.clientWidth)"""
+
+
+@pytest.mark.parametrize("language", ["zh", "en"])
+def test_the_widest_table_fits_in_both_text_sizes(browsers, language):
+    with browsers.open_as("coordinator", language=language) as page:
+        for size in ("normal", "large"):
+            page.goto(f"/office/reports?period={START.year}&group_by=team&size={size}")
+            assert page.locator("#people .subtotal-line").count()
+            hidden_widths = page.locator(".hours-table table").evaluate_all(_LIST_HIDDEN_WIDTHS)
+            assert set(hidden_widths) == {0}, size
