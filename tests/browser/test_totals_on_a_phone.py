@@ -16,3 +16,5 @@ def test_the_widest_table_fits_in_both_text_sizes(browsers, language):
             assert page.locator("#people .subtotal-line").count()
             hidden_widths = page.locator(".hours-table table").evaluate_all(_LIST_HIDDEN_WIDTHS)
             assert set(hidden_widths) == {0}, size
+            name_cell = page.locator("#people .row-line th").first
+            assert name_cell.bounding_box()["width"] >= 120, size
