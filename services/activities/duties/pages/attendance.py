@@ -29,7 +29,7 @@ from services.activities.sign_in_sheets.operations import NUMBER_DIGITS
 from services.activities.sign_in_sheets.views import printed_name, signature_note
 from shared.office.back_entry_links import PHOTOS_URL, RECORD_URL
 from shared.pages import Pages, done, show, t
-from shared.pages.words import short_date, weekday_name
+from shared.pages.words import end_time, short_date, weekday_name
 from shared.sole_decisions.waivers import is_alone
 from shared.web import allow, current
 from shared.web.problems import language
@@ -220,4 +220,4 @@ def _build_printed_shift(row: ShiftSheet, sheet: Sheet, context: Context) -> Pri
     free = sum(role["places"] for role in row.shift["roles"]) - len(rows)
     rows += [("", "")] * min(max(free, not rows), _MAX_BLANK_ROWS)  # at least one row per shift
     day = f"{short_date(start.date(), start.date())} {weekday_name(start.date())}"
-    return PrintedShift(day, f"{start:%H:%M}–{end:%H:%M}", rows)
+    return PrintedShift(day, f"{start:%H:%M}–{end_time(start, end)}", rows)

@@ -126,5 +126,5 @@ def _format_times(cell: Cell) -> str:
     if (later := ((last - timedelta(microseconds=1)).date() - cell.day).days) == 1:
         end = t(f"次日{end}", f"{end} next day")
     elif later:
-        end = t(f"{last.month}月{last.day}日{end}", f"{end} on {last.day} {last:%b}")
+        end = t(f"{last.month}月{last.day}日{end}", f"{last.day} {last:%b} {end}")
     return f"{cell.start:%H:%M}–{end}"

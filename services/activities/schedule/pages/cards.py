@@ -88,10 +88,11 @@ def _format_hours(shift: ScheduledShift, day: date, zone: tzinfo, t: Translate) 
     until = f"{end.hour:02}:{end.minute:02}"
     # Without the microsecond, a shift that ends at midnight would count as ending the next day.
     later = ((end - timedelta(microseconds=1)).date() - day).days
-    if later == 1:
+    # After an earlier day's date, "next day" would be read as the day after that one.
+    if later == 1 and start.date() == day:
         until = t(f"次日{until}", f"{until} next day")
     elif later:
-        until = t(f"{end.month}月{end.day}日{until}", f"{until} on {end.day} {end:%b}")
+        until = t(f"{end.month}月{end.day}日{until}", f"{end.day} {end:%b} {until}")
     elif until == "00:00":
         until = "24:00"
     if start.date() < day:

@@ -331,5 +331,6 @@ def _format_span(start: datetime, end: datetime, zone: tzinfo, language: str) ->
     if language == "zh":
         day = "次日" if is_next_day else f"{last.month}月{last.day}日"
         return f"{start_time}–{day}{end_time}"
-    day = "next day" if is_next_day else f"{last.day} {last:%b}"
-    return f"{start_time}–{end_time} ({day})"
+    if is_next_day:
+        return f"{start_time}–{end_time} (next day)"
+    return f"{start_time}–{last.day} {last:%b} {end_time}"

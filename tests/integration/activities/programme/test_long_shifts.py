@@ -6,19 +6,34 @@ import pytest
 
 from services.activities import wsgi
 from tests.integration.activities.browsers import browser_for, main_text
-from tests.integration.activities.samples import COUNTY, PATHS
+from tests.integration.activities.samples import COUNTY, PATHS, shift_fields
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
+
+
+def publish(service, hours):
+    """Publish a shift from 10:00 on Monday, 23 November, and a short one on Friday."""
+    settings = replace(service.activity_settings, longest_shift_hours=72)
+    service.client = wsgi.create(service.settings, clock=service.clock, own=settings).test_client()
+    shifts = [shift_fields(service, length=hours, places=3), shift_fields(service, 145, places=3)]
+    scenario = ShiftScenario(service, shifts=shifts)
+    return scenario, browser_for(service, OTHER_ORGANISER, [("organiser", PATHS[COUNTY])])
 
 
 @pytest.mark.parametrize(("hours", "end"), [(24, "10:00"), (50, "11月25日 周三 12:00")])
 def test_the_organisers_pages_say_when_the_shift_ends(service, hours, end):
-    settings = replace(service.activity_settings, longest_shift_hours=72)
-    service.client = wsgi.create(service.settings, clock=service.clock, own=settings).test_client()
-    scenario = ShiftScenario(service, length=hours)
-    browser = browser_for(service, OTHER_ORGANISER, [("organiser", PATHS[COUNTY])])
+    scenario, browser = publish(service, hours)
 
     for path in (
         f"/onsite/{scenario.shift_id}",
         f"/office/rosters?activity_id={scenario.activity_id}",
+        f"/organise/{scenario.activity_id}/rota",
     ):
-        assert f"10:00–{end}" in main_text(browser.get(path)), path
+        assert f"10:00–{end}" in main_text(browser.get(path).maybe_follow()), path
+
+
+def test_the_schedule_of_a_middle_day_gives_both_dates(service):
+    _, browser = publish(service, 50)
+
+    page = browser.get("/office/schedule/day?date=2026-11-24")
+
+    assert "11月23日10:00–11月25日12:00" in main_text(page)

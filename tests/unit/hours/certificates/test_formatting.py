@@ -72,7 +72,7 @@ def test_dates_counts_genders_and_spans_are_localised() -> None:
     assert format_spans(spans, ZONE, "en") == ["22:00–02:00 (next day)"]
     spans = [[night, night + timedelta(hours=28)]]
     assert format_spans(spans, ZONE, "zh") == ["22:00–5月5日02:00"]
-    assert format_spans(spans, ZONE, "en") == ["22:00–02:00 (5 May)"]
+    assert format_spans(spans, ZONE, "en") == ["22:00–5 May 02:00"]
 
 
 def test_number_parsing_tolerates_case_and_separators() -> None:
