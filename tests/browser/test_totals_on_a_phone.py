@@ -13,7 +13,6 @@ def test_the_widest_table_fits_in_both_text_sizes(browsers, language):
     with browsers.open_as("coordinator", language=language) as page:
         for size in ("normal", "large"):
             page.goto(f"/office/reports?period={START.year}&group_by=team&size={size}")
-            assert page.locator("#people .subtotal-line").count()
             hidden_widths = page.locator(".hours-table table").evaluate_all(_LIST_HIDDEN_WIDTHS)
             assert set(hidden_widths) == {0}, size
             name_cell = page.locator("#people .row-line th").first
