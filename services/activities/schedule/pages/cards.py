@@ -91,7 +91,7 @@ def _format_hours(shift: ScheduledShift, day: date, zone: tzinfo, t: Translate) 
     # After an earlier day's date, "next day" would be read as the day after that one.
     if later == 1 and start.date() == day:
         until = t(f"次日{until}", f"{until} next day")
-    elif later:
+    elif later or end - start > timedelta(days=1):
         until = t(f"{end.month}月{end.day}日{until}", f"{end.day} {end:%b} {until}")
     elif until == "00:00":
         until = "24:00"

@@ -31,9 +31,10 @@ def test_the_organisers_pages_say_when_the_shift_ends(service, hours, end):
         assert f"10:00–{end}" in main_text(browser.get(path).maybe_follow()), path
 
 
-def test_the_schedule_of_a_middle_day_gives_both_dates(service):
+@pytest.mark.parametrize("day", ["2026-11-24", "2026-11-25"])
+def test_the_schedule_of_a_later_day_gives_both_dates(service, day):
     _, browser = publish(service, 50)
 
-    page = browser.get("/office/schedule/day?date=2026-11-24")
+    page = browser.get(f"/office/schedule/day?date={day}")
 
     assert "11月23日10:00–11月25日12:00" in main_text(page)
