@@ -33,6 +33,7 @@ _SHARED = {
         ),
         *("shared.imports.http", "shared.imports.pages", "shared.imports.people"),
         *(
+            "shared.exports.pages",
             "shared.exports.routes",
             "shared.annual_archives.pages",
             "shared.pictures",

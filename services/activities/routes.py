@@ -99,9 +99,11 @@ from services.activities.voiding import pages as voiding_pages
 from shared.annual_archives import routes as archives
 from shared.annual_archives.service import Archives
 from shared.exports import routes as exports
+from shared.exports.pages import pages as export_pages
 from shared.health.pages import pages as health_pages
 from shared.office import search_routes
-from shared.office.task_routes import task_api, task_pages
+from shared.office.task_pages import task_pages
+from shared.office.task_routes import task_api
 from shared.pages import Bilingual, Pages
 
 
@@ -224,7 +226,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         annual_archives_pages.pages(context),
         voiding_pages.pages(context),
         import_export_pages.pages(context),
-        exports.pages(build_exporter(context)),
+        export_pages(build_exporter(context)),
         office_pages.overview_pages(context),
         _status_pages(context.store),
         turnout_pages.pages(context),

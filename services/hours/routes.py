@@ -62,8 +62,9 @@ from services.hours.year_review import api as year_review_api
 from services.hours.year_review import pages as year_review_pages
 from shared.cases.pages import pages
 from shared.cases.routes import routes
-from shared.office import search_routes, sole_decision_routes, tour_events
-from shared.office.task_routes import task_api, task_pages
+from shared.office import search_routes, sole_decision_pages, sole_decision_routes, tour_events
+from shared.office.task_pages import task_pages
+from shared.office.task_routes import task_api
 from shared.pages import Pages
 
 _CASE_ROUTES = {"stars/applications": STARS}
@@ -121,7 +122,7 @@ def page_blueprints(context: Context) -> list[Pages]:
     """Return all page blueprints of this service."""
     return [
         search_routes.pages("hours", partial(search_views.find, context=context)),
-        sole_decision_routes.pages("hours", context.store.database),
+        sole_decision_pages.pages("hours", context.store.database),
         task_pages("hours", partial(list_tasks, context=context)),
         review.pages(context),
         first_day.pages(context),

@@ -12,7 +12,7 @@ from services.notifications.store import Store
 from services.notifications.webhooks import pages as webhook_pages
 from services.notifications.webhooks.views import list_tasks
 from shared.health.pages import pages as health_pages
-from shared.office.task_routes import task_pages
+from shared.office.task_pages import task_pages
 from shared.pages import Bilingual, Pages
 from shared.time.clock import system_clock
 

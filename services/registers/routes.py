@@ -60,8 +60,9 @@ from shared.annual_archives.service import Archives
 from shared.cases.pages import CasePages
 from shared.cases.routes import routes
 from shared.health.pages import pages as health_pages
-from shared.office import search_routes, sole_decision_routes
-from shared.office.task_routes import task_api, task_pages
+from shared.office import search_routes, sole_decision_pages, sole_decision_routes
+from shared.office.task_pages import task_pages
+from shared.office.task_routes import task_api
 from shared.pages import Bilingual, Pages
 
 _PAGE_CLASSES: dict[str, type[CasePages]] = {
@@ -132,7 +133,7 @@ def page_blueprints(context: Context) -> list[Pages]:
     ]
     return [
         search_routes.pages("registers", partial(search_cases.find, context=context)),
-        sole_decision_routes.pages("registers", context.store.database),
+        sole_decision_pages.pages("registers", context.store.database),
         task_pages(
             "registers", partial(list_tasks, context=context), overview_pages.cards(context)
         ),

@@ -65,8 +65,9 @@ from services.volunteers.teams import api as teams_api
 from services.volunteers.teams import pages as teams_pages
 from services.volunteers.today.views import list_tasks
 from shared.health.pages import pages as health_pages
-from shared.office import search_routes, sole_decision_routes
-from shared.office.task_routes import task_api, task_pages
+from shared.office import search_routes, sole_decision_pages, sole_decision_routes
+from shared.office.task_pages import task_pages
+from shared.office.task_routes import task_api
 from shared.pages import Bilingual, Pages
 
 _HANDLER_LABELS = {
@@ -136,7 +137,7 @@ def page_blueprints(context: Context) -> list[Pages]:
     """Return the service's page blueprints."""
     return [
         search_routes.pages("volunteers", partial(search_views.find, context=context)),
-        sole_decision_routes.pages("volunteers", context.store.database),
+        sole_decision_pages.pages("volunteers", context.store.database),
         task_pages("volunteers", partial(list_tasks, context=context)),
         checklist_pages.pages(context),
         secrets_file_pages.pages(context),

@@ -5,8 +5,8 @@ from typing import NamedTuple
 
 from flask import Response, request
 
-from shared.annual_archives.routes import form_response, package_response
 from shared.annual_archives.service import Archives
+from shared.annual_archives.web import form_response, package_response
 from shared.pages import Bilingual, Pages, done, fragment
 from shared.pages.downloads import is_wechat
 from shared.refusal import TooLarge

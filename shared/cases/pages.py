@@ -39,11 +39,11 @@ from shared.cases.policy import Access
 from shared.cases.refusals import ActionNotAllowed
 from shared.cases.repository import PAGE_SIZE, CaseRepository, Permissions
 from shared.cases.retention import CHILD_BORN_ON, DECISIONS
-from shared.cases.routes import attachment_response
 from shared.cases.schemas import ALL_STATES, CORRECTION, REASON
 from shared.cases.tables import Table, build_table, columns_of, link_labels
 from shared.cases.transitions import Transition, by_verdict, merged_inputs
 from shared.cases.views import CasePage, CaseView, HistoryEntry, HistoryPage
+from shared.cases.web import attachment_response
 from shared.conditions import Unmet, distinct, is_blocked
 from shared.fields import Words
 from shared.pages import EditForm, Form, Pages, done, show, t

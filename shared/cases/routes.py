@@ -13,7 +13,6 @@ from flask_smorest import Blueprint
 from marshmallow import Schema
 
 from shared.cases import schemas
-from shared.cases.attachments import File
 from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext
 from shared.cases.display import entry_fields
@@ -21,10 +20,10 @@ from shared.cases.repository import PAGE_SIZE, CaseRepository
 from shared.cases.retention import RetentionPage, RetentionStatus
 from shared.cases.transitions import by_verdict
 from shared.cases.views import AccessLogPage, CasePage, CaseView, HistoryPage
+from shared.cases.web import attachment_response
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.access import current_or_none
-from shared.web.files import FileName, serve_file
 from shared.web.middleware import MAX_UPLOAD_BODY_BYTES
 from shared.web.revisions import Tagged, etag, if_match
 
@@ -57,14 +56,6 @@ def routes(
     )
     CaseRoutes(blueprint, kind, context, response=answer, id_parameter=key).add_all(lines)
     return blueprint
-
-
-def attachment_response(file: File, attachment_id: str, *, confidential: bool = True) -> Response:
-    """Send a file. A confidential one loses its name, which would stay in the browser's list."""
-    plain = f"{attachment_id}{file.extension}"
-    hidden = FileName(f"附件-{attachment_id}", plain)
-    name = hidden if confidential else FileName.of_upload(file.name, plain)
-    return serve_file(file.content, "application/octet-stream", name)
 
 
 def dump_history(case_type: CaseType, page: HistoryPage) -> JsonDict:

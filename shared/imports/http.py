@@ -8,7 +8,7 @@ import. A question's ``count`` is the number of rows that it holds up.
 from collections.abc import Callable
 from typing import Any
 
-from flask import Request, Response, request
+from flask import Request, Response
 from flask_smorest import Blueprint
 from flask_smorest.fields import Upload
 from marshmallow import Schema, ValidationError, fields, validate
@@ -24,12 +24,11 @@ from shared.imports.review.model import count_pages
 from shared.imports.review.repairs import Review
 from shared.imports.review.statuses import REFUSED
 from shared.imports.undo import api as undo_api
+from shared.imports.web import file_response, mapping_response, raise_upload_limit
 from shared.refusal import NotFound
-from shared.spreadsheets.sheets import MAX_UPLOAD_BYTES
 from shared.storage.mongo import Db, Document
 from shared.time.clock import Clock
 from shared.web import allow, current, sends
-from shared.web.files import FileName, serve_file
 from shared.web.openapi import ImportQuestion
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, Instant
@@ -301,18 +300,3 @@ def _describe_review(review: Review, table: int, page: int, only_problems: bool)
         "pages": count_pages(overview["tables"][table], only_problems),
         "rows": review.rows(table, page, REFUSED if only_problems else ""),
     }
-
-
-def mapping_response(review: Review) -> Response:
-    name = FileName("导入设置", f"{review.importer.name}-mapping.json")
-    return serve_file(review.mapping_file(), "application/json", name)
-
-
-def raise_upload_limit() -> None:
-    request.max_content_length = MAX_UPLOAD_BYTES
-
-
-def file_response(data: bytes, name: str, kind: str, title: str) -> Response:
-    """Send a table as ``title`` to a Chinese reader, and otherwise as ``name``."""
-    media_type = sheets.CSV if kind == "csv" else sheets.XLSX
-    return serve_file(data, media_type, FileName(title, f"{name}.{kind}"))

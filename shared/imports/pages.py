@@ -18,7 +18,6 @@ from urllib.parse import parse_qsl
 from flask import Response, make_response, redirect, request
 
 from shared.imports import display, jobs, sheets
-from shared.imports.http import file_response, mapping_response, raise_upload_limit
 from shared.imports.importer import Importer
 from shared.imports.layout import Layout
 from shared.imports.pasted import build_table
@@ -29,6 +28,7 @@ from shared.imports.review.position import Position, read_position
 from shared.imports.review.repairs import Review
 from shared.imports.review.view import ReviewView
 from shared.imports.undo import pages as undo_pages
+from shared.imports.web import file_response, mapping_response, raise_upload_limit
 from shared.pages.forms import Form
 from shared.pages.rendering import done, show
 from shared.pages.routes import Pages

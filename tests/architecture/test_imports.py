@@ -107,6 +107,19 @@ def test_imports_point_down_the_layers_within_and_across_features():
     assert upward == []
 
 
+def test_pages_import_no_shared_module_that_builds_api_routes():
+    """Shared code has no fixed layers, so its API modules are known by flask-smorest."""
+    # The application and its reference serve both pages and API.
+    candidates = set(files("shared")) - set(files("shared/web"))
+    api = {module_of(path) for path in candidates if "flask_smorest" in imports_of(path)}
+    pages = [path for path in files("services", "shared") if "pages" in name_of(path)]
+    from_api = [
+        f"{name_of(path)} imports {module}" for path in pages for module in imports_of(path) & api
+    ]
+    assert "shared.imports.http" in api
+    assert from_api == []
+
+
 def test_domain_code_imports_nothing_that_does_input_or_output():
     foreign = [
         f"{name_of(path)} imports {module}"

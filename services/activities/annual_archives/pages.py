@@ -6,7 +6,7 @@ from flask import Response
 
 from services.activities.context import Context
 from shared.annual_archives.pages import URL, package_pages
-from shared.annual_archives.routes import NewArchive
+from shared.annual_archives.schemas import NewArchive
 from shared.annual_archives.service import ArchiveRequest, Archives
 from shared.pages import Form, Pages, done
 from shared.web import allow, current

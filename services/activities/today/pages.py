@@ -19,7 +19,7 @@ from services.activities.schedule.domain import ScheduledShift, schedule_shift
 from services.activities.schedule.views import list_short_shifts
 from services.activities.turnout.pages import render_week
 from services.activities.turnout.views import end_of_next_week, list_short_soon
-from shared.office.task_routes import CardSources
+from shared.office.task_pages import CardSources
 from shared.pages import Pages, t
 from shared.pages.words import clock, end_time, when
 from shared.security.auth import Identity

@@ -5,8 +5,8 @@ from flask_smorest import Blueprint
 from services.activities.context import Context
 from services.activities.turnout.views import TurnoutFigures
 from shared.json_types import JsonDict
-from shared.office.overview.api import OverviewAnswer, OverviewArgs
 from shared.office.overview.measures import Overview
+from shared.office.overview.schemas import OverviewAnswer, OverviewArgs
 from shared.web import allow, current
 
 

@@ -5,9 +5,9 @@ from flask import Response, render_template
 from services.activities.context import Context
 from services.activities.turnout.views import TurnoutFigures, WeekFilled
 from shared.language.english import agree
-from shared.office.overview.api import OverviewArgs
 from shared.office.overview.display import Stat, format_reading
 from shared.office.overview.measures import Overview
+from shared.office.overview.schemas import OverviewArgs
 from shared.office.overview.workbook import download_overview
 from shared.pages import Pages, t
 from shared.pages.form_data import load_query

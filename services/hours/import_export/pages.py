@@ -3,8 +3,8 @@
 from services.hours.context import Context
 from services.hours.import_export.cases import HonourImporter, TrainingImporter
 from services.hours.import_export.operations.exporter import build_exporter
-from shared.exports import routes as exports
-from shared.imports.replicated import import_pages
+from shared.exports.pages import pages as export_pages
+from shared.imports.replicated_pages import import_pages
 from shared.pages import Bilingual, Pages
 
 
@@ -22,5 +22,5 @@ def blueprints(context: Context) -> list[Pages]:
             Bilingual("导入培训记录", "Import training records"),
             context,
         ),
-        exports.pages(build_exporter(context)),
+        export_pages(build_exporter(context)),
     ]

@@ -12,7 +12,7 @@ from services.registers.context import Context
 from services.registers.replicas.views import resolve_organisation
 from shared.annual_archives.items import RETENTION_CLASSES, SERIES
 from shared.annual_archives.pages import URL, package_pages
-from shared.annual_archives.routes import NewArchive
+from shared.annual_archives.schemas import NewArchive
 from shared.annual_archives.service import ArchiveRequest, Archives
 from shared.pages import Form, Pages, show, t
 from shared.storage.archives import PACKAGE_ORDER

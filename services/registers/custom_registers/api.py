@@ -37,10 +37,12 @@ from services.registers.custom_registers.web import (
     take_register_from_url,
 )
 from shared.cases import CaseRepository, Record
-from shared.cases.routes import HISTORY_PAGE, allow_uploads, attachment_response, dump_history
+from shared.cases.routes import HISTORY_PAGE, allow_uploads, dump_history
 from shared.cases.schemas import create_schema, input_schema, page_schema
+from shared.cases.web import attachment_response
 from shared.imports import http, sheets
 from shared.imports.replicated import ImportDecision
+from shared.imports.web import raise_upload_limit
 from shared.json_types import JsonDict
 from shared.web import allow, current, sends
 from shared.web.revisions import Tagged, etag, if_match
@@ -79,7 +81,7 @@ def _build_uploads(context: Context) -> Blueprint:
     routes = http.Routes(
         "custom_registers_uploads", __name__, url_prefix="/api/v1/custom-registers"
     )
-    routes.before_request(http.raise_upload_limit)
+    routes.before_request(raise_upload_limit)
 
     @routes.post("/uploads")
     @allow("coordinator")

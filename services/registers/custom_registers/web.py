@@ -11,7 +11,7 @@ from services.registers.context import Context
 from services.registers.custom_registers.cases.definitions import get_register
 from services.registers.custom_registers.cases.exporting import export_rows
 from services.registers.custom_registers.cases.rows import RegisterRows, Selection
-from shared.imports import http
+from shared.imports.web import file_response
 from shared.json_types import JsonDict
 from shared.web import current
 
@@ -42,4 +42,4 @@ def open_rows(register_id: str, context: Context) -> RegisterRows:
 
 def export_response(rows: RegisterRows, selection: Selection, kind: str) -> Response:
     content = export_rows(rows, selection, kind, current())
-    return http.file_response(content, "register", kind, rows.register["title"])
+    return file_response(content, "register", kind, rows.register["title"])

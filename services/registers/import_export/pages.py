@@ -4,9 +4,9 @@ from services.registers.context import Context
 from services.registers.families.cases.importing import FamilyImporter
 from services.registers.import_export.cases.move_out import build_exporter
 from services.registers.venues.cases.sheets import PlaceImporter
-from shared.exports import routes as exports
+from shared.exports.pages import pages as export_pages
 from shared.imports.display import FAMILY_IMPORT
-from shared.imports.replicated import import_pages
+from shared.imports.replicated_pages import import_pages
 from shared.pages import Bilingual, Pages
 
 
@@ -15,5 +15,5 @@ def import_blueprints(context: Context) -> list[Pages]:
     return [
         import_pages(PlaceImporter, *venues, context),
         import_pages(FamilyImporter, *FAMILY_IMPORT, context),
-        exports.pages(build_exporter(context)),
+        export_pages(build_exporter(context)),
     ]

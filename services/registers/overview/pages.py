@@ -14,12 +14,12 @@ from services.registers.context import Context
 from services.registers.overview.views import MonthFigure, OverviewFigures, PlanProgress
 from services.registers.replicas.views import resolve_organisation
 from shared.language.english import agree
-from shared.office.overview.api import OverviewArgs
 from shared.office.overview.display import Stat, compare, format_headline, month_label
 from shared.office.overview.measures import MEASURES, Overview, YearNotBegun
 from shared.office.overview.pages import GAPS, HREF
+from shared.office.overview.schemas import OverviewArgs
 from shared.office.overview.workbook import download_overview
-from shared.office.task_routes import CardSources
+from shared.office.task_pages import CardSources
 from shared.office.today import WEEK_SLOT
 from shared.pages import Form, Pages, show, t
 from shared.pages.form_data import load_query

@@ -19,8 +19,8 @@ from services.volunteers.directory.schemas import (
 )
 from services.volunteers.directory.store import OfficeMessage
 from services.volunteers.directory.views import build_search
-from shared.imports.http import file_response
 from shared.imports.sheets import XLSX
+from shared.imports.web import file_response
 from shared.json_types import JsonDict
 from shared.parsing.identity_numbers import redact
 from shared.storage.saved_views import SavedView

@@ -20,6 +20,7 @@ from services.volunteers.earlier_hours.views import list_imports, rows_as_csv
 from shared.impacts.domain import Consent, preview
 from shared.impacts.schemas import ImpactResponse, serialise_impact, take_consent
 from shared.imports import http, sheets
+from shared.imports.web import file_response
 from shared.json_types import JsonDict
 from shared.web import allow, current, sends
 from shared.web.conditions import unmet_conditions_field
@@ -137,7 +138,7 @@ def blueprint(context: Context) -> Blueprint:
         """Download the submitted rows with the volunteers that they were matched to."""
         record = decisions.get_import(import_id, current(), context=context)
         data = rows_as_csv(record, current(), language(), context=context)
-        return http.file_response(data, "earlier-hours", "csv", "历史时长")
+        return file_response(data, "earlier-hours", "csv", "历史时长")
 
     @routes.post("/<import_id>/approve")
     @allow("coordinator")

@@ -29,10 +29,10 @@ from services.volunteers.earlier_hours.views import (
 from services.volunteers.people.pages.badges import Badge
 from shared.impacts.domain import Consent, Impact
 from shared.impacts.pages import Confirmable, Summary, describe_impact, serve_confirmation
-from shared.imports.http import file_response
 from shared.imports.jobs import list_edits
 from shared.imports.pages import Begin
 from shared.imports.undo.state import can_undo
+from shared.imports.web import file_response
 from shared.pages import Bilingual, Form, Pages, done, fragment, show, t
 from shared.pages.rendering import empty_fragment
 from shared.pages.words import minutes

@@ -11,6 +11,7 @@ from services.volunteers.import_export.operations.volunteers import VolunteerImp
 from services.volunteers.import_export.schemas import AdultStatement
 from services.volunteers.import_export.views import active_path
 from shared.exports import routes as exports
+from shared.exports.schemas import MoveOutPeopleArgs
 from shared.imports import http
 
 
@@ -33,5 +34,5 @@ def blueprints(context: Context) -> list[Blueprint]:
             )
             for importer in IMPORTERS
         ),
-        exports.blueprint(build_exporter(context), exports.MoveOutPeopleArgs),
+        exports.blueprint(build_exporter(context), MoveOutPeopleArgs),
     ]

@@ -23,8 +23,9 @@ from services.volunteers.import_export.store import count_records
 from services.volunteers.import_export.views import active_path, word_counts
 from services.volunteers.organisations import views as organisations_views
 from services.volunteers.organisations.pages import picker
-from shared.exports.routes import MoveOutPeopleArgs, download
-from shared.exports.routes import pages as export_pages
+from shared.exports.pages import pages as export_pages
+from shared.exports.schemas import MoveOutPeopleArgs
+from shared.exports.web import download
 from shared.imports import pages as imports
 from shared.imports.display import PEOPLE_IMPORT
 from shared.imports.importer import Importer

@@ -25,7 +25,7 @@ from services.volunteers.records.pages.queries import parse_query
 from services.volunteers.roles import views as roles_views
 from services.volunteers.roles.operations import RoleAssignment, grant_role, revoke_role
 from services.volunteers.roles.schemas import GrantInput, GrantsArgs
-from shared.office import sole_decision_routes
+from shared.office.sole_decision_pages import SERVICES
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.gathering import gather
 from shared.security.auth import Identity
@@ -193,7 +193,7 @@ def sole_decision_pages() -> Pages:
         return show(
             "roles/sole_decisions.html",
             title=t("单独办理记录", "Decided alone"),
-            decisions=gather("sole-decisions", sole_decision_routes.SERVICES),
+            decisions=gather("sole-decisions", SERVICES),
         )
 
     return routes

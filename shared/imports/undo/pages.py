@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from flask import Response, make_response, redirect, request
 
 from shared.imports.undo import requests, views
-from shared.imports.undo.api import ImportUndoDecision, ImportUndoQuery
+from shared.imports.undo.schemas import ImportUndoDecision, ImportUndoQuery
 from shared.imports.undo.state import RUNNING, find_obstacle, has_imported, is_undoing
 from shared.imports.undo.steps import advance
 from shared.pages.form_data import load_query

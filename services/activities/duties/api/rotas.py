@@ -14,7 +14,8 @@ from services.activities.duties.operations import rotas
 from services.activities.duties.operations.sheets import open_sheet
 from services.activities.duties.schemas import DutyRotaAnswer, DutyRotaInput, DutyRotaText
 from services.activities.duties.web import list_rotas
-from shared.imports.http import File, Routes, raise_upload_limit
+from shared.imports.http import File, Routes
+from shared.imports.web import raise_upload_limit
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.schemas import Input, Instant

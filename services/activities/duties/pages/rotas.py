@@ -18,7 +18,7 @@ from services.activities.duties.operations.sheets import open_sheet
 from services.activities.duties.pages import labels
 from services.activities.duties.schemas import DutyRotaAnswer, DutyRotaInput, DutyRotaText
 from services.activities.duties.web import list_rotas
-from shared.imports.http import raise_upload_limit
+from shared.imports.web import raise_upload_limit
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 

@@ -20,8 +20,8 @@ from services.hours.statistics.views import (
     year_totals,
 )
 from services.hours.time_credits.views import organisation_wallets
-from shared.office.overview.api import OverviewArgs
 from shared.office.overview.display import Stat, measure_label
+from shared.office.overview.schemas import OverviewArgs
 from shared.pages import Form, Pages, show, t
 from shared.pages.form_data import load_query
 from shared.pages.words import minutes

@@ -40,7 +40,7 @@ from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseRepository, CaseView, Record
 from shared.cases.forms import CaseForms
 from shared.cases.schemas import input_schema
-from shared.imports.replicated import import_pages
+from shared.imports.replicated_pages import import_pages
 from shared.json_types import JsonDict
 from shared.pages import Bilingual, Form, Pages, Undo, done, show, t
 from shared.pages.form_data import load_query

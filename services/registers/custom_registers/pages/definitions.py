@@ -47,7 +47,7 @@ from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseRepository, Record
 from shared.cases.display import AccessRow, Names
 from shared.cases.repository import PAGE_SIZE
-from shared.imports.http import raise_upload_limit
+from shared.imports.web import raise_upload_limit
 from shared.json_types import JsonDict
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json

@@ -41,7 +41,7 @@ from services.volunteers.people.domain.search import MESSAGES_PER_DAY
 from services.volunteers.people.pages.badges import Badge, qualification_badge, status_badge
 from shared.contracts.activities_invitations import MAX_INVITEES
 from shared.contracts.hours_people import MAX_PRINTED_PEOPLE
-from shared.imports.http import file_response
+from shared.imports.web import file_response
 from shared.office.group_messages import describe_sent_message
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.navigation import Link

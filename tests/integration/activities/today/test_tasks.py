@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from services.activities.turnout.operations import count_turnout
-from shared.office import task_routes
+from shared.office import task_pages
 from shared.office.today import WEEK_SLOT
 from shared.pages.gathering import contribute
 from tests.database_commands import count_examined, count_queries
@@ -171,7 +171,7 @@ def test_a_shift_has_the_same_total_everywhere(service):
 
 def test_a_slow_card_does_not_hold_up_the_tasks(service, monkeypatch):
     publish_with_applicants(service, 1)
-    monkeypatch.setattr(task_routes, "_CARD_SECONDS", 0)
+    monkeypatch.setattr(task_pages, "_CARD_SECONDS", 0)
     page = open_today(service)
     assert page.select("#tasks .item")
     assert not page.select("#short-shifts")

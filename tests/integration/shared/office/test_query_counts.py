@@ -57,7 +57,7 @@ def county(mongo_uri):
         patch = stack.enter_context(pytest.MonkeyPatch.context())
         patch.setattr("shared.web.revocation_cache.RELOAD_SECONDS", 3600)
         patch.setattr("services.hours.health.pages.status._BANNER_CACHE_SECONDS", 10**9)
-        patch.setattr("shared.office.task_routes._CARD_SECONDS", 600)  # no card is left out
+        patch.setattr("shared.office.task_pages._CARD_SECONDS", 600)  # no card is left out
         yield county
 
 

@@ -1,4 +1,4 @@
-"""The query and response of the overview's API routes."""
+"""The overview's query, which its pages and its API share, and the API's response."""
 
 from marshmallow import Schema, fields, validate
 

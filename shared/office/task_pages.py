@@ -1,0 +1,63 @@
+"""A service's contribution to Today: its tasks and its cards.
+
+Today is the office's start page, which joins the tasks of all services (shared/pages/gathering.py).
+A *card* is a box of HTML beside that list, such as the shifts that are short of people.
+"""
+
+import time
+from collections.abc import Callable, Mapping
+
+from flask import Response, request
+
+from shared.observability import logs
+from shared.office.task_lists import present_tasks
+from shared.office.task_transport import Share, dump_share
+from shared.office.tasks import TaskSource, sort_tasks
+from shared.pages import Pages, fragment
+from shared.pages.gathering import contribute
+from shared.pages.rendering import empty_fragment
+from shared.security.auth import Identity
+from shared.storage.mongo import query_deadline
+from shared.web import allow, current
+
+_CARD_SECONDS = 1.6  # nginx waits two seconds for the tasks, which may be urgent
+
+CardSources = Mapping[str, Callable[[Identity], str]]
+"""The functions that render a service's cards, by their names in today/gathered.html."""
+
+
+def task_pages(service: str, list_tasks: TaskSource, cards: CardSources | None = None) -> Pages:
+    """Build the service's contribution to Today, and the same tasks as a fragment."""
+    routes = Pages("tasks", __name__, url_prefix=f"/{service}/parts")
+
+    @routes.get("/tasks")
+    @allow("organiser")
+    def contribute_tasks() -> Response:
+        deadline = time.monotonic() + _CARD_SECONDS
+        tasks = [*list_tasks(current())]
+        rendered = _render_cards(cards, deadline) if cards and "cards" in request.args else {}
+        return contribute(dump_share(Share(tasks, rendered)))
+
+    @routes.get("/office")
+    @allow("organiser")
+    def show_tasks() -> Response:
+        return task_fragment(list_tasks)
+
+    return routes
+
+
+def _render_cards(cards: CardSources, deadline: float) -> dict[str, str | None]:
+    rendered: dict[str, str | None] = dict.fromkeys(cards)
+    for name, render in cards.items():
+        try:
+            with query_deadline(deadline):
+                rendered[name] = render(current())
+        except Exception as error:  # a broken or slow card must not hide the tasks
+            logs.logger().error("card not rendered", card=name, exc_info=error)
+    return rendered
+
+
+def task_fragment(list_tasks: TaskSource) -> Response:
+    """Render tasks as list items, for the addresses that earlier releases embedded."""
+    rows = present_tasks(sort_tasks(list_tasks(current())), "/office")
+    return fragment("today/task_items.html", rows=rows) if rows else empty_fragment()
