@@ -85,6 +85,8 @@ def ask_about_other_people(layout: Layout, columns: Sequence[Column]) -> None:
         for name in blocks
         if name != own and layout.fields.get(name.name) in (None, column.name, "guardian_name")
     ]
+    # A column that ``identifies`` is used to look up a person, as in an import of hours. If an
+    # earlier rule has marked it as ``covered``, that rule has already chosen among the names.
     is_decided = layout.is_chosen(own) or (column.identifies and own.name in layout.covered)
 
     rivals, preferred = _find_rivals(layout, column, own, others)
@@ -138,6 +140,8 @@ def _find_rivals(
         for heading in others
         if heading in matched or (heading in preferred and own not in preferred)
     ]
+    # Preferring anyone but a relative or contact is only a likely guess. It is enough on the review
+    # page, where the uploader confirms the result.
     if layout.is_on_page and not preferred:
         preferred = [heading for heading in (own, *rivals) if not CONTACTS.search(heading.label)]
     return rivals, preferred
@@ -220,6 +224,7 @@ def ask_who(layout: Layout, field: str, rivals: Sequence[Heading]) -> Question:
         before = (heading for heading in rivals if heading.position < chosen.position)
         details = {f"details after {heading.name}": _OTHER for heading in before}
         # Choosing 儿童 / 姓名 also confirms the details under that upper heading: 儿童 / 性别.
+        # proposals.py looks these confirmations up by the heading's label, and does not ask again.
         group = (h for h in layout.headings if h.parts[1:] and h.parts[:-1] == chosen.parts[:-1])
         plain = (h for h in group if h.name in layout.fields and _DETAIL.fullmatch(h.parts[-1]))
         details |= {heading.label: layout.fields[heading.name] for heading in plain}
@@ -341,7 +346,8 @@ def _assign_details(
             on=Choices(confirmed={column_key: field}),
             off=Choices(confirmed={column_key: name.label}),
             is_on=is_own,
-            is_open=is_own and field == "phone",  # a doubtful phone number is not preselected
+            # This overrides ``is_on``: the uploader must answer for a doubtful phone number.
+            is_open=is_own and field == "phone",
         )
         ticks.append(tick)
     return ticks

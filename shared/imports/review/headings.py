@@ -47,6 +47,11 @@ class HeadingView(NamedTuple):
 
     @property
     def has_blank_rule(self) -> bool:
+        """Whether to offer "A blank cell means: the same as above, or not given".
+
+        A column that filters the rows by its ``values`` shows those instead.
+        """
+        # "blanks" is the rule in force, if any; "has_blanks" is whether a cell is empty now.
         has_blanks = self.column["blanks"] or self.column["has_blanks"]
         return bool(self.column["field"] and has_blanks and not self.values)
 

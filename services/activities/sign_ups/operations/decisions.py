@@ -317,6 +317,7 @@ def _naming_earlier_decision(row: SignUp, context: Context) -> Iterator[None]:
 
 def _is_decided(row: SignUp, status: str) -> bool:
     """Return whether a decision on another lesson or family member already covered this one."""
+    # Every sign-up of a family has ``guardian_id``, including the guardian's own.
     return row["status"] == status and (
         get_credit_type(row) == TRAINING or bool(row.get("guardian_id"))
     )
@@ -381,6 +382,8 @@ def decide_several(
                 accept(Accept(row["_id"], message.by, is_pending), context=context)
             elif message.verdict == "withdraw":
                 # Withdrawing one member also withdraws the others who have not checked in.
+                # A family's sign-ups share ``guardian_id``, shift and status (see ``list_family``).
+                # A sign-up without a family gets a key of its own.
                 family = (row["shift_id"], row["status"], row.get("guardian_id") or row["_id"])
                 if family not in withdrawn_families or has_attendance(row):
                     withdraw(Withdraw(row["_id"], message.by, message.reason), context=context)

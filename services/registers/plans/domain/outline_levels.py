@@ -166,7 +166,10 @@ def _open_lines(pieces: Sequence[Piece]) -> Iterator[tuple[int, str]]:
             text = mask_quotes(block.text).removesuffix(":")
             is_stock = _is_stock_heading(text)
             is_scheduled = is_scheduled and not is_stock
+            # A lead is the start of a paragraph that goes on in the same line, so it is no heading.
+            # Only stock headings and 附件 (attachment) are headings even there.
             is_lead = below.is_run_in and not (is_stock or text == "附件")
+            # A line above the closing signature or date, or above END, has no text to head.
             if not (is_scheduled or is_lead or below.kind in ("date", "signature")):
                 yield at, text
 
@@ -177,7 +180,7 @@ def _is_open(line: str) -> bool:
         return False
     if is_greeting(line) or is_credit(line):
         return False
-    text = mask_quotes(line).removesuffix(":")
+    text = mask_quotes(line).removesuffix(":")  # this also turns ；：！？ into ;:!?
     is_sentence = re.search("[。;:!?]|[.,]$", text) or ANNOUNCES.search(text)
     return not (is_sentence or is_contents_line(text))
 
@@ -268,6 +271,8 @@ class _Levels:
             return True
         if piece.styled_level:
             return 0 < above.styled_level < piece.styled_level
+        # A Word heading holds all that has no heading style. The exception is a numbered one, such
+        # as 一、, which does not hold a part or top-level numbering.
         if above.styled_level and not (above.number and piece.style in (_PART, *OUTERMOST)):
             return True
         if piece.style in (_PART, *OUTERMOST):
