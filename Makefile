@@ -79,7 +79,7 @@ faults: setup ## kill, freeze and cut off processes and cluster hosts under load
 release-check: setup ## as root, run what is too slow for every change: the whole installation trial, browser, faults, compose-test
 	@sh deploy/setup.sh browser
 	@CI=true $(PYTHON) -m pytest -p tests.skips tests/installation
-	@CI=true $(MAKE) --no-print-directory browser ARGS='-p tests.skips'
+	@CI=true $(MAKE) --no-print-directory browser ARGS='$(PARALLEL)'
 	@CI=true $(MAKE) --no-print-directory faults ARGS='-p tests.skips'
 	@$(MAKE) --no-print-directory compose-test ARGS=
 
