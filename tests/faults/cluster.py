@@ -206,10 +206,21 @@ def _run_partition(
     recovery = _echo(replace(recovery, healed=time.monotonic() - reconnected))
     cluster.broker.wait_until_healthy()
     assert keeps_role or leader() != number
+    _restart_stalled_nodes(cluster)
     assert cluster.count_restarts() == restarts
     cluster.crowds.contest.assert_exactly_full()
     cluster.verify()
     return recovery
+
+
+def _restart_stalled_nodes(cluster: Cluster) -> None:
+    """Follow the manual's advice for a stalled queue, so that the next fault is the only one."""
+    for node in cluster.broker.find_stalled_nodes():
+        click.echo(f"A queue's member has stalled; restarting {node.folder.name}")
+        _restart(node)
+        cluster.broker.wait_until_healthy()
+        assert not cluster.broker.find_stalled_nodes()
+        cluster.wait_until_all_serve()
 
 
 def format_report(recoveries: list[Recovery], people: int) -> str:

@@ -4,6 +4,7 @@ import json
 import re
 import secrets
 import subprocess
+import time
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -17,6 +18,17 @@ from tests.faults.network import SIZE, Host
 
 CREDIT_QUEUE = "hours.credit_attendance"
 _MEMBER_PARAMETER = "oplogFetcherSteadyStateMaxFetcherRestarts=0"
+_CATCH_UP_SECONDS = 20
+# Erlang: the nodes whose member of some queue is behind another member's snapshot.
+_LAGGING_NODES = """
+Nodes = rabbit_nodes:list_running(),
+Index = fun(Key, Queue, Node) -> maps:get(Key, ra:key_metrics({Queue, Node}), 0) end,
+lists:usort([Node ||
+    {Queue, _, _} <- ets:tab2list(ra_state),
+    Node <- Nodes,
+    Other <- Nodes,
+    Index(snapshot_index, Queue, Other) > Index(last_applied, Queue, Node)]).
+"""
 
 
 class BrokerCluster:
@@ -80,12 +92,33 @@ class BrokerCluster:
         [name] = [row["leader"] for row in self._queues() if row["name"] == CREDIT_QUEUE]
         return self._names.index(name)
 
+    def find_stalled_nodes(self) -> list[Process]:
+        """Return the nodes on which a queue's member does not catch up, although it is online.
+
+        A former leader may return with unconfirmed entries that reach past the new leader's
+        snapshot. RabbitMQ 4.2 (Ra 2.17) can then ignore that snapshot, which the leader sends again
+        only after two minutes. Meanwhile the member passes nothing to the consumers on its node.
+        """
+        deadline = time.monotonic() + _CATCH_UP_SECONDS
+        while True:
+            lagging = self._control("eval", _LAGGING_NODES)
+            named_nodes = zip(self._names, self.nodes, strict=True)
+            nodes = [node for name, node in named_nodes if name in lagging]
+            if not nodes or time.monotonic() > deadline:
+                return nodes
+
     def _queues(self) -> list[dict]:
+        columns = ("name", "leader", "online")
+        return json.loads(self._control("--formatter=json", "list_queues", *columns))
+
+    def _control(self, *arguments: str) -> str:
+        """Run ``rabbitmqctl`` on the first host, and return its output."""
         node = self.nodes[0]
         command = [*self._hosts[0].prefix, Path(node.command[-1]).with_name("rabbitmqctl")]
-        command += ["-q", "--formatter=json", "list_queues", "name", "leader", "online"]
         environment = {**node.environment, "LANG": "C.UTF-8"}
-        return json.loads(subprocess.check_output(command, env=environment, cwd=node.folder))
+        return subprocess.check_output(
+            [*command, "-q", *arguments], env=environment, cwd=node.folder, text=True
+        )
 
 
 class ReplicaSet:
