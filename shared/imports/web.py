@@ -1,4 +1,4 @@
-"""What an import's API and pages share: the upload limit, the downloads and the scope."""
+"""The upload limit, downloads and scope lookup that an import's API and pages share."""
 
 from flask import Response, request
 
