@@ -31,7 +31,7 @@ from shared.storage import kernel, mongo, read_cache
 from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db
 from shared.web import revocation_cache
-from tests import collection_order, query_cache
+from tests import collection_order
 from tests.chromium import opened_chromium
 from tests.contexts import NOW
 from tests.databases import (
@@ -66,7 +66,6 @@ providers.is_local_module_file = lambda _: False
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    query_cache.install()
     if QUICK and "PYTEST_XDIST_WORKER" in os.environ:
         config.pluginmanager.register(collection_order)
     if os.environ.get("QUERY_SITES"):
@@ -188,8 +187,6 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 @pytest.hookimpl(trylast=True)
 def pytest_runtest_teardown(item: pytest.Item, nextitem: pytest.Item | None) -> None:
     """Stop the whole system and the browser when no further test needs them."""
-    if nextitem is None or nextitem.path != item.path:
-        query_cache.resume()
     if (
         needs_live_system(item)
         and not needs_live_system(nextitem)

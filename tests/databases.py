@@ -16,9 +16,10 @@ from deploy.local.embedded import temporary_mongo
 from shared.ids import new_id
 from shared.storage import cache_version
 from shared.storage.mongo import Db, Document
-from tests import query_cache
-from tests.collection_versions import Collection
 from tests.oplog import COMMANDS, OplogReader
+
+Collection = tuple[str, str]
+"""A database's name and the name of one of its collections."""
 
 Snapshot = dict[str, list[RawBSONDocument]]
 
@@ -110,10 +111,8 @@ def restore(database: Db, snapshot: Snapshot) -> None:
     snapshot = _with_cache_version(snapshot)
     stale = _find_differences(database, snapshot)
     server = _servers[database.client.address]
-    query_cache.track(database)
     documents = {(database.name, name): snapshot.get(name, []) for name in stale}
     written_at = dict.fromkeys(stale, replace_documents(database.client, documents))
-    query_cache.versions.note_database(database.name, snapshot)
     copy = {name: list(rows) for name, rows in snapshot.items()}
     server.resets[database.name] = _Reset(copy, server.oplog.position, written_at)
 
@@ -131,10 +130,7 @@ def replace_documents(
         writes.extend(InsertOne(row, namespace=namespace) for row in rows)
     with client.start_session() as session:
         client.bulk_write(writes, session=session)
-        written_at = session.operation_time
-    for collection, rows in documents.items():
-        query_cache.versions.note_documents(collection, rows)
-    return written_at
+        return session.operation_time
 
 
 def _with_cache_version(snapshot: Snapshot) -> Snapshot:

@@ -3,11 +3,9 @@
 import os
 from contextlib import ExitStack
 
-from tests import query_cache
 from tests.access.matrix import TABLE, format_table, measure_all
 from tests.databases import drop_spare_databases, temporary_test_mongo
 
-query_cache.install()
 with ExitStack() as stack:
     uri = os.environ.get("KINDHOURS_TEST_MONGO_URI")
     uri = uri or stack.enter_context(temporary_test_mongo())

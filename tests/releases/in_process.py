@@ -36,7 +36,6 @@ from shared.messaging.relay import Relay
 from shared.office.guide.pages import PUBLIC_ROOT
 from shared.settings import read
 from shared.storage.mongo import connect
-from tests import query_cache
 from tests.browser.routes import create_app
 from tests.databases import temporary_test_mongo
 from tests.releases.installation import Installation, Reply, load_release, prepare_folder
@@ -160,7 +159,6 @@ def open_in_process(release: Path, amqp_uri: str, folder: Path) -> Iterator[InPr
         load_release(release, servers.mongo_uri)
         _lose_queues(servers)
         _migrate(servers)
-        query_cache.resume()  # the migration has asked for the profiler's level
         settings, secrets = prepare_folder(release, folder), keys.load_or_generate(folder)
         environments = ServiceEnvironments(
             secrets, servers.mongo_uris, servers.amqp_uris, "http://localhost", settings
@@ -174,7 +172,6 @@ def open_in_process(release: Path, amqp_uri: str, folder: Path) -> Iterator[InPr
                 workers.append(Worker(service, broker))
             cleanup.callback(apps[service].extensions["kindhours"].database.client.close)
             cleanup.callback(workers[-1].database.client.close)
-            query_cache.track(workers[-1].database)
         with patch.dict(os.environ, environments.for_service("volunteers")):
             people = _initial_accounts(secrets)
         installation = InProcess(release, servers, people, apps, workers)

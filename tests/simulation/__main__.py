@@ -12,7 +12,6 @@ from pathlib import Path
 import click
 
 from shared.contracts.catalogue import SERVICES
-from tests import query_cache
 from tests.databases import temporary_test_mongo
 from tests.simulation.histories import STEPS, History, Simulator
 from tests.simulation.story_files import load_story, save_story
@@ -70,7 +69,6 @@ def main(stories, minutes, seed, steps, only, shrink_seconds, show, details, upd
 @contextmanager
 def _open_simulator() -> Iterator[Simulator]:
     """Start on a temporary MongoDB, or on the given one in databases named after this folder."""
-    query_cache.install()
     with ExitStack() as stack:
         uri = os.environ.get("KINDHOURS_TEST_MONGO_URI")
         uri = uri or stack.enter_context(temporary_test_mongo())

@@ -12,7 +12,6 @@ from deploy.backup.loader import describe_user_data
 from shared.contracts.catalogue import SERVICES
 from shared.replicas.volunteers import TypedReplica
 from shared.storage import cache_version
-from tests import query_cache
 from tests.databases import borrowed_database
 from tests.simulation.bus import Bus
 from tests.simulation.histories import STEPS, Simulator, Step
@@ -77,8 +76,7 @@ def test_every_inverse_preview_and_export_has_a_law_or_a_reason(simulator):
 def test_a_seed_and_its_steps_both_repeat_the_history(simulator):
     history = simulator.explore(100, steps=40)
     assert simulator.explore(100, steps=40) == history
-    with query_cache.paused():  # it must change nothing
-        assert simulator.replay(history.steps, with_interim_checks=True) == history
+    assert simulator.replay(history.steps, with_interim_checks=True) == history
 
 
 @pytest.mark.system

@@ -2,11 +2,14 @@
 
 from collections import Counter
 
-from tests.collection_versions import WRITES, Collection, had_effect
-from tests.query_cache import UseListener
+from pymongo import monitoring
+
+from tests.databases import Collection
+
+_WRITES = frozenset({"insert", "update", "delete", "findAndModify"})
 
 
-class WriteListener(UseListener):
+class WriteListener(monitoring.CommandListener):
     """Collects changed collections in ``changed``. A transaction counts once it has committed.
 
     ``used`` collects the names of all collections that a command addresses, and ``commands``
@@ -27,17 +30,13 @@ class WriteListener(UseListener):
         changed, self.changed = self.changed, set()
         return changed
 
-    def reused(self, collection: str) -> None:
-        self.used.add(collection)
-        self.commands[collection] += 1
-
     def started(self, event):
         if isinstance(name := event.command[event.command_name], str):
             self.used.add(name)
             self.commands[name] += 1
         if event.command.get("startTransaction"):
             self._uncommitted = set()
-        if event.command_name in WRITES:
+        if event.command_name in _WRITES:
             collection = (event.database_name, name)
             self._running[event.request_id] = (collection, "autocommit" in event.command)
 
@@ -45,10 +44,16 @@ class WriteListener(UseListener):
         if event.command_name == "commitTransaction":
             self.changed |= self._uncommitted
             self.versions.update(self._uncommitted)
-        if (write := self._running.pop(event.request_id, None)) and had_effect(event.reply):
+        if (write := self._running.pop(event.request_id, None)) and _had_effect(event.reply):
             collection, is_in_transaction = write
             (self._uncommitted if is_in_transaction else self.changed).add(collection)
             self.versions[collection] += 1
 
     def failed(self, event):
         self._running.pop(event.request_id, None)
+
+
+def _had_effect(reply) -> bool:
+    """Return whether a write changed a document, judging by its reply."""
+    matched = reply.get("lastErrorObject", reply).get("n")
+    return bool(reply.get("nModified", matched) or reply.get("upserted"))
