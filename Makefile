@@ -9,23 +9,19 @@ export MYPY_CACHE_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/kindhours/mypy
 ARGS ?=
 # The number of test processes; auto follows the cores (tests/cores.py).
 JOBS ?= auto
-PARALLEL := -n $(JOBS) -p tests.cores -p tests.time_slices --dist loadfile --no-loadscope-reorder -p tests.durations -p tests.skips
+PARALLEL := -n $(JOBS) -p tests.cores --dist loadfile --no-loadscope-reorder -p tests.durations -p tests.skips
 # tests/suites.py divides the tests between the quick suite and the system suite.
 QUICK := $(if $(ARGS),,SUITE=quick)
 # One part of the system suite (tests/suites.py); all of them if empty.
 PART ?=
-# A complete `make test` records what each test uses, for CHANGED=yes (tests/selection).
-# RECORD=no saves that work in a clone that is used once.
 CHANGED ?= no
-RECORD ?= yes
-RECORDER := $(if $(filter yes,$(RECORD)),-p tests.selection.recorder)
-BASE ?=
+BASE ?= HEAD
 ifeq ($(CHANGED),yes)
-TEST := SUITE=quick $(PYTHON) -m pytest -p tests.selection.plugin --base='$(BASE)' $(PARALLEL) $(ARGS)
+TEST := paths=$$($(PYTHON) -m tests.changed '$(BASE)') && SUITE=quick $(PYTHON) -m pytest $$paths $(PARALLEL) $(ARGS)
 else ifneq ($(filter-out no,$(CHANGED)),)
 $(if $(filter test,$(MAKECMDGOALS)),$(error CHANGED must be yes or no, not "$(CHANGED)"))
 else
-TEST := $(QUICK) $(PYTHON) -m pytest $(or $(ARGS),$(RECORDER) $(PARALLEL))
+TEST := $(QUICK) $(PYTHON) -m pytest $(or $(ARGS),$(PARALLEL))
 endif
 VOLUNTEERS ?= 3000
 ONLY ?=

@@ -31,7 +31,6 @@ from shared.storage import kernel, mongo, read_cache
 from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db
 from shared.web import revocation_cache
-from tests import collection_order
 from tests.chromium import opened_chromium
 from tests.contexts import NOW
 from tests.databases import (
@@ -44,7 +43,7 @@ from tests.moments import START
 from tests.pages import open_browser
 from tests.response_checks import ResponseListener
 from tests.scheduling import GroupScheduler, is_misgrouped, needs_live_system, position_of
-from tests.suites import QUICK, is_hidden_from_system_suite, is_left_uncollected, is_selected
+from tests.suites import is_hidden_from_system_suite, is_left_uncollected, is_selected
 from tests.wechat import WeChat, wechat_server
 
 # A busy machine must not fail a property test for being slow.
@@ -66,8 +65,6 @@ providers.is_local_module_file = lambda _: False
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    if QUICK and "PYTEST_XDIST_WORKER" in os.environ:
-        config.pluginmanager.register(collection_order)
     if os.environ.get("QUERY_SITES"):
         config.pluginmanager.import_plugin("tests.query_sites")
 
