@@ -7,17 +7,17 @@ unexport PYTHONDONTWRITEBYTECODE
 # Beside the downloads, so that a new clone checks only the files that differ from another clone's.
 export MYPY_CACHE_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/kindhours/mypy
 ARGS ?=
-# The number of test processes; auto follows the cores (tests/cores.py).
+# The number of test processes; auto follows the cores (tests/support/cores.py).
 JOBS ?= auto
-PARALLEL := -n $(JOBS) -p tests.cores --dist loadfile --no-loadscope-reorder -p tests.durations -p tests.skips
-# tests/suites.py divides the tests between the quick suite and the system suite.
+PARALLEL := -n $(JOBS) -p tests.support.cores --dist loadfile --no-loadscope-reorder -p tests.support.durations -p tests.support.skips
+# tests/support/suites.py divides the tests between the quick suite and the system suite.
 QUICK := $(if $(ARGS),,SUITE=quick)
-# One part of the system suite (tests/suites.py); all of them if empty.
+# One part of the system suite (tests/support/suites.py); all of them if empty.
 PART ?=
 CHANGED ?= no
 BASE ?= HEAD
 ifeq ($(CHANGED),yes)
-TEST := paths=$$($(PYTHON) -m tests.changed '$(BASE)') && SUITE=quick $(PYTHON) -m pytest $$paths $(PARALLEL) $(ARGS)
+TEST := paths=$$($(PYTHON) -m tests.support.changed '$(BASE)') && SUITE=quick $(PYTHON) -m pytest $$paths $(PARALLEL) $(ARGS)
 else ifneq ($(filter-out no,$(CHANGED)),)
 $(if $(filter test,$(MAKECMDGOALS)),$(error CHANGED must be yes or no, not "$(CHANGED)"))
 else
@@ -61,7 +61,7 @@ coverage: setup ## report the line and branch coverage of make test for each fea
 	@$(QUICK) $(PYTHON) -m coverage run -m pytest $(or $(ARGS),$(PARALLEL))
 	@$(PYTHON) -m coverage combine --quiet
 	@$(PYTHON) -m coverage json --quiet -o var/coverage/report.json
-	@$(PYTHON) -m tests.coverage_report var/coverage/report.json
+	@$(PYTHON) -m tests.support.coverage_report var/coverage/report.json
 
 browser: setup ## run all browser scenarios: phone and desktop, both languages, JavaScript on and off
 	@sh deploy/setup.sh browser
@@ -74,17 +74,17 @@ faults: setup ## kill, freeze and cut off processes and cluster hosts under load
 # CI=true turns a skipped test into a failure: without root, much of the check would be skipped.
 release-check: setup ## as root, run what is too slow for every change: the whole installation trial, browser, faults, compose-test
 	@sh deploy/setup.sh browser
-	@CI=true $(PYTHON) -m pytest -p tests.skips tests/installation
+	@CI=true $(PYTHON) -m pytest -p tests.support.skips tests/installation
 	@CI=true $(MAKE) --no-print-directory browser ARGS='$(PARALLEL)'
-	@CI=true $(MAKE) --no-print-directory faults ARGS='-p tests.skips'
+	@CI=true $(MAKE) --no-print-directory faults ARGS='-p tests.support.skips'
 	@$(MAKE) --no-print-directory compose-test ARGS=
 
 arm-test: setup ## run the unit tests and one check-out on an emulated Arm processor; ARGS for other tests
 	@sh deploy/setup.sh arm
-	@$(PYTHON) -m tests.emulated_arm $(ARGS)
+	@$(PYTHON) -m tests.support.emulated_arm $(ARGS)
 
 workers-test: setup ## run the worker and fault tests on another Python; make workers-test ON=python3.14
-	@sh tests/workers_on.sh "$(ON)" $(ARGS)
+	@sh tests/support/workers_on.sh "$(ON)" $(ARGS)
 
 compose-test: setup ## build, use and remove the containers, on this machine's Docker or, as root, a private one
 	@$(PYTHON) -m tests.containers $(ARGS)

@@ -7,7 +7,7 @@ import gc
 import os
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack
-from datetime import datetime, timedelta
+from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
@@ -31,20 +31,21 @@ from shared.storage import kernel, mongo, read_cache
 from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db
 from shared.web import revocation_cache
-from tests.chromium import opened_chromium
-from tests.contexts import NOW
-from tests.databases import (
+from tests.support.chromium import opened_chromium
+from tests.support.contexts import NOW
+from tests.support.databases import (
     close_shared_client,
     drop_spare_databases,
     shared_client,
     temporary_test_mongo,
 )
-from tests.moments import START
-from tests.pages import open_browser
-from tests.response_checks import ResponseListener
-from tests.scheduling import GroupScheduler, is_misgrouped, needs_live_system, position_of
-from tests.suites import is_hidden_from_system_suite, is_left_uncollected, is_selected
-from tests.wechat import WeChat, wechat_server
+from tests.support.moments import START
+from tests.support.pages import open_browser
+from tests.support.response_checks import ResponseListener
+from tests.support.scheduling import GroupScheduler, is_misgrouped, needs_live_system, position_of
+from tests.support.settable_clock import SettableClock
+from tests.support.suites import is_hidden_from_system_suite, is_left_uncollected, is_selected
+from tests.support.wechat import WeChat, wechat_server
 
 # A busy machine must not fail a property test for being slow.
 hypothesis.settings.register_profile(
@@ -66,7 +67,7 @@ providers.is_local_module_file = lambda _: False
 
 def pytest_configure(config: pytest.Config) -> None:
     if os.environ.get("QUERY_SITES"):
-        config.pluginmanager.import_plugin("tests.query_sites")
+        config.pluginmanager.import_plugin("tests.support.query_sites")
 
 
 def pytest_ignore_collect(collection_path: Path) -> bool | None:
@@ -83,21 +84,6 @@ def pytest_collection_finish() -> None:
     gc.freeze()
     gc.set_threshold(20_000)
     gc.enable()
-
-
-class SettableClock:
-    """A clock that changes only when a test moves it. ``now`` is an aware datetime in UTC."""
-
-    def __init__(self, now: datetime) -> None:
-        self.now = now
-
-    def __call__(self) -> datetime:
-        return self.now
-
-    def advance(self, **delta: float) -> datetime:
-        """Advance by ``timedelta(**delta)``."""
-        self.now += timedelta(**delta)
-        return self.now
 
 
 @pytest.fixture(scope="session")
@@ -168,12 +154,14 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     several, one starts with them.
     """
     if hidden := [item.nodeid for item in items if is_hidden_from_system_suite(item)]:
-        raise pytest.UsageError(f"tests/suites.py does not see the system marks of: {hidden}")
+        raise pytest.UsageError(
+            f"tests/support/suites.py does not see the system marks of: {hidden}"
+        )
     config.hook.pytest_deselected(items=[item for item in items if not is_selected(item)])
     items[:] = filter(is_selected, items)
     if misgrouped := [item.nodeid for item in items if is_misgrouped(item)]:
         raise pytest.UsageError(
-            f"tests/scheduling.py does not see the shared fixtures of: {misgrouped}"
+            f"tests/support/scheduling.py does not see the shared fixtures of: {misgrouped}"
         )
     if "PYTEST_XDIST_WORKER" in os.environ:
         items.sort(key=lambda item: (position_of(item.nodeid), needs_live_system(item)))
@@ -303,7 +291,7 @@ def check_openapi() -> Iterator[None]:
 
 @pytest.fixture
 def visitor(bearer: Callable[..., dict[str, str]]) -> Callable[..., Any]:
-    """Open a browser without JavaScript (see ``tests/pages.py``).
+    """Open a browser without JavaScript (see ``tests/support/pages.py``).
 
     ``visitor(app, volunteer_id, [("organiser", "/a/")])`` is signed in; ``visitor(app)`` is not.
     """

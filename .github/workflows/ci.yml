@@ -1,4 +1,4 @@
-# The stages of .ci/run as parallel jobs. tests/unit/selection/test_suites.py checks that they match.
+# The stages of .ci/run as parallel jobs. tests/unit/support/test_suites.py checks that they match.
 name: CI
 
 on:

@@ -4,7 +4,7 @@ import os
 from contextlib import ExitStack
 
 from tests.access.matrix import TABLE, format_table, measure_all
-from tests.databases import drop_spare_databases, temporary_test_mongo
+from tests.support.databases import drop_spare_databases, temporary_test_mongo
 
 with ExitStack() as stack:
     uri = os.environ.get("KINDHOURS_TEST_MONGO_URI")

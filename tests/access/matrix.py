@@ -16,9 +16,9 @@ from shared.pages import cookies
 from shared.security.tokens import verify
 from tests.access.office import Office, Proof, build_office
 from tests.access.probes import Probe, build_probes
-from tests.databases import borrowed_database, replace_documents
-from tests.network_guard import only_reaching
 from tests.simulation.system import open_system
+from tests.support.databases import borrowed_database, replace_documents
+from tests.support.network_guard import only_reaching
 
 TABLE = Path(__file__).with_name("matrix.txt")
 PHONE_PROOFS: tuple[Proof, ...] = ("sms", "reset")

@@ -28,7 +28,7 @@ from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.imports import service_memory
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
 from tests.browser.sample_office import SampleOffice
-from tests.moments import START
+from tests.support.moments import START
 
 _FULL_SIZE, _VOLUNTEERS, _PHOTOS, _PATIENCE = 1500, 20, 3, 3600
 

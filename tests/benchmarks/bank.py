@@ -8,7 +8,7 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.time.clock import system_clock
 from tests.benchmarks.job import Db
-from tests.contexts import make_context
+from tests.support.contexts import make_context
 
 HANDLER = "hours.credit_attendance"
 

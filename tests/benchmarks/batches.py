@@ -17,7 +17,7 @@ from tests.benchmarks.duties import DUTY, milliseconds
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.publish import publish_option, report_feature
 from tests.browser.sample_office import SampleOffice
-from tests.moments import START
+from tests.support.moments import START
 
 PLACES, PEOPLE, ROUNDS = 300, 60, 20
 PAGE_LIMIT, CREDIT_LIMIT = 150, 5_000

@@ -29,8 +29,8 @@ from shared.settings import Settings
 from shared.storage.mongo import connect
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
-from tests.contexts import make_context
 from tests.integration.registers import desks
+from tests.support.contexts import make_context
 
 API, BATCH, SPAN = "/api/v1/help-requests", 5000, timedelta(days=3650)
 FULL_SIZE = 100_000

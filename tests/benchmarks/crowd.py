@@ -8,7 +8,7 @@ from typing import TypedDict
 from tests.benchmarks.installation import Installation
 from tests.benchmarks.load import Outcome, closed_loop, request
 from tests.benchmarks.result import percentile
-from tests.rush import CONNECTIONS, Rush
+from tests.support.rush import CONNECTIONS, Rush
 
 _ATTEMPTS = 60
 

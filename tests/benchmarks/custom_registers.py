@@ -27,8 +27,8 @@ from tests.benchmarks.cases import measure
 from tests.benchmarks.families import BATCH, COUNTY, PATHS, VILLAGES
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
-from tests.contexts import make_context
-from tests.pages import open_browser
+from tests.support.contexts import make_context
+from tests.support.pages import open_browser
 
 TARGET_MS, DAYS = 150, 1_095
 COLUMNS = [

@@ -20,7 +20,7 @@ from tests.benchmarks.features import Row, is_missed, row
 from tests.benchmarks.publish import publish_option, report_feature
 from tests.browser.browser_sessions import Browsers
 from tests.browser.sample_office import SampleOffice
-from tests.moments import START
+from tests.support.moments import START
 
 PEOPLE, ROUNDS = 3000, 9
 _USABLE = """() => Math.max(

@@ -44,7 +44,7 @@ from shared.storage.mongo import Document, connect
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.parts import CACHE
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
-from tests.contexts import make_context
+from tests.support.contexts import make_context
 from tests.unit.volunteers.samples import registration_body
 
 NOW = datetime(2026, 11, 21, 1, tzinfo=UTC)

@@ -22,10 +22,10 @@ from shared.storage.mongo import connect
 from tests.benchmarks.cases import measure
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.publish import publish_option, report_feature
-from tests.conftest import SettableClock
 from tests.integration.activities.harness import ACTIVITY_SETTINGS, ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS, TOWN
-from tests.pages import open_browser
+from tests.support.pages import open_browser
+from tests.support.settable_clock import SettableClock
 
 PLACES, PEOPLE, FILL_LIMIT, PAGE_LIMIT = 150, 60, 3_000, 150
 NOW, MONTH = datetime(2026, 10, 20, tzinfo=UTC), "2026-11"

@@ -26,8 +26,8 @@ from shared.storage.mongo import connect
 from tests.benchmarks.cases import measure
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
-from tests.contexts import make_context
-from tests.pages import open_browser
+from tests.support.contexts import make_context
+from tests.support.pages import open_browser
 
 KEYS, BATCH = {1: b"k" * 32}, 500
 FULL_SIZE = 20_000

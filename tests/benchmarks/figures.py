@@ -30,7 +30,7 @@ from shared.settings import Settings
 from shared.storage.mongo import connect
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
-from tests.contexts import make_context
+from tests.support.contexts import make_context
 
 COUNTY, YEAR, VOLUNTEERS, BATCH = id_from("county"), 2026, 10_000, 5_000
 VILLAGES = [(id_from("town", str(n % 12)), id_from("village", str(n))) for n in range(300)]

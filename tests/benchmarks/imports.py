@@ -34,8 +34,8 @@ from tests.benchmarks.parts import ROOT
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
 from tests.benchmarks.result import percentile
 from tests.benchmarks.table_reading import measure_reading
-from tests.moments import START
-from tests.rush import Rush, rush_settings
+from tests.support.moments import START
+from tests.support.rush import Rush, rush_settings
 
 _FULL_SIZE = 10_000
 _MAX_RATIO = 0.4

@@ -20,8 +20,8 @@ from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.local.processes import inherited_environment
 from tests.benchmarks.parts import family
 from tests.benchmarks.releases import Release
-from tests.moments import START
-from tests.rush import Rush, rush_settings
+from tests.support.moments import START
+from tests.support.rush import Rush, rush_settings
 
 _HOST = Path(__file__).with_name("host.py")
 _SERVER_NAMES = {"mongod": "MongoDB", "rabbitmq": "RabbitMQ", "epmd": "RabbitMQ"}

@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 from deploy.county.users import User
-from tests.moments import START
+from tests.support.moments import START
 
 DUE_VISITS, PLAN_ITEMS = 60, 40
 

@@ -22,7 +22,7 @@ from shared.time.clock import system_clock
 from tests.benchmarks.cases import measure
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 
 FULL_SIZE, TOWNS, LIMIT = 300, 12, 200
 INDICATORS = ("screened", "loans", "donations", "womens_groups", "job_posts", "consoled")

@@ -12,7 +12,7 @@ from tests.benchmarks.measures.decade import REQUESTS, rush_ratios
 from tests.benchmarks.measures.rush import APPLICANTS, PLACES, ROSTER_PAGE_ROWS
 from tests.benchmarks.releases import BASELINE, CURRENT
 from tests.benchmarks.result import middle
-from tests.rush import CONNECTIONS
+from tests.support.rush import CONNECTIONS
 
 _COUNTIES_IN_A_PROVINCE = 100
 _RUSH_SECONDS, _UTILISATION = 60, 0.5

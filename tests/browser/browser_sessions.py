@@ -12,7 +12,7 @@ from deploy.county.waiting import wait_for
 from tests.browser.profiles import HEIGHTS, PHONE, BrowserProfile
 from tests.browser.sample_office import Person, SampleOffice
 from tests.browser.tabs import PageErrors, Tab, collect_errors
-from tests.pages import fields_of, parse_html
+from tests.support.pages import fields_of, parse_html
 
 _TIMEOUT = 20_000  # milliseconds: the machine may be loaded
 _JOB_TIMEOUT = 60_000

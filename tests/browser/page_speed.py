@@ -21,7 +21,7 @@ from deploy.demo.live_day import LiveDay, create_live_day
 from deploy.demo.season import simulate_season
 from deploy.demo.temporary_stack import DemoStack, open_demo_stack
 from shared.ids import id_from
-from tests.moments import START
+from tests.support.moments import START
 
 RATE = 20  # requests a second
 GOAL = 60.0  # milliseconds at p99

@@ -8,7 +8,7 @@ from services.hours.store import Store
 from shared.settings import read
 from shared.storage.mongo import connect
 from shared.time.clock import create_clock
-from tests.contexts import make_context
+from tests.support.contexts import make_context
 
 general, own = read("hours"), own_settings.read()
 clock = create_clock(general)

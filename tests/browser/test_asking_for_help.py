@@ -16,7 +16,7 @@ from deploy.county.waiting import wait_for
 from tests.browser import page_checks
 from tests.browser.effort import Effort
 from tests.browser.office_steps import open_more, open_office_page
-from tests.chromium import launch_options
+from tests.support.chromium import launch_options
 
 STORY = "He locks me in at night"
 

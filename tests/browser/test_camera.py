@@ -22,7 +22,7 @@ from tests.browser.browser_sessions import Browsers
 from tests.browser.camera_frames import load_reader, photograph_element, read
 from tests.browser.profiles import DESKTOP, BrowserProfile
 from tests.browser.sample_office import Person, Plain, SampleOffice
-from tests.chromium import with_camera
+from tests.support.chromium import with_camera
 
 
 @pytest.fixture(scope="module")

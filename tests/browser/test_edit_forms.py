@@ -17,7 +17,7 @@ from bs4 import BeautifulSoup
 
 from shared.contracts.catalogue import SERVICES
 from tests.browser.page_urls import pages_of
-from tests.pages import fields_of
+from tests.support.pages import fields_of
 
 # Pages whose forms are prefilled with defaults for a new record or a decision. A decision is
 # guarded by the state of its record.

@@ -31,7 +31,7 @@ from tests.browser.profiles import DESKTOP
 from tests.browser.registration_steps import register
 from tests.browser.sample_office import PASSWORD, SampleOffice
 from tests.browser.test_scenario_check_in_and_out import publish_open_activity
-from tests.moments import AT_START
+from tests.support.moments import AT_START
 
 
 def test_a_volunteer_registers_serves_and_gets_a_certificate(

@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from shared.pages.menu import MENU
 from tests.browser.browser_sessions import Browsers
-from tests.pages import parse_html
+from tests.support.pages import parse_html
 
 _AS_PAGE = {"Accept": "text/html"}
 LISTED = [

@@ -33,7 +33,7 @@ from tests.browser.office_steps import (
 from tests.browser.profiles import BrowserProfile, profiles_using
 from tests.browser.sample_history import in_notice, picture
 from tests.browser.sample_office import Person, Plain, SampleOffice
-from tests.pages import parse_html
+from tests.support.pages import parse_html
 
 REASON = "已逐项核对，情况属实。"
 LONG = "approvals"

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.moments import START
+from tests.support.moments import START
 
 _LIST_HIDDEN_WIDTHS = """(tables) => tables.map(
   (table) => table.parentElement.scrollWidth - table.parentElement.clientWidth)"""

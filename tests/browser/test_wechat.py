@@ -5,11 +5,11 @@ from datetime import timedelta
 
 from playwright.sync_api import expect
 
-from tests import wechat as mock
 from tests.browser import page_checks
 from tests.browser.browser_sessions import Browsers, set_preferences
 from tests.browser.effort import Effort
 from tests.browser.sample_office import SampleOffice
+from tests.support import wechat as mock
 
 PAGE = "/office/settings/sending"
 

@@ -16,9 +16,9 @@ from click.testing import CliRunner
 from playwright.sync_api import expect
 
 from deploy.commands.archive import command
-from tests.archives import catalogue, item_text, pdf_text, unpack
 from tests.browser.office_steps import downloaded, open_office_page
 from tests.browser.profiles import DESKTOP, BrowserProfile
+from tests.support.archives import catalogue, item_text, pdf_text, unpack
 
 
 def test_filing_a_year(browsers, office, tmp_path):

@@ -40,8 +40,8 @@ from tests.faults import network
 from tests.faults.crowds import TIMEOUT_SECONDS, Crowds, Fault, Recovery
 from tests.faults.network import SIZE, Cut
 from tests.faults.servers import BrokerCluster, ReplicaSet
-from tests.moments import START
-from tests.rush import rush_settings
+from tests.support.moments import START
+from tests.support.rush import rush_settings
 
 PEOPLE, RUSH = 90, 1_000
 PAGE = ROOT / "docs/operate/cluster.md"

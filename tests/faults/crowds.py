@@ -16,7 +16,7 @@ from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.local.stack import Stack
 from deploy.verify.idle import are_replicas_current
 from deploy.verify.readers import Databases
-from tests.rush import CONNECTIONS, Rush, run_phase
+from tests.support.rush import CONNECTIONS, Rush, run_phase
 
 TIMEOUT_SECONDS = 120
 APPLICANTS, PLACES = 60, 20

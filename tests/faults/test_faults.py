@@ -30,7 +30,7 @@ from tests.faults.injection import (
     terminate,
 )
 from tests.faults.redelivery import redeliver, state_of
-from tests.moments import START
+from tests.support.moments import START
 
 # ``make faults`` runs the long form: a larger season with repeated random faults.
 LONG = os.environ.get("FAULTS") == "long"

@@ -11,12 +11,12 @@ from flask import request_finished
 from pymongo.uri_parser import parse_uri
 
 from shared.contracts.catalogue import SERVICES
-from tests.databases import borrowed_database
 from tests.fuzzing.fuzzer import Fuzzer
 from tests.fuzzing.traffic import Traffic
-from tests.network_guard import only_reaching
 from tests.simulation.histories import Simulator
 from tests.simulation.system import open_system
+from tests.support.databases import borrowed_database
+from tests.support.network_guard import only_reaching
 
 SEED = int(os.environ.get("FUZZ_SEED", "1"))
 EXAMPLES = int(os.environ.get("FUZZ_EXAMPLES", "6"))

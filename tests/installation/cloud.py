@@ -8,7 +8,7 @@ from tests.installation.conftest import DOMAIN, GATEWAY, SERVER, SPARE
 from tests.installation.hosts import Host, run
 from tests.integration.backup import seaweed
 from tests.integration.notifications.vendors import vendors
-from tests.proxies import ForwardProxy, reverse_proxy, tls_site
+from tests.support.proxies import ForwardProxy, reverse_proxy, tls_site
 
 _NAMES = {DOMAIN: SERVER, "sms.test": "127.0.0.2", "storage.test": "127.0.0.3"}
 _FOR_STORAGE = "proxy_set_header Host $http_host; client_max_body_size 0;"

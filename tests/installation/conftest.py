@@ -17,9 +17,9 @@ from playwright.sync_api import sync_playwright
 
 from deploy.county.waiting import wait_for
 from deploy.local.service_environment import ROOT
-from tests.chromium import launch_options
 from tests.installation.hosts import PATH, Host, Server, new_switch, run
 from tests.integration.deploy.certificates import Authority
+from tests.support.chromium import launch_options
 
 DOMAIN = "hours.example.test"
 AUTHORITY, SERVER, SPARE, PHONE, GATEWAY = (f"10.77.0.{number}" for number in range(2, 7))

@@ -31,8 +31,8 @@ from tests.installation import first_day, releases
 from tests.installation.cloud import Cloud
 from tests.installation.conftest import DOMAIN, SERVER, SPARE
 from tests.installation.hosts import PATH, run
-from tests.moments import START
-from tests.proxies import PASSWORD as PROXY_PASSWORD
+from tests.support.moments import START
+from tests.support.proxies import PASSWORD as PROXY_PASSWORD
 
 pytestmark = pytest.mark.timeout(1200)
 URL = f"https://{DOMAIN}"

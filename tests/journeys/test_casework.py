@@ -33,7 +33,7 @@ from deploy.verify.readers import open_databases
 from tests.integration.notifications.vendors import vendors
 from tests.journeys.desks import REQUEST, STORY, Desks
 from tests.journeys.test_backup import run_command, use_data_folder
-from tests.moments import START
+from tests.support.moments import START
 
 pytestmark = pytest.mark.timeout(600)
 GENERAL_TEMPLATE, ALERT_TEMPLATE = "1110", "3330"  # the vendor's ids of two SMS texts

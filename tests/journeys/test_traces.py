@@ -21,7 +21,7 @@ from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.hours import HoursCredited
 from tests.journeys.api_walkthrough import MINUTES, Walkthrough
-from tests.moments import START
+from tests.support.moments import START
 
 REQUEST = "POST /api/v1/check-outs"
 CALLERS_TRACE, CALLERS_SPAN = "4bf92f3577b34da6a3ce929d0e0e4736", "00f067aa0ba902b7"

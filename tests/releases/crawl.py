@@ -7,10 +7,10 @@ from typing import Any
 from urllib.parse import urlencode
 
 from tests.browser.routes import list_page_routes
-from tests.moving import IMPORTS
 from tests.releases.in_process import InProcess
 from tests.releases.installation import ROLES, Reply
-from tests.response_checks import ResponseChecker
+from tests.support.moving import IMPORTS
+from tests.support.response_checks import ResponseChecker
 
 Plain = dict[str, Any]
 Fault = Callable[[Reply], str | None]

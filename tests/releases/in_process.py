@@ -37,9 +37,9 @@ from shared.office.guide.pages import PUBLIC_ROOT
 from shared.settings import read
 from shared.storage.mongo import connect
 from tests.browser.routes import create_app
-from tests.databases import temporary_test_mongo
 from tests.releases.installation import Installation, Reply, load_release, prepare_folder
 from tests.simulation.system import STORE_ARGUMENTS, service_of_path
+from tests.support.databases import temporary_test_mongo
 
 _FREQUENT_JOB_SECONDS = 5
 _MAX_ROUNDS = 100

@@ -12,11 +12,11 @@ from pathlib import Path
 import click
 
 from shared.contracts.catalogue import SERVICES
-from tests.databases import temporary_test_mongo
 from tests.simulation.histories import STEPS, History, Simulator
 from tests.simulation.story_files import load_story, save_story
 from tests.simulation.system import open_system
 from tests.simulation.violations import crash
+from tests.support.databases import temporary_test_mongo
 
 _FOUND = Path("var/simulation")
 

@@ -13,11 +13,11 @@ from shared.pages import cookies
 from shared.security.auth import Identity
 from shared.security.tokens import verify
 from shared.storage.mongo import Document
-from tests.pages import open_browser
 from tests.simulation.bus import Bus
 from tests.simulation.cast import ORGANISATIONS, PEOPLE, Organisation, Person
 from tests.simulation.system import System, service_of_path
 from tests.simulation.violations import Violation, crash
+from tests.support.pages import open_browser
 
 _MARKER = re.compile(r"PRIVATE\d+X")
 # A refused request may be logged, counted against a limit, or stored for its retry.

@@ -25,11 +25,11 @@ from shared.contracts.catalogue import SERVICES
 from shared.messaging.batch import Handler
 from shared.settings import Settings
 from shared.storage.mongo import connect
-from tests.conftest import SettableClock
-from tests.databases import Snapshot, restore, take_snapshot
-from tests.moments import START
-from tests.shared_apps import SharedApp
 from tests.simulation.writes import WriteListener
+from tests.support.databases import Snapshot, restore, take_snapshot
+from tests.support.moments import START
+from tests.support.settable_clock import SettableClock
+from tests.support.shared_apps import SharedApp
 
 _NGINX = Path(__file__).parents[2] / "deploy/nginx/kindhours.conf.template"
 _START = START.astimezone(UTC)

@@ -12,13 +12,13 @@ from deploy.backup.loader import describe_user_data
 from shared.contracts.catalogue import SERVICES
 from shared.replicas.volunteers import TypedReplica
 from shared.storage import cache_version
-from tests.databases import borrowed_database
 from tests.simulation.bus import Bus
 from tests.simulation.histories import STEPS, Simulator, Step
 from tests.simulation.laws import coverage
 from tests.simulation.story_files import FOLDER, load_story
 from tests.simulation.system import EMPTY, open_system
-from tests.suites import quick_first
+from tests.support.databases import borrowed_database
+from tests.support.suites import quick_first
 
 _SHORT = 30
 

@@ -4,7 +4,7 @@ from collections import Counter
 
 from pymongo import monitoring
 
-from tests.databases import Collection
+from tests.support.databases import Collection
 
 _WRITES = frozenset({"insert", "update", "delete", "findAndModify"})
 

@@ -19,7 +19,7 @@ from tests.benchmarks.installation import Installation, run_installation
 from tests.benchmarks.office_work import add_office_work
 from tests.benchmarks.releases import WORKING_TREE
 from tests.benchmarks.volunteers import HEADINGS, import_volunteers, person, sign_tokens
-from tests.moments import START
+from tests.support.moments import START
 
 VILLAGES, VOLUNTEERS, SHIFTS_PER_WEEK, WEEKS, PLACES = 29, 1_000, 30, 52, 5
 BUILT_AT = START + timedelta(hours=5, minutes=10)

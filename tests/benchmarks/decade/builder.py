@@ -22,7 +22,7 @@ from tests.benchmarks.office_work import add_office_work
 from tests.benchmarks.parts import ROOT
 from tests.benchmarks.releases import WORKING_TREE
 from tests.benchmarks.volunteers import add_volunteers
-from tests.moments import START
+from tests.support.moments import START
 
 ROLES = {"administrator": "13805750001", "coordinator": "13805750002", "organiser": "13805750003"}
 _COUNTY_CODE = "330603"

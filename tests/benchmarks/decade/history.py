@@ -30,7 +30,7 @@ from shared.contracts.envelope import Contract, Event, new_event
 from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Document
 from tests.benchmarks.decade.services import Services
-from tests.moments import START
+from tests.support.moments import START
 
 WEEKS, WEEKS_AHEAD = 520, 3
 _WEEK = timedelta(weeks=1)

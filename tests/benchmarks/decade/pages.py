@@ -13,7 +13,7 @@ from tests.benchmarks.installation import Installation
 from tests.benchmarks.result import percentile
 from tests.benchmarks.visitor import Page, Visitor
 from tests.benchmarks.volunteers import person, sign_tokens
-from tests.moments import START
+from tests.support.moments import START
 
 _RANKS = ("organiser", "coordinator", "administrator")
 _VOLUNTEER_TABS = ("/", "/my/shifts", "/c", "/messages", "/hours")

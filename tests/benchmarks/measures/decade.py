@@ -30,8 +30,8 @@ from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.releases import WORKING_TREE
 from tests.benchmarks.result import Result
 from tests.benchmarks.volunteers import add_volunteers, sign_tokens
-from tests.moments import START
-from tests.rush import run_phase
+from tests.support.moments import START
+from tests.support.rush import run_phase
 
 REQUESTS = 20
 _AFTER_THE_BACKUP = START + timedelta(minutes=30)

@@ -12,7 +12,7 @@ from tests.benchmarks.measures.rush import APPLICANTS, PLACES, ROSTER_PAGE_ROWS,
 from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.releases import CURRENT
 from tests.benchmarks.result import Result, middle, percentile
-from tests.rush import CONNECTIONS
+from tests.support.rush import CONNECTIONS
 
 _CSRF_TOKEN = "k" * 32
 _THROUGH_PROXY = {"X-Forwarded-Proto": "https", "Origin": "https://127.0.0.1"}

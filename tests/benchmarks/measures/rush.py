@@ -13,7 +13,7 @@ from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.releases import BASELINE, CURRENT
 from tests.benchmarks.result import Result, middle
 from tests.benchmarks.volunteers import add_volunteers
-from tests.rush import Rush, run_phase
+from tests.support.rush import Rush, run_phase
 
 PLACES, APPLICANTS = 50, 200
 """The size of the oversubscribed shift."""

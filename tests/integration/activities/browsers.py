@@ -5,7 +5,7 @@ from typing import Any
 
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS, TOWN
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 
 ACTIVITY_FORM = {
     "title": "重阳节敬老",

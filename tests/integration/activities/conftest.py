@@ -11,14 +11,14 @@ from services.activities.store import Store
 from shared.ids import new_id
 from shared.settings import Settings
 from shared.storage.mongo import Document, connect
-from tests.conftest import SettableClock
 from tests.integration.activities.copies import assert_copy_agrees
 from tests.integration.activities.harness import ACTIVITY_SETTINGS, ActivitiesService
 from tests.integration.activities.samples import (
     shift_fields,
     shift_id_of,
 )
-from tests.shared_apps import SharedApp, clear_database
+from tests.support.settable_clock import SettableClock
+from tests.support.shared_apps import SharedApp, clear_database
 
 
 @pytest.fixture(scope="session")

@@ -23,8 +23,6 @@ from shared.messaging.outcomes import Done
 from shared.settings import Settings
 from shared.storage import outbox
 from shared.storage.mongo import Document, connect
-from tests.contexts import make_context
-from tests.databases import build_once
 from tests.integration.activities.copies import WEBHOOK_ONLY
 from tests.integration.activities.samples import (
     COUNTY,
@@ -35,6 +33,8 @@ from tests.integration.activities.samples import (
     activity_fields,
     volunteer_state,
 )
+from tests.support.contexts import make_context
+from tests.support.databases import build_once
 
 ACTIVITY_SETTINGS = ActivitySettings(code_secret="a secret of tests")
 

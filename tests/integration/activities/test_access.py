@@ -11,7 +11,6 @@ from typing import Any, ClassVar
 import pytest
 
 from shared.ids import new_id
-from tests.databases import build_once
 from tests.integration.activities.bulletins.commands import log_activity, start
 from tests.integration.activities.commands import log_past_activity, start_now
 from tests.integration.activities.harness import ActivitiesService
@@ -25,7 +24,8 @@ from tests.integration.activities.samples import (
     activity_fields,
     shift_and_role_ids,
 )
-from tests.suites import sample
+from tests.support.databases import build_once
+from tests.support.suites import sample
 
 # An anonymous caller, the sign-up's owner, another volunteer, an administrator elsewhere, and
 # an organiser, a coordinator and an administrator of the activity's organisation.

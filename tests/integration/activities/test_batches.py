@@ -15,7 +15,6 @@ from services.activities.sign_ups.operations import sign_up as signing_up
 from services.activities.sign_ups.store.bookings import Bookings
 from shared.ids import id_from
 from shared.storage.kernel import RESPONSES
-from tests.batches import in_one_batch
 from tests.integration.activities.samples import (
     problem_type,
     shift_and_role_ids,
@@ -23,6 +22,7 @@ from tests.integration.activities.samples import (
     shift_id_of,
 )
 from tests.integration.activities.scenario import ShiftScenario, in_parallel
+from tests.support.batches import in_one_batch
 
 
 def post_together(service, key, path, body, people):

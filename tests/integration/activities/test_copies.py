@@ -19,7 +19,7 @@ from tests.integration.activities.samples import (
     shift_id_of,
 )
 from tests.integration.activities.sign_ups.shift_story import ShiftStory
-from tests.migrations import check_migration
+from tests.support.migrations import check_migration
 
 pytestmark = pytest.mark.usefixtures("webhook_copy")
 

@@ -3,8 +3,8 @@
 from functools import partial
 
 from services.activities.sign_ups.operations.eligibility import recheck_everyone
-from tests.database_commands import count_queries
 from tests.integration.activities.samples import shift_id_of
+from tests.support.database_commands import count_queries
 
 
 def test_the_hourly_recheck_reads_activities_together(service):

@@ -10,7 +10,7 @@ from tests.integration.activities.samples import (
     shift_fields,
     shift_id_of,
 )
-from tests.menu_reads import count_menu_reads
+from tests.support.menu_reads import count_menu_reads
 
 
 def test_the_menu_reads_no_activities_or_sign_ups_of_another_county(service):

@@ -9,12 +9,12 @@ from services.activities.jobs import jobs
 from services.activities.store.inventory import INVENTORY
 from shared.ids import new_id
 from shared.storage.powers import find_held
-from tests.database_commands import count_examined
 from tests.integration.activities.browsers import organiser_browser
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import ORGANISER
-from tests.pages import open_browser
-from tests.weak_sessions import WEAK_SESSIONS, session_headers
+from tests.support.database_commands import count_examined
+from tests.support.pages import open_browser
+from tests.support.weak_sessions import WEAK_SESSIONS, session_headers
 
 
 @pytest.mark.parametrize("problem", WEAK_SESSIONS)

@@ -112,7 +112,7 @@ from tests.integration.shared.retries import (
     retry_after_crash,
     state,
 )
-from tests.suites import sample
+from tests.support.suites import sample
 
 WALK_IN = "0e" * 12
 DUTY = "/schedule/duties/<duty_id>"

@@ -6,10 +6,10 @@ for each route that admits the wrong caller, then a line with the number of rout
 last line is expected.
 """
 
-from tests.conftest import SettableClock
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.shared.provisional import make_provisional_header, open_commands
 from tests.integration.shared.route_guards import wrongly_admitted
+from tests.support.settable_clock import SettableClock
 
 OPEN_TO_PROVISIONAL = {
     "POST /api/v1/shifts/<string:shift_id>/sign-ups",

@@ -13,7 +13,7 @@ from shared.storage.outbox import unpack_events
 from tests.integration.activities.browsers import main_text, organiser_browser
 from tests.integration.activities.duties.office import DECEMBER, DutyOffice
 from tests.integration.activities.samples import TOWN, shift_id_of
-from tests.migrations import check_migration
+from tests.support.migrations import check_migration
 
 NAMES = ("李芳", "陈丽华", "孙小雨")
 

@@ -14,15 +14,15 @@ from shared.contracts.catalogue import KEY_USES, SERVICES
 from shared.security import api_keys
 from shared.security.api_keys import PERMISSIONS, route_name
 from shared.web.access import policy_of
-from tests.databases import borrowed_database
 from tests.integration.shared.provisional import filling
-from tests.pages import open_browser
-from tests.shared_apps import find_everywhere
 from tests.simulation.county import County, Memory
 from tests.simulation.feature import load_features
 from tests.simulation.features.api_keys import send_with_key as send
 from tests.simulation.features.programme import build_shift, publish
 from tests.simulation.system import open_system
+from tests.support.databases import borrowed_database
+from tests.support.pages import open_browser
+from tests.support.shared_apps import find_everywhere
 
 
 @pytest.fixture(scope="module")

@@ -9,7 +9,7 @@ from urllib.parse import parse_qsl, urlencode, urljoin, urlsplit
 import pypdfium2
 from bs4 import BeautifulSoup
 
-from tests.pages import fields_of
+from tests.support.pages import fields_of
 
 _ID = re.compile(r"[0-9a-f]{24}|\d+")
 # The guide quotes both languages, and the API's pages are for programmers.

@@ -22,7 +22,7 @@ from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.local.service_environment import ROOT
 from tests.integration.deploy import generated_client
 from tests.integration.deploy.installed import Installed, install
-from tests.moments import START
+from tests.support.moments import START
 
 WALKTHROUGH_MARKER = "get() {"
 BLOCK = re.compile(r"^```(sh|text)\n(.*?)^```", re.DOTALL | re.MULTILINE)

@@ -26,7 +26,7 @@ from shared.health import bus_store
 from shared.messaging import dead_letters
 from shared.storage.outbox import archive_messages, build_messages, outbox_entry
 from shared.time.clock import system_clock
-from tests.migrations import check_migration
+from tests.support.migrations import check_migration
 
 HANDLER = "hours.keep_organisation"
 Run = Callable[..., Result]

@@ -24,7 +24,7 @@ from deploy.health.watcher import check_health
 from shared.health import store
 from shared.pages import Bilingual
 from tests.integration.notifications.conftest import free_port
-from tests.moments import START
+from tests.support.moments import START
 
 
 @contextmanager

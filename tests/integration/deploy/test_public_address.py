@@ -10,7 +10,7 @@ from deploy.local import ports
 from shared.outgoing import http
 from tests.integration.deploy.certificates import Authority
 from tests.integration.deploy.test_nginx import start_nginx
-from tests.proxies import clear_way_out, reverse_proxy, tls_site
+from tests.support.proxies import clear_way_out, reverse_proxy, tls_site
 
 TRUSTED = "proxy_bind 127.0.0.5;"
 ADDRESS = "proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;"

@@ -29,7 +29,7 @@ from deploy.local.readiness import queues_without_consumer
 from deploy.local.run_file import AlreadyRunning
 from deploy.local.stack import Stack
 from shared.contracts.catalogue import SERVICES, handlers_of
-from tests.moments import clock_settings
+from tests.support.moments import clock_settings
 
 pytestmark = pytest.mark.timeout(300)
 MOST_MEGABYTES = 800

@@ -31,7 +31,7 @@ from tests.integration.deploy.certificates import Authority
 from tests.integration.notifications.conftest import SmtpServer
 from tests.integration.notifications.vendors import ROBOT_KEY, vendors
 from tests.integration.notifications.webhooks.conftest import Receiver
-from tests.proxies import PASSWORD, ForwardProxy, clear_way_out, reverse_proxy, tls_site
+from tests.support.proxies import PASSWORD, ForwardProxy, clear_way_out, reverse_proxy, tls_site
 
 NOW = datetime(2027, 3, 1, tzinfo=UTC)
 CHANNELS = ("sms", "group", "wechat", "tls", "starttls")

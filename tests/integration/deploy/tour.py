@@ -6,7 +6,7 @@ import requests
 from bs4 import BeautifulSoup
 
 from deploy.county.waiting import wait_for
-from tests.pages import fields_of
+from tests.support.pages import fields_of
 
 
 class Tourist:

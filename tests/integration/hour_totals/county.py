@@ -14,10 +14,10 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.settings import Settings
 from shared.storage import mongo, outbox
-from tests.conftest import SettableClock
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS, TOWN
 from tests.integration.hours.service import SETTINGS, HoursService, organisation, person
+from tests.support.settable_clock import SettableClock
 
 COORDINATOR_ID = "0c" * 12
 SIGNS = {"responsible": "陈月华", "handler": "李敏", "contact": "人民路 12 号"}

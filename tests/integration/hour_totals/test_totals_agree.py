@@ -18,11 +18,11 @@ import pytest
 from services.activities.attendance import views as attendance_views
 from shared.ids import id_from
 from shared.settings import Settings
-from tests.conftest import SettableClock
 from tests.integration.activities.samples import TOWN, shift_fields
 from tests.integration.activities.scenario import ShiftScenario
 from tests.integration.hour_totals.county import County
-from tests.tables import read_table
+from tests.support.settable_clock import SettableClock
+from tests.support.tables import read_table
 
 DAYS, PEOPLE = 16, 4
 GRACE = timedelta(minutes=15)

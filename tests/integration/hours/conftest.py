@@ -13,14 +13,14 @@ from shared.ids import new_id
 from shared.settings import Settings
 from shared.storage import mongo
 from shared.storage.mongo import Db
-from tests.conftest import SettableClock
 from tests.integration.hours.office_api import OfficeApi
 from tests.integration.hours.office_site import OfficeSite
 from tests.integration.hours.rewards.shop import Shop
 from tests.integration.hours.service import SETTINGS, HoursService, web_store
 from tests.integration.hours.time_credits.wallets import open_office
 from tests.integration.hours.volunteer_site import VolunteerSite
-from tests.shared_apps import SharedApp, clear_database
+from tests.support.settable_clock import SettableClock
+from tests.support.shared_apps import SharedApp, clear_database
 
 
 @pytest.fixture(scope="session")

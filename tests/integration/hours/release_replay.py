@@ -27,8 +27,8 @@ from shared.ids import id_from
 from shared.pages import cookies
 from shared.storage.mongo import Db
 from shared.storage.outbox import unpack_events
-from tests.databases import Snapshot, restore, take_snapshot
-from tests.shared_apps import clear_database, find_everywhere
+from tests.support.databases import Snapshot, restore, take_snapshot
+from tests.support.shared_apps import clear_database, find_everywhere
 
 Plain = dict[str, Any]
 COUNTY, TOWN, ELSEWHERE = "c" * 24, "d" * 24, "e" * 24

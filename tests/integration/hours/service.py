@@ -19,8 +19,8 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done, Outcome
 from shared.storage.mongo import Db
 from shared.storage.outbox import unpack_events
-from tests.conftest import SettableClock
-from tests.contexts import make_context
+from tests.support.contexts import make_context
+from tests.support.settable_clock import SettableClock
 from tests.unit.hours.attendances import attendance_event
 
 AT = datetime(2026, 5, 1, tzinfo=UTC)

@@ -27,7 +27,7 @@ from tests.integration.hours.access_matrix.callers import (
     Route,
 )
 from tests.integration.hours.service import HoursService, organisation, person
-from tests.suites import sample
+from tests.support.suites import sample
 from tests.unit.hours.attendances import attendance
 
 FEATURES: tuple[ModuleType, ...] = (

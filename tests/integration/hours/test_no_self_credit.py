@@ -29,7 +29,7 @@ from tests.integration.hours.office_api import APPROVER, FILER, OfficeApi
 from tests.integration.hours.service import HoursService, organisation, person
 from tests.integration.hours.test_access_matrix import FEATURES, ROUTES
 from tests.integration.hours.time_credits.wallets import NUMBERS
-from tests.suites import sample
+from tests.support.suites import sample
 from tests.unit.hours.attendances import at, attendance
 
 REFUSED = {

@@ -10,7 +10,7 @@ import pytest
 from tests.integration.hours.access_matrix.callers import VOLUNTEER
 from tests.integration.hours.office_api import APPROVER, FILER
 from tests.integration.hours.office_site import COORDINATORS, ORGANISERS, OfficeSite
-from tests.suites import sample
+from tests.support.suites import sample
 
 FOR_ORGANISERS = (
     "/office", "/office/hours", "/office/back-entries",

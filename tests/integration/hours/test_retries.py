@@ -27,7 +27,7 @@ from tests.integration.hours.retry_cases import time_credits as ledger
 from tests.integration.hours.retry_cases.calls import COORDINATOR, Call, Commands, Make
 from tests.integration.hours.service import HoursService, organisation
 from tests.integration.shared.retries import commands_of, retry_after_crash
-from tests.suites import sample
+from tests.support.suites import sample
 from tests.unit.hours.attendances import ORGANISATION, attendance
 
 FEATURES: tuple[ModuleType, ...] = (findings, late, ledger, rewards, rules, notice, handovers)

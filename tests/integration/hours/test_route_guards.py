@@ -7,9 +7,9 @@ line such as "120 routes" with the number tried. A single line therefore means t
 
 from flask import Flask
 
-from tests.conftest import SettableClock
 from tests.integration.shared.provisional import make_provisional_header, open_commands
 from tests.integration.shared.route_guards import wrongly_admitted
+from tests.support.settable_clock import SettableClock
 
 OPEN: set[str] = set()
 """No command of this service is open to a provisional sign-in."""

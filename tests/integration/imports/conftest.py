@@ -22,10 +22,10 @@ from shared.imports import jobs
 from shared.settings import Settings
 from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db, Document, connect
-from tests.contexts import make_context
 from tests.integration.imports.fruit import FruitImporter
 from tests.integration.imports.lists import OTHER, TOWN, VILLAGE
-from tests.shared_apps import SharedApp, clear_database
+from tests.support.contexts import make_context
+from tests.support.shared_apps import SharedApp, clear_database
 
 ACTIVITY_SETTINGS = ActivitySettings(code_secret="secret")
 VOLUNTEER_SETTINGS = VolunteerSettings("", {1: b"k" * 32}, {1: b"i" * 32}, password_profile="quick")

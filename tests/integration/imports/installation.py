@@ -18,11 +18,11 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.storage.mongo import connect
 from shared.storage.outbox import list_pending_collections, unpack_events
-from tests.contexts import make_context
 from tests.integration.hours.service import SETTINGS as HOURS
 from tests.integration.imports.conftest import ACTIVITY_SETTINGS, VOLUNTEER_SETTINGS
-from tests.moving import IMPORTS
-from tests.shared_apps import clear_database
+from tests.support.contexts import make_context
+from tests.support.moving import IMPORTS
+from tests.support.shared_apps import clear_database
 
 _CASE_KEYS = {1: b"c" * 32}
 SETTINGS = {

@@ -22,10 +22,10 @@ from deploy.commands.import_ import Client, command
 from services.volunteers.registration.operations.register import Registration, register_volunteer
 from shared.settings import Settings
 from shared.spreadsheets import write_csv
-from tests.contexts import make_context
 from tests.integration.imports.conftest import VOLUNTEER_SETTINGS, ImportClient
 from tests.integration.imports.lists import HEADER, TOWN, card, person_row
-from tests.tables import read_table
+from tests.support.contexts import make_context
+from tests.support.tables import read_table
 
 PHONE, PASSWORD = "13800000000", "horse battery 7 staple"
 Run = Callable[..., Result]

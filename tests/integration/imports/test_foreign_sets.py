@@ -16,7 +16,7 @@ import pytest
 
 from tests.integration.imports.conftest import ImportClient
 from tests.integration.imports.lists import counts
-from tests.tables import read_table
+from tests.support.tables import read_table
 
 pytestmark = [pytest.mark.system, pytest.mark.optional]
 

@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.conftest import SettableClock
 from tests.integration.imports.installation import Installation
-from tests.moments import START
+from tests.support.moments import START
+from tests.support.settable_clock import SettableClock
 
 pytestmark = pytest.mark.system
 

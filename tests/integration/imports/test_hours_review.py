@@ -8,11 +8,11 @@ from webtest import Upload
 
 from services.volunteers.earlier_hours.operations.decisions import import_hours
 from shared.spreadsheets import write_csv
-from tests.contexts import make_context
-from tests.import_reviews import accept_proposals, chips, press, question, save
 from tests.integration.imports.lists import HEADER, TOWN, VILLAGE, counts, person_row
 from tests.integration.volunteers.browsing import form_posting_to, form_with
-from tests.pages import open_browser
+from tests.support.contexts import make_context
+from tests.support.import_reviews import accept_proposals, chips, press, question, save
+from tests.support.pages import open_browser
 from tests.unit.volunteers.earlier_hours.files import workbook
 
 LOG = [["姓名", "手机号", "日期", "时长"], ["李梅", "13800000002", "2019-03-05", "2"]]

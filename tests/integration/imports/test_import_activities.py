@@ -22,7 +22,7 @@ from shared.spreadsheets.writing import fill_sheet, workbook
 from shared.storage.outbox import unpack_events
 from tests.integration.imports.conftest import ImportClient
 from tests.integration.imports.lists import OTHER, TOWN, VILLAGE, counts
-from tests.tables import read_table
+from tests.support.tables import read_table
 
 VALID_TABLE = (
     "编号,活动名称,活动类别,日期,起止时间,岗位,人数,活动地点\n"

@@ -35,7 +35,6 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.spreadsheets import fill_sheet, workbook, write_csv, write_xlsx
 from shared.storage.outbox import unpack_events
-from tests.contexts import make_context
 from tests.integration.hours import conftest as hours
 from tests.integration.hours.certificates.client import SIGNATORIES, text_of
 from tests.integration.hours.service import HoursService, organisation
@@ -43,7 +42,8 @@ from tests.integration.hours.service import person as person_data
 from tests.integration.imports.conftest import VOLUNTEER_SETTINGS, ImportClient
 from tests.integration.imports.lists import HEADER, TOWN, VILLAGE, card, counts, person_row
 from tests.integration.volunteers.browsing import form_with
-from tests.pages import open_browser
+from tests.support.contexts import make_context
+from tests.support.pages import open_browser
 
 hours_database, service = hours.hours_database, hours.service
 shared_app, app = hours.shared_app, hours.app

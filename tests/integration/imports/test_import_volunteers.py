@@ -35,9 +35,9 @@ from shared.imports.extraction import extract_table
 from shared.security.auth import Grant, Identity
 from shared.spreadsheets import NotATable, write_csv, write_xlsx
 from shared.storage.mongo import Document
-from tests.contexts import make_context
 from tests.integration.imports.conftest import ImportClient
 from tests.integration.imports.lists import HEADER, OTHER, TOWN, VILLAGE, card, counts, person_row
+from tests.support.contexts import make_context
 
 
 def people(client: ImportClient) -> list[Document]:

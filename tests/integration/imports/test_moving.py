@@ -31,14 +31,14 @@ from shared.imports.extraction import extract_table
 from shared.imports.parsing import RowParser
 from shared.imports.review.repairs import Review
 from shared.spreadsheets import iter_sheets, read_sheets
-from tests.conftest import SettableClock
 from tests.integration.imports.fruit import WorkerKilled
 from tests.integration.imports.installation import SETTINGS, Installation
 from tests.integration.imports.lists import card, counts
 from tests.integration.shared.retries import die_before_response
-from tests.moments import START
-from tests.moving import IMPORTS, MOVING_ROUTES
-from tests.pages import open_browser
+from tests.support.moments import START
+from tests.support.moving import IMPORTS, MOVING_ROUTES
+from tests.support.pages import open_browser
+from tests.support.settable_clock import SettableClock
 from tests.unit.hours.attendances import attendance, attendance_event
 from tests.unit.volunteers.samples import registration_body
 

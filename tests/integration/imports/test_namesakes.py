@@ -10,11 +10,11 @@ from services.volunteers.earlier_hours.operations.decisions import import_hours
 from services.volunteers.profiles.operations import change_details
 from shared.security.auth import Grant, Identity
 from shared.spreadsheets import write_csv
-from tests.contexts import make_context
 from tests.integration.imports.conftest import VOLUNTEER_SETTINGS
 from tests.integration.imports.lists import HEADER, TOWN, counts, person_row
 from tests.integration.volunteers.browsing import form_with
-from tests.pages import open_browser
+from tests.support.contexts import make_context
+from tests.support.pages import open_browser
 
 HEADINGS = "姓名,证书,有效期\n"
 

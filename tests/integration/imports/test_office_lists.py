@@ -17,9 +17,9 @@ from shared.imports.choices import Choices
 from shared.spreadsheets import write_xlsx
 from shared.storage.mongo import Document
 from shared.storage.outbox import unpack_events
-from tests.contexts import make_context
 from tests.integration.imports.conftest import ImportClient
 from tests.integration.imports.lists import TOWN, VILLAGE, card, counts
+from tests.support.contexts import make_context
 
 CONSENT, CREATE, SAME, OTHER = "我确认", "新建", "就是", "另一个人"
 HEAD = "序号,姓名,性别,出生年月,联系电话,所在村,服务队,备注\n"

@@ -9,12 +9,12 @@ from python_calamine import CalamineWorkbook
 from webtest import Upload
 
 from services.volunteers.earlier_hours.operations.decisions import import_hours
-from tests.contexts import make_context
-from tests.import_reviews import accept_proposals, chips, save
 from tests.integration.imports.lists import TOWN
 from tests.integration.imports.test_hours_review import upload as upload_hours
 from tests.integration.volunteers.browsing import form_posting_to, form_with
-from tests.pages import open_browser
+from tests.support.contexts import make_context
+from tests.support.import_reviews import accept_proposals, chips, save
+from tests.support.pages import open_browser
 from tests.unit.volunteers.earlier_hours.files import workbook
 
 CONTINUE = "继续导入表中的时长"

@@ -4,7 +4,9 @@ import pytest
 from webtest import Upload
 
 from shared.imports.review import model, repairs
-from tests.import_reviews import (
+from tests.integration.imports.lists import TOWN, VILLAGE
+from tests.integration.volunteers.browsing import form_with
+from tests.support.import_reviews import (
     chips,
     press,
     question,
@@ -13,9 +15,7 @@ from tests.import_reviews import (
     send,
     words,
 )
-from tests.integration.imports.lists import TOWN, VILLAGE
-from tests.integration.volunteers.browsing import form_with
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 
 HREF = "/office/people/import"
 UNTIDY = """幸福镇巾帼志愿者花名册

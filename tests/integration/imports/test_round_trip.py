@@ -21,10 +21,10 @@ from services.volunteers.records.domain.types import (
     Volunteer,
 )
 from shared.spreadsheets import read_sheets
-from tests.conftest import SettableClock
 from tests.integration.imports.installation import Installation
 from tests.integration.imports.office import Office
-from tests.moments import START
+from tests.support.moments import START
+from tests.support.settable_clock import SettableClock
 
 pytestmark = pytest.mark.system
 

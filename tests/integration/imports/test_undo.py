@@ -13,13 +13,13 @@ from shared.privacy.erasure import ServiceData, erase
 from shared.privacy.redaction import Redactor
 from shared.storage import outbox
 from shared.storage.inventory import Inventory
-from tests.conftest import SettableClock
 from tests.integration.imports.fruit import WorkerKilled
 from tests.integration.imports.lists import card
 from tests.integration.imports.test_moving import TABLES
 from tests.integration.imports.undoing import UndoInstallation
-from tests.moments import START
-from tests.pages import open_browser
+from tests.support.moments import START
+from tests.support.pages import open_browser
+from tests.support.settable_clock import SettableClock
 from tests.unit.hours.attendances import attendance, attendance_event
 
 pytestmark = pytest.mark.system

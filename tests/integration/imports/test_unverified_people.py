@@ -11,9 +11,9 @@ from typing import Any
 from services.volunteers.people.views import serialise_profile
 from services.volunteers.profiles.operations import change_details
 from shared.security.auth import Grant, Identity
-from tests.contexts import make_context
 from tests.integration.imports.conftest import ImportClient
 from tests.integration.imports.lists import TOWN, card, counts
+from tests.support.contexts import make_context
 
 MAPPING = """
 [fields]

@@ -22,13 +22,13 @@ from shared.messaging.outcomes import Done, Hold
 from shared.settings import Settings
 from shared.storage import outbox
 from shared.storage.mongo import connect
-from tests.contexts import make_context
-from tests.databases import borrowed_database
 from tests.integration.activities.harness import ACTIVITY_SETTINGS
 from tests.integration.activities.samples import activity_fields, shift_fields
 from tests.integration.hour_totals.county import SIGNS
 from tests.integration.hours.service import SETTINGS as HOURS_SETTINGS
 from tests.integration.volunteers.conftest import ACCOUNTS, start_service
+from tests.support.contexts import make_context
+from tests.support.databases import borrowed_database
 
 STORES = {
     "activities": (ActivitiesStore, ACTIVITY_SETTINGS),

@@ -23,7 +23,7 @@ from shared.privacy.download import collect
 from shared.privacy.erasure import ServiceData, erase
 from shared.privacy.redaction import Redactor
 from shared.security.auth import Grant, Identity
-from tests.shared_apps import find_everywhere
+from tests.support.shared_apps import find_everywhere
 
 DEEDS, EVIDENCE = "照顾独居老人十二年", "派出所复函"
 

@@ -38,7 +38,7 @@ from shared.security.auth import Grant, Identity
 from tests.integration.activities.courses.builders import FIRST_AID_TERMS, LEARNER_ROLE
 from tests.integration.activities.samples import shift_fields
 from tests.integration.volunteers.conftest import PASSWORD
-from tests.migrations import check_migration
+from tests.support.migrations import check_migration
 
 PDF = b"%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF\n"
 

@@ -31,9 +31,9 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Outcome
 from shared.settings import Settings
 from shared.storage.mongo import connect
-from tests.conftest import SettableClock
-from tests.contexts import make_context
-from tests.shared_apps import SharedApp, clear_database
+from tests.support.contexts import make_context
+from tests.support.settable_clock import SettableClock
+from tests.support.shared_apps import SharedApp, clear_database
 from tests.unit.notifications.events import event
 
 URL = "https://hours.example.org"

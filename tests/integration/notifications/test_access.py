@@ -14,9 +14,9 @@ import pytest
 from flask import Flask
 from flask.testing import FlaskClient
 
-from tests.conftest import SettableClock
 from tests.integration.shared.provisional import make_provisional_header, open_commands
 from tests.integration.shared.route_guards import wrongly_admitted
+from tests.support.settable_clock import SettableClock
 
 MESSAGE = "0123456789abcdef01234567"
 ROUTES = {

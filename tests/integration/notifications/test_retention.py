@@ -13,9 +13,9 @@ from services.notifications.settings import NotificationSettings
 from services.notifications.store import Store
 from shared.contracts import hours
 from shared.storage.writes import delete_in_batches
-from tests.conftest import SettableClock
-from tests.contexts import make_context
 from tests.integration.notifications.conftest import SENDING_KEYS
+from tests.support.contexts import make_context
+from tests.support.settable_clock import SettableClock
 from tests.unit.notifications.events import AT, event
 
 RETENTION = NotificationSettings(

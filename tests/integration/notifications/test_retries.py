@@ -14,13 +14,13 @@ from flask.testing import FlaskClient
 
 from services.notifications.store import Store
 from shared.contracts import hours
-from tests.conftest import SettableClock
 from tests.integration.shared.retries import (
     KEY,
     commands_of,
     die_before_response,
     retry_after_crash,
 )
+from tests.support.settable_clock import SettableClock
 from tests.unit.notifications.events import event
 
 Bearer = Callable[..., dict[str, str]]

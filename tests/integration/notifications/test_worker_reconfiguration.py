@@ -18,7 +18,6 @@ from shared.messaging import topology
 from shared.messaging.publisher import Publisher, encode
 from shared.settings import Settings
 from shared.storage.mongo import connect
-from tests.contexts import make_context
 from tests.integration.notifications.conftest import (
     SENDING_KEYS,
     SERVICE_SETTINGS,
@@ -26,6 +25,7 @@ from tests.integration.notifications.conftest import (
     free_port,
 )
 from tests.integration.notifications.test_worker import NOTIFY_HANDLER, RECIPIENT_HANDLER, until
+from tests.support.contexts import make_context
 from tests.unit.notifications.events import event
 
 pytestmark = pytest.mark.system

@@ -18,13 +18,13 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.settings import Settings
 from shared.storage.mongo import connect
-from tests.conftest import SettableClock
-from tests.contexts import NOW, make_context
 from tests.integration.registers.desks import KEYS
 from tests.integration.registers.federation import FoundedFederation
 from tests.integration.registers.rights_desk.office import open_office
 from tests.integration.volunteers.conftest import start_service
-from tests.shared_apps import SharedApp, clear_database
+from tests.support.contexts import NOW, make_context
+from tests.support.settable_clock import SettableClock
+from tests.support.shared_apps import SharedApp, clear_database
 
 
 @pytest.fixture(scope="session")

@@ -13,8 +13,8 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events
-from tests.databases import restore, take_snapshot
 from tests.integration.registers.rights_desk.office import REASON
+from tests.support.databases import restore, take_snapshot
 from tests.unit.volunteers.samples import registration_body
 
 _REPLICATORS = {

@@ -2,8 +2,8 @@
 
 from flask.testing import FlaskClient
 
-from tests.conftest import SettableClock
 from tests.integration.shared.route_guards import wrongly_admitted
+from tests.support.settable_clock import SettableClock
 
 
 def test_no_route_admits_a_caller_whose_role_is_missing_or_revoked(

@@ -6,7 +6,7 @@ from werkzeug.routing import AnyConverter, IntegerConverter, Rule
 from shared.security.auth import Grant, Identity, NotVouched
 from shared.security.tokens import sign
 from shared.web.access import policy_of
-from tests.conftest import SettableClock
+from tests.support.settable_clock import SettableClock
 
 _COMMANDS = frozenset({"POST", "PUT", "PATCH", "DELETE"})
 

@@ -10,9 +10,9 @@ from shared.storage import cache_version
 from shared.storage.format import COLLECTION as FORMAT
 from shared.storage.kernel import RESPONSES
 from shared.storage.mongo import Db, Document
-from tests.conftest import SettableClock
-from tests.databases import filled_collections
-from tests.moving import SHARED_ROUTES
+from tests.support.databases import filled_collections
+from tests.support.moving import SHARED_ROUTES
+from tests.support.settable_clock import SettableClock
 
 KEY = {"Idempotency-Key": "7d3c5a90-52a1-4a1c-9a53-0d6a3f1d2b10"}
 Send = Callable[[dict[str, str]], Any]

@@ -15,8 +15,8 @@ from shared.security.auth import ROLES, Grant, Identity
 from shared.security.tokens import sign
 from shared.storage import revocations
 from shared.web.access import policy_of
-from tests.conftest import SettableClock
 from tests.integration.shared.provisional import filling
+from tests.support.settable_clock import SettableClock
 
 Route = tuple[str, Rule, str]
 

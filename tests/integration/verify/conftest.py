@@ -7,9 +7,9 @@ import pytest
 from deploy.verify.readers import open_databases
 from shared.contracts.catalogue import SERVICES
 from shared.ids import new_id
-from tests.databases import Snapshot, restore, take_snapshot
 from tests.integration.verify.dataset import Dataset
 from tests.integration.verify.ledgers import write_history
+from tests.support.databases import Snapshot, restore, take_snapshot
 
 
 @pytest.fixture(scope="session")

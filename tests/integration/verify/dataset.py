@@ -24,7 +24,7 @@ from shared.messaging.outcomes import Done
 from shared.storage import outbox
 from shared.storage.mongo import Db
 from shared.storage.outbox import OutboxEntry
-from tests.contexts import make_context
+from tests.support.contexts import make_context
 
 START = datetime(2026, 11, 21, 1, 0, tzinfo=UTC)
 PEOPLE = [id_from("person", str(number)) for number in range(4)]

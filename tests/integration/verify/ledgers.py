@@ -17,8 +17,8 @@ from services.hours.time_credits.domain.journals import (
 )
 from services.hours.time_credits.operations import post_time_credits
 from shared.storage.mongo import Document
-from tests.contexts import make_context
 from tests.integration.verify.dataset import ORGANISATION, PEOPLE, START, Dataset
+from tests.support.contexts import make_context
 from tests.unit.hours.attendances import ZONE
 
 LI = volunteer_wallet(PEOPLE[0])

@@ -21,8 +21,8 @@ from services.hours.store import Store
 from shared.ids import id_from
 from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
-from tests.contexts import make_context
 from tests.integration.verify.dataset import ORGANISATION, PEOPLE, START, Dataset
+from tests.support.contexts import make_context
 
 FILER, APPROVER = PEOPLE[1], PEOPLE[2]
 PROOF = b"%PDF-1.7 names"

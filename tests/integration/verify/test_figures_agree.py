@@ -58,12 +58,12 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.security.auth import Grant, Identity
 from shared.storage import outbox
-from tests.contexts import make_context
-from tests.database_commands import count_examined
 from tests.integration.hours.office_api import PDF
 from tests.integration.hours.service import SETTINGS as HOURS_SETTINGS
-from tests.migrations import check_migration
-from tests.shared_apps import clear_database
+from tests.support.contexts import make_context
+from tests.support.database_commands import count_examined
+from tests.support.migrations import check_migration
+from tests.support.shared_apps import clear_database
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import HOUR, event
 

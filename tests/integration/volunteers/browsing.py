@@ -4,7 +4,7 @@ import re
 from typing import Any
 
 from tests.integration.volunteers.conftest import VolunteersService
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 
 
 def browser_as(service: VolunteersService, role: str | None, language: str | None = None) -> Any:

@@ -26,10 +26,10 @@ from shared.contracts.envelope import Event
 from shared.settings import Settings
 from shared.storage.mongo import Document, connect
 from shared.storage.outbox import unpack_events
-from tests.conftest import SettableClock
-from tests.contexts import make_context
-from tests.databases import Snapshot, borrowed_database, restore, take_snapshot
-from tests.shared_apps import SharedApp, clear_database
+from tests.support.contexts import make_context
+from tests.support.databases import Snapshot, borrowed_database, restore, take_snapshot
+from tests.support.settable_clock import SettableClock
+from tests.support.shared_apps import SharedApp, clear_database
 from tests.unit.volunteers.samples import PASSWORD, card, registration_body
 
 Response = Any

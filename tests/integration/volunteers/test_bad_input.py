@@ -12,7 +12,7 @@ import pytest
 
 from tests.integration.volunteers.access_matrix import ROUTES, Factory
 from tests.integration.volunteers.conftest import VolunteersService
-from tests.suites import quick_first
+from tests.support.suites import quick_first
 from tests.unit.volunteers.samples import card, registration_body
 
 BAD_VALUES: tuple[Any, ...] = (

@@ -8,7 +8,6 @@ from dataclasses import replace
 
 from shared.time.births import age_of
 from shared.time.dates import ADULT_AGE
-from tests.moments import START
 from tests.simulation.cast import TEENAGER
 from tests.simulation.feature import Feature
 from tests.simulation.features.founding import link_mother, register
@@ -24,6 +23,7 @@ from tests.simulation.features.programme import (
 )
 from tests.simulation.features.sign_ups import pick_own_sign_up, sign_up
 from tests.simulation.violations import Violation
+from tests.support.moments import START
 
 feature = Feature(needs=["sign_ups", "series"])
 

@@ -9,11 +9,11 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from services.activities.calendar_feed.domain import FEED_PATH, calendar_key
-from tests.moments import START
 from tests.simulation.feature import Feature
 from tests.simulation.features.intentions import ACTIVE
 from tests.simulation.features.programme import find_activities, find_sign_ups
 from tests.simulation.violations import Violation
+from tests.support.moments import START
 
 feature = Feature()
 

@@ -8,7 +8,6 @@ from outside her lifetime is approved unnoticed.
 from collections import Counter
 from operator import itemgetter
 
-from tests.moments import START
 from tests.simulation.feature import Feature
 from tests.simulation.features.duties import (
     Lists,
@@ -26,6 +25,7 @@ from tests.simulation.features.ledger import (
 )
 from tests.simulation.features.picking import people_where
 from tests.simulation.violations import Violation
+from tests.support.moments import START
 
 feature = Feature()
 

@@ -7,7 +7,6 @@ import re
 
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.rights_desk.cases.incidents import INCIDENTS as INCIDENT_TYPE
-from tests.pages import open_browser
 from tests.simulation.cast import Person
 from tests.simulation.county import Refused, Reply
 from tests.simulation.feature import Feature, Turn
@@ -16,6 +15,7 @@ from tests.simulation.features.desks import members, seated_people
 from tests.simulation.features.exclusions import DeskCases, access_to, handlers
 from tests.simulation.features.field_values import today
 from tests.simulation.violations import Violation, crash
+from tests.support.pages import open_browser
 
 feature = Feature(needs=("desks", "exclusions"))
 

@@ -10,10 +10,10 @@ from typing import Literal
 
 from shared.storage.mongo import Document
 from shared.time.births import AgeRange, age_of
-from tests.moments import START
 from tests.simulation.cast import Person
 from tests.simulation.county import County
 from tests.simulation.violations import Violation
+from tests.support.moments import START
 
 ACTIVE = ("applied", "accepted", "waitlisted")
 Deed = Literal["signs up", "gives up", "admits", "accepts", "declines", "moves"]

@@ -4,10 +4,10 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from shared.storage.mongo import Document
-from tests.pages import fields_of, parse_html
 from tests.simulation.cast import Organisation, Person
 from tests.simulation.county import County, Refused, Reply
 from tests.simulation.feature import Turn
+from tests.support.pages import fields_of, parse_html
 
 
 @dataclass

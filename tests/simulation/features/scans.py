@@ -10,8 +10,6 @@ from itertools import pairwise
 from urllib.parse import urlsplit
 
 from services.activities.offline_roll_call.operations.download import personal_codes
-from tests.moments import START
-from tests.pages import fields_of, parse_html
 from tests.simulation.county import Refused
 from tests.simulation.feature import Feature, NotApplicable, Turn
 from tests.simulation.features.intentions import track
@@ -26,6 +24,8 @@ from tests.simulation.features.programme import (
     publish,
 )
 from tests.simulation.violations import Violation
+from tests.support.moments import START
+from tests.support.pages import fields_of, parse_html
 
 feature = Feature(needs=["rosters"])
 

@@ -4,7 +4,6 @@ from collections import Counter
 from datetime import date, timedelta
 
 from shared.people.shared_names import is_left_off
-from tests.moments import START
 from tests.simulation.feature import Feature, NotApplicable
 from tests.simulation.features.intentions import track
 from tests.simulation.features.programme import (
@@ -17,6 +16,7 @@ from tests.simulation.features.programme import (
 from tests.simulation.laws import one_answer, snapshots
 from tests.simulation.laws.undo import require_same
 from tests.simulation.violations import Violation
+from tests.support.moments import START
 
 feature = Feature(needs=["sign_ups"])
 

@@ -6,11 +6,11 @@ from collections.abc import Iterator
 from datetime import datetime
 
 from services.notifications.messages.domain.duties import format_time_range
-from tests.moments import START
 from tests.simulation.county import County, Reply
 from tests.simulation.laws import snapshots
 from tests.simulation.laws.requests import DUTY, MONTH, Request, Send
 from tests.simulation.violations import Violation
+from tests.support.moments import START
 
 ANNOUNCED = (f"POST {MONTH}/confirm", f"PATCH {DUTY}", f"DELETE {DUTY}/closures/{{closure_id}}")
 """The operations whose messages tell people when and where to come."""

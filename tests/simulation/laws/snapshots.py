@@ -4,9 +4,9 @@ from collections.abc import Collection, Iterator
 from datetime import date, datetime
 from typing import Any
 
-from tests.moments import START
 from tests.simulation.cast import Person
 from tests.simulation.county import County
+from tests.support.moments import START
 
 Snapshot = dict[str, Any]
 

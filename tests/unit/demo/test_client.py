@@ -16,7 +16,7 @@ import pytest
 
 from deploy.county.client import Client, RequestFailed
 from deploy.county.users import Api, User
-from tests.moments import START
+from tests.support.moments import START
 
 OK, UNAVAILABLE, REFUSED = (201, {"ok": True}), (503, {}), (409, {"type": "/problems/wrong-status"})
 RUNNING = (409, {"type": "/problems/still-running"})

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from datetime import timedelta
 
 from deploy.health.alert_policy import AlertHistory
-from tests.moments import START
+from tests.support.moments import START
 
 DAY = 24 * 60
 

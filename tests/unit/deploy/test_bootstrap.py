@@ -13,7 +13,7 @@ from deploy import bootstrap
 from deploy.cli import main
 from deploy.local import host
 from deploy.local.service_environment import ROOT
-from tests import chromium
+from tests.support import chromium
 
 
 @pytest.fixture

@@ -4,7 +4,7 @@ import pytest
 from click.testing import CliRunner
 
 from deploy.commands import doctor
-from tests.proxies import clear_way_out
+from tests.support.proxies import clear_way_out
 
 
 @pytest.fixture

@@ -8,7 +8,7 @@ import pytest
 from deploy.admin.settings_check import find_problems
 from deploy.local.service_environment import ServiceEnvironments
 from shared.outgoing import settings, sockets
-from tests.proxies import clear_way_out
+from tests.support.proxies import clear_way_out
 
 
 @pytest.fixture(autouse=True)

@@ -26,9 +26,9 @@ from shared.ids import id_from, new_id
 from shared.privacy.erasure import ServiceData, erase
 from shared.privacy.redaction import Redactor
 from shared.storage.archives import ArchiveStore
-from tests.archives import catalogue, check_access_and_retries, item_text, pdf_text, unpack
 from tests.integration.activities.samples import COUNTY, OTHER, PATHS, problem_type
-from tests.pages import open_browser
+from tests.support.archives import catalogue, check_access_and_retries, item_text, pdf_text, unpack
+from tests.support.pages import open_browser
 
 pytestmark = pytest.mark.system
 

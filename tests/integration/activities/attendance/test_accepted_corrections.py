@@ -19,9 +19,9 @@ from shared.ids import new_id
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done, Outcome, Poison
 from shared.storage import outbox
-from tests.contexts import make_context
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.scenario import ShiftScenario
+from tests.support.contexts import make_context
 
 DECIDER = "0e" * 12
 HANDLER = "activities.accept_correction"

@@ -22,7 +22,7 @@ from shared.ids import id_from, new_id
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import ORGANISER, PATHS, TOWN, problem_type, shift_fields
 from tests.integration.activities.scenario import ShiftScenario, in_parallel
-from tests.suites import sample
+from tests.support.suites import sample
 from tests.unit.activities.sign_up_rows import RULES, START, make_open_check_in, row
 
 

@@ -11,7 +11,7 @@ import pytest
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, problem_type
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario, in_parallel
-from tests.suites import sample
+from tests.support.suites import sample
 
 
 @pytest.fixture

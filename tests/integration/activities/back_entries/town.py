@@ -6,10 +6,10 @@ from datetime import datetime
 from PIL import Image
 
 from shared.pages import cookies
-from tests.moments import START
-from tests.pages import PageClient
 from tests.simulation.features.founding import verify_passes
 from tests.simulation.system import service_of_path
+from tests.support.moments import START
+from tests.support.pages import PageClient
 
 MONTH = "2026-03"
 NAMES = ("Mei", "Fang", "Lan", "Sun's sister")

@@ -21,7 +21,7 @@ from tests.integration.activities.samples import (
     shift_id_of,
 )
 from tests.integration.activities.scenario import ShiftScenario
-from tests.suites import sample
+from tests.support.suites import sample
 
 SAFE = "=&%"
 

@@ -13,7 +13,6 @@ import pytest
 
 from services.activities.sign_ups.operations.waitlist import sweep_waitlists
 from shared.ids import id_from
-from tests.contexts import make_context
 from tests.integration.activities.browsers import (
     ACTIVITY_FORM,
     browser_for,
@@ -35,6 +34,7 @@ from tests.integration.activities.samples import (
     shift_fields,
     shift_id_of,
 )
+from tests.support.contexts import make_context
 
 pytestmark = pytest.mark.usefixtures("webhook_copy")
 

@@ -5,7 +5,7 @@ from typing import Any
 
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import TOWN
-from tests.moments import START
+from tests.support.moments import START
 
 DUTY = {
     "title": "妇女之家值班",

@@ -3,10 +3,10 @@
 from services.activities.import_export.operations.exporter import build_exporter
 from services.activities.store import Store
 from shared.security.auth import Grant, Identity
-from tests.contexts import make_context
-from tests.database_commands import record_commands
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS
+from tests.support.contexts import make_context
+from tests.support.database_commands import record_commands
 
 
 def test_more_activities_need_no_more_queries(service: ActivitiesService, mongo_uri: str) -> None:

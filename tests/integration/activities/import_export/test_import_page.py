@@ -11,11 +11,11 @@ import pytest
 from webtest import Upload
 
 from services.activities.import_export.operations.importer import import_activities
-from tests.import_reviews import save
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, shift_fields
-from tests.tables import read_table
+from tests.support.import_reviews import save
+from tests.support.tables import read_table
 
 pytestmark = pytest.mark.system
 

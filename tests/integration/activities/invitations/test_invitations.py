@@ -15,7 +15,7 @@ from tests.integration.activities.samples import (
     shift_fields,
     shift_id_of,
 )
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 
 
 def invite(service, activity, *people):

@@ -7,7 +7,7 @@ from services.activities.store.format import STEPS
 from shared.storage import outbox
 from tests.integration.activities.samples import event_names
 from tests.integration.activities.sign_ups.shift_story import ShiftStory
-from tests.migrations import check_migration
+from tests.support.migrations import check_migration
 
 [REPAIR] = [step for step in STEPS if step.work is migrations.repair_sign_ups]
 FANG = {"name": "Fang", "phone": "+8613900001111", "relation": None}

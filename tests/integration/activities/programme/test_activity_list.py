@@ -13,7 +13,7 @@ from tests.integration.activities.samples import (
     shift_fields,
     shift_id_of,
 )
-from tests.suites import sample
+from tests.support.suites import sample
 
 
 @pytest.mark.sampled

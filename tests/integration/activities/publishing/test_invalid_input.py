@@ -7,7 +7,7 @@ import pytest
 
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import activity_fields
-from tests.suites import sample
+from tests.support.suites import sample
 
 ROLE = {"name": "A", "places": 1}
 

@@ -9,10 +9,10 @@ from shared.people.directory import Directory
 from shared.people.similar_names import SimilarNames
 from shared.privacy.erasure import ServiceData, erase
 from shared.privacy.redaction import Redactor
-from tests.database_commands import count_examined
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, OTHER, PATHS, TOWN
 from tests.integration.activities.scenario import ShiftScenario
+from tests.support.database_commands import count_examined
 
 YAN, LAN = "a1" * 12, "a2" * 12
 ELSEWHERE = {"organisation_id": OTHER, "organisation_path": PATHS[OTHER]}

@@ -25,7 +25,7 @@ from tests.integration.activities.samples import (
     shift_and_role_ids,
     shift_id_of,
 )
-from tests.migrations import check_migration
+from tests.support.migrations import check_migration
 
 
 class Killed(BaseException):

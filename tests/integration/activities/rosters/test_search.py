@@ -15,7 +15,7 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.rosters.people import TEAM, name_volunteers
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, problem_type
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
-from tests.suites import sample
+from tests.support.suites import sample
 
 
 @pytest.fixture

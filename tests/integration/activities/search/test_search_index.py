@@ -15,8 +15,8 @@ from services.activities.store.inventory import INVENTORY
 from shared.office.search import parse_query
 from shared.replicas.moves import follow_moves
 from shared.storage.indexes import sync_indexes
-from tests.database_commands import count_examined
-from tests.migrations import check_migration
+from tests.support.database_commands import count_examined
+from tests.support.migrations import check_migration
 
 NOW = datetime(2026, 6, 1, tzinfo=UTC)
 PARTS = (

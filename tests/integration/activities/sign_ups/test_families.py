@@ -18,7 +18,7 @@ from tests.integration.activities.samples import (
     shift_id_of,
 )
 from tests.integration.activities.scenario import in_parallel
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 
 
 def publish(service, places=3, **fields):

@@ -8,8 +8,6 @@ the times for which she has a place. The sweep is the job that fills free places
 
 from services.activities.sign_ups.operations.waitlist import promote_waitlisted, sweep_waitlists
 from services.activities.store import Store
-from tests.contexts import make_context
-from tests.database_commands import record_commands
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     problem_type,
@@ -18,6 +16,8 @@ from tests.integration.activities.samples import (
     shift_fields,
     shift_id_of,
 )
+from tests.support.contexts import make_context
+from tests.support.database_commands import record_commands
 
 
 def test_withdrawal_promotes_the_first_waitlisted_volunteer(service: ActivitiesService) -> None:

@@ -14,9 +14,9 @@ from services.activities.turnout.operations import count_turnout
 from shared.office import task_pages
 from shared.office.today import WEEK_SLOT
 from shared.pages.gathering import contribute
-from tests.database_commands import count_examined, count_queries
 from tests.integration.activities.browsers import browser_for, organiser_browser
 from tests.integration.activities.samples import COUNTY, PATHS, shift_fields, shift_id_of
+from tests.support.database_commands import count_examined, count_queries
 
 TASKS = "/activities/parts/office"
 

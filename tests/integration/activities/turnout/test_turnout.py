@@ -19,11 +19,11 @@ from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.storage.indexes import sync_indexes
-from tests.database_commands import count_examined
 from tests.integration.activities.browsers import browser_for
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, shift_fields
 from tests.integration.activities.scenario import ShiftScenario
-from tests.migrations import check_migration
+from tests.support.database_commands import count_examined
+from tests.support.migrations import check_migration
 
 
 def count(service):

@@ -16,7 +16,7 @@ from shared.messaging.outcomes import Done
 from shared.security.auth import Identity
 from shared.security.identity_tickets import IdentityNumber, Purpose, sign_ticket
 from tests.integration.hours.service import HoursService
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 from tests.unit.hours.attendances import VOLUNTEER, attendance
 
 COUNTY, TOWN, OTHER = "c" * 24, "e" * 24, "f" * 24

@@ -31,7 +31,7 @@ from tests.integration.hours.service import (
     person,
     web_store,
 )
-from tests.shared_apps import SharedApp
+from tests.support.shared_apps import SharedApp
 from tests.unit.hours.attendances import VOLUNTEER
 
 

@@ -22,7 +22,6 @@ from shared.contracts.volunteers import OrganisationChanged
 from shared.ids import id_from
 from shared.security.auth import Identity
 from shared.storage.kernel import RESPONSES
-from tests.contexts import make_context
 from tests.integration.hours.certificates.client import (
     COUNTY,
     NAMES,
@@ -34,6 +33,7 @@ from tests.integration.hours.certificates.client import (
     text_of,
 )
 from tests.integration.hours.service import organisation
+from tests.support.contexts import make_context
 from tests.unit.hours.attendances import VOLUNTEER
 
 

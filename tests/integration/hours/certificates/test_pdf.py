@@ -17,7 +17,7 @@ from services.hours.certificates.domain.signed_text import NotSigned
 from services.hours.certificates.views.signatures import Forged, read_key, verify_file, verify_text
 from shared.ids import id_from
 from tests.integration.hours.certificates.client import NAMES, TOWN, URL, CertificateClient, text_of
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 
 
 def issue_pdf(client: CertificateClient, **body: object) -> bytes:

@@ -19,7 +19,6 @@ from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import format_instant
 from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events
-from tests.contexts import make_context
 from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER
 from tests.integration.hours.office_api import (
     APPROVER,
@@ -31,6 +30,7 @@ from tests.integration.hours.office_api import (
     OfficeApi,
     replicate_activity,
 )
+from tests.support.contexts import make_context
 from tests.unit.hours.attendances import ZONE, at, attendance
 
 

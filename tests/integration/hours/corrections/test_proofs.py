@@ -17,9 +17,9 @@ from gridfs import GridFSBucket
 from services.hours.corrections.domain.submissions import MAX_BYTES
 from services.hours.corrections.operations.submissions import clear_proofs, encrypt_proofs
 from services.hours.corrections.store.proofs import Proofs
-from tests.contexts import make_context
 from tests.integration.hours.office_api import FILER, ORGANISER, PDF, PNG, OfficeApi
 from tests.integration.hours.service import SETTINGS
+from tests.support.contexts import make_context
 from tests.unit.shared.pictures.test_photos import picture
 
 JPEG = b"\xff\xd8\xff\xe0\x00\x10JFIF" + b"a photograph" * 20

@@ -16,13 +16,13 @@ from shared.contracts.volunteers import VolunteerRegistered
 from shared.privacy.download import collect
 from shared.replicas.left_off_names import LIST_ID
 from shared.security.identity_tickets import RELEASE_URL, IdentityNumber, sign_ticket
-from tests import form_templates
 from tests.integration.hours.access_matrix.callers import ELSEWHERE, PATH, TOWN, VOLUNTEER
 from tests.integration.hours.handovers.desk import CADRE, SIMPLE, Desk, read_file, reverse, serve
 from tests.integration.hours.office_api import APPROVER, CHECKER, FILER, replicate_activity
 from tests.integration.hours.office_site import ADMINISTRATOR, flash_message, submit
 from tests.integration.hours.service import person
 from tests.integration.shared.retries import KEY, state
+from tests.support import form_templates
 from tests.unit.hours.attendances import at
 
 NUMBER = "330621197005050021"

@@ -13,8 +13,8 @@ from services.hours.health.operations import report_hold
 from shared.messaging.batch import process_events
 from shared.storage.clock_guard import ClockGuard
 from shared.storage.outbox import unpack_events
-from tests.contexts import make_context
 from tests.integration.hours.access_matrix.callers import OTHER
+from tests.support.contexts import make_context
 
 ADMINISTRATOR = [("administrator", "/")]
 

@@ -23,10 +23,10 @@ from shared.ids import id_from, new_id
 from shared.refusal import Conflict
 from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Db, Document
-from tests.contexts import make_context
 from tests.integration.hours.service import HoursService, organisation, person
 from tests.integration.hours.time_credits.wallets import post
-from tests.shared_apps import clear_database
+from tests.support.contexts import make_context
+from tests.support.shared_apps import clear_database
 from tests.unit.hours.attendances import ZONE, attendance
 
 EAST, WEST = id_from("east"), id_from("west")

@@ -16,7 +16,7 @@ from services.hours.ledger.operations.reversal import reverse_journal
 from services.hours.ledger.store import accounts, journals
 from shared.security.auth import Grant, Identity
 from tests.integration.hours.service import HoursService
-from tests.suites import examples
+from tests.support.suites import examples
 from tests.unit.hours.attendances import ZONE, attendance
 
 Data = dict[str, Any]

@@ -11,9 +11,9 @@ from services.hours.public_notices.operations import open_new_notices
 from shared.storage import cache_version
 from shared.storage.cached_collections import ServiceDatabase
 from shared.storage.mongo import Document
-from tests.conftest import SettableClock
-from tests.database_commands import Commands
 from tests.integration.hours.service import HoursService
+from tests.support.database_commands import Commands
+from tests.support.settable_clock import SettableClock
 from tests.unit.hours.attendances import attendance
 
 

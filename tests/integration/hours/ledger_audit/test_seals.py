@@ -14,8 +14,8 @@ from services.hours.ledger_audit.domain import INITIAL_DIGEST, Seal, seal_digest
 from services.hours.ledger_audit.operations import seal_books
 from services.hours.store import Store
 from shared.contracts.volunteers import OrganisationChanged
-from tests.conftest import SettableClock
 from tests.integration.hours.service import HoursService, organisation
+from tests.support.settable_clock import SettableClock
 from tests.unit.hours.attendances import attendance
 
 ROOT = "c" * 24

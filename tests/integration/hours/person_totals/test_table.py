@@ -11,7 +11,7 @@ from shared.ids import id_from
 from tests.integration.hours.access_matrix.callers import COUNTY, PATH, TOWN
 from tests.integration.hours.person_totals.conftest import EAST, MAY, NEIGHBOUR, WEST, id_of
 from tests.integration.hours.service import organisation, person
-from tests.migrations import check_migration
+from tests.support.migrations import check_migration
 from tests.unit.hours.attendances import ZONE, attendance
 
 

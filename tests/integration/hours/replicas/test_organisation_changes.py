@@ -21,7 +21,7 @@ from tests.integration.hours.office_api import APPROVER, CHECKER, FILER, replica
 from tests.integration.hours.public_notices.jobs import NoticeJobs
 from tests.integration.hours.rewards.shop import set_served_minutes
 from tests.integration.hours.service import organisation, person
-from tests.migrations import check_migration
+from tests.support.migrations import check_migration
 from tests.unit.hours.attendances import attendance
 
 NEIGHBOUR, THIRD_TOWN = "6" * 24, "7" * 24

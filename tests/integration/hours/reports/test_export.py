@@ -18,7 +18,6 @@ import pytest
 from services.hours.corrections.operations.back_entries import credit_back_entries
 from services.hours.ledger.operations.reversal import reverse_journal
 from shared.security.auth import Grant, Identity
-from tests.contexts import make_context
 from tests.integration.hours.access_matrix.callers import (
     COUNTY,
     ELSEWHERE,
@@ -36,7 +35,8 @@ from tests.integration.hours.rewards.shop import (
     replicate_activity,
 )
 from tests.integration.hours.time_credits.wallets import NUMBERS, THIRD
-from tests.tables import read_table
+from tests.support.contexts import make_context
+from tests.support.tables import read_table
 from tests.unit.hours.attendances import ZONE, attendance
 
 MAY = f"records/export?organisation_id={TOWN}&from=2026-05-01&to=2026-05-31"

@@ -21,8 +21,8 @@ from services.hours.store.format import STEPS
 from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, TOWN
 from tests.integration.hours.office_api import FILER
 from tests.integration.hours.office_site import ORGANISERS, OfficeSite, find_form, submit
-from tests.menu_reads import count_menu_reads
-from tests.migrations import check_migration
+from tests.support.menu_reads import count_menu_reads
+from tests.support.migrations import check_migration
 
 EXPORT = "/office/reports/export"
 

@@ -15,10 +15,10 @@ import pytest
 from services.hours.rewards.operations import expire_reservations, reserve_offer
 from shared.refusal import Refusal
 from shared.security.auth import Identity
-from tests.contexts import make_context
 from tests.integration.hours.access_matrix.callers import ELSEWHERE, OTHER, TOWN, VOLUNTEER
 from tests.integration.hours.rewards.shop import OFFER, Shop, set_rules, set_served_minutes
 from tests.integration.hours.time_credits.wallets import NUMBERS, THIRD
+from tests.support.contexts import make_context
 
 
 def test_reward_is_reserved_paid_and_collected(shop: Shop) -> None:

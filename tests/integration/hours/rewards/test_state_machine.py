@@ -34,7 +34,7 @@ from tests.integration.hours.access_matrix.callers import COUNTY, OTHER, TOWN, V
 from tests.integration.hours.rewards.shop import OFFER, OFFICER, open_office
 from tests.integration.hours.service import HoursService
 from tests.integration.hours.time_credits.wallets import NUMBERS, THIRD, wallets
-from tests.shared_apps import clear_database
+from tests.support.shared_apps import clear_database
 
 PEOPLE = (VOLUNTEER, OTHER, THIRD)
 BALANCE, PRICE, STOCK = 200, 60, 4

@@ -23,7 +23,7 @@ from services.hours.rule_simulations import operations as simulations_operations
 from services.hours.rule_simulations.operations import PROPAGATION_DELAY, recount_by_rules
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.service import HoursService, organisation, person
-from tests.tables import read_table
+from tests.support.tables import read_table
 from tests.unit.hours.attendances import attendance
 
 COUNTY, TOWN = "c" * 24, "d" * 24

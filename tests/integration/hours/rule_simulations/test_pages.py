@@ -12,7 +12,7 @@ from typing import Any
 from services.hours.rule_simulations.operations import PROPAGATION_DELAY, recount_by_rules
 from tests.integration.hours.access_matrix.callers import TOWN, VOLUNTEER
 from tests.integration.hours.office_site import SECOND, OfficeSite, find_form, flash_message, submit
-from tests.tables import read_table
+from tests.support.tables import read_table
 
 
 def work(office_site: OfficeSite) -> None:

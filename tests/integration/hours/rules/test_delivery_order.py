@@ -23,7 +23,7 @@ from services.hours.rules.domain.book import Row, RuleBook
 from services.hours.rules.domain.values import Rules
 from services.hours.settings import HoursSettings
 from tests.integration.hours.service import HoursService
-from tests.suites import examples
+from tests.support.suites import examples
 from tests.unit.hours.attendances import VOLUNTEER, ZONE, at, attendance
 from tests.unit.hours.strategies import APPROVED, Data, attendances, rule_books
 

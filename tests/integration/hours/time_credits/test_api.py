@@ -30,8 +30,8 @@ from tests.integration.hours.time_credits.wallets import (
     post,
     wallets,
 )
+from tests.support.weak_sessions import session_headers
 from tests.unit.hours.attendances import attendance
-from tests.weak_sessions import session_headers
 
 Send = Callable[..., Any]
 LI, WANG, POOL = f"volunteer:{VOLUNTEER}", f"volunteer:{OTHER}", f"pool:{TOWN}"

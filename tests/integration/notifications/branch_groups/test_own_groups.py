@@ -14,9 +14,9 @@ from services.notifications.settings import Group
 from services.notifications.store import Store
 from shared.contracts.activities import ActivityPublished
 from shared.ids import new_id
-from tests.contexts import make_context
 from tests.integration.notifications.conftest import SERVICE_SETTINGS, URL
 from tests.integration.notifications.vendors import vendors
+from tests.support.contexts import make_context
 from tests.unit.notifications.events import event
 
 API, PAGE = "/api/v1/messages/groups", "/office/settings/local/group"

@@ -39,10 +39,10 @@ from shared.contracts.registers import AlertEnded, DangerReported, DeskChanged
 from shared.contracts.volunteers import PasswordCodeRequested
 from shared.ids import new_id
 from shared.security.keyring import KeyMissing
-from tests.contexts import make_context
 from tests.integration.notifications.conftest import SERVICE_SETTINGS
 from tests.integration.notifications.vendors import vendors
-from tests.proxies import clear_way_out
+from tests.support.contexts import make_context
+from tests.support.proxies import clear_way_out
 from tests.unit.notifications.events import event
 
 PHONES = {"v1": "+8613800138001", "v2": "+8613800138002"}

@@ -21,9 +21,9 @@ from services.notifications.store import Store
 from shared.security.keyring import KeyMissing
 from shared.settings import Settings
 from shared.storage.mongo import connect
-from tests.conftest import SettableClock
 from tests.integration.notifications.conftest import SERVICE_SETTINGS, SmtpServer
 from tests.integration.notifications.vendors import ROBOT_KEY, Vendors, vendors
+from tests.support.settable_clock import SettableClock
 
 ME = "a1" * 12
 PAGE = "/office/settings/sending"

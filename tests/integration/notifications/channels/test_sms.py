@@ -28,10 +28,10 @@ from services.notifications.settings import Group, Sms
 from services.notifications.store import Store
 from shared.contracts import activities_sign_ups, hours, registers, volunteers
 from shared.security.auth import Identity
-from tests.conftest import SettableClock
-from tests.contexts import make_context
 from tests.integration.notifications.conftest import URL, free_port
 from tests.integration.notifications.vendors import ROBOT_KEY, Vendors, vendors
+from tests.support.contexts import make_context
+from tests.support.settable_clock import SettableClock
 from tests.unit.notifications.events import event
 
 PHONE = "+8613800138000"

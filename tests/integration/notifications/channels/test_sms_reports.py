@@ -25,9 +25,9 @@ from shared.contracts.registers import AlertEnded, DangerReported, DeskChanged
 from shared.contracts.volunteers import PasswordCodeRequested
 from shared.ids import new_id
 from shared.storage import outbox
-from tests.contexts import make_context
 from tests.integration.notifications.conftest import SERVICE_SETTINGS, URL
 from tests.integration.notifications.vendors import Vendors, vendors
+from tests.support.contexts import make_context
 from tests.unit.notifications.events import event
 
 PHONE = "+8613800138001"

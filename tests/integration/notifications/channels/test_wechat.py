@@ -1,4 +1,4 @@
-"""WeChat template messages and their settings, against the imitation in tests/wechat.py.
+"""WeChat template messages and their settings, against the imitation in tests/support/wechat.py.
 
 The volunteer v1 has linked the WeChat user "mei", who follows the account. SMS is on as well.
 ``office.sms_kinds`` lists what was queued for SMS, and ``office.send`` runs a new worker's job.
@@ -25,11 +25,11 @@ from shared.contracts import activities_sign_ups as sign_ups
 from shared.contracts import hours, volunteers
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from shared.storage import restore_hold
-from tests import wechat as mock
-from tests.contexts import make_context
 from tests.integration.notifications.conftest import SERVICE_SETTINGS, URL
 from tests.integration.shared.retries import retry_after_crash, state
-from tests.shared_apps import SharedApp
+from tests.support import wechat as mock
+from tests.support.contexts import make_context
+from tests.support.shared_apps import SharedApp
 from tests.unit.notifications.events import KINDS, event
 
 API, PAGE = "/api/v1/messages/wechat", "/office/settings/sending"

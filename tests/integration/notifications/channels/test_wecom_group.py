@@ -20,10 +20,10 @@ from services.notifications.settings import Group
 from services.notifications.store import Store
 from shared.contracts import activities
 from shared.contracts.envelope import Event
-from tests.conftest import SettableClock
-from tests.contexts import make_context
 from tests.integration.notifications.conftest import URL
 from tests.integration.notifications.vendors import ROBOT_KEY, Vendors, vendors
+from tests.support.contexts import make_context
+from tests.support.settable_clock import SettableClock
 from tests.unit.notifications.events import event
 
 GROUP_HANDLER = "notifications.tell_group"

@@ -8,7 +8,7 @@ v1@example.org. ``credit_hours`` queues an email about credited hours for each v
 ``jump`` moves the clock suddenly and lets the service's clock guard notice the jump.
 """
 
-from tests.clock_holds import jump
+from tests.support.clock_holds import jump
 
 
 def test_waiting_message_is_sent_rather_than_expired(mail_service):

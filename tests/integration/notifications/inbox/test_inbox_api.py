@@ -15,7 +15,7 @@ from flask.testing import FlaskClient
 from services.notifications.store import Store
 from shared.contracts import activities_sign_ups, hours
 from shared.security.auth import Identity
-from tests.conftest import SettableClock
+from tests.support.settable_clock import SettableClock
 from tests.unit.notifications.events import AT, event
 
 Bearer = Callable[..., dict[str, str]]

@@ -21,7 +21,7 @@ from services.notifications.store import Store
 from shared.contracts import activities_sign_ups, hours, hours_imports
 from shared.settings import Settings
 from tests.access.matrix import TABLE
-from tests.conftest import SettableClock
+from tests.support.settable_clock import SettableClock
 from tests.unit.notifications.events import event
 
 ME, OTHER = "a1" * 12, "b2" * 12

@@ -25,8 +25,8 @@ from shared.ids import id_from
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done, Outcome, Poison
 from shared.security.auth import Identity
-from tests.contexts import make_context
 from tests.integration.notifications.conftest import URL
+from tests.support.contexts import make_context
 from tests.unit.notifications.events import AT, KINDS, event
 
 Notify = Callable[..., list[Outcome]]

@@ -3,9 +3,9 @@
 from services.notifications.inbox.pages.kinds import KINDS
 from services.notifications.messages.domain.catalogue import POWER_KINDS
 from shared.contracts import activities_sign_ups, hours, registers
-from tests.pages import open_browser
+from tests.support.pages import open_browser
+from tests.support.weak_sessions import WEAK_SESSIONS, session_headers
 from tests.unit.notifications.events import event
-from tests.weak_sessions import WEAK_SESSIONS, session_headers
 
 OFFICE_LINKS = ("/office", "/organise", "/desk", "{case_url}")
 

@@ -15,8 +15,8 @@ from shared.contracts import hours, volunteers
 from shared.ids import new_id
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
-from tests.contexts import make_context
 from tests.integration.notifications.conftest import SERVICE_SETTINGS
+from tests.support.contexts import make_context
 from tests.unit.notifications.events import event
 
 COUNTY, EAST, WEST = "c" * 24, "e" * 24, "f" * 24

@@ -18,12 +18,12 @@ from services.registers.store import Store
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.retention import LOCK_PERIOD
 from shared.ids import id_from
-from tests.archives import catalogue, check_access_and_retries, item_text, pdf_text, unpack
-from tests.contexts import make_context
 from tests.integration.registers.awards import test_awards
 from tests.integration.registers.desks import COUNTY, KEYS, TOWN, add_person
 from tests.integration.registers.rights_desk import office as desk_office
 from tests.integration.registers.rights_desk.office import ANSWER, CONTACT, STORY
+from tests.support.archives import catalogue, check_access_and_retries, item_text, pdf_text, unpack
+from tests.support.contexts import make_context
 
 office, desk = test_awards.office, desk_office.office
 REQUEST = {"organisation_id": COUNTY, "year": 2026, "fonds": "J001"}

@@ -28,8 +28,8 @@ from services.registers.store import Store
 from shared.contracts.hours import HoursCorrected
 from shared.contracts.hours_rewards import HonourAwarded, ServiceSummarised
 from shared.ids import id_from
-from tests.contexts import make_context
-from tests.shared_apps import find_everywhere
+from tests.support.contexts import make_context
+from tests.support.shared_apps import find_everywhere
 from tests.unit.registers.sample_events import event
 
 COUNTY, TOWN, VILLAGE, ELSEWHERE = map(id_from, ("county", "town", "village", "elsewhere"))

@@ -4,7 +4,6 @@ VILLAGE starts under TOWN and ends up under the town ELSEWHERE, whose coordinato
 """
 
 from services.registers.case_catalogue.operations import follow_moves
-from tests.contexts import make_context
 from tests.integration.registers.awards.test_awards import (
     ELSEWHERE,
     OPINION,
@@ -13,6 +12,7 @@ from tests.integration.registers.awards.test_awards import (
     VILLAGE,
     office,
 )
+from tests.support.contexts import make_context
 
 __all__ = ["office"]
 

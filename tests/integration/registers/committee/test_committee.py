@@ -13,9 +13,9 @@ from services.registers.committee.store import erase_volunteer
 from services.registers.import_export.cases.jobs import run_imports
 from shared.contracts import volunteers
 from shared.ids import id_from
-from tests.import_reviews import accept_proposals
 from tests.integration.registers.desks import COUNTY, PATHS, TOWN, VILLAGE, add_person
 from tests.integration.registers.families.conftest import village
+from tests.support.import_reviews import accept_proposals
 from tests.unit.registers.sample_events import event
 
 __all__ = ["village"]

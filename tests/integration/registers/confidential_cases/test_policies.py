@@ -22,9 +22,9 @@ from shared.cases.policy import Access, Caller, OrganisationFields, id_filters
 from shared.cases.refusals import ActionNotAllowed
 from shared.ids import id_from
 from shared.security.auth import Grant, Identity, OutOfScope
-from tests.contexts import make_context
 from tests.integration.registers import desks
 from tests.integration.registers.desks import CITY, COUNTY, OTHER_TOWN, PATHS, TOWN, VILLAGE
+from tests.support.contexts import make_context
 
 RECORD = {"organisation_id": TOWN, "organisation_path": PATHS[TOWN]}
 LOW_ID, MIDDLE_ID, HIGH_ID = (digit * 24 for digit in "15f")

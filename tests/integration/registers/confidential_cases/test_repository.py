@@ -62,12 +62,12 @@ from shared.observability import logs
 from shared.pages import register_pages
 from shared.security.auth import Grant, Identity, NotVouched, OutOfScope
 from shared.web import create_app
-from tests.contexts import make_context
 from tests.integration.registers.confidential_cases.consultations import (
     CONSULTATIONS,
     ERRANDS,
     TEAMS,
 )
+from tests.support.contexts import make_context
 
 COUNTY, TOWN, OTHER_TOWN = (id_from(name) for name in ("county", "town", "other town"))
 PATHS = {COUNTY: f"/{COUNTY}/", TOWN: f"/{COUNTY}/{TOWN}/", OTHER_TOWN: f"/{COUNTY}/{OTHER_TOWN}/"}

@@ -25,11 +25,11 @@ from shared.ids import id_from, new_id
 from shared.pages import cookies
 from shared.security.tokens import sign
 from shared.web import revocation_cache
-from tests.case_inputs import PHONE, TEXT, api_body, form_values
-from tests.contexts import make_context
 from tests.integration.registers import desks
 from tests.integration.registers.desks import CITY, COUNTY, OTHER_TOWN, TOWN, VILLAGE
-from tests.suites import quick_first
+from tests.support.case_inputs import PHONE, TEXT, api_body, form_values
+from tests.support.contexts import make_context
+from tests.support.suites import quick_first
 
 CASE_ID, CSRF = id_from("case"), "c" * 32
 TODAY = ("GET", "/api/v1/today/registers", None)

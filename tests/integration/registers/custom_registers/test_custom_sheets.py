@@ -11,9 +11,9 @@ from services.registers.annual_archives.api import list_papers
 from services.registers.custom_registers.cases import importing
 from services.registers.import_export.cases.jobs import run_imports
 from shared.annual_archives.items import Scope
-from tests.import_reviews import accept_proposals, words
 from tests.integration.registers.custom_registers.conftest import Workshops, problem
 from tests.integration.registers.custom_registers.test_from_file import form_with
+from tests.support.import_reviews import accept_proposals, words
 
 UNTIDY = """共富工坊情况统计表,,,,,
 序号,工坊名称,所在村,成立时间,产值（元）,类别

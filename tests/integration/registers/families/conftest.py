@@ -6,9 +6,9 @@ import pytest
 
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
-from tests.contexts import make_context
 from tests.integration.registers.desks import KEYS
 from tests.integration.registers.families.village import Village
+from tests.support.contexts import make_context
 
 
 @pytest.fixture

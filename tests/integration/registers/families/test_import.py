@@ -19,9 +19,9 @@ from services.registers.families.cases.families import AGES_REVIEWED
 from services.registers.families.cases.importing import FamilyImporter
 from services.registers.import_export.cases.jobs import run_imports
 from shared.imports import sheets
-from tests.import_reviews import accept_proposals, save
 from tests.integration.registers.desks import COUNTY, OTHER_TOWN, TOWN, VILLAGE, add_person
 from tests.integration.registers.families.village import identity_number
+from tests.support.import_reviews import accept_proposals, save
 
 MOTHER, CHILD = identity_number("19800305"), identity_number("20170601", 1)
 HEADER = "户号,姓名,身份证号码,困难类别,建档依据,家庭住址,电话,最近走访日期\n"

@@ -19,8 +19,8 @@ from services.volunteers.people.operations import renew_identity_keys
 from services.volunteers.store import Store
 from tests.integration.registers.federation import federation, reversed_twice
 from tests.integration.registers.rights_desk.office import REASON, office
-from tests.shared_apps import find_everywhere
-from tests.suites import quick_first
+from tests.support.shared_apps import find_everywhere
+from tests.support.suites import quick_first
 from tests.unit.volunteers.samples import card
 
 __all__ = ["federation", "office"]

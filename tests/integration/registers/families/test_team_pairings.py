@@ -15,7 +15,7 @@ from tests.integration.registers.families.village import TEAM
 from tests.integration.registers.federation import federation, reversed_twice
 from tests.integration.registers.rights_desk.office import office
 from tests.integration.registers.rights_desk.test_powers import replicated_powers
-from tests.migrations import check_migration
+from tests.support.migrations import check_migration
 
 __all__ = ["federation", "office"]
 

@@ -40,10 +40,10 @@ from shared.exports.exporter import ExportScope
 from shared.ids import new_id
 from shared.privacy import download
 from shared.storage import outbox
-from tests.contexts import make_context
 from tests.integration.registers.desks import COUNTY, PATHS, TOWN, VILLAGE
 from tests.integration.verify.test_figures_agree import deliver
-from tests.shared_apps import clear_database, find_everywhere
+from tests.support.contexts import make_context
+from tests.support.shared_apps import clear_database, find_everywhere
 from tests.unit.registers import sample_events
 
 pytestmark = pytest.mark.system

@@ -6,7 +6,7 @@ from shared.ids import id_from
 from shared.parsing.identity_numbers import check_character
 from tests.integration.registers import desks
 from tests.integration.registers.desks import COUNTY, OTHER_TOWN, PATHS, VILLAGE
-from tests.shared_apps import find_everywhere
+from tests.support.shared_apps import find_everywhere
 
 TEAM = id_from("team")
 

@@ -21,7 +21,6 @@ from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from services.registers.store.migrations import count_mediations
 from shared.cases import CaseRepository
-from tests.contexts import make_context
 from tests.integration.registers.desks import (
     CITY,
     COUNTY,
@@ -33,6 +32,7 @@ from tests.integration.registers.desks import (
     add_organisations,
     add_person,
 )
+from tests.support.contexts import make_context
 
 TABLE, REPORT = "/api/v1/figures/cases", "/api/v1/reports/2026"
 MAY, JULY = datetime(2026, 5, 4, 2, tzinfo=UTC), datetime(2026, 6, 30, 16, tzinfo=UTC)

@@ -34,8 +34,8 @@ from tests.integration.registers.figures.season import (
     season,
     stored_statistics,
 )
-from tests.migrations import check_migration
-from tests.suites import quick_first
+from tests.support.migrations import check_migration
+from tests.support.suites import quick_first
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import activity, attendance, credit, event, shift
 

@@ -14,11 +14,11 @@ from services.registers.work_reports.views import examples
 from services.registers.work_reports.views.report import Report
 from shared.ids import id_from
 from shared.security.auth import Grant, Identity
-from tests.contexts import make_context
-from tests.database_commands import count_examined
 from tests.integration.registers.office_records import USER_ID, organisation_tree
-from tests.menu_reads import count_menu_reads
-from tests.migrations import check_migration
+from tests.support.contexts import make_context
+from tests.support.database_commands import count_examined
+from tests.support.menu_reads import count_menu_reads
+from tests.support.migrations import check_migration
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE_PATH, activity, credit
 
 __all__ = ["organisation_tree"]

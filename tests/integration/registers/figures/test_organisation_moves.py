@@ -14,7 +14,6 @@ import pytest
 
 from services.registers.case_catalogue.operations import follow_moves
 from services.registers.store import Store
-from tests.contexts import make_context
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.figures.season import JULY, season, stored_statistics
 from tests.integration.registers.office_records import (
@@ -25,6 +24,7 @@ from tests.integration.registers.office_records import (
     api,
     organisation_tree,
 )
+from tests.support.contexts import make_context
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH, event
 

@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 from flask import Flask
 
-from tests.conftest import SettableClock
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.office_records import PROJECT, USER_ID, Api, api, organisation_tree
+from tests.support.settable_clock import SettableClock
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH
 

@@ -19,9 +19,9 @@ from shared.ids import id_from
 from shared.office.overview.series import month_slots
 from shared.office.overview.store import StoredSeries
 from shared.security.auth import Grant, Identity
-from tests.contexts import make_context
 from tests.integration.registers.figures.season import season, stored_statistics
-from tests.migrations import CutOff, check_migration
+from tests.support.contexts import make_context
+from tests.support.migrations import CutOff, check_migration
 from tests.unit.registers.sample_events import event
 
 STAFF = Identity("0" * 24, "V1", (Grant("coordinator", "/"),))

@@ -22,7 +22,6 @@ from services.registers.logbooks.cases.catalogue import REGISTERS
 from shared.contracts import volunteers
 from shared.ids import id_from
 from shared.spreadsheets import fill_sheet, read_sheets, workbook, write_xlsx
-from tests.conftest import SettableClock
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.office_records import (
     PLACE,
@@ -33,6 +32,7 @@ from tests.integration.registers.office_records import (
     organisation_tree,
 )
 from tests.integration.registers.plans.test_plans import MARCH
+from tests.support.settable_clock import SettableClock
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import HOUR, VILLAGE, VILLAGE_PATH, event
 

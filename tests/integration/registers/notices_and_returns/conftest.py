@@ -16,9 +16,9 @@ from shared.ids import id_from, new_id
 from shared.security.auth import Grant, Identity
 from shared.security.tokens import sign
 from shared.storage.outbox import unpack_events
-from tests.contexts import make_context
-from tests.databases import build_once
-from tests.pages import open_browser
+from tests.support.contexts import make_context
+from tests.support.databases import build_once
+from tests.support.pages import open_browser
 from tests.unit.registers.sample_events import event
 
 _TREE = {

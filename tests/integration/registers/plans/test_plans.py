@@ -27,11 +27,11 @@ from shared.security.auth import Grant, Identity
 from shared.settings import Settings
 from shared.spreadsheets import read_sheets
 from shared.storage.read_cache import cached_reads
-from tests.conftest import SettableClock
-from tests.contexts import make_context
-from tests.database_commands import record_commands
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.office_records import TASK, USER_ID, organisation_tree
+from tests.support.contexts import make_context
+from tests.support.database_commands import record_commands
+from tests.support.settable_clock import SettableClock
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH
 

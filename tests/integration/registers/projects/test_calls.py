@@ -17,7 +17,6 @@ import pytest
 from flask import Flask
 
 from services.registers.store import Store
-from tests.conftest import SettableClock
 from tests.integration.registers.office_records import (
     ELSEWHERE,
     OTHER_USER_ID,
@@ -28,6 +27,7 @@ from tests.integration.registers.office_records import (
     organisation_tree,
     published_data,
 )
+from tests.support.settable_clock import SettableClock
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH
 
 __all__ = ["api", "organisation_tree"]

@@ -17,8 +17,6 @@ from services.registers.reminders.cases import send_reminders
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from shared.storage.outbox import unpack_events
-from tests.conftest import SettableClock
-from tests.contexts import make_context
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.office_records import (
     PLACE,
@@ -30,6 +28,8 @@ from tests.integration.registers.office_records import (
     organisation_tree,
 )
 from tests.integration.registers.plans.test_plans import talk
+from tests.support.contexts import make_context
+from tests.support.settable_clock import SettableClock
 from tests.unit.registers.sample_events import VILLAGE, VILLAGE_PATH
 
 __all__ = ["api", "organisation_tree"]

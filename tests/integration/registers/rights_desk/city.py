@@ -11,8 +11,8 @@ from services.registers.settings import RegistersSettings
 from shared.cases import CaseRepository
 from shared.cases.deadline_job import DeadlineJob
 from shared.storage.outbox import unpack_events
-from tests.contexts import make_context
 from tests.integration.registers import desks
+from tests.support.contexts import make_context
 
 MARKER = "机密标记"
 

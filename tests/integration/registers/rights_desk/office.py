@@ -9,7 +9,6 @@ from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from shared.security.tokens import sign
 from shared.storage.outbox import unpack_events
-from tests.contexts import make_context
 from tests.integration.registers.desks import (
     CITY,
     COUNTY,
@@ -20,7 +19,8 @@ from tests.integration.registers.desks import (
     add_organisations,
     add_person,
 )
-from tests.pages import open_browser
+from tests.support.contexts import make_context
+from tests.support.pages import open_browser
 
 SETTINGS = RegistersSettings(case_keys=KEYS)
 STORY = "He locked me in on Tuesday"

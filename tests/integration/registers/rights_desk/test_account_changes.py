@@ -23,8 +23,8 @@ from shared.messaging.batch import process_events
 from shared.privacy.download import collect
 from shared.privacy.erasure import ServiceData, erase
 from shared.privacy.redaction import Redactor
-from tests.contexts import make_context
 from tests.integration.registers.desks import KEYS, TOWN, add_member, add_organisations, add_person
+from tests.support.contexts import make_context
 from tests.unit.registers.sample_events import event
 
 

@@ -31,12 +31,12 @@ from shared.ids import new_id
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.storage import outbox
-from tests.clock_holds import jump
-from tests.contexts import make_context
 from tests.integration.notifications.conftest import SmtpServer, free_port
 from tests.integration.notifications.vendors import vendors
 from tests.integration.registers.desks import KEYS
 from tests.integration.registers.rights_desk.city import MARKER, City, credentials
+from tests.support.clock_holds import jump
+from tests.support.contexts import make_context
 from tests.unit.notifications.events import event
 
 NAMES = ("town", "county", "colleague", "city", "director")

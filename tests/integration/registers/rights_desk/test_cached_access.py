@@ -9,10 +9,10 @@ import pytest
 
 from services.registers.replicas.store import Replicas
 from shared.storage.mongo import connect
-from tests.database_commands import count_queries
-from tests.databases import take_snapshot
 from tests.integration.registers.desks import COUNTY, OTHER_TOWN, PATHS, TOWN, VILLAGE
 from tests.integration.registers.rights_desk.office import office
+from tests.support.database_commands import count_queries
+from tests.support.databases import take_snapshot
 
 __all__ = ["office"]
 

@@ -21,7 +21,7 @@ from services.registers.store import Store
 from shared.cases import CaseRepository
 from tests.integration.registers.desks import COUNTY, KEYS
 from tests.integration.registers.rights_desk.city import MARKER, City, credentials
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 
 WARNINGS = {"en": "This site is an example. Nobody will answer", "zh": "这是示例网站，不会有人"}
 REQUEST = {"channel": "phone", "category": "divorce"}

@@ -22,7 +22,7 @@ from tests.integration.registers.federation import (
     reversed_twice,
 )
 from tests.integration.registers.rights_desk.office import office
-from tests.suites import quick_first
+from tests.support.suites import quick_first
 from tests.unit.volunteers.samples import card
 
 pytestmark = pytest.mark.system

@@ -20,7 +20,7 @@ from tests.integration.registers.families.test_pauses import can_visit, pause, r
 from tests.integration.registers.federation import federation
 from tests.integration.registers.rights_desk.office import office
 from tests.integration.registers.rights_desk.test_lasting_access import excluding, invite
-from tests.migrations import check_migration
+from tests.support.migrations import check_migration
 from tests.unit.volunteers.samples import card
 
 __all__ = ["federation", "office"]

@@ -13,8 +13,8 @@ from tests.integration.registers.federation import federation, reversed_twice
 from tests.integration.registers.rights_desk.office import office
 from tests.integration.registers.rights_desk.test_lasting_access import invite
 from tests.integration.volunteers.claimants import codes_sent_to, file_claim
+from tests.support.weak_sessions import WEAK_SESSIONS, session_headers
 from tests.unit.volunteers.samples import registration_body
-from tests.weak_sessions import WEAK_SESSIONS, session_headers
 
 __all__ = ["federation", "office"]
 

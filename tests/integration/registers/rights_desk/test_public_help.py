@@ -20,7 +20,7 @@ from services.registers.store import Store
 from shared.cases import CaseRepository
 from tests.integration.registers.desks import CITY, COUNTY, KEYS, OTHER_TOWN, TOWN, add_member
 from tests.integration.registers.rights_desk.city import MARKER, City, credentials
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 
 IP_ADDRESS = "192.0.2.7"
 

@@ -5,8 +5,8 @@ In ``office``, ``head`` (Zhao) and ``deputy`` form the county's desk, and ``town
 
 from functools import partial
 
-from tests.database_commands import count_queries
 from tests.integration.registers.rights_desk.office import STORY, office
+from tests.support.database_commands import count_queries
 
 __all__ = ["office"]
 

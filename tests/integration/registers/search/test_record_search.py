@@ -7,10 +7,10 @@ from services.registers.store import Store
 from shared.cases import CaseRepository, schemas
 from shared.office.search import Query
 from shared.storage.read_cache import cached_reads
-from tests.contexts import make_context
-from tests.database_commands import record_commands
 from tests.integration.registers import desks
 from tests.integration.registers.desks import OTHER_TOWN, TOWN
+from tests.support.contexts import make_context
+from tests.support.database_commands import record_commands
 
 
 def test_staff_find_their_plan_items_without_a_query_per_row(app, store, clock, mongo_uri):

@@ -9,7 +9,6 @@ from zipfile import ZipFile, is_zipfile
 import pytest
 
 from shared.contracts.catalogue import SERVICES
-from tests.databases import borrowed_database
 from tests.integration.activities.duties.office import DUTY
 from tests.simulation.county import County, Memory, Refused
 from tests.simulation.feature import Turn, load_features
@@ -18,6 +17,7 @@ from tests.simulation.features.certificates import issue_certificate
 from tests.simulation.features.field_values import today
 from tests.simulation.features.programme import create_draft, publish
 from tests.simulation.system import open_system
+from tests.support.databases import borrowed_database
 
 CANARY = re.compile(r"canary|119\.8765", re.IGNORECASE)
 LOCATION = {"address": "Canary Lane 7", "point": "29.4321, 119.8765"}

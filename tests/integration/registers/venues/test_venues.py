@@ -14,9 +14,9 @@ from flask import Flask
 
 from shared.pages.maps import map_url
 from shared.parsing.coordinates import to_gcj02
-from tests.conftest import SettableClock
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.office_records import PLACE, USER_ID, Api, api, organisation_tree
+from tests.support.settable_clock import SettableClock
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import TOWN_PATH, VILLAGE_PATH
 

@@ -17,11 +17,11 @@ from flask.testing import FlaskClient
 
 from services.registers.store import Store
 from shared.spreadsheets import read_sheets
-from tests.conftest import SettableClock
-from tests.databases import build_once
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.figures.season import JULY, season
 from tests.integration.shared.retries import retry_after_crash
+from tests.support.databases import build_once
+from tests.support.settable_clock import SettableClock
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH, event
 

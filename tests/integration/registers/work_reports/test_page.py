@@ -20,10 +20,10 @@ from services.registers.case_catalogue.operations import count_cases
 from services.registers.figures.store.rollups import MONTHS
 from services.registers.figures.store.rows import COLLECTION
 from services.registers.store import Store
-from tests.contexts import make_context
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.figures.season import JULY
 from tests.integration.registers.work_reports.test_api import YEAR, organisation_tree
+from tests.support.contexts import make_context
 from tests.unit.registers.sample_events import (
     TOWN,
     TOWN_PATH,

@@ -19,7 +19,7 @@ from tests.integration.registers.work_reports.test_draft import (
     talk,
     word_lines,
 )
-from tests.migrations import check_migration
+from tests.support.migrations import check_migration
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH, event
 from tests.unit.registers.sample_events import volunteers as contracts
 

@@ -24,7 +24,7 @@ from shared.storage.clock_guard import ClockGuard, is_trusted, save_confirmation
 from shared.storage.expiry import ExpiryIndex, delete_expired
 from shared.storage.indexes import sync_indexes
 from shared.time.clock import create_clock, is_simulated, read_time, system_clock
-from tests.clock_holds import jump
+from tests.support.clock_holds import jump
 
 JUMP = timedelta(days=400)
 

@@ -10,7 +10,7 @@ from shared.office.guide.rendering import Edition, render
 from shared.office.guide.sources import CONTENTS, DOCS, page_names, sections_of
 from shared.office.guide.topics import TOPICS, help_href
 from shared.pages.menu import MENU
-from tests.pages import parse_html
+from tests.support.pages import parse_html
 
 
 def test_every_menu_page_has_a_section_in_both_languages():

@@ -9,8 +9,6 @@ from shared.contracts.catalogue import SERVICES
 from shared.messaging.batch import process_events
 from shared.pages.menu import MENU, SETTINGS
 from shared.replicas.usage import load_usage
-from tests.databases import borrowed_database
-from tests.pages import open_browser
 from tests.simulation.county import County, Memory
 from tests.simulation.feature import Turn
 from tests.simulation.features.founding import found_county
@@ -18,6 +16,8 @@ from tests.simulation.features.kiosks import add_kiosk
 from tests.simulation.features.plans import ITEMS, VENUES
 from tests.simulation.features.programme import build_shift, publish
 from tests.simulation.system import open_system, service_of_path
+from tests.support.databases import borrowed_database
+from tests.support.pages import open_browser
 
 KIOSKS, PLAN, PEOPLE = "/office/activities/kiosks", "/desk/plan", "/office/rosters/people"
 # Other people fill these, and a coordinator must be able to see that nothing has arrived.

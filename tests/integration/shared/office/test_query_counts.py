@@ -17,9 +17,9 @@ from shared.pages.menu import MENU
 from shared.storage.format import COLLECTION as FORMAT
 from shared.time.clock import system_clock
 from tests.access.office import build_office
-from tests.databases import borrowed_database
-from tests.pages import open_browser
 from tests.simulation.system import open_system, service_of_path
+from tests.support.databases import borrowed_database
+from tests.support.pages import open_browser
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 

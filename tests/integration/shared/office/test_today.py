@@ -8,7 +8,7 @@ from shared.office.task_transport import dump_tasks
 from shared.office.tasks import Task
 from shared.pages.gathering import contribute
 from shared.web import served
-from tests.moments import START
+from tests.support.moments import START
 
 NO_TASKS = {"registers": [], "activities": [], "hours": [], "volunteers": []}
 

@@ -23,8 +23,8 @@ from shared.settings import Settings
 from shared.storage.mongo import connect
 from shared.web import allow, create_app, current
 from shared.web.schemas import Input, Instant, Text, WholeNumber
-from tests.conftest import SettableClock
-from tests.pages import open_browser
+from tests.support.pages import open_browser
+from tests.support.settable_clock import SettableClock
 
 TEMPLATES = {
     "form.html": """{% extends "page.html" %}{% import "parts.html" as ui with context %}

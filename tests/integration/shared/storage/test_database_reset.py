@@ -9,9 +9,9 @@ from pymongo import InsertOne
 
 from shared.ids import new_id
 from shared.storage.mongo import transaction
-from tests.database_commands import count_examined
-from tests.databases import build_once, restore, shared_client, take_snapshot
-from tests.oplog import OplogReader
+from tests.support.database_commands import count_examined
+from tests.support.databases import build_once, restore, shared_client, take_snapshot
+from tests.support.oplog import OplogReader
 
 _INSERT = "import pymongo, sys; pymongo.MongoClient(sys.argv[1])[sys.argv[2]].notes.insert_one({})"
 

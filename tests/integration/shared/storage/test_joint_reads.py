@@ -4,7 +4,7 @@ import pytest
 
 from shared.storage import joint_reads
 from shared.storage.joint_reads import Read, exists, find, read_together
-from tests.database_commands import count_examined, record_commands
+from tests.support.database_commands import count_examined, record_commands
 
 
 @pytest.fixture

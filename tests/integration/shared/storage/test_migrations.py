@@ -2,9 +2,8 @@
 
 A format is a version of a service's stored data, with the steps that lead to it: FIRST, SECOND and
 THIRD stand for three releases. ``find_incompatibility`` returns why a release cannot start on the
-database, or None. ``plan`` lists the pending steps. ``check_migration`` (tests/migrations.py) is
-the check that tests run on a step: it interrupts and repeats it, and returns the migrated
-documents.
+database, or None. ``plan`` lists the pending steps. ``check_migration`` is the check that tests run
+on a step: it interrupts and repeats it, and returns the migrated documents.
 """
 
 import threading
@@ -26,7 +25,7 @@ from shared.storage.format import (
     rewrite,
 )
 from shared.storage.mongo import Db
-from tests.migrations import check_migration
+from tests.support.migrations import check_migration
 
 FIRST = Format({})
 

@@ -2,7 +2,7 @@
 
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.privacy.past_erasures import past_erasures_migration
-from tests.migrations import check_migration
+from tests.support.migrations import check_migration
 
 SUGGESTION = {"row": 2, "value": "王方", "zh": "是否指王芳？", "en": "Did you mean 王芳?"}
 

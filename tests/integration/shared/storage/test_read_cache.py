@@ -24,7 +24,7 @@ from shared.storage.mongo import connect, one_snapshot, transaction, without_sna
 from shared.storage.read_cache import cacheable, cached_reads
 from shared.web import allow
 from shared.web.app import create_app
-from tests.database_commands import count_queries
+from tests.support.database_commands import count_queries
 
 TOWN = {"_id": "town", "name": "东镇", "path": "/town/"}
 RENAME = {"$set": {"name": "新镇"}}

@@ -18,7 +18,7 @@ from shared.storage.outbox import unpack_events
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_posting_to
 from tests.integration.volunteers.claimants import add_listed
 from tests.integration.volunteers.conftest import Response, VolunteersService
-from tests.migrations import check_migration
+from tests.support.migrations import check_migration
 from tests.unit.volunteers.samples import PASSWORD
 
 PHONE = "13712345678"

@@ -18,7 +18,7 @@ from tests.integration.volunteers.accounts.test_evidence import (
 )
 from tests.integration.volunteers.accounts.test_sms_sign_in import use_new_code
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 
 HIS_PASSWORD, OWN = "winter jasmine 他的", "/volunteers/me/confirmation"
 

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from tests.integration.volunteers.conftest import VolunteersService
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD
 
 

@@ -31,7 +31,7 @@ from tests.integration.volunteers.claimants import (
 )
 from tests.integration.volunteers.people.test_guardians import link, register_child
 from tests.integration.volunteers.registration.test_registration_pages import filled_form
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD, card
 
 NEW_PASSWORD, HER_PHONE, SPARE = "一把新的好伞 indeed", "13712345678", "13812340000"

@@ -19,7 +19,7 @@ import pytest
 from shared.security.tokens import verify
 from tests.integration.volunteers.browsing import browser_as, form_posting_to
 from tests.integration.volunteers.conftest import VolunteersService
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import registration_body
 
 NEW_PASSWORD = "另一把好伞 for sunshine"

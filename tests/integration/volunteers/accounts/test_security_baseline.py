@@ -14,7 +14,6 @@ from shared.baseline import Baseline
 from shared.security.tokens import NotSignedIn
 from shared.web import revocation_cache
 from shared.web.access import authenticate_token
-from tests.databases import restore, take_snapshot
 from tests.integration.volunteers.accounts.test_second_factor import (
     current_code,
     enable_second_factor,
@@ -22,6 +21,7 @@ from tests.integration.volunteers.accounts.test_second_factor import (
 from tests.integration.volunteers.accounts.test_sign_in_pages import phone_of, submit_sign_in
 from tests.integration.volunteers.browsing import form_posting_to
 from tests.integration.volunteers.conftest import start_service
+from tests.support.databases import restore, take_snapshot
 from tests.unit.volunteers.samples import PASSWORD
 
 PEOPLE, SCREEN, POLL = "/office/people", "/onsite/1/screen/now", "/onsite/1/list"

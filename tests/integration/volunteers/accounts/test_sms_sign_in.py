@@ -16,7 +16,7 @@ from tests.integration.volunteers.claimants import (
     enter_with_document,
     file_claim,
 )
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD
 
 PHONE, STRANGER = "13900000004", "13812345678"

@@ -25,7 +25,7 @@ from shared.pages.tour_accounts import (
     write_accounts,
     write_kiosk,
 )
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD
 
 LOCAL = {"HTTP_HOST": "127.0.0.1:8080", "REMOTE_ADDR": "127.0.0.1", "HTTP_X_DIRECT_LOOPBACK": "1"}

@@ -22,13 +22,13 @@ from shared.security.tokens import verify
 from shared.settings import Settings
 from shared.storage.mongo import connect
 from shared.storage.outbox import unpack_events
-from tests import wechat as mock
-from tests.contexts import make_context
-from tests.databases import borrowed_database
 from tests.integration.volunteers.browsing import form_posting_to, form_with
 from tests.integration.volunteers.duplicates.test_merges import merge, undo
-from tests.pages import PageClient
-from tests.shared_apps import SharedApp, clear_database
+from tests.support import wechat as mock
+from tests.support.contexts import make_context
+from tests.support.databases import borrowed_database
+from tests.support.pages import PageClient
+from tests.support.shared_apps import SharedApp, clear_database
 from tests.unit.volunteers.samples import PASSWORD
 
 

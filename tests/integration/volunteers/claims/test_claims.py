@@ -19,7 +19,6 @@ from services.volunteers.reorganisation.operations import follow_moves, merge_or
 from shared.refusal import Refusal
 from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events
-from tests.contexts import make_context
 from tests.integration.volunteers.browsing import browser_as, form_posting_to, form_with
 from tests.integration.volunteers.claimants import (
     add_listed,
@@ -30,7 +29,8 @@ from tests.integration.volunteers.claimants import (
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.integration.volunteers.privacy.test_privacy import publish, reply
 from tests.integration.volunteers.registration.test_registration_pages import filled_form
-from tests.pages import open_browser
+from tests.support.contexts import make_context
+from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD, card
 
 PHONE, NEW_PHONE = "13712345678", "13712340000"

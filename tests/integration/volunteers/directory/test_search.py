@@ -18,8 +18,8 @@ import pytest
 
 from services.volunteers.store.format import FORMAT
 from shared.storage.expiry import delete_expired
-from tests.conftest import NOW
 from tests.integration.volunteers.conftest import VolunteersService
+from tests.support.contexts import NOW
 
 PEOPLE = (
     ("单小梅", "13500007771", "东一镇"),

@@ -18,8 +18,8 @@ from shared.contracts.volunteers import SignInChanged
 from shared.ids import new_id
 from shared.storage.format import Migration
 from tests.integration.volunteers.access_matrix import Factory
-from tests.migrations import check_migration
-from tests.pages import open_browser
+from tests.support.migrations import check_migration
+from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD
 
 

@@ -18,9 +18,9 @@ from webtest import Upload
 
 from services.volunteers.earlier_hours.operations.decisions import import_hours
 from services.volunteers.import_export.operations.jobs import run_imports
-from tests.import_reviews import accept_proposals, press
 from tests.integration.volunteers.browsing import browser_as, form_posting_to, form_with
 from tests.integration.volunteers.conftest import VolunteersService
+from tests.support.import_reviews import accept_proposals, press
 from tests.unit.volunteers.samples import card
 
 IMPORT_PAGE = "/office/people/import"

@@ -18,9 +18,9 @@ from services.volunteers.store import Store
 from shared.ids import new_id
 from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
-from tests.contexts import make_context
-from tests.database_commands import record_commands
 from tests.integration.volunteers.conftest import VolunteersService
+from tests.support.contexts import make_context
+from tests.support.database_commands import record_commands
 
 ADMINISTRATOR = Identity("a" * 24, "KH0001", (Grant("administrator", "/"),))
 GRIDS = BATCH_SIZE + 200

@@ -13,7 +13,7 @@ from services.volunteers.store.format import STEPS
 from services.volunteers.store.migrations import publish_guardians
 from shared.security.tokens import verify
 from shared.storage.outbox import unpack_events
-from tests.migrations import check_migration
+from tests.support.migrations import check_migration
 
 GUARDIAN = {"name": "王芳", "relation": "mother", "phone": "13712345678", "accompanies": True}
 

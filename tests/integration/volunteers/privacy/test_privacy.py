@@ -28,8 +28,8 @@ from shared.spreadsheets.simple import read_table
 from shared.storage import outbox
 from shared.storage.outbox import unpack_events
 from tests.integration.volunteers.access_matrix import Factory
-from tests.migrations import check_migration
-from tests.pages import open_browser
+from tests.support.migrations import check_migration
+from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD, registration_body
 
 PHONE, EMAIL, NAME = "13755501234", "lanxin@example.org", "欧阳兰心"

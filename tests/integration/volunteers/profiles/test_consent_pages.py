@@ -17,7 +17,7 @@ from flask import Flask
 from services.volunteers.wsgi import create
 from tests.integration.volunteers.browsing import field_errors, form_with
 from tests.integration.volunteers.conftest import VolunteersService
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD, registration_body
 
 CHANGES = {"zh": "新增：志愿者保险公司为理赔查看姓名。", "en": "New: the insurer sees names."}

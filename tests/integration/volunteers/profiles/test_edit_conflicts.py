@@ -11,7 +11,7 @@ The third argument of ``call`` is the account that sends the request.
 
 from concurrent.futures import ThreadPoolExecutor
 
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 
 
 def open_form(service):

@@ -6,7 +6,7 @@ import pytest
 
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
 from tests.integration.volunteers.conftest import VolunteersService
-from tests.pages import open_browser
+from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD, card
 
 

@@ -16,7 +16,7 @@ from deploy.verify.readers import Databases
 from services.volunteers.reorganisation.operations import follow_moves, merge_organisation
 from shared.messaging.outcomes import Done, Poison
 from tests.integration.volunteers.browsing import browser_as
-from tests.migrations import CutOff
+from tests.support.migrations import CutOff
 
 
 def merge(service, name, successor, revision=1):

@@ -22,7 +22,7 @@ from services.volunteers.store.format import STEPS
 from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events
 from tests.integration.volunteers.conftest import VolunteersService
-from tests.migrations import check_migration
+from tests.support.migrations import check_migration
 
 
 def grant_role_as(service: VolunteersService, by: str, to: str, role: str, where: str) -> Any:

@@ -12,8 +12,8 @@ from services.volunteers.store.format import STEPS
 from services.volunteers.store.migrations import index_pinyin_with_names
 from shared.office.search import Query
 from shared.security.auth import Grant, Identity
-from tests.database_commands import count_examined, record_commands
-from tests.migrations import check_migration
+from tests.support.database_commands import count_examined, record_commands
+from tests.support.migrations import check_migration
 
 
 def search(service, word, role="coordinator"):

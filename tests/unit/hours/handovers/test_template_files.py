@@ -16,8 +16,8 @@ from shared.spreadsheets.templates.blanking import Blank, Hints, make_blank
 from shared.spreadsheets.templates.filling import fill
 from shared.spreadsheets.templates.references import Growth, copy_formula
 from shared.spreadsheets.templates.values import Moment
-from tests import form_templates as forms
-from tests.form_templates import EXAMPLE, HEADINGS, SECRETS, TEMPLATES, build, read_parts
+from tests.support import form_templates as forms
+from tests.support.form_templates import EXAMPLE, HEADINGS, SECRETS, TEMPLATES, build, read_parts
 
 NUMBER = "330621197005050021"
 SHEET = "xl/worksheets/sheet1.xml"

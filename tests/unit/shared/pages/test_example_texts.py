@@ -8,7 +8,7 @@ from werkzeug.datastructures import MultiDict
 from deploy.example.language import CATALOGUE
 from shared.pages import example_texts
 from shared.pages.example_texts import Translator, translate_lines
-from tests.pages import fields_of
+from tests.support.pages import fields_of
 
 ENGLISH = {"儿童绘本共读": "Children's story time", "关爱儿童": "Children"}
 TO_ENGLISH, TO_CHINESE = Translator(ENGLISH, "en"), Translator(ENGLISH, "zh")

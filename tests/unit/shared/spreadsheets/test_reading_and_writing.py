@@ -19,7 +19,7 @@ from shared.spreadsheets import (
 )
 from shared.spreadsheets import workbook as new_workbook
 from shared.spreadsheets.sheets import MAX_ROWS
-from tests.tables import read_table
+from tests.support.tables import read_table
 
 
 def book(*lines: list[object]) -> bytes:

@@ -14,7 +14,7 @@ from shared.context import command_key
 from shared.storage import batching
 from shared.storage.batching import Batcher
 from shared.storage.mongo import Busy
-from tests.batches import in_one_batch
+from tests.support.batches import in_one_batch
 
 
 def test_waiting_callers_form_batches_in_order_of_arrival(monkeypatch):

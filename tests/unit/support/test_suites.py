@@ -7,12 +7,12 @@ from types import SimpleNamespace
 import pytest
 import yaml
 
-from tests import suites
-from tests.scheduling import ROOT
+from tests.support import suites
+from tests.support.scheduling import ROOT
 
 JOBS = yaml.safe_load((ROOT / ".github/workflows/ci.yml").read_text())["jobs"]
 COMMANDS = [step["run"] for job in JOBS.values() for step in job["steps"] if "run" in step]
-UNIT_FILE = "tests/unit/selection/test_suites.py"
+UNIT_FILE = "tests/unit/support/test_suites.py"
 TRIAL_FILE = "tests/installation/test_go_live.py"
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.changed import EVERYTHING, choose, drop_nested
+from tests.support.changed import EVERYTHING, choose, drop_nested
 
 OWN_TESTS = "tests/unit/hours/loans"
 SOURCES = {

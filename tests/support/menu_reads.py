@@ -6,8 +6,8 @@ from flask import Flask
 
 from shared.pages.menu import MENU
 from shared.storage.mongo import Db
-from tests.database_commands import count_examined
-from tests.pages import PageClient
+from tests.support.database_commands import count_examined
+from tests.support.pages import PageClient
 
 
 def count_menu_reads(app: Flask, browser: PageClient, database: Db, *more: str) -> dict[str, int]:

@@ -18,7 +18,7 @@ from typing import Any, TypeVar
 
 import pytest
 
-from tests.scheduling import LIVE_SYSTEM, PAGES, group_of
+from tests.support.scheduling import LIVE_SYSTEM, PAGES, group_of
 
 Value = TypeVar("Value")
 
@@ -26,13 +26,13 @@ SUITE = os.environ.get("SUITE", "")
 QUICK = SUITE == "quick"
 PART = os.environ.get("PART", "")
 SYSTEM_FOLDERS = {
-    Path(__file__).parent / name
+    Path(__file__).parents[1] / name
     for name in (
         *("access", "benchmarks", "browser", "faults", "fuzzing", "installation"),
         *("integration/deploy", "integration/merging", "journeys", "releases"),
     )
 }
-# The groups of tests/scheduling.py, by the start of their names. The first match counts, and the
+# The groups of scheduling.py, by the start of their names. The first match counts, and the
 # last part takes every other group. .github/workflows/ci.yml has a job for each part.
 PARTS = {
     "browser": (LIVE_SYSTEM,),

@@ -1,6 +1,6 @@
 """Print the test files that a change can affect, for ``make test CHANGED=yes``.
 
-python -m tests.changed [COMMIT]
+python -m tests.support.changed [COMMIT]
 
 The choice follows folders and imports, so it can miss the tests of another feature. The paths go to
 the standard output, and the reason for each changed file to the standard error.

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from flask import Flask
 
-from tests.databases import filled_collections, restore
+from tests.support.databases import filled_collections, restore
 
 Plain = dict[str, Any]
 

@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from tests.scheduling import ROOT
+from tests.support.scheduling import ROOT
 
 TESTS = """
 import pytest
@@ -42,7 +42,7 @@ def test_skips_fail_only_in_ci(tmp_path, ci, status, summary):
     (tmp_path / "test_whole_file.py").write_text(SKIPPED_FILE)
     options = ["-q", "--disable-plugin-autoload", "--continue-on-collection-errors"]
     result = subprocess.run(
-        [sys.executable, "-m", "pytest", "-p", "tests.skips", *options],
+        [sys.executable, "-m", "pytest", "-p", "tests.support.skips", *options],
         cwd=tmp_path,
         env={"PATH": os.environ["PATH"], "PYTHONPATH": str(ROOT), "CI": ci},
         capture_output=True,

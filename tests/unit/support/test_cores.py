@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.cores import count_processes
+from tests.support.cores import count_processes
 
 V1_QUOTA = {"cpu/cpu.cfs_quota_us": "200000", "cpu/cpu.cfs_period_us": "100000"}
 

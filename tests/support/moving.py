@@ -6,4 +6,4 @@ IMPORTS = {
     "places": "registers",
 }
 MOVING_ROUTES = ("/api/v1/exports/", *(f"/api/v1/imports/{kind}" for kind in IMPORTS))
-SHARED_ROUTES = (*MOVING_ROUTES, "/api/v1/archives")  # the latter: see tests/archives.py
+SHARED_ROUTES = (*MOVING_ROUTES, "/api/v1/archives")  # the latter: see tests/support/archives.py

@@ -1,6 +1,6 @@
 """Print the line and branch coverage of each feature, from coverage.py's JSON report.
 
-python -m tests.coverage_report var/coverage/report.json
+python -m tests.support.coverage_report var/coverage/report.json
 """
 
 import json

@@ -17,7 +17,7 @@ from pathlib import Path
 import pytest
 from xdist.scheduler import LoadScopeScheduling
 
-ROOT = Path(__file__).parents[1]
+ROOT = Path(__file__).parents[2]
 LIVE_SYSTEM, PAGES, BROKER = "whole", "pages", "broker"
 FIXTURES = {"live_system": LIVE_SYSTEM, "chromium": LIVE_SYSTEM, "amqp_uri": BROKER}
 # Longest first: short groups at the end balance the processes best.

@@ -16,7 +16,7 @@ from deploy.local.embedded import temporary_mongo
 from shared.ids import new_id
 from shared.storage import cache_version
 from shared.storage.mongo import Db, Document
-from tests.oplog import COMMANDS, OplogReader
+from tests.support.oplog import COMMANDS, OplogReader
 
 Collection = tuple[str, str]
 """A database's name and the name of one of its collections."""

@@ -1,0 +1,1 @@
+"""Helpers, plugins and small programs that the tests of several areas share."""
