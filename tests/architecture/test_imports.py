@@ -165,6 +165,21 @@ def test_our_own_code_uses_no_former_import_path():
     assert former == []
 
 
+def test_nothing_imports_a_test_file():
+    """Helpers that several test files share belong in a module beside them."""
+    imported = [
+        f"{name_of(path)} imports {module}"
+        for path in files("tests")
+        for module in imports_of(path)
+        if module.rpartition(".")[2].startswith("test_")
+    ]
+    assert imported == []
+
+
+def test_no_helper_lies_loose_among_the_test_folders():
+    assert {path.name for path in ROOT.glob("tests/*.*")} == {"__init__.py", "conftest.py"}
+
+
 def run_python(program):
     result = subprocess.run(
         [sys.executable, "-c", program], cwd=ROOT, capture_output=True, text=True, check=True

@@ -8,6 +8,7 @@ import pytest
 
 from shared.contracts.catalogue import SERVICES
 from shared.storage.inventory import INFRASTRUCTURE
+from tests.architecture.inventory_helpers import inventory_of
 from tests.architecture.sources import ROOT, in_layer
 
 OPENED = re.compile(r'database(?:\[|, )(?:"([a-z_.]+)"|(_?[A-Z][A-Z_]+)\b)')
@@ -24,10 +25,6 @@ def used_collections(service):
             if isinstance(name := literal or getattr(module, constant), str):
                 names.add(name)
     return {name for name in names if f"{name}.files" not in names}  # a bucket is no collection
-
-
-def inventory_of(service):
-    return import_module(f"services.{service}.store.inventory").INVENTORY
 
 
 def indexed_by(service, field):

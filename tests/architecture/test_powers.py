@@ -11,8 +11,8 @@ from importlib import import_module
 
 from shared.cases import CaseType
 from shared.contracts.catalogue import SERVICES
+from tests.architecture.inventory_helpers import inventory_of
 from tests.architecture.sources import ROOT, files, in_layer, name_of
-from tests.architecture.test_inventory import inventory_of
 
 SUBJECT_OR_AUTHOR = re.compile(r"(.*\.)?(_id|volunteer_id|by|\w+_by)")
 CALLER_ID = re.compile(

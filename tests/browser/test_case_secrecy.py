@@ -32,7 +32,7 @@ from shared.contracts.envelope import decode_body
 from shared.ids import new_id
 from shared.messaging import dead_letters, topology
 from shared.pages import cookies
-from tests.integration.volunteers.people.test_identity_secrecy import unpacked
+from tests.integration.volunteers.people.identity_secrecy_helpers import unpacked
 from tests.support.case_inputs import PHONE, TEXT, api_body, form_values, takes_text
 
 ID_NUMBER = "11010519491231002X"

@@ -30,7 +30,7 @@ from tests.browser.organiser_steps import publish_starting_soon
 from tests.browser.profiles import DESKTOP
 from tests.browser.registration_steps import register
 from tests.browser.sample_office import PASSWORD, SampleOffice
-from tests.browser.test_scenario_check_in_and_out import publish_open_activity
+from tests.browser.scenario_check_in_and_out_helpers import publish_open_activity
 from tests.support.moments import AT_START
 
 

@@ -7,14 +7,14 @@ setting.
 """
 
 import re
-from datetime import timedelta
 
 from playwright.sync_api import Page, expect
 
 from tests.browser import page_checks
 from tests.browser.browser_sessions import Browsers, reload_until
 from tests.browser.profiles import ALL_PROFILES, BrowserProfile
-from tests.browser.sample_office import Plain, SampleOffice
+from tests.browser.sample_office import SampleOffice
+from tests.browser.scenario_check_in_and_out_helpers import publish_open_activity
 
 WORDS = {
     "zh": {
@@ -42,12 +42,6 @@ WORDS = {
         "minutes": "^5[0-4] min ?$",
     },
 }
-
-
-def publish_open_activity(office: SampleOffice, number: int) -> Plain:
-    """Publish an activity that starts in ten minutes, with sign-up and check-in open."""
-    title = f"社区清洁第{number}场"
-    return office.publish(title, begins=timedelta(minutes=10), lasts=timedelta(hours=1))
 
 
 def test_the_volunteer_signs_up_checks_in_and_out_and_sees_hours(

@@ -19,12 +19,10 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-from click.testing import CliRunner
 
 from deploy.admin.own_office import is_own_office
 from deploy.backup.schedule import Schedule
 from deploy.backup.sealing import seal
-from deploy.cli import main
 from deploy.commands import restore
 from deploy.county.waiting import wait_for
 from deploy.demo.temporary_stack import DemoStack
@@ -39,24 +37,11 @@ from services.notifications.settings import NotificationSettings
 from shared.time.clock import system_clock
 from tests.integration.notifications.vendors import ROBOT_KEY, vendors
 from tests.journeys.api_walkthrough import MINUTES, Walkthrough
+from tests.journeys.backup_helpers import run_command, use_data_folder
 
 PEOPLE = 20
 FIRST = 9_000
 """Numbers that no other test gives its people."""
-
-
-def use_data_folder(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Point the following commands at this data folder, as if on another machine."""
-    monkeypatch.setattr(secret_store, "_FILE", folder / "secrets.json")
-    for module in (secret_store, restore):
-        monkeypatch.setattr(module, "STATE", folder)
-
-
-def run_command(*words: str, **env: str) -> str:
-    """Run a command that must succeed, and return its output."""
-    ended = CliRunner().invoke(main, words, env=env)
-    assert ended.exit_code == 0, ended.output
-    return ended.output
 
 
 def check_in_crowd(live_system: DemoStack) -> tuple[list[Walkthrough], str]:

@@ -31,8 +31,8 @@ from deploy.local.stack import Stack
 from deploy.verify.idle import is_idle
 from deploy.verify.readers import open_databases
 from tests.integration.notifications.vendors import vendors
+from tests.journeys.backup_helpers import run_command, use_data_folder
 from tests.journeys.desks import REQUEST, STORY, Desks
-from tests.journeys.test_backup import run_command, use_data_folder
 from tests.support.moments import START
 
 pytestmark = pytest.mark.timeout(600)

@@ -7,7 +7,7 @@ from services.activities.closing.operations.closing import end_activities
 from services.activities.closing.operations.ending import publish_absences
 from services.activities.store.format import STEPS
 from services.activities.store.migrations import skip_reused_revisions
-from tests.integration.activities.calendar_feed.test_feed import events, feed_path
+from tests.integration.activities.calendar_feed.feed_helpers import events, feed_path
 from tests.integration.activities.copies import assert_copy_agrees, list_payloads
 from tests.integration.activities.samples import (
     ORGANISER,

@@ -16,36 +16,25 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 import pytest
-from pymongo import MongoClient
 
 from deploy.backup import loader, snapshot
-from deploy.backup.contents import Document, DocumentBatch, read
+from deploy.backup.contents import DocumentBatch, read
 from deploy.backup.encryption import Unreadable, decrypt_blocks
 from deploy.backup.loader import NotEmpty, load, require_empty
 from deploy.backup.snapshot import SnapshotExpired, open_snapshot
-from deploy.backup.writer import DATABASES, open_atomic, write
+from deploy.backup.writer import DATABASES, open_atomic
 from shared.storage import kernel
 from shared.time.clock import system_clock
+from tests.integration.backup.backup_helpers import (
+    KEYS,
+    Client,
+    backup,
+    ignore,
+    restore,
+    short_snapshot_history,
+    window,
+)
 from tests.integration.backup.conftest import clear
-
-Client = MongoClient[Document]
-KEYS = {1: b"k" * 32}
-_WINDOW = "minSnapshotHistoryWindowInSeconds"
-
-
-def ignore(*_: object) -> None:
-    return
-
-
-def backup(client: Client) -> bytes:
-    out = io.BytesIO()
-    write(out, client, KEYS, {}, ignore)
-    return out.getvalue()
-
-
-def restore(client: Client, data: bytes) -> None:
-    require_empty(client)
-    load(client, *read(decrypt_blocks(io.BytesIO(data), KEYS)), ignore)
 
 
 def dump_databases(client: Client) -> dict[str, Any]:
@@ -141,20 +130,6 @@ def read_slowly(client: Client) -> Iterator[DocumentBatch]:
         for part in snapshot.parts():
             yield part
             time.sleep(1.2)
-
-
-@contextmanager
-def short_snapshot_history(client: Client) -> Iterator[None]:
-    before = window(client)
-    client.admin.command({"setParameter": 1, _WINDOW: 4})
-    try:
-        yield
-    finally:
-        client.admin.command({"setParameter": 1, _WINDOW: before})
-
-
-def window(client: Client) -> int:
-    return int(client.admin.command({"getParameter": 1, _WINDOW: 1})[_WINDOW])
 
 
 def test_a_restore_refuses_to_overwrite_existing_data(office: Client) -> None:

@@ -18,8 +18,8 @@ from deploy.keys import secret_store
 from deploy.local import keys
 from services.hours.store.format import FORMAT
 from shared.storage.format import COLLECTION, Format, Migration, find_incompatibility, migrate
+from tests.integration.backup.backup_helpers import backup, restore
 from tests.integration.backup.conftest import clear
-from tests.integration.backup.test_backup import backup, restore
 
 Client = MongoClient[dict[str, Any]]
 LATER = Format(

@@ -15,8 +15,8 @@ from deploy.commands import live, restore
 from deploy.health import probes
 from shared.storage import restore_hold
 from shared.time.clock import system_clock
+from tests.integration.backup.backup_helpers import KEYS, backup
 from tests.integration.backup.conftest import clear
-from tests.integration.backup.test_backup import KEYS, backup
 
 PAUSED = {"state": "paused", "pause_reason": "restore"}
 

@@ -9,10 +9,7 @@ after which a user adds records and a help request, a crawl, a refused removal, 
 """
 
 import json
-import os
 import signal
-import subprocess
-import sys
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
@@ -37,11 +34,11 @@ from deploy.example.lifecycle import ExampleLifecycle
 from deploy.example.talks import TALKS, annual_events
 from deploy.example.user_records import people_with_hours
 from deploy.first_people import ACCOUNTS
-from deploy.local.service_environment import ROOT
 from deploy.verify.idle import verify_when_idle
 from deploy.verify.readers import open_databases
 from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES
+from tests.integration.deploy.example_helpers import read_until, run_command
 from tests.integration.deploy.first_visit import check_first_visit
 from tests.integration.deploy.languages import check_languages
 from tests.integration.deploy.tour import Tourist, check_leaving_and_cards, offers_tour, take_tour
@@ -65,18 +62,6 @@ def running() -> Iterator[ExitStack]:
         yield stack
 
 
-def run_command(folder: Path, *words: str) -> subprocess.Popen[str]:
-    """Run `kindhours` with its data in ``folder``."""
-    return subprocess.Popen(
-        [sys.executable, "-m", "deploy.cli", *words],
-        cwd=ROOT,
-        env={"PATH": os.environ["PATH"], "KINDHOURS_DATA": str(folder)},
-        stdout=subprocess.PIPE,
-        stderr=subprocess.STDOUT,
-        text=True,
-    )
-
-
 def output_of(folder: Path, *words: str) -> str:
     return run_command(folder, *words).communicate()[0]
 
@@ -86,15 +71,6 @@ def until(happened: Callable[[], object], seconds: float = 240) -> None:
     while not happened():
         assert time.monotonic() < deadline, "it did not happen in time"
         time.sleep(0.05)
-
-
-def read_until(run: subprocess.Popen[str], words: str) -> None:
-    """Read the process's output up to the line that contains ``words``."""
-    assert run.stdout
-    lines = []
-    while not (lines and words in lines[-1]):
-        lines.append(run.stdout.readline())
-        assert lines[-1], lines
 
 
 @contextmanager

@@ -10,8 +10,8 @@ from contextlib import ExitStack
 
 import pytest
 
+from tests.integration.deploy.example_helpers import read_until, run_command
 from tests.integration.deploy.first_visit import check_first_visit
-from tests.integration.deploy.test_example import read_until, run_command
 from tests.integration.deploy.tour import take_tour
 
 pytestmark = pytest.mark.timeout(600)

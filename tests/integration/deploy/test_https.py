@@ -19,7 +19,7 @@ from deploy.local.network import Https
 from deploy.local.processes import wait_until
 from shared.contracts.catalogue import SERVICES
 from tests.integration.deploy.certificates import Authority
-from tests.integration.deploy.test_nginx import Echo, start_nginx
+from tests.integration.deploy.nginx_helpers import Echo, start_nginx
 
 VISITOR = "127.0.0.9"
 

@@ -10,13 +10,11 @@ import json
 import re
 import socket
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack
 from functools import partial
 from http.client import HTTPResponse
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from importlib import import_module
 from pathlib import Path
-from threading import Thread
 
 import pytest
 import requests
@@ -28,6 +26,7 @@ from shared.contracts.catalogue import SERVICES
 from shared.settings import Settings
 from shared.web.caller import client_network
 from shared.web.openapi import Problem
+from tests.integration.deploy.nginx_helpers import Echo, start_nginx
 
 TEMPLATE = nginx.TEMPLATE.read_text()
 TABLE = re.search(r"map \$uri \$service \{\n(.*?)\n\}", TEMPLATE, re.DOTALL)
@@ -67,45 +66,6 @@ def test_the_routing_table_sends_every_route_to_its_service(
 
 
 get = partial(requests.get, timeout=10)
-
-
-class Echo(BaseHTTPRequestHandler):
-    """A fake service that echoes the request, or returns a page."""
-
-    page: str | None = None
-
-    def do_GET(self) -> None:
-        self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        body = json.dumps({"path": self.path, **self.headers}).encode()
-        if self.page and self.path.endswith("/page"):
-            body = self.page.encode()
-        self.send_response(200)
-        self.send_header("Content-Type", "text/html")
-        self.end_headers()
-        self.wfile.write(body)
-
-    do_POST = do_PUT = do_GET
-
-    def log_message(self, *_: object) -> None:
-        return
-
-
-@contextmanager
-def start_nginx(service: str | None, folder: Path, **settings: str) -> Iterator[str]:
-    """Yield the URL of an nginx with a fake ``service`` behind it; all the others are down."""
-    webs = {service: ports.free_port() for service in SERVICES}
-    port = ports.free_port()
-    answering = ThreadingHTTPServer(("127.0.0.1", webs[service] if service else 0), Echo)
-    Thread(target=answering.serve_forever, daemon=True).start()
-    process = nginx.process(folder, folder / "log", port, webs, settings)
-    process.start()
-    try:
-        wait_until(lambda: ports.accepts(port), process)
-        yield f"http://127.0.0.1:{port}"
-    finally:
-        process.end()
-        answering.shutdown()
-        ports.release([port, *webs.values()])
 
 
 @pytest.fixture(scope="module")

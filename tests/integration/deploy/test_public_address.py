@@ -9,7 +9,7 @@ from deploy.health import public_address
 from deploy.local import ports
 from shared.outgoing import http
 from tests.integration.deploy.certificates import Authority
-from tests.integration.deploy.test_nginx import start_nginx
+from tests.integration.deploy.nginx_helpers import start_nginx
 from tests.support.proxies import clear_way_out, reverse_proxy, tls_site
 
 TRUSTED = "proxy_bind 127.0.0.5;"

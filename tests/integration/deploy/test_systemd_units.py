@@ -22,7 +22,7 @@ from deploy.local.embedded import temporary_mongo
 from deploy.local.keys import FIRST_ROLES
 from deploy.local.processes import Process, wait_until
 from deploy.local.service_environment import ROOT
-from tests.integration.volunteers.test_worker import until
+from tests.integration.volunteers.worker_helpers import until
 
 PASSWORD = "plum blossom 7"
 PORTS = ("amqp", "distribution", "epmd", "web", "metrics")

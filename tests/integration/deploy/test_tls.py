@@ -22,7 +22,7 @@ from deploy.local.processes import Process, wait_until
 from deploy.local.service_environment import ROOT
 from shared.storage import kernel
 from tests.integration.deploy.certificates import Authority
-from tests.integration.volunteers.test_worker import until
+from tests.integration.volunteers.worker_helpers import until
 
 _BROKER = """
 listeners.ssl.1 = 127.0.0.1:{port}

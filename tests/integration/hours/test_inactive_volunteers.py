@@ -12,8 +12,8 @@ from flask.testing import FlaskClient
 
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.access_matrix.callers import COUNTY, OTHER, PATH, TOWN, VOLUNTEER
+from tests.integration.hours.access_matrix.routes import FEATURES, ROUTES
 from tests.integration.hours.service import HoursService, organisation, person
-from tests.integration.hours.test_access_matrix import FEATURES, ROUTES
 from tests.support.suites import sample
 from tests.unit.hours.attendances import attendance
 

@@ -25,9 +25,9 @@ from tests.integration.hours.access_matrix import rules
 from tests.integration.hours.access_matrix import time_credits as ledger
 from tests.integration.hours.access_matrix.callers import COUNTY, PATH, TOWN, VOLUNTEER
 from tests.integration.hours.access_matrix.notices import OBJECTOR
+from tests.integration.hours.access_matrix.routes import FEATURES, ROUTES
 from tests.integration.hours.office_api import APPROVER, FILER, OfficeApi
 from tests.integration.hours.service import HoursService, organisation, person
-from tests.integration.hours.test_access_matrix import FEATURES, ROUTES
 from tests.integration.hours.time_credits.wallets import NUMBERS
 from tests.support.suites import sample
 from tests.unit.hours.attendances import at, attendance

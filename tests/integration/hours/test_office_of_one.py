@@ -7,20 +7,10 @@ import pytest
 
 from deploy.verify import back_entries
 from deploy.verify.readers import Databases
-from shared.contracts.volunteers import VolunteerRegistered
 from tests.integration.hours.access_matrix import corrections, rewards, rules
-from tests.integration.hours.access_matrix.callers import PATH, VOLUNTEER
+from tests.integration.hours.access_matrix.callers import VOLUNTEER
 from tests.integration.hours.office_api import APPROVER, COORDINATOR, FILER
-from tests.integration.hours.service import person
-
-COUNTY = PATH.split("/")[1]
-REASON = {"alone_reason": "本单位只有我一人"}
-
-
-def appoint(office_api, volunteer_id):
-    roles = [{"role": "coordinator", "organisation_id": COUNTY}]
-    state = person(volunteer_id, PATH, roles=roles, revision=9)
-    office_api.service.replicate(VolunteerRegistered, state)
+from tests.integration.hours.office_of_one_helpers import REASON, appoint
 
 
 @pytest.mark.parametrize("volunteer_id", [VOLUNTEER, APPROVER])

@@ -25,7 +25,7 @@ from shared.ids import id_from
 from shared.messaging import topology
 from shared.messaging.publisher import Publisher, encode
 from tests.integration.hours.service import HoursService
-from tests.integration.volunteers.test_worker import until
+from tests.integration.volunteers.worker_helpers import until
 from tests.unit.hours.attendances import attendance, attendance_event
 
 pytestmark = pytest.mark.system

@@ -18,7 +18,7 @@ from flask.testing import FlaskClient
 from shared.contracts.volunteers import OrganisationChanged
 from shared.health import stored_secrets
 from tests.integration.hours.access_matrix.callers import COUNTY, PATH
-from tests.integration.hours.certificates.test_retries import COMMANDS as CERTIFICATES
+from tests.integration.hours.certificates.retries_helpers import COMMANDS as CERTIFICATES
 from tests.integration.hours.retry_cases import anomalies as findings
 from tests.integration.hours.retry_cases import corrections as late
 from tests.integration.hours.retry_cases import handovers, rewards, rules

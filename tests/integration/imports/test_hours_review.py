@@ -4,10 +4,10 @@ import json
 from dataclasses import replace
 
 import pytest
-from webtest import Upload
 
 from services.volunteers.earlier_hours.operations.decisions import import_hours
 from shared.spreadsheets import write_csv
+from tests.integration.imports.hours_review_helpers import upload
 from tests.integration.imports.lists import HEADER, TOWN, VILLAGE, counts, person_row
 from tests.integration.volunteers.browsing import form_posting_to, form_with
 from tests.support.contexts import make_context
@@ -31,13 +31,6 @@ def hours(volunteers, clock):
 def browser(hours):
     token = hours.headers["Authorization"].removeprefix("Bearer ")
     return open_browser(hours.client.application, token)
-
-
-def upload(browser, data):
-    form = form_with(browser.get("/office/people/import-hours"), "file")
-    form["organisation_id"], form["source"] = TOWN, "台账"
-    form["file"] = Upload("时长.xlsx", data.encode() if isinstance(data, str) else data)
-    return form.submit().follow()
 
 
 def confirm(hours, page):

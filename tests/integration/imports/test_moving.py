@@ -34,6 +34,7 @@ from shared.spreadsheets import iter_sheets, read_sheets
 from tests.integration.imports.fruit import WorkerKilled
 from tests.integration.imports.installation import SETTINGS, Installation
 from tests.integration.imports.lists import card, counts
+from tests.integration.imports.moving_helpers import TABLES
 from tests.integration.shared.retries import die_before_response
 from tests.support.moments import START
 from tests.support.moving import IMPORTS, MOVING_ROUTES
@@ -44,26 +45,6 @@ from tests.unit.volunteers.samples import registration_body
 
 pytestmark = pytest.mark.system
 
-TABLES = {
-    "organisations": "名称,层级,上级\n"
-    "东镇,镇,\n西镇（新）,镇,\n和平村,村,东镇\n和平村,村,西镇(新)\n",
-    "volunteers": "姓名,身份证号,手机,同意,所属组织,技能\n"
-    f"王芳,{card(2)},13800000002,是,东镇/和平村,急救、手语\n"
-    f"王芳,{card(4, '19500101')},无,是,西镇（新）/和平村,\n"
-    f"李梅,{card(6)},13800000006,是,,\n",
-    "teams": "队伍名称,所属组织,队长,队员\n"
-    "助老队（一）,东镇,李梅,\n助老队（一）,,,王芳 13800000002\n=新队,本级,,\n",
-    "qualifications": "姓名,证书,有效期\n"
-    "李梅,急救员,2030.6.30\n李梅,急救员,2020.6.30\n李梅,社工,长期\n",
-    "trainings": "姓名,课程,日期,时长,主办单位\n李梅,应急救护,2018年5月4日,95分钟,红十字会\n",
-    "honours": "姓名,身份证号,奖项,日期,颁发单位,级别\n"
-    f"王芳,{card(4, '19500101')},三八红旗手,2019-03-08,市妇联,市级\n",
-    "places": "名称,类型,所属组织,地址,建成时间,负责人,有标识牌\n"
-    "暖心屋,妇女之家,东镇/和平村,村口,2016-03-08,李梅,√\n",
-    "activities": "日期,名称,类型,时间,志愿者人数,受益人数,发放物资,慰问金,已结束的活动\n"
-    "2019-03-05,敬老,助老,09:00-11:00,12,80,N95口罩×50,500.5,归档\n"
-    "2019-04-05,清扫,环保,,7,,,,归档\n2099-01-01,夜巡,平安,22:00-01:20,3,,,,\n",
-}
 HOURS = (
     "姓名,身份证号,服务日期,服务时长,荣誉时数\n"
     f"王芳,{card(2)},2017,120.5,\n王芳,{card(2)},,7分钟,\n王芳,{card(2)},2018,,10\n"

@@ -9,8 +9,8 @@ from python_calamine import CalamineWorkbook
 from webtest import Upload
 
 from services.volunteers.earlier_hours.operations.decisions import import_hours
+from tests.integration.imports.hours_review_helpers import upload as upload_hours
 from tests.integration.imports.lists import TOWN
-from tests.integration.imports.test_hours_review import upload as upload_hours
 from tests.integration.volunteers.browsing import form_posting_to, form_with
 from tests.support.contexts import make_context
 from tests.support.import_reviews import accept_proposals, chips, save

@@ -11,9 +11,9 @@ from services.hours.profile_merges.operations import follow_merges
 from services.hours.time_credits.domain.journals import DONATE, build_time_credit_journal
 from services.hours.time_credits.operations import post_time_credits
 from services.hours.time_credits.views import wallet_statement
-from tests.integration.imports import test_import_hours as earlier
+from tests.integration.imports import import_hours_helpers as earlier
+from tests.integration.imports.import_hours_helpers import LI, SHEN, browse
 from tests.integration.imports.lists import counts
-from tests.integration.imports.test_import_hours import LI, SHEN, browse
 
 hours_database = earlier.hours_database
 service = earlier.service

@@ -15,7 +15,7 @@ from shared.storage import outbox
 from shared.storage.inventory import Inventory
 from tests.integration.imports.fruit import WorkerKilled
 from tests.integration.imports.lists import card
-from tests.integration.imports.test_moving import TABLES
+from tests.integration.imports.moving_helpers import TABLES
 from tests.integration.imports.undoing import UndoInstallation
 from tests.support.moments import START
 from tests.support.pages import open_browser

@@ -4,10 +4,8 @@ import os
 import signal
 import subprocess
 import sys
-import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from datetime import UTC, datetime
-from typing import Any
 
 import pytest
 from kombu import Connection
@@ -19,19 +17,8 @@ from shared.messaging.publisher import Publisher, encode
 from shared.security.auth import Identity
 from shared.settings import Settings
 from tests.integration.notifications.conftest import SENDING_KEYS, SmtpServer
+from tests.integration.notifications.worker_helpers import NOTIFY_HANDLER, RECIPIENT_HANDLER, until
 from tests.unit.notifications.events import event
-
-RECIPIENT_HANDLER = "notifications.keep_volunteer"
-NOTIFY_HANDLER = "notifications.tell_volunteer"
-
-
-def until(condition: Callable[[], Any], seconds: float = 30) -> Any:
-    end = time.monotonic() + seconds
-    while time.monotonic() < end:
-        if result := condition():
-            return result
-        time.sleep(0.02)
-    raise AssertionError("the condition did not come true")
 
 
 @pytest.fixture

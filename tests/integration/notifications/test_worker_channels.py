@@ -23,8 +23,8 @@ from shared.messaging import topology
 from shared.messaging.publisher import Publisher, encode
 from shared.settings import Settings
 from tests.integration.notifications.conftest import SENDING_KEYS, SERVICE_SETTINGS
-from tests.integration.notifications.test_worker import until
 from tests.integration.notifications.vendors import ROBOT_KEY, Vendors, vendors
+from tests.integration.notifications.worker_helpers import until
 from tests.unit.notifications.events import event
 
 pytestmark = pytest.mark.system

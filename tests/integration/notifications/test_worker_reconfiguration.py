@@ -24,7 +24,7 @@ from tests.integration.notifications.conftest import (
     SmtpServer,
     free_port,
 )
-from tests.integration.notifications.test_worker import NOTIFY_HANDLER, RECIPIENT_HANDLER, until
+from tests.integration.notifications.worker_helpers import NOTIFY_HANDLER, RECIPIENT_HANDLER, until
 from tests.support.contexts import make_context
 from tests.unit.notifications.events import event
 

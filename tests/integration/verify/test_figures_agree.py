@@ -49,17 +49,16 @@ from services.registers.store import Store as RegistersStore
 from services.registers.work_reports.views.report import Report
 from services.volunteers.organisations.domain.tree import record_move
 from shared.contracts import volunteers
-from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
+from shared.contracts.catalogue import SERVICES
 from shared.contracts.envelope import format_instant
 from shared.contracts.hours_imports import EarlierHoursCredited
 from shared.contracts.volunteers_imports import EarlierHoursDecided
 from shared.ids import id_from, new_id
-from shared.messaging.batch import process_events
-from shared.messaging.outcomes import Done
 from shared.security.auth import Grant, Identity
 from shared.storage import outbox
 from tests.integration.hours.office_api import PDF
 from tests.integration.hours.service import SETTINGS as HOURS_SETTINGS
+from tests.integration.verify.figures_agree_helpers import deliver
 from tests.support.contexts import make_context
 from tests.support.database_commands import count_examined
 from tests.support.migrations import check_migration
@@ -310,13 +309,6 @@ def imported_row(date, title, is_honorary=False):
 
 def hours_by(rows, name):
     return {row[name]: (row["minutes"] + 3) // 6 / 10 for row in rows if row["minutes"]}
-
-
-def deliver(handlers, events):
-    for name, handler in handlers.items():
-        types = {contract.type for contract in SUBSCRIPTIONS[name]}
-        if batch := [item for item in events if item["type"] in types]:
-            assert set(process_events(name, handler, batch)) == {Done()}
 
 
 @pytest.fixture(scope="module")

@@ -33,7 +33,7 @@ from tests.integration.volunteers.access_matrix import (
     to_unmerge,
     to_withdraw_adult,
 )
-from tests.integration.volunteers.accounts.test_second_factor import (
+from tests.integration.volunteers.accounts.second_factor_helpers import (
     current_code,
     enable_second_factor,
 )

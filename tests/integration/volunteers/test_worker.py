@@ -13,8 +13,7 @@ import os
 import signal
 import subprocess
 import sys
-import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -26,18 +25,10 @@ from shared.contracts.envelope import Event
 from shared.messaging import topology
 from shared.storage import outbox
 from tests.integration.volunteers.conftest import VolunteersService
+from tests.integration.volunteers.worker_helpers import until
 
 ROOT = Path(__file__).parents[3]
 SUBSCRIBER = "hours.keep_volunteer"
-
-
-def until(condition: Callable[[], Any], seconds: float = 60) -> Any:
-    end = time.monotonic() + seconds
-    while time.monotonic() < end:
-        if result := condition():
-            return result
-        time.sleep(0.05)
-    raise AssertionError("the condition did not come true")
 
 
 @pytest.fixture

@@ -15,15 +15,7 @@ from deploy.backup import settings
 from deploy.keys import secret_store
 from deploy.keys.secrets_file import format_secrets, parse_secrets
 from deploy.local import keys
-
-COS = {
-    "BACKUP_FOLDER": "/backups",
-    "BACKUP_S3_ENDPOINT": "https://cos.ap-guangzhou.myqcloud.com",
-    "BACKUP_S3_REGION": "ap-guangzhou",
-    "BACKUP_S3_BUCKET": "backups-1250000000",
-    "BACKUP_S3_ACCESS_KEY": "AKIDexample",
-    "BACKUP_S3_SECRET_KEY": "example",
-}
+from tests.unit.backup.backup_settings_helpers import COS
 
 
 @pytest.mark.parametrize(

@@ -14,7 +14,7 @@ from deploy.backup.failures import BackupFailed
 from deploy.cli import main
 from deploy.local import keys
 from deploy.local.ports import free_port
-from tests.unit.backup.test_backup_settings import COS
+from tests.unit.backup.backup_settings_helpers import COS
 
 
 def list_bucket(port):

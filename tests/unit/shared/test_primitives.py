@@ -5,8 +5,6 @@ event type. ``find_event_error(handler, event)`` returns why the handler cannot 
 None. ``_fast_check`` is a shortcut that spares valid data the full validation.
 """
 
-from datetime import UTC, datetime
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -24,15 +22,7 @@ from shared.ids import command_id, id_from, new_id
 from shared.security.auth import Grant, Identity, OutOfScope
 from shared.storage import paging
 from shared.web.messages import TITLES, translate
-
-NOW = datetime(2026, 11, 21, 1, tzinfo=UTC)
-STAR = {"volunteer_id": "v", "star": 1, "minutes": 6000}
-
-
-def star_event() -> dict[str, object]:
-    return new_event(
-        CONTRACTS["hours.star_reached"], "v", STAR, event_id=new_id(), at=NOW, request_id="r"
-    )
+from tests.unit.shared.primitives_helpers import NOW, STAR, star_event
 
 
 def test_new_ids_increase_and_derived_ids_are_stable() -> None:

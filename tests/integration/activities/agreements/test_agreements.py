@@ -5,28 +5,13 @@ person's (version, method) pairs, and ``pending`` the people whom the roster fla
 """
 
 from services.activities.annual_archives.views import _content
+from tests.integration.activities.agreements.agreements_helpers import call, join, pending, publish
 from tests.integration.activities.browsers import browser_for, main_text, organiser_browser
 from tests.integration.activities.samples import (
     make_family,
     problem_type,
-    shift_fields,
     shift_id_of,
 )
-
-
-def call(service, activity, method, path="", body=None, by=None):
-    url = f"/activities/{activity['activity_id']}/agreement{path}"
-    return service.request(method, url, body, by=by or service.organiser_headers())
-
-
-def publish(service):
-    activity = service.publish_activity(shifts=[shift_fields(service, places=5)])
-    assert call(service, activity, "PUT", body={"text": "第一版"}).status_code == 200
-    return activity
-
-
-def join(service, activity, by, **body):
-    return service.request("POST", f"/shifts/{shift_id_of(activity)}/sign-ups", body, by=by)
 
 
 def accepted(service, activity):
@@ -34,12 +19,6 @@ def accepted(service, activity):
         row["volunteer_id"]: [(item["version"], item["method"]) for item in row["acceptances"]]
         for row in call(service, activity, "GET", "/acceptances").json["items"]
     }
-
-
-def pending(service, activity):
-    path = f"/rosters?activity_id={activity['activity_id']}"
-    rows = service.request("GET", path, by=service.organiser_headers()).json["items"]
-    return {row["volunteer_id"] for row in rows if "agreement_pending" in row["marks"]}
 
 
 def test_sign_up_without_the_current_version_is_refused_and_writes_nothing(service):

@@ -8,26 +8,11 @@ import pytest
 from services.activities.agreements.operations.requests import recheck_requests
 from shared.contracts.envelope import format_instant
 from shared.contracts.volunteers import GenerationStarted
-from tests.integration.activities.agreements.test_agreements import call, join, pending, publish
+from tests.integration.activities.agreements.agreements_helpers import call, join, pending, publish
+from tests.integration.activities.agreements.requests_helpers import TEENAGER, accept, asked
 from tests.integration.activities.browsers import browser_for, main_text
 from tests.integration.activities.samples import shift_id_of
 from tests.integration.activities.scenario import in_parallel
-
-TEENAGER = "2011-03-01"
-
-
-def asked(service):
-    events = service.publish_events()
-    for _ in range(2):
-        service.consume(events)
-    events += service.publish_events()
-    return sorted(row["data"]["volunteer_id"] for row in events if "agreement" in row["type"])
-
-
-def accept(service, activity, person, guardian=None, version=1):
-    by = service.bearer(guardian, child_ids=[person]) if guardian else person
-    body = {"agreement_version": version, "volunteer_ids": [person]}
-    assert call(service, activity, "POST", "/acceptances", body, by).status_code == 200
 
 
 def join_with_consent(service, born=TEENAGER):

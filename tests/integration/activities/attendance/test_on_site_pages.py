@@ -8,12 +8,12 @@ A personal code is a volunteer's daily QR code.
 """
 
 from datetime import timedelta
-from typing import Any
 
 import pytest
 
 from services.activities.offline_roll_call.domain.personal_codes import hash_code
 from services.activities.offline_roll_call.operations.download import personal_codes
+from tests.integration.activities.attendance.on_site_pages_helpers import onsite_path, staff_browser
 from tests.integration.activities.browsers import (
     browser_for,
     form_posting_to,
@@ -22,27 +22,16 @@ from tests.integration.activities.browsers import (
 )
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
-    COUNTY,
     ORGANISER,
     OTHER,
     PATHS,
     volunteer_state,
 )
-from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
+from tests.integration.activities.scenario import ShiftScenario
 
 pytestmark = pytest.mark.system
 
 PAGES = ("", "/screen", "/list", "/offline", "/now", "/screen/now", "/screen/code.svg")
-
-
-def staff_browser(
-    service: ActivitiesService, path: str = PATHS[COUNTY], language: str = "zh"
-) -> Any:
-    return browser_for(service, OTHER_ORGANISER, [("organiser", path)], language)
-
-
-def onsite_path(scenario: ShiftScenario, suffix: str = "") -> str:
-    return f"/onsite/{scenario.shift_id}{suffix}"
 
 
 @pytest.mark.parametrize("suffix", PAGES)

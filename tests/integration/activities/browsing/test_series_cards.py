@@ -1,17 +1,9 @@
 """A weekly series has one card, and each week's page links to the other dates."""
 
 from tests.integration.activities.browsers import browser_for, main_text
+from tests.integration.activities.browsing.series_cards_helpers import series
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import shift_id_of
-
-
-def series(service: ActivitiesService, times: int) -> list[str]:
-    first = service.publish_activity(title="周六读书会")
-    path = f"/activities/{first['activity_id']}/repeat"
-    response = service.request(
-        "POST", path, {"times": times, "publish": True}, by=service.organiser_headers()
-    ).json
-    return [first["activity_id"], *(week["activity_id"] for week in response["items"])]
 
 
 def test_series_of_eight_weeks_has_one_card(service: ActivitiesService) -> None:

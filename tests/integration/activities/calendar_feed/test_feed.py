@@ -8,6 +8,7 @@ from icalendar import Calendar
 
 from services.activities.calendar_feed.domain import NoSuchCalendar
 from tests.integration.activities.browsers import browser_for, form_posting_to
+from tests.integration.activities.calendar_feed.feed_helpers import events, feed, feed_path
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     shift_body,
@@ -16,26 +17,10 @@ from tests.integration.activities.samples import (
 )
 
 
-def feed_path(service: ActivitiesService, volunteer_id: str) -> str:
-    """Return the feed's path from the volunteer's calendar page."""
-    page = browser_for(service, volunteer_id).get("/my/shifts/calendar")
-    url = page.html.find("textarea").get_text().strip()
-    assert page.html.find("a", href=url.replace("http:", "webcal:"))
-    return str(url.removeprefix("http://kindhours.test"))
-
-
-def feed(service: ActivitiesService, path: str) -> Any:
-    return browser_for(service).get(path)
-
-
 def fetch(service: ActivitiesService, path: str) -> tuple[int, str, str]:
     """Return the status, content type and text of the response."""
     response = browser_for(service).get(path, expect_errors=True)
     return response.status_int, response.content_type, response.text
-
-
-def events(service: ActivitiesService, path: str) -> list[Any]:
-    return list(Calendar.from_ical(feed(service, path).body).walk("VEVENT"))
 
 
 def test_feed_needs_no_sign_in_and_uses_the_local_time_zone(service: ActivitiesService) -> None:

@@ -6,13 +6,11 @@ with two places, the first in 49 hours; ``shift_id_of(course, n)`` is lesson n's
 message. A volunteer's ``busy`` list holds the times for which she has a place.
 """
 
-from typing import Any
-
 import pytest
 
 from shared.ids import id_from
+from tests.integration.activities.courses.added_lessons_helpers import add_lessons
 from tests.integration.activities.courses.builders import (
-    LEARNER_ROLE,
     lesson_notices,
     publish_course,
     withdraw_from_shift,
@@ -24,33 +22,6 @@ from tests.integration.activities.samples import (
 )
 
 pytestmark = pytest.mark.system
-
-ROLE_FIELDS = ("role_id", "name", "places", "gives")
-
-
-def add_lessons(
-    service: ActivitiesService, course: dict[str, Any], *hours: float
-) -> dict[str, Any]:
-    """Add lessons that start in ``hours``; return the activity and the preview's head count."""
-    course = service.request(
-        "GET", f"/activities/{course['activity_id']}", by=service.organiser_headers()
-    ).json
-    existing = [
-        {name: shift[name] for name in ("shift_id", "start", "end")}
-        | {"roles": [{name: role[name] for name in ROLE_FIELDS} for role in shift["roles"]]}
-        for shift in course["shifts"]
-        if shift["cancelled"] is None
-    ]
-    fresh = [shift_fields(service, offset, roles=[LEARNER_ROLE]) for offset in hours]
-    path, if_match = (
-        f"/activities/{course['activity_id']}/effects",
-        {"If-Match": f'"{course["revision"]}"'},
-    )
-    body = {"shifts": [*existing, *fresh]}
-    foreseen = service.request("POST", path, body, by=service.organiser_headers(), **if_match).json
-    changed = service.edit_activity(course, **body)
-    assert changed.status_code == 200, changed.json
-    return {**changed.json, "notified": foreseen["people"]}
 
 
 def statuses(service: ActivitiesService, volunteer_id: str) -> list[str]:

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from tests.integration.activities.attendance.test_on_site_pages import onsite_path, staff_browser
+from tests.integration.activities.attendance.on_site_pages_helpers import onsite_path, staff_browser
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS

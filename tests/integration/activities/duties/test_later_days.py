@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.integration.activities.agreements.test_agreements import call, pending
-from tests.integration.activities.agreements.test_requests import TEENAGER, accept, asked
+from tests.integration.activities.agreements.agreements_helpers import call, pending
+from tests.integration.activities.agreements.requests_helpers import TEENAGER, accept, asked
 from tests.integration.activities.duties.office import JANUARY, DutyOffice
 
 

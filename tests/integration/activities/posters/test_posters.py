@@ -8,9 +8,9 @@ from PIL import Image, ImageChops
 
 from services.activities.posters.views.content import Poster, get_poster
 from tests.integration.activities.browsers import browser_for, organiser_browser
-from tests.integration.activities.browsing.test_series_cards import series
+from tests.integration.activities.browsing.series_cards_helpers import series
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.publishing.test_pictures import upload
+from tests.integration.activities.publishing.pictures_helpers import upload
 
 
 def poster_of(service: ActivitiesService, activity_id: str) -> Poster:

@@ -3,8 +3,8 @@
 import pytest
 
 from shared.ids import id_from
+from tests.integration.activities.courses.added_lessons_helpers import add_lessons
 from tests.integration.activities.courses.builders import publish_course
-from tests.integration.activities.courses.test_added_lessons import add_lessons
 from tests.integration.activities.publishing.series_builders import get_activity, repeat
 from tests.integration.activities.samples import ORGANISER, problem_type, shift_id_of
 from tests.integration.activities.sign_ups.shift_story import ShiftStory

@@ -7,6 +7,7 @@ staff member.
 """
 
 from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, PATH, TOWN, VOLUNTEER
+from tests.integration.hours.office_of_one_helpers import REASON, appoint
 from tests.integration.hours.office_site import (
     ADMINISTRATOR,
     SECOND,
@@ -16,7 +17,6 @@ from tests.integration.hours.office_site import (
     submit,
 )
 from tests.integration.hours.service import HoursService
-from tests.integration.hours.test_office_of_one import REASON, appoint
 from tests.unit.hours.attendances import attendance
 
 SETTINGS_PAGE = "/office/hours/certificates"

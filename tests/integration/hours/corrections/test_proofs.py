@@ -20,7 +20,7 @@ from services.hours.corrections.store.proofs import Proofs
 from tests.integration.hours.office_api import FILER, ORGANISER, PDF, PNG, OfficeApi
 from tests.integration.hours.service import SETTINGS
 from tests.support.contexts import make_context
-from tests.unit.shared.pictures.test_photos import picture
+from tests.unit.shared.pictures.photos_helpers import picture
 
 JPEG = b"\xff\xd8\xff\xe0\x00\x10JFIF" + b"a photograph" * 20
 PDF_TYPE, PNG_TYPE, JPEG_TYPE = "application/pdf", "image/png", "image/jpeg"

@@ -34,7 +34,7 @@ from services.hours.rules.domain.book import RuleBook
 from shared.contracts.volunteers import OrganisationChanged
 from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
-from tests.integration.hours.rules.test_delivery_order import (
+from tests.integration.hours.rules.delivery_order_helpers import (
     expected_counts,
     reset_with_rules,
     stored_counts,

@@ -6,87 +6,26 @@ minutes; minutes over the limit are "held" (not counted).
 ``attendance(check_in, check_out, shift)`` builds an event; times past 24:00 fall on later days.
 """
 
-from collections import Counter
 from datetime import date
-from typing import Any, NamedTuple
+from typing import Any
 
 import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from services.hours.ledger.domain.allocation import count_all
 from services.hours.ledger.domain.daily_limits import DailyLimits
-from services.hours.ledger.domain.journals import unreversed_claims
-from services.hours.ledger.domain.time_claims import Count, build_claim
-from services.hours.ledger.store.approvals import day_key
 from services.hours.rules.domain.book import Row, RuleBook
 from services.hours.rules.domain.values import Rules
-from services.hours.settings import HoursSettings
+from tests.integration.hours.rules.delivery_order_helpers import (
+    counts_of,
+    expected_counts,
+    reset_with_rules,
+    stored_counts,
+)
 from tests.integration.hours.service import HoursService
 from tests.support.suites import examples
-from tests.unit.hours.attendances import VOLUNTEER, ZONE, at, attendance
+from tests.unit.hours.attendances import ZONE, at, attendance
 from tests.unit.hours.strategies import APPROVED, Data, attendances, rule_books
-
-
-def reset_with_rules(
-    service: HoursService, rules: RuleBook, approved: dict[date, int]
-) -> HoursService:
-    """Return a service with an empty ledger and these rules and approvals."""
-    for name in ("journals", "accounts", "rules", "approvals"):
-        service.database[name].delete_many({})
-    for row in rules.rows:
-        service.store.rules.add(
-            {
-                "_id": row.row_id,
-                "organisation_id": row.organisation_id,
-                "path": "/",
-                "from": row.first,
-                "values": dict(row.values),
-                "by": "b",
-                "at": row.at,
-            }
-        )
-    for day, limit in approved.items():
-        service.database["approvals"].insert_one(
-            {
-                "_id": day_key(VOLUNTEER, day),
-                "volunteer_id": VOLUNTEER,
-                "date": day.isoformat(),
-                "limit": limit,
-                "decisions": [],
-            }
-        )
-    own = HoursSettings(rules.defaults)
-    return HoursService(service.database, own, service.clock)
-
-
-class Counts(NamedTuple):
-    """The count of each attendance, and the minutes awaiting approval by day."""
-
-    counts: dict[str, Count]
-    held: dict[str, int]
-
-
-def stored_counts(service: HoursService) -> Counts:
-    """Read the counts, asserting that each account equals the sum of its journals."""
-    service.verify_ledger()
-    noted = {row["date"]: row.get("held", 0) for row in service.database["approvals"].find()}
-    return Counts(counts_of(service), {day: minutes for day, minutes in noted.items() if minutes})
-
-
-def expected_counts(history: list[Data], days: DailyLimits) -> Counts:
-    """Count the latest revisions all at once."""
-    latest = {data["attendance_id"]: data for data in history}
-    claims = [build_claim(data, days.source, ZONE) for data in latest.values()]
-    counts = count_all(claims, days)
-    held: Counter[str] = Counter()
-    for claim in claims:
-        held[days.day_of(claim).isoformat()] += counts[claim.attendance_id].held
-    return Counts(counts, {day: minutes for day, minutes in held.items() if minutes})
-
-
-def counts_of(service: HoursService) -> dict[str, Count]:
-    return {claim.attendance_id: claim.count for claim in unreversed_claims(service.journals())}
 
 
 @pytest.mark.sampled

@@ -15,7 +15,7 @@ import pytest
 from services.notifications.channels.senders import ServerDown
 from services.notifications.channels.senders.mail import SmtpSender
 from services.notifications.settings import Mail
-from tests.integration.notifications.channels.test_mail_tls import EMAIL_MESSAGE
+from tests.integration.notifications.channels.mail_tls_helpers import EMAIL_MESSAGE
 
 USUAL = {
     "CONNECT": "220 ready",

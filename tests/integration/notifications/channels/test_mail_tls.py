@@ -21,15 +21,11 @@ from services.notifications.channels.domain.configuration import (
     PortClosed,
     WrongSecurity,
 )
-from services.notifications.channels.domain.deliveries import OutgoingMessage
 from services.notifications.channels.senders import ServerDown
 from services.notifications.channels.senders.mail import SmtpSender
 from services.notifications.settings import Mail
+from tests.integration.notifications.channels.mail_tls_helpers import EMAIL_MESSAGE
 from tests.integration.notifications.conftest import SmtpServer, free_port
-
-EMAIL_MESSAGE = OutgoingMessage(
-    "d1", "v1@example.org", "题", "文", datetime(2026, 11, 21, tzinfo=UTC)
-)
 
 
 @pytest.fixture

@@ -18,14 +18,14 @@ from services.registers.store import Store
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.retention import LOCK_PERIOD
 from shared.ids import id_from
-from tests.integration.registers.awards import test_awards
+from tests.integration.registers.awards import awards_helpers
 from tests.integration.registers.desks import COUNTY, KEYS, TOWN, add_person
 from tests.integration.registers.rights_desk import office as desk_office
 from tests.integration.registers.rights_desk.office import ANSWER, CONTACT, STORY
 from tests.support.archives import catalogue, check_access_and_retries, item_text, pdf_text, unpack
 from tests.support.contexts import make_context
 
-office, desk = test_awards.office, desk_office.office
+office, desk = awards_helpers.office, desk_office.office
 REQUEST = {"organisation_id": COUNTY, "year": 2026, "fonds": "J001"}
 
 
@@ -125,7 +125,7 @@ def test_confidential_entries_show_only_kind_and_number(desk, context, clock, tm
 
 def test_archive_api_checks_access_and_is_idempotent(office, store):
     callers = (
-        office.bearer(id_from(name), test_awards.GRANTS[name])
+        office.bearer(id_from(name), awards_helpers.GRANTS[name])
         for name in ("chair", "organiser", "town")
     )
     client = office.app.test_client()

@@ -4,7 +4,7 @@ VILLAGE starts under TOWN and ends up under the town ELSEWHERE, whose coordinato
 """
 
 from services.registers.case_catalogue.operations import follow_moves
-from tests.integration.registers.awards.test_awards import (
+from tests.integration.registers.awards.awards_helpers import (
     ELSEWHERE,
     OPINION,
     PATHS,

@@ -14,6 +14,7 @@ import pytest
 from flask import Flask
 
 from services.registers.case_catalogue.cases import KINDS
+from tests.integration.registers.case_forms.custom_fields_helpers import REPORTED
 from tests.integration.registers.office_records import (
     PLACE,
     PROJECT,
@@ -23,14 +24,10 @@ from tests.integration.registers.office_records import (
     api,
     organisation_tree,
 )
-from tests.integration.registers.projects.test_calls import APPLICATION, CALL, first_of_march
+from tests.integration.registers.projects.calls_helpers import APPLICATION, CALL, first_of_march
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH
 
 __all__ = ["api", "first_of_march", "organisation_tree"]
-REPORTED = {
-    "organisation_id": VILLAGE, "fact": "consoled", "number": 5, "day": "2026-01-05",
-    "paper": "统计表",
-}  # fmt: skip
 EXPENSE = {"reason": "场地", "yuan": 300, "day": "2026-03-01"}
 BODIES: dict[str, dict[str, Any]] = {
     "tasks": TASK, "projects": PROJECT, "places": PLACE, "calls": CALL, "expenses": EXPENSE,

@@ -1,6 +1,6 @@
 """The volunteers with whom a member of the county's committee keeps in touch."""
 
-from tests.integration.registers.committee.test_committee import SIXTH_TERM, form_with, office
+from tests.integration.registers.committee.committee_helpers import SIXTH_TERM, form_with, office
 from tests.integration.registers.families.conftest import village
 
 __all__ = ["office", "village"]

@@ -12,7 +12,6 @@ test_repository.py.
 """
 
 from concurrent.futures import ThreadPoolExecutor
-from datetime import timedelta
 
 import pytest
 
@@ -21,7 +20,7 @@ from shared.cases import SYSTEM
 from shared.cases.refusals import ActionNotAllowed, CaseLocked, NoSuchCase, OwnCase, StepTaken
 from shared.cases.retention import CaseNotClosed, CaseOnHold, ChildTooYoung, RetentionRunning
 from shared.storage.expiry import ExpiryIndex
-from tests.integration.registers.confidential_cases.test_repository import (
+from tests.integration.registers.confidential_cases.repository_helpers import (
     ADMINISTRATOR,
     COLLEAGUE,
     LAWYER,
@@ -37,6 +36,7 @@ from tests.integration.registers.confidential_cases.test_repository import (
     dump,
     site,
 )
+from tests.integration.registers.confidential_cases.retention_helpers import advance, decide
 
 __all__ = ["cases", "context", "site"]
 
@@ -48,16 +48,6 @@ def close(cases, *, on_the_spot=False, **values):
         cases.apply(case_id, "accept", by=MEMBER)
     cases.apply(case_id, "answer", TEXT, by=MEMBER)
     return case_id
-
-
-def decide(cases, case_id, decision, by=MEMBER, **values):
-    return cases.decide_retention(
-        case_id, {"decision": decision, "reason": MARKER, **values}, by=by
-    )
-
-
-def advance(clock, years=0, days=0):
-    clock.now = clock.now.replace(year=clock.now.year + years) + timedelta(days=days)
 
 
 def listed(cases, stage, by=MEMBER):

@@ -12,7 +12,7 @@ from services.registers.custom_registers.cases import importing
 from services.registers.import_export.cases.jobs import run_imports
 from shared.annual_archives.items import Scope
 from tests.integration.registers.custom_registers.conftest import Workshops, problem
-from tests.integration.registers.custom_registers.test_from_file import form_with
+from tests.integration.registers.custom_registers.from_file_helpers import form_with
 from tests.support.import_reviews import accept_proposals, words
 
 UNTIDY = """共富工坊情况统计表,,,,,

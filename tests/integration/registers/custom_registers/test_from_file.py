@@ -7,6 +7,7 @@ from webtest import Upload
 from services.registers.import_export.cases.jobs import run_imports
 from shared.ids import new_id
 from tests.integration.registers.custom_registers.conftest import problem
+from tests.integration.registers.custom_registers.from_file_helpers import form_with
 
 LOANS = """2025年妇女小额贷款台账,,,,,
 单位：元、人,,,,,
@@ -22,10 +23,6 @@ def upload(county, content=LOANS, by="County"):
     headers = {"Authorization": f"Bearer {county.token(by)}"}
     client = county.app.test_client()
     return client.post("/api/v1/custom-registers/uploads", data=form, headers=headers)
-
-
-def form_with(page, field):
-    return next(form for form in page.forms.values() if field in form.fields)
 
 
 def test_the_page_leads_from_a_file_to_the_review_of_its_rows(county):

@@ -19,8 +19,8 @@ from services.registers.families.cases.families import FAMILIES
 from services.registers.import_export.cases.jobs import run_imports
 from shared.cases import CaseRepository
 from tests.integration.registers.desks import OTHER_TOWN, VILLAGE
-from tests.integration.registers.families.test_visit_hours import read_outbox_events
 from tests.integration.registers.families.village import TEAM, identity_number
+from tests.integration.registers.families.visit_hours_helpers import read_outbox_events
 
 LISTED, UNLISTED = identity_number("19800305"), identity_number("19810406")
 GRANT = {"kind": "cancer", "cash": 10000, "planned": True}

@@ -20,6 +20,7 @@ from services.registers.families.cases.importing import FamilyImporter
 from services.registers.import_export.cases.jobs import run_imports
 from shared.imports import sheets
 from tests.integration.registers.desks import COUNTY, OTHER_TOWN, TOWN, VILLAGE, add_person
+from tests.integration.registers.families.import_helpers import finish, upload
 from tests.integration.registers.families.village import identity_number
 from tests.support.import_reviews import accept_proposals, save
 
@@ -31,18 +32,6 @@ TABLE = (
     ",王桂花,无,独居老人,本人同意,河西9号,,\n"
     "备注：王桂花耳背,,,,,,,\n"
 )
-
-
-def upload(village, table, **options):
-    """Upload the CSV text as the director, and return the import job's id."""
-    form = {"organisation_id": VILLAGE, "file": (io.BytesIO(table.encode()), "a.csv"), **options}
-    return village.call("POST", "imports/families", data=form).json["id"]
-
-
-def finish(village, job_id):
-    """Run the pending imports, and return the job."""
-    run_imports(context=village.context)
-    return village.get(f"imports/families/{job_id}")
 
 
 def assert_nothing_in_clear(village):

@@ -14,10 +14,11 @@ from dataclasses import replace
 import bson
 import pytest
 
-from services.registers.families.cases.safeguards import Visitor, maintain_pauses
+from services.registers.families.cases.safeguards import maintain_pauses
 from services.volunteers.people.operations import renew_identity_keys
 from services.volunteers.store import Store
-from tests.integration.registers.federation import federation, reversed_twice
+from tests.integration.registers.families.pauses_helpers import can_visit, pause, report
+from tests.integration.registers.federation import federation
 from tests.integration.registers.rights_desk.office import REASON, office
 from tests.support.shared_apps import find_everywhere
 from tests.support.suites import quick_first
@@ -25,23 +26,6 @@ from tests.unit.volunteers.samples import card
 
 __all__ = ["federation", "office"]
 NAME, PHONE = "郑大勇", "13900001234"
-
-
-def pause(federation, person_id, by=None, desk_id=None, **values):
-    """Pause the person's visits, by default as the head, and return the pause's API path."""
-    values |= {"volunteer_id": person_id, "organisation_id": desk_id or federation.county}
-    response = federation.post(by or federation.head, "visit-pauses", **values, **REASON)
-    return f"visit-pauses/{response['pause_id']}"
-
-
-def report(federation, what, by=None, **values):
-    """Report an incident with the text ``what``, by default as the head, and return its id."""
-    return federation.post(by or federation.head, "incidents", what=what, **values)["incident_id"]
-
-
-def can_visit(federation, person_id):
-    federation.deliver(reversed_twice)
-    return bool(Visitor(person_id, federation.office.context).pairing_filters())
 
 
 def returns(federation, person_id=None):

@@ -12,7 +12,7 @@ from services.registers.families.cases.families import FAMILIES
 from services.registers.families.cases.gifts import GIFTS
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.retention import ChildTooYoung
-from tests.integration.registers.confidential_cases.test_retention import advance, decide
+from tests.integration.registers.confidential_cases.retention_helpers import advance, decide
 from tests.integration.registers.families.village import identity_number
 
 

@@ -14,7 +14,7 @@ from shared.storage.format import Migration
 from tests.integration.registers.families.village import TEAM
 from tests.integration.registers.federation import federation, reversed_twice
 from tests.integration.registers.rights_desk.office import office
-from tests.integration.registers.rights_desk.test_powers import replicated_powers
+from tests.integration.registers.rights_desk.powers_helpers import replicated_powers
 from tests.support.migrations import check_migration
 
 __all__ = ["federation", "office"]

@@ -14,7 +14,7 @@ import pytest
 from services.registers.families.cases.age_review import AgeReview
 from services.registers.families.cases.families import FAMILIES
 from shared.cases import SYSTEM, CaseRepository
-from tests.integration.registers.families.test_import import finish, upload
+from tests.integration.registers.families.import_helpers import finish, upload
 
 DAUGHTER = {"name": "李小雨", "relation": "女儿"}
 

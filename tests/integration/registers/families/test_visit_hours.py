@@ -39,9 +39,9 @@ from shared.contracts.volunteers import VolunteerChanged
 from shared.exports.exporter import ExportScope
 from shared.ids import new_id
 from shared.privacy import download
-from shared.storage import outbox
 from tests.integration.registers.desks import COUNTY, PATHS, TOWN, VILLAGE
-from tests.integration.verify.test_figures_agree import deliver
+from tests.integration.registers.families.visit_hours_helpers import read_outbox_events
+from tests.integration.verify.figures_agree_helpers import deliver
 from tests.support.contexts import make_context
 from tests.support.shared_apps import clear_database, find_everywhere
 from tests.unit.registers import sample_events
@@ -107,11 +107,6 @@ class Pairing:
             registers.check_attendance_rows,
         )
         return [finding for check in checks for finding in check(self.databases)]
-
-
-def read_outbox_events(database, collection):
-    rows = outbox.pending(database, collection, 100)
-    return [*outbox.unpack_events([entry for row in rows for entry in row["outbox"]])]
 
 
 def correction(start, end, day="2026-09-28"):

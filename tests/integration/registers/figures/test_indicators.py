@@ -12,7 +12,7 @@ import pytest
 from services.registers.case_catalogue.operations import count_cases
 from services.registers.figures.domain.figures import period_of
 from tests.integration.registers.office_records import OTHER_USER_ID, USER_ID
-from tests.integration.registers.work_reports.test_api import organisation_tree
+from tests.integration.registers.work_reports.api_helpers import organisation_tree
 from tests.support.contexts import make_context
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH
 

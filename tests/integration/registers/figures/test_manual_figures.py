@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from flask import Flask
 
-from tests.integration.registers.case_forms.test_custom_fields import REPORTED
+from tests.integration.registers.case_forms.custom_fields_helpers import REPORTED
 from tests.integration.registers.office_records import (
     OTHER_USER_ID,
     USER_ID,

@@ -31,7 +31,7 @@ from tests.integration.registers.office_records import (
     api,
     organisation_tree,
 )
-from tests.integration.registers.plans.test_plans import MARCH
+from tests.integration.registers.plans.plans_helpers import MARCH
 from tests.support.settable_clock import SettableClock
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import HOUR, VILLAGE, VILLAGE_PATH, event

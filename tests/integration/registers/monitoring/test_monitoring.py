@@ -8,7 +8,7 @@ from docx import Document
 
 from services.registers.monitoring.domain import read_value
 from shared.refusal import Invalid
-from tests.integration.registers.committee.test_committee import form_with
+from tests.integration.registers.committee.committee_helpers import form_with
 from tests.integration.registers.desks import COUNTY, OTHER_TOWN, VILLAGE
 from tests.integration.registers.families.conftest import village
 

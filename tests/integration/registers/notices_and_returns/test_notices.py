@@ -1,14 +1,12 @@
 """Sending, reading, reminding and answering: who may, what is refused, and what a retry does."""
 
-from base64 import b64encode
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from webtest import Upload
 
 from shared.ids import id_from
-
-FILE = {"name": "填表说明.txt", "content": b64encode(b"instructions").decode()}
+from tests.integration.registers.notices_and_returns.notices_helpers import FILE
 
 
 def test_sender_sees_who_has_read_a_notice_and_reminds_the_others_once(county):

@@ -4,7 +4,7 @@ import io
 
 from docx import Document
 
-from tests.integration.registers.notices_and_returns.test_notices import FILE
+from tests.integration.registers.notices_and_returns.notices_helpers import FILE
 
 TITLE = "关于报送半年工作情况的通知"
 

@@ -12,7 +12,7 @@ from services.registers.plans.store import Plans
 from shared.cases.batches import CaseBatch
 from shared.cases.indexes import HISTORY
 from tests.integration.registers.office_records import USER_ID, organisation_tree
-from tests.integration.registers.plans.test_plan_text import (
+from tests.integration.registers.plans.plan_text_helpers import (
     TEXT,
     block_with,
     call,
@@ -20,7 +20,7 @@ from tests.integration.registers.plans.test_plan_text import (
     review_of,
     words,
 )
-from tests.integration.registers.plans.test_plans import COORDINATOR
+from tests.integration.registers.plans.plans_helpers import COORDINATOR
 from tests.unit.registers.sample_events import TOWN, VILLAGE_PATH
 
 __all__ = ["call", "office", "organisation_tree"]

@@ -6,46 +6,28 @@ run again instead of getting the stored response.
 """
 
 import io
-from collections.abc import Callable
 from datetime import UTC, datetime
 from types import SimpleNamespace
-from typing import Any
 from urllib.parse import quote
 
-import pytest
 from docx import Document
 
 from deploy.example import office_work, planning
 from shared.pages.gathering import decode
 from tests.integration.registers.office_records import TASK, USER_ID, organisation_tree
-from tests.integration.registers.plans.test_plans import COORDINATOR, MARCH, talk
+from tests.integration.registers.plans.plan_text_helpers import (
+    TEXT,
+    block_with,
+    call,
+    office,
+    review_of,
+    words,
+)
+from tests.integration.registers.plans.plans_helpers import COORDINATOR, MARCH, talk
 from tests.unit.registers.sample_events import TOWN, VILLAGE, VILLAGE_PATH
 
-__all__ = ["organisation_tree"]
-TEXT = """湖镇妇联2026年工作计划
-今年，镇妇联围绕中心工作，服务妇女和家庭。
-一、提升妇女技能
-1、3月至5月，举办两期家政培训班。
-2、开展美丽庭院评比，为100户挂牌。
-二、做好维权服务
-1、6月，开展普法宣传活动5场。
-湖镇妇联
-2026年1月8日"""
+__all__ = ["call", "office", "organisation_tree"]
 PLAN_PAGE = f"/desk/plan/2026?organisation_id={TOWN}"
-
-
-@pytest.fixture
-def office(app, visitor):
-    return visitor(app, USER_ID, COORDINATOR, language="en")
-
-
-@pytest.fixture
-def call(client, bearer) -> Callable[..., Any]:
-    def request(method, path, body=None, grants=tuple(COORDINATOR), **headers):
-        headers = bearer(USER_ID, list(grants), "en") | headers
-        return client.open(f"/api/v1/{path}", method=method, json=body, headers=headers)
-
-    return request
 
 
 def save_plan(call, text=TEXT, **decisions):
@@ -58,21 +40,6 @@ def save_plan(call, text=TEXT, **decisions):
     )
     assert saved.status_code == 200, saved.text
     return saved.json["blocks"]
-
-
-def words(call, year=2026):
-    blocks = call("GET", f"plans/{year}/text").json["blocks"]
-    return "".join(block["marker"] + block["text"] for block in blocks)
-
-
-def block_with(blocks, text):
-    return next(block["block_id"] for block in blocks if text in block["text"])
-
-
-def review_of(office, text):
-    form = office.get(f"/desk/plan/import?organisation_id={TOWN}").forms[0]
-    form["text"] = text
-    return form.submit().follow()
 
 
 def test_coordinator_pastes_reviews_and_saves_a_plan_with_targets(

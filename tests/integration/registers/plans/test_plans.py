@@ -29,6 +29,7 @@ from shared.spreadsheets import read_sheets
 from shared.storage.read_cache import cached_reads
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.office_records import TASK, USER_ID, organisation_tree
+from tests.integration.registers.plans.plans_helpers import COORDINATOR, LATER, MARCH, talk
 from tests.support.contexts import make_context
 from tests.support.database_commands import record_commands
 from tests.support.settable_clock import SettableClock
@@ -36,8 +37,6 @@ from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH
 
 __all__ = ["organisation_tree"]
-MARCH, LATER = datetime(2026, 3, 5, 1, tzinfo=UTC), datetime(2026, 12, 30, 1, tzinfo=UTC)
-COORDINATOR = [("coordinator", TOWN_PATH)]
 Send = Callable[..., Any]
 
 
@@ -55,12 +54,6 @@ def item(send: Send) -> str:
     """Create a plan item of the town: 40 talks for 10,000 people."""
     key: str = send("", {**TASK, "organisation_id": TOWN, "weight": 20}).json["task_id"]
     return key
-
-
-def talk(name: str, start: datetime, *belongs_to: str, guests: int = 0) -> Any:
-    """Build the event of a one-session activity that belongs to the given plan items."""
-    results = {"guests": guests, "goods": {}, "fen": 0}
-    return sample_events.activity(name, start, belongs_to=[*belongs_to], results=results)
 
 
 def test_progress_includes_the_activities_of_assigned_items(

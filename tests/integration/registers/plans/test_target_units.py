@@ -1,10 +1,10 @@
 """A target that is typed with a unit must be in its indicator's unit."""
 
-from tests.integration.registers.plans import test_plan_text
-from tests.integration.registers.plans.test_plan_text import TASK, TOWN, review_of
+from tests.integration.registers.office_records import TASK, organisation_tree
+from tests.integration.registers.plans.plan_text_helpers import call, office, review_of
+from tests.unit.registers.sample_events import TOWN
 
-office, call = test_plan_text.office, test_plan_text.call
-organisation_tree = test_plan_text.organisation_tree
+__all__ = ["call", "office", "organisation_tree"]
 
 
 def test_coordinator_cannot_give_people_as_a_target_in_households(office):

@@ -20,28 +20,18 @@ from services.registers.store import Store
 from tests.integration.registers.office_records import (
     ELSEWHERE,
     OTHER_USER_ID,
-    PROJECT,
     USER_ID,
     Api,
     api,
     organisation_tree,
     published_data,
 )
+from tests.integration.registers.projects.calls_helpers import APPLICATION, CALL, first_of_march
 from tests.support.settable_clock import SettableClock
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH
 
-__all__ = ["api", "organisation_tree"]
+__all__ = ["api", "first_of_march", "organisation_tree"]
 COORDINATOR, VILLAGER = [("coordinator", TOWN_PATH)], [("organiser", VILLAGE_PATH)]
-CALL = {
-    "title": "公益创投", "organisation_id": TOWN, "yuan": 100_000, "starts": "2026-03-01",
-    "fund": "福彩公益金",
-}  # fmt: skip
-APPLICATION = {**PROJECT, "partner": "春风社工中心", "own_yuan": 10_000}
-
-
-@pytest.fixture(autouse=True)
-def first_of_march(clock: SettableClock) -> None:
-    clock.now = datetime(2026, 3, 1, 4, tzinfo=UTC)
 
 
 @pytest.fixture

@@ -16,7 +16,7 @@ from flask import Flask
 from services.registers.store import Store
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.office_records import PROJECT, USER_ID, Api, api, organisation_tree
-from tests.integration.registers.plans.test_plans import MARCH
+from tests.integration.registers.plans.plans_helpers import MARCH
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE_PATH
 

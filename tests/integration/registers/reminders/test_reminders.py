@@ -27,7 +27,7 @@ from tests.integration.registers.office_records import (
     api,
     organisation_tree,
 )
-from tests.integration.registers.plans.test_plans import talk
+from tests.integration.registers.plans.plans_helpers import talk
 from tests.support.contexts import make_context
 from tests.support.settable_clock import SettableClock
 from tests.unit.registers.sample_events import VILLAGE, VILLAGE_PATH

@@ -12,8 +12,6 @@ request was recorded. A seat needs a coordinator role that covers the desk, and 
 when that role is lost.
 """
 
-from datetime import timedelta
-
 import pytest
 
 from tests.integration.registers.federation import (
@@ -21,6 +19,7 @@ from tests.integration.registers.federation import (
     newest_only,
     reversed_twice,
 )
+from tests.integration.registers.rights_desk.lasting_access_helpers import excluding, invite
 from tests.integration.registers.rights_desk.office import office
 from tests.support.suites import quick_first
 from tests.unit.volunteers.samples import card
@@ -28,16 +27,6 @@ from tests.unit.volunteers.samples import card
 pytestmark = pytest.mark.system
 
 __all__ = ["federation", "office"]
-
-
-def excluding(organisation_id):
-    return {"excluded_organisations": [{"organisation_id": organisation_id}]}
-
-
-def invite(federation, case, adviser_id):
-    until = (federation.office.context.today + timedelta(days=30)).isoformat()
-    body = {"adviser_id": adviser_id, "until": until, "basis": "consent"}
-    federation.post(federation.head, f"{case}/invite", **body)
 
 
 def test_a_member_who_moves_away_stays_excluded_but_reads_later_cases(federation):

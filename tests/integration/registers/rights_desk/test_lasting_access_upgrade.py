@@ -16,10 +16,10 @@ from services.registers.store.format import STEPS as REGISTERS_STEPS
 from services.volunteers.privacy.operations import hash_deleted_accounts
 from services.volunteers.store.format import STEPS as VOLUNTEERS_STEPS
 from shared.contracts.volunteer_fields import PAST_FIELDS
-from tests.integration.registers.families.test_pauses import can_visit, pause, report
+from tests.integration.registers.families.pauses_helpers import can_visit, pause, report
 from tests.integration.registers.federation import federation
+from tests.integration.registers.rights_desk.lasting_access_helpers import excluding, invite
 from tests.integration.registers.rights_desk.office import office
-from tests.integration.registers.rights_desk.test_lasting_access import excluding, invite
 from tests.support.migrations import check_migration
 from tests.unit.volunteers.samples import card
 

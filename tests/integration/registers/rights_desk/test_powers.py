@@ -3,31 +3,16 @@
 ``federation`` joins the real volunteers service to the registers service.
 """
 
-from services.registers.jobs import jobs
 from services.volunteers.accounts.operations.confirmation import vouch_for_password
-from services.volunteers.consumers import handlers
-from services.volunteers.people.operations import list_powers
-from shared.messaging.batch import process_events
-from shared.storage.outbox import unpack_events
-from tests.integration.registers.federation import federation, reversed_twice
+from tests.integration.registers.federation import federation
+from tests.integration.registers.rights_desk.lasting_access_helpers import invite
 from tests.integration.registers.rights_desk.office import office
-from tests.integration.registers.rights_desk.test_lasting_access import invite
+from tests.integration.registers.rights_desk.powers_helpers import replicated_powers
 from tests.integration.volunteers.claimants import codes_sent_to, file_claim
 from tests.support.weak_sessions import WEAK_SESSIONS, session_headers
 from tests.unit.volunteers.samples import registration_body
 
 __all__ = ["federation", "office"]
-
-
-def replicated_powers(federation, person_id):
-    """Publish, deliver every event so far twice and backwards, and return the person's powers."""
-    next(job for job in jobs(federation.office.context) if job.name == "publish_powers").work()
-    rows = federation.office.database.published_powers.find()
-    events = unpack_events(entry for row in rows for entry in row["outbox"])
-    volunteers, name = federation.volunteers_app, "volunteers.keep_powers"
-    process_events(name, handlers(volunteers.context)[name], reversed_twice([*events]))
-    powers = list_powers(volunteers.store.people.get(person_id), volunteers.store)
-    return [(power["kind"], power["organisation_id"]) for power in powers]
 
 
 def task_kinds(federation, person_id):

@@ -4,20 +4,12 @@ import io
 from operator import itemgetter
 from zipfile import ZipFile
 
-from services.registers.import_export.cases.jobs import run_imports
 from tests.integration.imports.office import AWKWARD
 from tests.integration.registers.desks import COUNTY, OTHER_TOWN, VILLAGE
 from tests.integration.registers.families.conftest import village
+from tests.integration.registers.venues.import_helpers import import_table
 
 __all__ = ["village"]
-
-
-def import_table(village, table):
-    file = (table.encode(), "a.csv") if isinstance(table, str) else (table, "a.xlsx")
-    form = {"organisation_id": COUNTY, "file": (io.BytesIO(file[0]), file[1])}
-    job_id = village.call("POST", "imports/places", village.county, data=form).json["id"]
-    run_imports(context=village.context)
-    return village.get(f"imports/places/{job_id}", village.county)
 
 
 def test_namesakes_in_two_villages_keep_their_units_and_partial_dates(village):

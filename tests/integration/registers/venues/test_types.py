@@ -4,10 +4,10 @@ import io
 from zipfile import ZipFile
 
 from shared.contracts.activity_fields import WITHHELD_ADDRESS
-from tests.integration.registers.committee.test_committee import form_with
+from tests.integration.registers.committee.committee_helpers import form_with
 from tests.integration.registers.desks import COUNTY, OTHER_TOWN, TOWN, VILLAGE, add_person
 from tests.integration.registers.families.conftest import village
-from tests.integration.registers.venues.test_import import import_table
+from tests.integration.registers.venues.import_helpers import import_table
 
 __all__ = ["village"]
 VENUE = {"title": "桂花小院", "type": "妇女微家", "address": "东街1号"}

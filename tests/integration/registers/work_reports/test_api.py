@@ -18,33 +18,21 @@ from flask.testing import FlaskClient
 from services.registers.store import Store
 from shared.spreadsheets import read_sheets
 from tests.integration.registers.conftest import Deliver
-from tests.integration.registers.figures.season import JULY, season
+from tests.integration.registers.figures.season import JULY
+from tests.integration.registers.work_reports.api_helpers import YEAR, organisation_tree
 from tests.integration.shared.retries import retry_after_crash
-from tests.support.databases import build_once
 from tests.support.settable_clock import SettableClock
 from tests.unit.registers import sample_events
-from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH, event
+from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE_PATH
+
+__all__ = ["organisation_tree"]
 
 Bearer = Callable[..., dict[str, str]]
-YEAR = "/api/v1/reports/2026"
 COMMANDS = {
     "sentences": {"text": "宣讲进村，120名群众到场。"},
     "sections": {"title": "思想引领"},
     "send": {},
 }
-
-
-@pytest.fixture(autouse=True)
-def organisation_tree(store: Store, deliver: Deliver) -> None:
-    """Replicate a town with a village, and a season of its activities."""
-    build_once(store.database, "town with a season", lambda: add_town(deliver))
-
-
-def add_town(deliver: Deliver) -> None:
-    for key, path, level in ((TOWN, TOWN_PATH, "town"), (VILLAGE, VILLAGE_PATH, "village")):
-        data = {"organisation_id": key, "path": path, "level": level, "name": level}
-        deliver([event(sample_events.volunteers.OrganisationChanged, **data, status="active")])
-    deliver(season())
 
 
 @pytest.fixture

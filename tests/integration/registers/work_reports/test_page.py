@@ -22,7 +22,7 @@ from services.registers.figures.store.rows import COLLECTION
 from services.registers.store import Store
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.figures.season import JULY
-from tests.integration.registers.work_reports.test_api import YEAR, organisation_tree
+from tests.integration.registers.work_reports.api_helpers import YEAR, organisation_tree
 from tests.support.contexts import make_context
 from tests.unit.registers.sample_events import (
     TOWN,

@@ -10,7 +10,7 @@ from datetime import timedelta
 import pytest
 
 from shared.contracts.activity_fields import WITHHELD_ADDRESS
-from tests.integration.registers.work_reports.test_draft import (
+from tests.integration.registers.work_reports.draft_helpers import (
     MARCH,
     call,
     item,
@@ -19,7 +19,7 @@ from tests.integration.registers.work_reports.test_draft import (
     word_document,
     word_lines,
 )
-from tests.integration.registers.work_reports.test_true_report import enter
+from tests.integration.registers.work_reports.true_report_helpers import enter
 from tests.unit.registers.sample_events import TOWN_PATH, VILLAGE, shift
 
 __all__ = ["call", "item"]

@@ -12,13 +12,14 @@ import pytest
 from services.registers.figures.store.recount import count_logged_classes
 from shared.contracts.hours_rewards import HonourAwarded
 from shared.storage.format import Migration
-from tests.integration.registers.work_reports.test_draft import (
+from tests.integration.registers.work_reports.draft_helpers import (
     call,
     item,
     paragraphs,
     talk,
     word_lines,
 )
+from tests.integration.registers.work_reports.true_report_helpers import enter
 from tests.support.migrations import check_migration
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH, event
 from tests.unit.registers.sample_events import volunteers as contracts
@@ -165,12 +166,6 @@ def add_target(call, indicator, amount):
     body = {"targets": [{"indicator": indicator, "amount": amount}]}
     call(f"/api/v1/tasks/{key}/targets", body, method="PUT")
     return key
-
-
-def enter(call, **numbers):
-    entry = {"organisation_id": VILLAGE, "paper": "年终统计表", "day": "2026-12-31"}
-    for fact, number in numbers.items():
-        call("/api/v1/reported", entry | {"fact": fact, "number": number}, status=201)
 
 
 @pytest.mark.parametrize("edit", [{"left": True}, {"text": "另行报告。"}])

@@ -22,7 +22,7 @@ from shared.storage import mongo, scans
 from shared.storage.mongo import estimate_count
 from shared.time.clock import system_clock
 from tests.architecture.sources import files, name_of
-from tests.integration.backup.test_backup import short_snapshot_history
+from tests.integration.backup.backup_helpers import short_snapshot_history
 
 
 @pytest.fixture(params=SERVICES)

@@ -7,9 +7,12 @@ import pytest
 
 from services.volunteers.accounts.store.generation_checks import confirm_generations
 from services.volunteers.accounts.store.sessions import Sessions
-from tests.integration.volunteers.accounts.test_token_revocation import read_status, start_session
+from tests.integration.volunteers.accounts.token_revocation_helpers import (
+    read_status,
+    start_session,
+)
 from tests.integration.volunteers.browsing import browser_as, form_posting_to
-from tests.integration.volunteers.staff_invitations.test_invitations import invite, statuses
+from tests.integration.volunteers.staff_invitations.invitations_helpers import invite, statuses
 from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD
 

@@ -13,13 +13,16 @@ that sends the request.
 
 import pytest
 
-from tests.integration.volunteers.accounts.test_second_factor import (
+from tests.integration.volunteers.accounts.second_factor_helpers import (
     current_code,
     enable_second_factor,
 )
-from tests.integration.volunteers.accounts.test_token_revocation import read_status, start_session
+from tests.integration.volunteers.accounts.token_revocation_helpers import (
+    read_status,
+    start_session,
+)
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
-from tests.integration.volunteers.profiles.test_contact_changes import sign_in_changes
+from tests.integration.volunteers.profiles.contact_changes_helpers import sign_in_changes
 from tests.unit.volunteers.samples import PASSWORD
 
 SECOND_FACTOR = "/volunteers/me/second-factor"

@@ -7,7 +7,7 @@ import re
 
 import pytest
 
-from tests.integration.volunteers.accounts.test_evidence import (
+from tests.integration.volunteers.accounts.evidence_helpers import (
     NEW_PASSWORD,
     bearer,
     give_pairing,
@@ -16,7 +16,7 @@ from tests.integration.volunteers.accounts.test_evidence import (
     reset,
     sign_in,
 )
-from tests.integration.volunteers.accounts.test_sms_sign_in import use_new_code
+from tests.integration.volunteers.accounts.sms_sign_in_helpers import use_new_code
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
 from tests.support.pages import open_browser
 

@@ -11,12 +11,22 @@ import pytest
 from services.activities.store import inventory as activities
 from services.registers.store import inventory as registers
 from services.volunteers.accounts.operations.server_reset import reset_from_server
-from shared.security.tokens import verify
-from tests.integration.volunteers.accounts.test_second_factor import (
+from tests.integration.volunteers.accounts.evidence_helpers import (
+    HER_PHONE,
+    NEW_PASSWORD,
+    SPARE,
+    bearer,
+    give_pairing,
+    identity_of,
+    problem,
+    reset,
+    sign_in,
+)
+from tests.integration.volunteers.accounts.second_factor_helpers import (
     current_code,
     enable_second_factor,
 )
-from tests.integration.volunteers.accounts.test_sms_sign_in import (
+from tests.integration.volunteers.accounts.sms_sign_in_helpers import (
     choose,
     request_code,
     sent_codes,
@@ -29,12 +39,11 @@ from tests.integration.volunteers.claimants import (
     enter_with_document,
     file_claim,
 )
-from tests.integration.volunteers.people.test_guardians import link, register_child
-from tests.integration.volunteers.registration.test_registration_pages import filled_form
+from tests.integration.volunteers.people.guardians_helpers import link, register_child
+from tests.integration.volunteers.registration.registration_pages_helpers import filled_form
 from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD, card
 
-NEW_PASSWORD, HER_PHONE, SPARE = "一把新的好伞 indeed", "13712345678", "13812340000"
 PROOF = "/volunteers/me/phone-proof"
 
 
@@ -44,48 +53,13 @@ def _own_numbers(service):
     service.store.people.collection.update_many({}, {"$set": own})
 
 
-def identity_of(service, headers):
-    token = headers["Authorization"].partition(" ")[2]
-    return verify(
-        token, service.app.extensions["kindhours"].settings.token_public_key, service.clock()
-    )
-
-
-def bearer(response):
-    return {"Authorization": f"Bearer {response.get_json()['access_token']}"}
-
-
-def problem(response):
-    return response.status_code, response.get_json()["type"].removeprefix("/problems/")
-
-
-def reset(service, phone, new=NEW_PASSWORD):
-    path = "/volunteers/forgotten-password"
-    service.clock.advance(seconds=61)
-    assert service.call("POST", path, json={"phone": phone}).status_code == 204
-    body = {"phone": phone, "code": sent_codes(service)[-1], "new_password": new}
-    assert service.call("PUT", path, json=body).status_code == 204
-
-
 def vouch(service, volunteer_id, as_):
     return service.call("POST", f"/volunteers/{volunteer_id}/vouch", as_)
-
-
-def give_pairing(service, volunteer_id):
-    """Store what the registers service publishes about a paired helper."""
-    power = {"kind": "pairing", "organisation_id": "", "zh": "结对", "en": "Pairing", "page": "/"}
-    row = {"volunteer_id": volunteer_id, "revision": 1, "powers": [power]}
-    service.store.database["held_powers"].insert_one({"_id": f"registers:{volunteer_id}", **row})
 
 
 def register(service, **details):
     account = service.register(**{"phone": HER_PHONE, **details}).get_json()
     return account["volunteer_id"], service.sign_in(account["number"])
-
-
-def sign_in(service, phone=HER_PHONE, password=PASSWORD, headers=None, **more):
-    body = {"phone": phone, "password": password, **more}
-    return service.call("POST", "/sessions", json=body, headers=headers or {})
 
 
 def merge(service, duplicate_id, into):

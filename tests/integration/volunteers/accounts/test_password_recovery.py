@@ -23,7 +23,7 @@ from services.volunteers.consumers import handlers
 from shared.contracts.notifications import LiveConfirmed, SendingChanged
 from shared.messaging.batch import process_events
 from shared.storage import restore_hold
-from tests.integration.volunteers.accounts.test_second_factor import enable_second_factor
+from tests.integration.volunteers.accounts.second_factor_helpers import enable_second_factor
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.support.contexts import make_context
 from tests.support.pages import open_browser

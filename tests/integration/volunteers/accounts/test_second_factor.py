@@ -11,31 +11,17 @@ third argument of ``call`` is the account that sends the request.
 from base64 import b32decode
 from typing import Any
 
-from cryptography.hazmat.primitives.hashes import SHA1
-from cryptography.hazmat.primitives.twofactor.totp import TOTP
-
 from services.volunteers.people.domain.roles import is_second_factor_overdue
 from services.volunteers.people.operations import renew_identity_keys
 from services.volunteers.store import Store
-from tests.integration.volunteers.accounts.test_sign_in_pages import phone_of, submit_sign_in
+from tests.integration.volunteers.accounts.second_factor_helpers import (
+    current_code,
+    enable_second_factor,
+)
+from tests.integration.volunteers.accounts.sign_in_pages_helpers import phone_of, submit_sign_in
 from tests.integration.volunteers.browsing import browser_as, form_posting_to
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import PASSWORD
-
-
-def current_code(service: VolunteersService, secret: str) -> str:
-    """Return the code that an authenticator app shows now."""
-    codes = TOTP(b32decode(secret), 6, SHA1(), 30)  # noqa: S303
-    return codes.generate(int(service.clock.now.timestamp())).decode()
-
-
-def enable_second_factor(service: VolunteersService, role: str = "coordinator") -> str:
-    path = "/volunteers/me/second-factor"
-    enrolment = service.call("POST", path, role, json={}).get_json()
-    assert enrolment["secret"] in enrolment["address"]
-    body = {"one_time_code": current_code(service, enrolment["secret"])}
-    assert service.call("PUT", path, role, json=body).status_code == 204
-    return str(enrolment["secret"])
 
 
 def sign_in(

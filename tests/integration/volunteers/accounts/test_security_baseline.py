@@ -14,11 +14,11 @@ from shared.baseline import Baseline
 from shared.security.tokens import NotSignedIn
 from shared.web import revocation_cache
 from shared.web.access import authenticate_token
-from tests.integration.volunteers.accounts.test_second_factor import (
+from tests.integration.volunteers.accounts.second_factor_helpers import (
     current_code,
     enable_second_factor,
 )
-from tests.integration.volunteers.accounts.test_sign_in_pages import phone_of, submit_sign_in
+from tests.integration.volunteers.accounts.sign_in_pages_helpers import phone_of, submit_sign_in
 from tests.integration.volunteers.browsing import form_posting_to
 from tests.integration.volunteers.conftest import start_service
 from tests.support.databases import restore, take_snapshot

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from tests.integration.volunteers.accounts.test_sign_in_pages import phone_of, submit_sign_in
+from tests.integration.volunteers.accounts.sign_in_pages_helpers import phone_of, submit_sign_in
 from tests.integration.volunteers.browsing import browser_as, form_posting_to
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import PASSWORD

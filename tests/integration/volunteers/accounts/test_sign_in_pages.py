@@ -1,28 +1,13 @@
 """Signing in and out in the browser, and automatic session renewal."""
 
-from typing import Any
-
 import pytest
 
+from tests.integration.volunteers.accounts.sign_in_pages_helpers import phone_of, submit_sign_in
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD, registration_body
 
 NEW_PASSWORD = "另一把好伞 for sunshine"
-
-
-def submit_sign_in(
-    service: VolunteersService, phone: str, password: str = PASSWORD, to: str = "/sign-in"
-) -> Any:
-    """Submit the sign-in form in a new browser; return the browser and the response."""
-    browser = open_browser(service.app)
-    form = browser.get(to).forms[0]
-    form["phone"], form["password"] = phone, password
-    return browser, form.submit(expect_errors=True)
-
-
-def phone_of(service: VolunteersService, role: str) -> str:
-    return str(service.person(role)["phone"])
 
 
 def test_sign_in_sets_cookies_and_redirects_to_the_requested_page(

@@ -9,6 +9,15 @@ from base64 import urlsafe_b64decode
 import pytest
 
 from services.volunteers.accounts.operations.server_reset import reset_from_server
+from tests.integration.volunteers.accounts.sms_sign_in_helpers import (
+    PHONE,
+    STRANGER,
+    choose,
+    enter_code,
+    request_code,
+    sent_codes,
+    use_new_code,
+)
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
 from tests.integration.volunteers.claimants import (
     add_listed,
@@ -18,35 +27,6 @@ from tests.integration.volunteers.claimants import (
 )
 from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD
-
-PHONE, STRANGER = "13900000004", "13812345678"
-
-
-def request_code(service, phone=PHONE):
-    return service.call("POST", "/sessions/sms-code", json={"phone": phone})
-
-
-def sent_codes(service):
-    return [
-        row["data"]["code"] for row in service.events() if row["type"].endswith("code_requested")
-    ]
-
-
-def enter_code(service, phone=PHONE):
-    return service.call(
-        "PUT", "/sessions/sms-code", json={"phone": phone, "code": sent_codes(service)[-1]}
-    )
-
-
-def use_new_code(service, phone=PHONE):
-    assert request_code(service, phone).status_code == 204
-    return enter_code(service, phone)
-
-
-def choose(service, offer, **choice):
-    return service.call(
-        "POST", "/sessions/choice", json={"choice_token": offer["choice_token"], **choice}
-    )
 
 
 def limited_session(service, role="volunteer"):

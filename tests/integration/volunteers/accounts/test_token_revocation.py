@@ -10,23 +10,14 @@ from typing import Any
 import pytest
 
 from services.volunteers.accounts.store.passwords import Passwords
+from tests.integration.volunteers.accounts.token_revocation_helpers import (
+    read_status,
+    start_session,
+)
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import PASSWORD
 
 NEW_PASSWORD = "mei gui hua kai 8 duo"
-
-
-def start_session(service: VolunteersService, role: str) -> tuple[dict[str, str], str]:
-    """Sign in and return the headers and the refresh token."""
-    body = {"phone": service.person(role)["phone"], "password": PASSWORD}
-    tokens = service.client.post("/api/v1/sessions", json=body).get_json()
-    return {"Authorization": f"Bearer {tokens['access_token']}"}, tokens["refresh_token"]
-
-
-def read_status(service: VolunteersService, headers: dict[str, str]) -> int:
-    """Return the HTTP status of reading one's own profile with these headers."""
-    status: int = service.client.get("/api/v1/volunteers/me", headers=headers).status_code
-    return status
 
 
 def end_access(

@@ -23,7 +23,7 @@ from shared.settings import Settings
 from shared.storage.mongo import connect
 from shared.storage.outbox import unpack_events
 from tests.integration.volunteers.browsing import form_posting_to, form_with
-from tests.integration.volunteers.duplicates.test_merges import merge, undo
+from tests.integration.volunteers.duplicates.merges_helpers import merge, undo
 from tests.support import wechat as mock
 from tests.support.contexts import make_context
 from tests.support.databases import borrowed_database

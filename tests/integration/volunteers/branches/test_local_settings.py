@@ -10,9 +10,13 @@ import pytest
 
 from services.volunteers.reorganisation.operations import follow_moves, merge_organisation
 from shared.replicas.site import create_replica, letterhead, load_site
-from tests.integration.volunteers.accounts.test_sms_sign_in import request_code, sent_codes
+from tests.integration.volunteers.accounts.sms_sign_in_helpers import request_code, sent_codes
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
-from tests.integration.volunteers.site.test_settings_page import menu_links, picture, settings_form
+from tests.integration.volunteers.site.settings_page_helpers import (
+    menu_links,
+    picture,
+    settings_form,
+)
 
 PAGE = "/office/settings/local"
 

@@ -26,25 +26,20 @@ from tests.integration.volunteers.claimants import (
     enter_with_document,
     file_claim,
 )
+from tests.integration.volunteers.claims.claims_helpers import (
+    NEW_PHONE,
+    PHONE,
+    open_claims,
+    register,
+)
 from tests.integration.volunteers.conftest import VolunteersService
-from tests.integration.volunteers.privacy.test_privacy import publish, reply
-from tests.integration.volunteers.registration.test_registration_pages import filled_form
+from tests.integration.volunteers.privacy.privacy_helpers import publish, reply
+from tests.integration.volunteers.registration.registration_pages_helpers import filled_form
 from tests.support.contexts import make_context
 from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD, card
 
-PHONE, NEW_PHONE = "13712345678", "13712340000"
 OWN_CODE = "/volunteers/me/claim-code"
-
-
-def register(service: VolunteersService, **details: Any) -> tuple[str, dict[str, str]]:
-    """Register 李桂英 in 东一村 with PHONE. Return her id and the headers of her session."""
-    account = service.register("东一村", **{"name": "李桂英", "phone": PHONE, **details}).get_json()
-    return account["volunteer_id"], service.sign_in(account["number"])
-
-
-def open_claims(service: VolunteersService) -> list[dict[str, Any]]:
-    return service.call("GET", "/volunteers/claims", "coordinator").get_json()["items"]
 
 
 def can_sign_in(service: VolunteersService, login: str) -> bool:

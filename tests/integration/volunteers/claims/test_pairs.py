@@ -11,7 +11,12 @@ import pytest
 from services.volunteers.claims.operations.pairs import publish_pairs, review_pairs
 from tests.integration.volunteers.browsing import browser_as, form_with
 from tests.integration.volunteers.claimants import add_listed, codes_sent_to, open_check
-from tests.integration.volunteers.claims.test_claims import NEW_PHONE, PHONE, open_claims, register
+from tests.integration.volunteers.claims.claims_helpers import (
+    NEW_PHONE,
+    PHONE,
+    open_claims,
+    register,
+)
 from tests.integration.volunteers.conftest import VolunteersService
 
 PROOF = "/volunteers/me/phone-proof"

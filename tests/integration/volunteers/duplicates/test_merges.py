@@ -12,41 +12,20 @@ third argument of ``call`` is the account that sends the request.
 
 from concurrent.futures import ThreadPoolExecutor
 
-from services.volunteers.registration.operations.register import register_entered
 from services.volunteers.store.migrations import trace_inheritance
 from shared.contracts.volunteers import SignInChanged
 from shared.ids import new_id
 from shared.storage.format import Migration
 from tests.integration.volunteers.access_matrix import Factory
+from tests.integration.volunteers.duplicates.merges_helpers import merge, undo, walk_in
 from tests.support.migrations import check_migration
 from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD
 
 
-def merge(service, duplicate, survivor, caller="coordinator", **overrides):
-    body = {"into": survivor, "reason": "当面核对", "documents_checked": True, **overrides}
-    return service.call("POST", f"/volunteers/{duplicate}/merge", caller, json=body)
-
-
-def undo(service, duplicate, caller="coordinator"):
-    return service.call("POST", f"/volunteers/{duplicate}/unmerge", caller, json={"reason": "有误"})
-
-
 def problem(response):
     """Return the response's problem type, such as "not-merged"."""
     return response.json["type"].rpartition("/")[2]
-
-
-def walk_in(service, name, **overrides):
-    """Record a person who was entered by name, without an identity document; return the id."""
-    data = {"volunteer_id": new_id(), "name": name, "sex": "female", "birth_date": "1978-07-01"}
-    data |= {
-        "phone": None,
-        "organisation_id": service.organisation_id("东一镇"),
-        "entered_by": new_id(),
-    }
-    register_entered(data | overrides, context=service.context)
-    return data["volunteer_id"]
 
 
 def suggested(service):

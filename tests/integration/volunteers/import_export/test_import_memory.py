@@ -6,7 +6,7 @@ import sys
 from shared.imports import processing
 from tests.benchmarks.volunteers import person
 from tests.integration.volunteers.browsing import browser_as
-from tests.integration.volunteers.import_export.test_import_pages import row, run_worker, upload
+from tests.integration.volunteers.import_export.import_pages_helpers import row, run_worker, upload
 
 ROWS = 100
 

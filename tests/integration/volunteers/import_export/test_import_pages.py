@@ -9,55 +9,20 @@ include "root" (administrator of the whole city 试点市), "coordinator" (of th
 contains the town 东一镇 with its village 东一村; 西区 contains the town 西一镇.
 """
 
-import csv
-import io
-from typing import Any
-
 import pytest
 from webtest import Upload
 
 from services.volunteers.earlier_hours.operations.decisions import import_hours
-from services.volunteers.import_export.operations.jobs import run_imports
 from tests.integration.volunteers.browsing import browser_as, form_posting_to, form_with
 from tests.integration.volunteers.conftest import VolunteersService
+from tests.integration.volunteers.import_export.import_pages_helpers import (
+    IMPORT_PAGE,
+    row,
+    run_worker,
+    table,
+    upload,
+)
 from tests.support.import_reviews import accept_proposals, press
-from tests.unit.volunteers.samples import card
-
-IMPORT_PAGE = "/office/people/import"
-
-
-def table(*rows: dict[str, str]) -> bytes:
-    """Build a CSV file with the template's headings."""
-    out = io.StringIO()
-    writer = csv.DictWriter(out, list(row("", "")))
-    writer.writeheader()
-    writer.writerows(rows)
-    return out.getvalue().encode()
-
-
-def row(name: str, phone: str, **overrides: str) -> dict[str, str]:
-    return {
-        "姓名": name,
-        "性别": "女",
-        "出生日期": "1980-02-01",
-        "证件号码": card(),
-        "手机号": phone,
-        "居住区域代码": "330106",
-        "本人同意": "是",
-        **overrides,
-    }
-
-
-def upload(service: VolunteersService, browser: Any, *rows: dict[str, str]) -> Any:
-    """Upload the rows for the county and return the response."""
-    form = form_with(browser.get(IMPORT_PAGE), "file")
-    form["organisation_id"] = service.organisation_id("东区")
-    form["file"] = Upload("名单.csv", table(*rows))
-    return form.submit(expect_errors=True)
-
-
-def run_worker(service: VolunteersService) -> None:
-    run_imports(context=service.context)
 
 
 def test_list_is_previewed_confirmed_and_imported(service: VolunteersService) -> None:

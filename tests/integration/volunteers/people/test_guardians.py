@@ -13,18 +13,8 @@ from services.volunteers.store.format import STEPS
 from services.volunteers.store.migrations import publish_guardians
 from shared.security.tokens import verify
 from shared.storage.outbox import unpack_events
+from tests.integration.volunteers.people.guardians_helpers import GUARDIAN, link, register_child
 from tests.support.migrations import check_migration
-
-GUARDIAN = {"name": "王芳", "relation": "mother", "phone": "13712345678", "accompanies": True}
-
-
-def register_child(service):
-    return service.register(birth_date="2017-05-01", guardian=GUARDIAN).json["volunteer_id"]
-
-
-def link(service, child, guardian):
-    path = f"/volunteers/{child}/guardians"
-    return service.call("POST", path, "root", json={"guardian_id": guardian})
 
 
 def test_mothers_token_names_the_child_only_while_their_accounts_are_linked(service, token_keys):

@@ -13,10 +13,11 @@ from kombu import Connection
 
 from services.volunteers.store import OUTBOXES, Store
 from shared.contracts.catalogue import SUBSCRIPTIONS
-from shared.contracts.envelope import ZLIB_PREFIX, decode_body
+from shared.contracts.envelope import decode_body
 from shared.messaging import topology
 from shared.messaging.relay import Relay
 from tests.integration.volunteers.conftest import VolunteersService
+from tests.integration.volunteers.people.identity_secrecy_helpers import unpacked
 from tests.unit.volunteers.samples import PASSWORD, card, registration_body
 
 QUEUES = [name for name, kinds in SUBSCRIPTIONS.items() if kinds[0].type.startswith("volunteers.")]
@@ -70,18 +71,6 @@ def stored(store: Store) -> Iterator[bytes]:
     for name in store.database.list_collection_names():
         for row in store.database[name].find():
             yield from unpacked(row)
-
-
-def unpacked(value: Any) -> Iterator[bytes]:
-    """Yield the decompressed outbox entries and archived messages within a value."""
-    if isinstance(value, dict | list):
-        for item in value.values() if isinstance(value, dict) else value:
-            yield from unpacked(item)
-    elif isinstance(value, bytes) and value.startswith(ZLIB_PREFIX):
-        try:
-            yield decode_body(value).encode()
-        except ValueError:  # it only looks packed
-            return
 
 
 def published(connection: Connection) -> Iterator[bytes]:

@@ -8,8 +8,8 @@ import pytest
 
 from services.volunteers.people.operations import has_powers, list_powers
 from tests.integration.volunteers.browsing import browser_as
-from tests.integration.volunteers.people.test_guardians import link, register_child
-from tests.integration.volunteers.teams.test_teams import create_team
+from tests.integration.volunteers.people.guardians_helpers import link, register_child
+from tests.integration.volunteers.teams.teams_helpers import create_team
 
 
 def kinds_of(service, account):

@@ -13,21 +13,19 @@ from datetime import UTC, datetime
 import pytest
 from pymongo.errors import AutoReconnect
 
-from services.volunteers.privacy.consumers import collect_replies
 from services.volunteers.privacy.store import DataRequests
 from services.volunteers.privacy.views import archived_identity
-from services.volunteers.store import OUTBOXES
 from services.volunteers.store.format import STEPS
 from services.volunteers.store.inventory import INVENTORY
 from services.volunteers.store.migrations import publish_closures
 from shared.contracts.catalogue import CONTRACTS
-from shared.contracts.privacy import REPLIES
 from shared.privacy import download, erasure
 from shared.refusal import NotYet
 from shared.spreadsheets.simple import read_table
 from shared.storage import outbox
 from shared.storage.outbox import unpack_events
 from tests.integration.volunteers.access_matrix import Factory
+from tests.integration.volunteers.privacy.privacy_helpers import publish, reply
 from tests.support.migrations import check_migration
 from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD, registration_body
@@ -61,25 +59,6 @@ def delete(service, person, as_="coordinator", **changes):
     """Delete the person's account at her request, as the account ``as_``."""
     body = {"number": person["number"], "received": "in_person", **changes}
     return service.call("POST", f"/volunteers/{person['_id']}/erasure", as_, json=body)
-
-
-def publish(service):
-    """Move the outboxes' events to the event history, as the relay does."""
-    database = service.store.database
-    for name in OUTBOXES:
-        if records := outbox.pending(database, name, 1000):
-            outbox.archive_messages(database, outbox.build_messages(records))
-            outbox.clear(database, name, records)
-
-
-def reply(service, person, kind="erasure", **data):
-    """Deliver every service's reply to the person's request.
-
-    ``retained`` is the number of records, such as hours served, that a service must keep.
-    """
-    data["request_id"] = service.store.data_requests.find(person["_id"], kind)["_id"]
-    events = [{"type": contract.type, "data": data} for contract in REPLIES.values()]
-    collect_replies(events, context=service.context, amqp_uri="")
 
 
 def leftovers(service):

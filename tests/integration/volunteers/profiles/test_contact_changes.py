@@ -10,6 +10,7 @@ from typing import Any
 from services.volunteers.people.operations import forget_past_states
 from shared.storage import outbox
 from tests.integration.volunteers.conftest import VolunteersService
+from tests.integration.volunteers.profiles.contact_changes_helpers import sign_in_changes
 from tests.unit.volunteers.samples import PASSWORD
 
 
@@ -20,12 +21,6 @@ def change(
     response = service.client.patch("/api/v1/volunteers/me", json=fields, headers=headers)
     errors = (response.get_json() or {}).get("errors") or [{}]
     return response.status_code, errors[0].get("field")
-
-
-def sign_in_changes(service: VolunteersService) -> list[Any]:
-    """Return the security notifications as (what changed, email address before the change)."""
-    events = (event for event in service.events() if event["type"] == "volunteers.sign_in_changed")
-    return [(event["data"]["what"], event["data"]["email_before"]) for event in events]
 
 
 def test_contact_change_needs_the_password_unless_just_signed_in(

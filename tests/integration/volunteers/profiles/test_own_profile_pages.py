@@ -10,7 +10,7 @@ the account that sends the request.
 """
 
 from shared.contracts.volunteers import SignInCodeIssued
-from tests.integration.volunteers.accounts.test_sign_in_pages import submit_sign_in
+from tests.integration.volunteers.accounts.sign_in_pages_helpers import submit_sign_in
 from tests.integration.volunteers.browsing import (
     browser_as,
     field_errors,

@@ -7,7 +7,7 @@ import pytest
 
 from services.volunteers.people.domain.roles import RoleHolderTooYoung
 from services.volunteers.site.operations import InitialAccount, build_first_person
-from tests.integration.volunteers.staff_invitations.test_invitations import (
+from tests.integration.volunteers.staff_invitations.invitations_helpers import (
     API,
     accept,
     invite,

@@ -22,22 +22,8 @@ from services.volunteers.store.format import STEPS
 from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events
 from tests.integration.volunteers.conftest import VolunteersService
+from tests.integration.volunteers.roles.grants_helpers import grant_role_as, revoke_role_as
 from tests.support.migrations import check_migration
-
-
-def grant_role_as(service: VolunteersService, by: str, to: str, role: str, where: str) -> Any:
-    body = {
-        "volunteer_id": service.person(to)["_id"],
-        "role": role,
-        "organisation_id": service.organisation_id(where),
-    }
-    return service.call("POST", "/grants", by, json=body)
-
-
-def revoke_role_as(service: VolunteersService, by: str, from_: str, role: str, where: str) -> int:
-    path = f"/grants/{service.person(from_)['_id']}/{role}/{service.organisation_id(where)}"
-    status: int = service.call("DELETE", path, by).status_code
-    return status
 
 
 @pytest.mark.parametrize(

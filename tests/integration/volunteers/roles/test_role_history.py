@@ -12,7 +12,7 @@ of the whole city 试点市), "administrator" (of the county 东区), "coordinat
 from typing import Any
 
 from tests.integration.volunteers.conftest import VolunteersService
-from tests.integration.volunteers.roles.test_grants import grant_role_as, revoke_role_as
+from tests.integration.volunteers.roles.grants_helpers import grant_role_as, revoke_role_as
 
 
 def history(service: VolunteersService, of: str) -> list[tuple[str, str, str | None]]:

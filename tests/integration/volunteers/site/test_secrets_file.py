@@ -22,7 +22,7 @@ from services.volunteers.accounts.operations.sessions import issue_tokens
 from shared.health import stored_secrets
 from shared.office.checklist import SECRETS_URL
 from shared.settings import parse_keys
-from tests.integration.volunteers.accounts.test_second_factor import (
+from tests.integration.volunteers.accounts.second_factor_helpers import (
     current_code,
     enable_second_factor,
 )

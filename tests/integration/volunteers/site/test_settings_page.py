@@ -2,7 +2,6 @@
 
 import io
 from dataclasses import replace
-from typing import Any
 
 import pytest
 from PIL import Image
@@ -12,20 +11,11 @@ from deploy.example.language import CATALOGUE
 from shared.replicas.site import create_replica, load_logo, load_site
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
 from tests.integration.volunteers.conftest import VolunteersService
-
-_GPS_TAG = 0x8825  # the EXIF block with a photo's location
-
-
-def settings_form(service: VolunteersService) -> Any:
-    return form_with(browser_as(service, "root").get("/office/settings"), "welcome")
-
-
-def picture(side: int, kind: str = "JPEG") -> bytes:
-    buffer = io.BytesIO()
-    exif = Image.Exif()
-    exif.get_ifd(_GPS_TAG)[1] = "N"
-    Image.new("RGB", (side, side // 2), "#93306b").save(buffer, kind, exif=exif)
-    return buffer.getvalue()
+from tests.integration.volunteers.site.settings_page_helpers import (
+    menu_links,
+    picture,
+    settings_form,
+)
 
 
 def test_saved_settings_appear_on_pages_and_are_published(service: VolunteersService) -> None:
@@ -94,11 +84,6 @@ def test_logo_can_be_removed(service: VolunteersService) -> None:
 def test_only_the_root_administrator_can_open_the_settings(service: VolunteersService) -> None:
     for role in ("coordinator", "administrator"):  # of one county only
         assert browser_as(service, role).get("/office/settings", status=403)
-
-
-def menu_links(service: VolunteersService) -> list[str]:
-    page = browser_as(service, "coordinator").get("/office/teams")
-    return [link.text.strip() for link in page.html.select(".office-menu li a, .tabs a")]
 
 
 def test_an_administrator_hides_areas_and_shows_them_again(service: VolunteersService) -> None:

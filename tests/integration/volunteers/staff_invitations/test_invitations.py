@@ -13,23 +13,13 @@ import pytest
 from services.volunteers.reorganisation.operations import merge_organisation
 from shared.ids import new_id
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
+from tests.integration.volunteers.staff_invitations.invitations_helpers import (
+    API,
+    accept,
+    invite,
+    statuses,
+)
 from tests.unit.volunteers.samples import PASSWORD, card
-
-API = "/grants/invitations"
-
-
-def invite(service, role="coordinator", by="administrator", organisation="东一镇"):
-    body = {"role": role, "organisation_id": service.organisation_id(organisation)}
-    return service.call("POST", API, by, json=body)
-
-
-def accept(service, invitation, by="volunteer"):
-    token = invitation.json["url"].partition("token=")[2]
-    return service.call("POST", f"{API}/accept", by, json={"token": token})
-
-
-def statuses(service):
-    return [row["status"] for row in service.call("GET", API, "root").json["items"]]
 
 
 def open_link(browser, invitation):

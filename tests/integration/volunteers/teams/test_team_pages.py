@@ -10,8 +10,8 @@ from tests.integration.volunteers.browsing import (
     form_with,
 )
 from tests.integration.volunteers.conftest import VolunteersService
-from tests.integration.volunteers.duplicates.test_merges import merge, undo, walk_in
-from tests.integration.volunteers.teams.test_teams import added_events
+from tests.integration.volunteers.duplicates.merges_helpers import merge, undo, walk_in
+from tests.integration.volunteers.teams.teams_helpers import added_events
 
 
 def create_team(service: VolunteersService, browser: Any) -> str:

@@ -10,14 +10,8 @@ of the whole city 试点市), "coordinator" (of the county 东区), "organiser" 
 county). The third argument of ``call`` is the account that sends the request.
 """
 
-from typing import Any
-
 from tests.integration.volunteers.conftest import VolunteersService
-
-
-def create_team(service: VolunteersService, by: str = "coordinator", **overrides: Any) -> Any:
-    body = {"name": "巾帼队", "organisation_id": service.organisation_id("东一镇"), **overrides}
-    return service.call("POST", "/teams", by, json=body)
+from tests.integration.volunteers.teams.teams_helpers import added_events, create_team
 
 
 def change_membership(
@@ -112,11 +106,6 @@ def test_team_list_is_paginated(service: VolunteersService) -> None:
     assert below.get_json()["items"] == []
     detail = service.call("GET", f"/teams/{first['items'][0]['team_id']}", "volunteer")
     assert detail.get_json()["name"] == "第0队"
-
-
-def added_events(service: VolunteersService) -> list[Any]:
-    events = [*service.events(), *service.events("teams")]
-    return [row["data"] for row in events if row["type"] == "volunteers.team_member_added"]
 
 
 def test_whoever_is_added_by_another_is_notified_once(service: VolunteersService) -> None:

@@ -16,7 +16,7 @@ from services.activities.publishing.domain import edit_rules
 from services.activities.sign_ups.domain import edit_effects, rules
 from shared.refusal import Refusal
 from tests.unit.activities.activity_records import NOW, activity, at, shift
-from tests.unit.activities.sign_ups.test_rules import row
+from tests.unit.activities.sign_ups.rules_helpers import row
 
 OTHER = {"name": "别的", "places": 9}
 NEW_IDS = iter(f"new{n}" for n in range(1000))

@@ -17,22 +17,10 @@ from hypothesis import strategies as st
 
 from services.activities.sign_ups.domain import rules
 from tests.unit.activities.activity_records import NOW, activity, at
+from tests.unit.activities.sign_ups.rules_helpers import row
 
 ZONE = ZoneInfo("Asia/Shanghai")
 GRACE = timedelta(minutes=30)
-
-
-def row(start: float, end: float, name: str = "r", **overrides: Any) -> dict[str, Any]:
-    return {
-        "_id": name,
-        "shift_id": "s" + name,
-        "activity_title": "讲座",
-        "start": at(start),
-        "end": at(end),
-        "status": "accepted",
-        "open": None,
-        "intervals": [],
-    } | overrides
 
 
 @pytest.mark.parametrize(

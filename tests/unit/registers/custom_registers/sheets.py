@@ -14,7 +14,7 @@ from shared.imports.headings import normalise_heading
 from shared.imports.mapping import add_choices
 from shared.imports.parsing import RowParser
 from shared.refusal import Refusal
-from tests.unit.shared.imports.test_layouts import book
+from tests.unit.shared.imports.layouts_helpers import book
 
 TODAY = date(2026, 1, 15)
 _KINDS = {"@": "counting_date", "~": "date", "+": "number", "=": "plain_number", "?": "choice"}

@@ -4,7 +4,7 @@ import pytest
 
 from services.registers.plans.domain.outline_reader import read_text
 from services.registers.plans.domain.review import chosen
-from tests.unit.registers.plans.test_repairs import BODY, PAST, read, repair
+from tests.unit.registers.plans.repairs_helpers import BODY, PAST, read, repair
 
 NEWS = """江南网
 未来五年，云州妇女工作这样干

@@ -3,14 +3,12 @@
 import random
 from collections import Counter
 from copy import deepcopy
-from datetime import UTC, datetime
 from itertools import count
 
 import pytest
 
 from services.registers.plans.domain.document import (
     STYLES,
-    Span,
     chapter_at,
     compact,
     full_text,
@@ -21,14 +19,11 @@ from services.registers.plans.domain.draft_text import (
     WordsRepeated,
     cut_at_added_items,
 )
-from services.registers.plans.domain.drafts import new_draft
-from services.registers.plans.domain.outline_reader import read_text
 from services.registers.plans.domain.repairs import ARGUMENTS, RepairImpossible, apply_repair
 from services.registers.plans.domain.review import chosen
 from shared.refusal import Refusal
+from tests.unit.registers.plans.repairs_helpers import BODY, PAST, read, repair
 
-PAST = "一、服务妇女就业\n全年举办烘焙培训18期。\n二、关爱儿童\n新建儿童之家7个。"
-BODY = "一、做实家庭教育\n1、办好家长课堂。举办家长讲座30场。\n2、建好指导队伍。充实讲师力量。"
 PLAN = """区妇联2031年工作计划
 一、服务家庭
 （一）家庭教育
@@ -42,25 +37,6 @@ PLAN = """区妇联2031年工作计划
 时间\t任务
 9月\t慰问儿童50名
 10月\t召开执委会"""
-
-
-def read(text):
-    return new_draft(
-        "key",
-        map(str, count()),
-        read_text(text),
-        "town",
-        Span(2040),
-        [],
-        datetime(2030, 1, 1, tzinfo=UTC),
-    )
-
-
-def repair(draft, action, words="", **arguments):
-    block_id = next(row["id"] for row in draft["blocks"] if words in full_text(row))
-    return apply_repair(
-        draft, {"action": action, "block_id": block_id, "words": words, **arguments}, []
-    )
 
 
 def owners(draft):

@@ -10,7 +10,7 @@ from services.registers.work_reports.domain.prose.plan_items import plan_item_pa
 from services.registers.work_reports.domain.prose.projects import project_paragraph
 from services.registers.work_reports.domain.prose.writer import Writer
 from services.registers.work_reports.domain.yearly import plan_item_sentence
-from tests.unit.registers.work_reports.test_topics import MATERIAL
+from tests.unit.registers.work_reports.topics_helpers import MATERIAL
 
 ITEM = PlanItem(
     id="i",

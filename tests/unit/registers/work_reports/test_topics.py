@@ -13,36 +13,18 @@ import pytest
 from services.registers.figures.domain.indicators import INDICATORS, Indicator
 from services.registers.work_reports.domain import yearly
 from services.registers.work_reports.domain.indicators import Answer, indicator_sentence
-from services.registers.work_reports.domain.material import LEVELS, Honour, Material
+from services.registers.work_reports.domain.material import LEVELS, Honour
 from services.registers.work_reports.domain.pieces import Number, figure_names, render_text
 from services.registers.work_reports.domain.prose.topics import topic_paragraphs
 from services.registers.work_reports.domain.prose.writer import Writer
 from services.registers.work_reports.domain.sentences import clauses_by_name
 from services.registers.work_reports.domain.themes import follow_order, group_topics
+from tests.unit.registers.work_reports.topics_helpers import MATERIAL
 
 PLURAL_AFTER_ONE = r"\b1 (?!rights )(\w+s|people|women|children)\b(?!')"
 OWN = Indicator("own", "美丽庭院", "Fine courtyards", "户", organisation_id="town")
 SHOPS = Indicator("shops", "工坊", "Workshops", "处", "stock", organisation_id="t", register_id="r")
 JOBS = SHOPS._replace(key="jobs", zh="工坊带动就业", en="Jobs", unit="人", column="c3")
-MATERIAL = Material(
-    organisation="镇妇联",
-    year=2026,
-    half=None,
-    as_of=None,
-    plan=[],
-    next_plan=[],
-    projects=[],
-    former_plan=[],
-    former_project_ids=[],
-    honours=[],
-    awards={},
-    categories={},
-    planned_categories=(),
-    class_sessions={},
-    duty_shifts={},
-    duty_titles=[],
-    highlights={},
-)
 
 
 def templates(values):

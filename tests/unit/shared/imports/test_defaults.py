@@ -7,37 +7,22 @@ import pytest
 from services.registers.families.cases.sheets.people import _situations
 from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
 from shared.imports.choices import Choices
-from shared.imports.extraction import extract_table
-from shared.imports.mapping import add_choices
-from shared.imports.organisations import OrganisationNames
 from shared.imports.parsing import RowParser
 from shared.imports.review.listing import label_answers, list_choices
 from shared.refusal import Invalid
-from tests.unit.shared.imports.test_likely_answers import (
+from tests.unit.shared.imports.defaults_helpers import review
+from tests.unit.shared.imports.likely_answers_helpers import (
     COMMITTEE,
     FAMILIES,
     HOURS,
-    ON_PAGE,
     PEOPLE,
     PHONE,
     first_round,
 )
-from tests.unit.volunteers.earlier_hours.test_built_hours import csv
 
 NAMES = ("王兰", "李梅", "周红")
-TREE = [
-    {"_id": path[-2], "path": path, "name": name, "code": None, "status": "active"}
-    for path, name in (("/t/", "青山镇"), ("/t/a/", "青禾村妇联"), ("/t/b/", "红星村妇联"))
-]
 VILLAGES, FAMILY = ("青禾", "红星村"), {"类别": "低保", "建档依据": "本人同意"}
 NOISE = {"尺码": "SML", "得分": ("80", "95"), "是否党员": "是否"}
-
-
-def review(importer, table, *choices):
-    mapping, places = add_choices(None, Choices.combine(choices)), OrganisationNames(TREE, "t")
-    options = {"interpret": importer[1], "places": places, **ON_PAGE}
-    result = extract_table(importer[0], mapping, ("a", csv(table)), **options)
-    return result, [tick for card in result.proposals for tick in card.ticks]
 
 
 def as_table(columns):

@@ -4,52 +4,24 @@ COLUMNS is a small import of service hours. ``read`` returns its rows as (name, 
 answers each question with the option whose English label contains the next of ``answers``.
 """
 
-import io
 import json
 
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from xlsxwriter import Workbook
 
 from shared.imports.captions import stated_month, stated_year
 from shared.imports.choices import BadMapping, Choices
-from shared.imports.columns import Column, parse_hours, parse_list
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
 from shared.imports.parsing import RowParser
 from shared.imports.questions import FileAmbiguous
-from shared.parsing.numbers import HOURS
 from shared.refusal import Invalid
 from shared.spreadsheets import write_csv
+from tests.unit.shared.imports.layouts_helpers import COLUMNS, book
 
-COLUMNS = (
-    Column("name", "姓名", "Name", "", "", required=True, identifies=True),
-    Column("phone", "手机号", "Phone", "", "", identifies=True, also=("电话", "联系电话")),
-    Column("year", "年份", "Year", "", "", stated_in=stated_year),
-    Column("title", "活动", "Activity", "", ""),
-    Column("hours", "时长", "Hours", "", "", parse_hours, unit=HOURS, also=("总时长", "工时")),
-    Column("monthly", "各月时长", "Monthly", "", "", parse_hours, unit=HOURS, repeats=True),
-    Column("skills", "特长", "Skills", "", "", parse_list),
-    Column("sex", "性别", "Gender", "", "", choices={"female": ("女", "Female")}),
-)
 HEAD = ["姓名", "活动", "时长"]
 HEADING, UNUSED = "(heading)", "(unused)"
-
-
-def book(*sheets):
-    """Build a workbook from (name, rows, *merged ranges)."""
-    out = io.BytesIO()
-    with Workbook(out) as workbook:
-        for name, rows, *merges in sheets:
-            sheet = workbook.add_worksheet(name)
-            for merge in merges:
-                sheet.merge_range(merge, "")
-            for number, row in enumerate(rows):
-                for position, text in enumerate(row):
-                    if text:
-                        sheet.write_string(number, position, text)
-    return out.getvalue()
 
 
 def csv(*rows):

@@ -1,17 +1,11 @@
 """Saving a review as it stands gives the likely reading, with few answers."""
 
-from datetime import date
 from functools import partial
 
 import pytest
 
-from services.registers.committee.cases.importing import CommitteeImporter
-from services.registers.families.cases.sheets import columns, headings
-from services.volunteers.earlier_hours.operations.columns import COLUMNS as HOUR_COLUMNS
 from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
-from services.volunteers.earlier_hours.operations.reading.interpret import interpret
 from services.volunteers.registration.operations.columns import COLUMNS
-from shared.imports.choices import Choices
 from shared.imports.display import suggest_import
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
@@ -21,21 +15,20 @@ from shared.imports.review.listing import list_choices
 from shared.imports.review.open_questions import OpenQuestions
 from shared.imports.rows import format_ranges
 from shared.imports.sheets import template
-from tests.unit.shared.imports.test_layouts import book
+from tests.unit.shared.imports.layouts_helpers import book
+from tests.unit.shared.imports.likely_answers_helpers import (
+    COMMITTEE,
+    DAY,
+    FAMILIES,
+    HOURS,
+    ON_PAGE,
+    PEOPLE,
+    PHONE,
+    as_ticked,
+    first_round,
+)
+from tests.unit.volunteers.earlier_hours.built_hours_helpers import csv
 from tests.unit.volunteers.earlier_hours.files import read
-from tests.unit.volunteers.earlier_hours.test_built_hours import csv
-
-DAY, PHONE = "2025-04-12", "13800138000"
-ON_PAGE = {"for_review": True, "on_page": True}
-HOURS = HOUR_COLUMNS, interpret
-PEOPLE = COLUMNS, None
-COMMITTEE = CommitteeImporter.columns, CommitteeImporter.interpret
-FAMILIES = columns.COLUMNS, partial(headings.interpret, today=date(2026, 1, 1))
-
-
-def as_ticked(question):
-    assert question.ticks, question.en
-    return Choices.combine(tick.on if tick.is_on else tick.off for tick in question.ticks)
 
 
 def save_one_card(importer, table):
@@ -229,12 +222,6 @@ def test_whose_a_phone_is_holds_only_after_the_same_person():
     [card] = extract_table(COLUMNS, None, file, **ON_PAGE).proposals
     saved = extract_table(COLUMNS, add_choices(None, as_ticked(card)), file, **ON_PAGE)
     assert [row.field_map.text("phone", row.cells) for row in saved.rows] == [PHONE, ""]
-
-
-def first_round(importer, table, choices=None):
-    file, mapping = ("a", csv(table)), choices and add_choices(None, choices)
-    found = extract_table(importer[0], mapping, file, interpret=importer[1], **ON_PAGE)
-    return found, [tick for card in found.proposals for tick in card.ticks]
 
 
 @pytest.mark.parametrize(

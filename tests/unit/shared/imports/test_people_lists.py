@@ -6,7 +6,7 @@ from shared.imports.parsing import RowParser
 from shared.imports.phone_notes import find_further_phones
 from shared.imports.reading.remarks import join_remarks
 from shared.imports.rows import Place
-from tests.unit.shared.imports.test_likely_answers import PEOPLE, first_round
+from tests.unit.shared.imports.likely_answers_helpers import PEOPLE, first_round
 
 
 @pytest.mark.parametrize(

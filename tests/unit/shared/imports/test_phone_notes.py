@@ -3,7 +3,7 @@
 import pytest
 
 from shared.imports.parsing import RowParser
-from tests.unit.shared.imports.test_likely_answers import (
+from tests.unit.shared.imports.likely_answers_helpers import (
     COMMITTEE,
     FAMILIES,
     PEOPLE,

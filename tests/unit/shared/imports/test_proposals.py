@@ -1,30 +1,14 @@
 """Meanings that are not known are proposed, and unused columns ask which rows count."""
 
-from dataclasses import replace
-
 import pytest
 
-from shared.imports.choices import Choices
-from shared.imports.extraction import extract_table
-from shared.imports.mapping import add_choices
-from tests.unit.shared.imports.test_layouts import COLUMNS, book
-
-CHECKED = [replace(c, fits=str.isdecimal) if c.unit else c for c in COLUMNS]
+from tests.unit.shared.imports.proposals_helpers import read, with_column
 
 
 def guess_hours(layouts):
     """Stand for an importer that guesses without saying so."""
     for heading in layouts[0].headings_of(""):
         layouts[0].assign(heading, "monthly")
-
-
-def read(rows, *choices, merged=(), interpret=None):
-    mapping, file = add_choices(None, Choices.combine(choices)), ("a", book(("a", rows, *merged)))
-    return extract_table(CHECKED, mapping, file, interpret=interpret, for_review=True)
-
-
-def with_column(heading, values):
-    return [["姓名", "时长", heading], *(["王芳", "2", value] for value in values)]
 
 
 def test_declared_headings_need_no_answer():

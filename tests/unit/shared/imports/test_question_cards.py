@@ -5,8 +5,8 @@ import pytest
 from shared.imports.choices import Choices
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
-from tests.unit.shared.imports.test_layouts import book
-from tests.unit.shared.imports.test_likely_answers import (
+from tests.unit.shared.imports.layouts_helpers import book
+from tests.unit.shared.imports.likely_answers_helpers import (
     COMMITTEE,
     FAMILIES,
     HOURS,
@@ -16,7 +16,7 @@ from tests.unit.shared.imports.test_likely_answers import (
     as_ticked,
     first_round,
 )
-from tests.unit.shared.imports.test_proposals import read, with_column
+from tests.unit.shared.imports.proposals_helpers import read, with_column
 
 
 @pytest.mark.parametrize(

@@ -8,16 +8,16 @@ from shared.imports.mapping import add_choices
 from shared.imports.organisations import OrganisationNames, OrganisationNotListed
 from shared.imports.parsing import RowParser
 from shared.imports.reading.remarks import join_remarks
-from tests.unit.shared.imports.test_defaults import TREE, review
-from tests.unit.shared.imports.test_layouts import book
-from tests.unit.shared.imports.test_likely_answers import (
+from tests.unit.shared.imports.defaults_helpers import TREE, review
+from tests.unit.shared.imports.layouts_helpers import book
+from tests.unit.shared.imports.likely_answers_helpers import (
     FAMILIES,
     HOURS,
     PEOPLE,
     PHONE,
     first_round,
 )
-from tests.unit.volunteers.earlier_hours.test_built_hours import csv
+from tests.unit.volunteers.earlier_hours.built_hours_helpers import csv
 
 LEFT_OUT = "left out"
 UNDECIDED = "undecided"

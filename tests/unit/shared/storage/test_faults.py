@@ -22,7 +22,7 @@ from shared.messaging.outcomes import Hold, Poison
 from shared.refusal import Conflict, NotYet
 from shared.storage.faults import is_data_error
 from shared.storage.mongo import Busy
-from tests.unit.shared.test_primitives import star_event
+from tests.unit.shared.primitives_helpers import star_event
 
 HANDLER = "notifications.tell_volunteer"
 

@@ -5,6 +5,7 @@ import pytest
 from shared.imports.choices import Choices
 from shared.imports.columns import parse_hours
 from shared.refusal import Invalid
+from tests.unit.volunteers.earlier_hours.built_hours_helpers import csv
 from tests.unit.volunteers.earlier_hours.files import option, read, workbook
 
 DAY = "2023-05-06"
@@ -52,10 +53,6 @@ ANSWERED = {
     f"姓名,日期,上班打卡,下班打卡,迟到分钟|王兰,{DAY},08:05,11:35,5": (["→ 3.5 h"], {DAY: 3.5}),
     "积分超市台账|姓名,服务时长,折合积分,已兑换,剩余|王兰,12,120,50,70": ([], {"": 12}),
 }
-
-
-def csv(table):
-    return table.replace("|", "\n").encode()
 
 
 def picking(labels):

@@ -6,8 +6,8 @@ from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.reading.interpret import interpret
 from shared.imports.choices import Choices
 from shared.imports.extraction import extract_table
+from tests.unit.volunteers.earlier_hours.built_hours_helpers import csv
 from tests.unit.volunteers.earlier_hours.files import read, workbook
-from tests.unit.volunteers.earlier_hours.test_built_hours import csv
 
 
 @pytest.mark.parametrize(

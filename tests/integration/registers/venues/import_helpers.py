@@ -1,0 +1,14 @@
+"""Helpers that test_import.py shares with other test files."""
+
+import io
+
+from services.registers.import_export.cases.jobs import run_imports
+from tests.integration.registers.desks import COUNTY
+
+
+def import_table(village, table):
+    file = (table.encode(), "a.csv") if isinstance(table, str) else (table, "a.xlsx")
+    form = {"organisation_id": COUNTY, "file": (io.BytesIO(file[0]), file[1])}
+    job_id = village.call("POST", "imports/places", village.county, data=form).json["id"]
+    run_imports(context=village.context)
+    return village.get(f"imports/places/{job_id}", village.county)
