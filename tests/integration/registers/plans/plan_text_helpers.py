@@ -7,6 +7,7 @@ import pytest
 
 from tests.integration.registers.office_records import USER_ID
 from tests.integration.registers.plans.plans_helpers import COORDINATOR
+from tests.unit.registers.sample_events import TOWN
 
 TEXT = """湖镇妇联2026年工作计划
 今年，镇妇联围绕中心工作，服务妇女和家庭。
