@@ -1,6 +1,6 @@
 # `make` alone lists the targets. Every target does the set-up it needs.
 .DEFAULT_GOAL := help
-.PHONY: help setup run demo test system simulate access-matrix coverage browser faults release-check workers-test arm-test compose-test lint docs bench bundle pictures clean
+.PHONY: help setup run demo test ci-test system simulate access-matrix coverage browser faults release-check workers-test arm-test compose-test lint docs bench bundle pictures clean
 PYTHON := .venv/bin/python
 # Otherwise each of the many processes that commands and tests start would compile the source again.
 unexport PYTHONDONTWRITEBYTECODE
@@ -9,19 +9,29 @@ export MYPY_CACHE_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/kindhours/mypy
 ARGS ?=
 # The number of test processes; auto follows the cores (tests/support/cores.py).
 JOBS ?= auto
-PARALLEL := -n $(JOBS) -p tests.support.cores --dist loadfile --no-loadscope-reorder -p tests.support.durations -p tests.support.skips
-# tests/support/suites.py divides the tests between the quick suite and the system suite.
-QUICK := $(if $(ARGS),,SUITE=quick)
-# One part of the system suite (tests/support/suites.py); all of them if empty.
+PYTEST := $(PYTHON) -m pytest
+PARALLEL := -n $(JOBS)
+# tests/support/tiers.py defines the tiers and their parts.
+QUICK := -m 'not slow and not system'
+PARTS := other releases simulation integration deployment pages browser installation faults
 PART ?=
+ALL ?= no
 CHANGED ?= no
 BASE ?= HEAD
-ifeq ($(CHANGED),yes)
-TEST := paths=$$($(PYTHON) -m tests.support.changed '$(BASE)') && SUITE=quick $(PYTHON) -m pytest $$paths $(PARALLEL) $(ARGS)
-else ifneq ($(filter-out no,$(CHANGED)),)
-$(if $(filter test,$(MAKECMDGOALS)),$(error CHANGED must be yes or no, not "$(CHANGED)"))
+FEATURE ?=
+FEATURE_FOLDERS := $(wildcard $(foreach kind,unit integration,tests/$(kind)/$(FEATURE)/ tests/$(kind)/*/$(FEATURE)/))
+ifneq ($(filter-out yes no,$(ALL) $(CHANGED)),)
+TEST = $(error ALL and CHANGED must be yes or no)
+else ifeq ($(CHANGED),yes)
+TEST := paths=$$($(PYTHON) -m tests.support.changed '$(BASE)') && \
+	if [ -z "$$paths" ]; then echo 'No test is affected.'; \
+	else $(PYTEST) $$paths $(QUICK) $(PARALLEL) $(ARGS) || [ $$? = 5 ]; fi # 5: none of them is quick
+else ifneq ($(FEATURE),)
+TEST = $(PYTEST) $(or $(FEATURE_FOLDERS),$(error No test folder is named "$(FEATURE)")) $(PARALLEL) $(ARGS)
+else ifeq ($(ALL),yes)
+TEST := $(PYTEST) $(QUICK) $(PARALLEL) $(ARGS)
 else
-TEST := $(QUICK) $(PYTHON) -m pytest $(or $(ARGS),$(PARALLEL))
+TEST := $(PYTEST) $(or $(ARGS),--tier=core $(PARALLEL))
 endif
 VOLUNTEERS ?= 3000
 ONLY ?=
@@ -43,12 +53,16 @@ run: ## start everything on this machine; LAN=yes to try it on a phone, SETUP=ye
 demo: setup ## simulate a season and verify the hours; make demo VOLUNTEERS=300 for a small one
 	@$(PYTHON) -m deploy.cli demo --volunteers $(VOLUNTEERS)
 
-test: setup ## run unit and integration tests; CHANGED=yes for those your change affects, ARGS="tests/unit -k hours" for a subset
+test: setup ## test the units and the main flow; ALL=yes for every quick test, FEATURE=duties, CHANGED=yes or ARGS="tests/unit -k hours" for some
 	@$(TEST)
 
-system: setup ## run system tests: browser, fault injection, installation, upgrade, backup; PART=browser for one part
+ci-test: setup ## run the tests that .ci/run adds to make test
 	@sh deploy/setup.sh browser
-	@SUITE=system PART='$(PART)' $(PYTHON) -m pytest $(PARALLEL) $(ARGS)
+	@$(PYTEST) --tier=ci $(PARALLEL) --extra-process $(ARGS)
+
+system: setup ## run the slow and system tests: browser, faults, installation, upgrade, backup; PART=browser for one part
+	@sh deploy/setup.sh browser
+	@$(PYTEST) -m '(slow or system) and not drill' $(if $(PART),--part='$(PART)') $(PARALLEL) --extra-process $(ARGS)
 
 simulate: setup ## play random histories in a simulated county; make simulate MINUTES=60 for longer
 	@$(PYTHON) -m tests.simulation --minutes $(MINUTES) $(ARGS)
@@ -56,28 +70,36 @@ simulate: setup ## play random histories in a simulated county; make simulate MI
 access-matrix: setup ## call every route as every role and power, and rewrite tests/access/matrix.txt
 	@$(PYTHON) -m tests.access
 
-coverage: setup ## report the line and branch coverage of make test for each feature; ARGS as for test
+coverage: setup ## report the line and branch coverage of the quick tests for each feature; ARGS as for test
 	@$(PYTHON) -m coverage erase
-	@$(QUICK) $(PYTHON) -m coverage run -m pytest $(or $(ARGS),$(PARALLEL))
+	@$(PYTHON) -m coverage run -m pytest $(or $(ARGS),$(QUICK) $(PARALLEL))
 	@$(PYTHON) -m coverage combine --quiet
 	@$(PYTHON) -m coverage json --quiet -o var/coverage/report.json
 	@$(PYTHON) -m tests.support.coverage_report var/coverage/report.json
 
 browser: setup ## run all browser scenarios: phone and desktop, both languages, JavaScript on and off
 	@sh deploy/setup.sh browser
-	@BROWSER_SCENARIOS=all $(PYTHON) -m pytest tests/browser $(ARGS)
+	@BROWSER_SCENARIOS=all $(PYTEST) tests/browser $(ARGS)
 
 faults: setup ## kill, freeze and cut off processes and cluster hosts under load, then verify the hours
 	@sh deploy/setup.sh faults
-	@FAULTS=long $(PYTHON) -m pytest tests/faults $(ARGS)
+	@FAULTS=long $(PYTEST) tests/faults $(ARGS)
+
+release-check: setup ## as root, run every test that .ci/run leaves out; PART=pages for one part
+	@for part in $(or $(PART),$(PARTS) containers); do \
+		$(MAKE) --no-print-directory release-check-$$part || exit; \
+	done
 
 # CI=true turns a skipped test into a failure: without root, much of the check would be skipped.
-release-check: setup ## as root, run what is too slow for every change: the whole installation trial, browser, faults, compose-test
+# The drills of the installation and of the clusters need the machine to themselves.
+release-check-%:
 	@sh deploy/setup.sh browser
-	@CI=true $(PYTHON) -m pytest -p tests.support.skips tests/installation
-	@CI=true $(MAKE) --no-print-directory browser ARGS='$(PARALLEL)'
-	@CI=true $(MAKE) --no-print-directory faults ARGS='-p tests.support.skips'
-	@$(MAKE) --no-print-directory compose-test ARGS=
+	@sh deploy/setup.sh faults
+	@CI=true BROWSER_SCENARIOS=all FAULTS=long $(PYTEST) --tier=release --part='$*' \
+		$(if $(filter installation faults,$*),,$(PARALLEL) --extra-process) $(ARGS)
+
+release-check-containers:
+	@$(MAKE) --no-print-directory compose-test
 
 arm-test: setup ## run the unit tests and one check-out on an emulated Arm processor; ARGS for other tests
 	@sh deploy/setup.sh arm

@@ -8,7 +8,6 @@ import os
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack
 from datetime import timedelta
-from pathlib import Path
 from typing import Any
 
 import hypothesis
@@ -42,9 +41,8 @@ from tests.support.databases import (
 from tests.support.moments import START
 from tests.support.pages import open_browser
 from tests.support.response_checks import ResponseListener
-from tests.support.scheduling import GroupScheduler, is_misgrouped, needs_live_system, position_of
+from tests.support.scheduling import needs_live_system
 from tests.support.settable_clock import SettableClock
-from tests.support.suites import is_hidden_from_system_suite, is_left_uncollected, is_selected
 from tests.support.wechat import WeChat, wechat_server
 
 # A busy machine must not fail a property test for being slow.
@@ -68,10 +66,6 @@ providers.is_local_module_file = lambda _: False
 def pytest_configure(config: pytest.Config) -> None:
     if os.environ.get("QUERY_SITES"):
         config.pluginmanager.import_plugin("tests.support.query_sites")
-
-
-def pytest_ignore_collect(collection_path: Path) -> bool | None:
-    return True if is_left_uncollected(collection_path) else None
 
 
 def pytest_collectstart() -> None:
@@ -140,33 +134,6 @@ def live_system(live_resources: ExitStack, live_wechat: WeChat) -> DemoStack:
     return live_resources.enter_context(
         open_demo_stack(1, Console(quiet=True), begins=START, settings=settings, is_disposable=True)
     )
-
-
-@pytest.hookimpl(optionalhook=True)
-def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> GroupScheduler:
-    return GroupScheduler(config, log)
-
-
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Select the suite's tests and order them.
-
-    A single process runs the tests of the whole system last, so that it slows no other test. Of
-    several, one starts with them.
-    """
-    if hidden := [item.nodeid for item in items if is_hidden_from_system_suite(item)]:
-        raise pytest.UsageError(
-            f"tests/support/suites.py does not see the system marks of: {hidden}"
-        )
-    config.hook.pytest_deselected(items=[item for item in items if not is_selected(item)])
-    items[:] = filter(is_selected, items)
-    if misgrouped := [item.nodeid for item in items if is_misgrouped(item)]:
-        raise pytest.UsageError(
-            f"tests/support/scheduling.py does not see the shared fixtures of: {misgrouped}"
-        )
-    if "PYTEST_XDIST_WORKER" in os.environ:
-        items.sort(key=lambda item: (position_of(item.nodeid), needs_live_system(item)))
-    else:
-        items.sort(key=needs_live_system)
 
 
 @pytest.hookimpl(trylast=True)

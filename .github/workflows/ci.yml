@@ -1,4 +1,4 @@
-# The stages of .ci/run as parallel jobs. tests/unit/support/test_suites.py checks that they match.
+# Lint and every test but the drills, as parallel jobs. tests/unit/support/test_tiers.py checks that.
 name: CI
 
 on:
@@ -28,7 +28,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: {persist-credentials: false}
-      - run: make test
+      - run: make test ALL=yes
 
   system:
     runs-on: ubuntu-24.04
@@ -36,7 +36,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [browser, pages, installation, deployment, integration, other]
+        part: [pages, browser, installation, faults, deployment, integration, simulation, releases, other]
     steps:
       - uses: actions/checkout@v5
         with: {persist-credentials: false}

@@ -23,6 +23,8 @@ from tests.benchmarks.measures.counted import round_trips
 from tests.benchmarks.result import percentile
 from tests.benchmarks.verify import JOURNALS, faults_in
 
+pytestmark = pytest.mark.slow
+
 LEDGER = ("journals", "accounts")
 
 

@@ -24,6 +24,8 @@ from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.race import Inexact, Lap, best_choice, run_lap
 from tests.benchmarks.screen import Screen
 
+pytestmark = pytest.mark.system
+
 BROKEN = "tests.benchmarks.broken."
 
 

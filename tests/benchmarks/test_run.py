@@ -30,6 +30,8 @@ from tests.benchmarks.result import Result
 from tests.benchmarks.run import Busy, Measure, Run, own_folder, wanted
 from tests.benchmarks.screen import Screen
 
+pytestmark = pytest.mark.system
+
 ASKED = {"only": "", "events": 500, "rounds": 1}
 
 

@@ -17,7 +17,12 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     if "profile" in metafunc.fixturenames:
         every = os.environ.get("BROWSER_SCENARIOS") == "all" or os.environ.get("ROADS") == "every"
         scripted = metafunc.definition.get_closest_marker("needs_script") is not None
-        profiles = select_profiles(metafunc.function.__name__, every=every, needs_script=scripted)
+        name = metafunc.function.__name__
+        usual = select_profiles(name, every=False, needs_script=scripted)
+        profiles = [
+            pytest.param(profile, marks=() if profile in usual else pytest.mark.release)
+            for profile in select_profiles(name, every=every, needs_script=scripted)
+        ]
         metafunc.parametrize("profile", profiles, ids=str)
 
 

@@ -14,7 +14,7 @@ from tests.faults import network
 from tests.faults.cluster import PEOPLE, RUSH, Cluster, format_report, run_failures, run_partitions
 
 pytestmark = [
-    pytest.mark.release,
+    pytest.mark.drill,
     pytest.mark.skipif(os.environ.get("FAULTS") != "long", reason="run by `make faults`"),
     pytest.mark.timeout(1_800),
 ]

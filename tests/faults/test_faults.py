@@ -36,6 +36,7 @@ from tests.support.moments import START
 LONG = os.environ.get("FAULTS") == "long"
 VOLUNTEERS, EVERY, ROUNDS = (300, 60, 4) if LONG else (60, 70, 1)
 PATIENCE = 180
+pytestmark = [pytest.mark.drill] if LONG else []
 
 # In this order each hits its load: registrations, teams, publication, sign-ups, then check-ins.
 FAULTS = [

@@ -5,7 +5,7 @@ shared folder, ``lab.media``. ``server`` is a host that boots systemd, ``server.
 command on it, and ``phone`` is a visitor's host. ``state`` carries the volunteer's browser page and
 the published shifts from test to test. The new server stands in a government ``cloud``.
 
-``make system`` leaves out the steps marked ``release``, so no unmarked step may depend on one.
+``make system`` leaves out the steps marked ``drill``, so no unmarked step may depend on one.
 
 ``TRACES`` lists whatever an installation leaves on a server. ``releases.derive`` builds a bundle
 with another version and one more migration, and returns its upgrade command. That migration pauses
@@ -220,7 +220,7 @@ def test_installing_again_changes_nothing(server):
     assert server.sh(pid).stdout == before
 
 
-@pytest.mark.release
+@pytest.mark.drill
 def test_it_serves_again_after_a_power_cut(lab, server, phone, state, report):
     server.cut_power()
     started = time.monotonic()
@@ -231,7 +231,7 @@ def test_it_serves_again_after_a_power_cut(lab, server, phone, state, report):
     verify(server)
 
 
-@pytest.mark.release
+@pytest.mark.drill
 def test_it_serves_again_after_every_process_is_killed(lab, server, phone, clock, state, report):
     publish(state, clock)
     started = time.monotonic()
@@ -241,7 +241,7 @@ def test_it_serves_again_after_every_process_is_killed(lab, server, phone, clock
     assert_whole(server, state)
 
 
-@pytest.mark.release
+@pytest.mark.drill
 def test_a_blocked_broker_is_reported_and_loses_no_event(server, clock, state):
     """This precedes the full disk, after which the broker may log nothing until it restarts."""
     log = server.path("/var/lib/kindhours/logs/rabbitmq.log")
@@ -267,7 +267,7 @@ def test_a_blocked_broker_is_reported_and_loses_no_event(server, clock, state):
     assert_whole(server, state)
 
 
-@pytest.mark.release
+@pytest.mark.drill
 def test_it_serves_again_after_a_full_disk(lab, server, phone, clock, state, report):
     mongod = server.sh("pgrep -x mongod").stdout
     server.leave_free(0)
@@ -300,7 +300,7 @@ def test_a_missing_nightly_backup_is_written_automatically(lab, server, clock, s
     state["backed up"] = [*state["shifts"]]
 
 
-@pytest.mark.release
+@pytest.mark.drill
 def test_an_upgrade_is_refused_before_anything_changes(server):
     before = installed(server)
     older = releases.derive(server, "older", "0.3.9")
@@ -315,7 +315,7 @@ def test_an_upgrade_is_refused_before_anything_changes(server):
     assert installed(server) == before
 
 
-@pytest.mark.release
+@pytest.mark.drill
 def test_a_power_cut_in_a_migration_brings_the_old_release_back(lab, server, phone, clock, state):
     state["faulty"] = releases.derive(server, "faulty", "98.0.0", releases.DELETE_JOURNALS)
     publish(state, clock)
@@ -331,7 +331,7 @@ def test_a_power_cut_in_a_migration_brings_the_old_release_back(lab, server, pho
     assert_old_release_is_back(lab, server, phone, state)
 
 
-@pytest.mark.release
+@pytest.mark.drill
 def test_an_upgrade_that_loses_hours_is_undone(lab, server, phone, clock, state, report):
     publish(state, clock)
     options = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
@@ -443,7 +443,7 @@ def test_a_volunteer_registers_and_checks_in_while_the_way_out_is_down(
     assert PROXY_PASSWORD not in logs + state["doctor"]
 
 
-@pytest.mark.release
+@pytest.mark.drill
 def test_an_upgrade_is_refused_if_the_data_already_fails_verification(state):
     spare = state["spare"]
     script = f"""

@@ -8,7 +8,6 @@ another's records. ``Crawler`` requests a service's routes and pages and reports
 
 from collections.abc import Iterator
 from io import BytesIO
-from operator import attrgetter
 from typing import Any
 
 import pytest
@@ -36,7 +35,12 @@ from tests.releases.local_settings import LOCAL_SETTINGS
 from tests.releases.rotas import ROTA_DUTY_TITLE
 
 pytestmark = pytest.mark.timeout(600)
-NEWEST_FIRST = EARLIER[::-1]
+NEWEST_FIRST = [
+    pytest.param(
+        release, id=release.name, marks=() if release == EARLIER[-1] else pytest.mark.release
+    )
+    for release in reversed(EARLIER)
+]
 
 
 def since(name: str) -> pytest.MarkDecorator:
@@ -45,9 +49,9 @@ def since(name: str) -> pytest.MarkDecorator:
     A release has the same position here as in NEWEST_FIRST, so pytest opens it only once.
     """
     releases = [
-        release for release in NEWEST_FIRST if parse_version(release.name) >= parse_version(name)
+        release for release in NEWEST_FIRST if parse_version(release.id) >= parse_version(name)
     ]
-    return pytest.mark.parametrize("old", releases, ids=attrgetter("name"), indirect=True)
+    return pytest.mark.parametrize("old", releases, indirect=True)
 
 
 with_credentials = since("0.4")
@@ -61,7 +65,7 @@ def broker_uri() -> Iterator[str]:
         yield uri
 
 
-@pytest.fixture(scope="module", params=NEWEST_FIRST, ids=attrgetter("name"))
+@pytest.fixture(scope="module", params=NEWEST_FIRST)
 def old(
     request: Any, broker_uri: str, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[InProcess]:

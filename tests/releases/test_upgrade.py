@@ -29,7 +29,7 @@ from tests.releases.earlier import EARLIER, released_formats, released_set
 from tests.releases.erasure import check_download_and_erasure
 from tests.releases.installation import Installation, Reply, load_release, prepare_folder
 
-pytestmark = pytest.mark.timeout(600)
+pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 
 
 class Running(Installation):

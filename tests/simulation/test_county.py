@@ -18,7 +18,7 @@ from tests.simulation.laws import coverage
 from tests.simulation.story_files import FOLDER, load_story
 from tests.simulation.system import EMPTY, open_system
 from tests.support.databases import borrowed_database
-from tests.support.suites import quick_first
+from tests.support.samples import quick_first
 
 _SHORT = 30
 
@@ -72,14 +72,14 @@ def test_every_inverse_preview_and_export_has_a_law_or_a_reason(simulator):
     assert coverage.list_declared() & coverage.EXEMPT.keys() == set()
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_a_seed_and_its_steps_both_repeat_the_history(simulator):
     history = simulator.explore(100, steps=40)
     assert simulator.explore(100, steps=40) == history
     assert simulator.replay(history.steps, with_interim_checks=True) == history
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_a_planted_fault_is_found_and_shrunk_to_its_cause(simulator, monkeypatch):
     """The fault: services ignore a volunteer's suspension, so their replicas go stale."""
     keep = TypedReplica.keep
@@ -96,7 +96,7 @@ def test_a_planted_fault_is_found_and_shrunk_to_its_cause(simulator, monkeypatch
     assert [step.action for step in simulator.shrink(history, kind).steps] == ["profiles.suspend"]
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_a_write_that_leaves_the_cache_outdated_is_found(simulator, monkeypatch):
     """The fault: writes do not replace their collection's token."""
     monkeypatch.setattr(cache_version, "record_change", lambda *_: None)

@@ -1,7 +1,7 @@
 """A pytest plugin that gives ``-n auto`` one process for each core that this run may use.
 
-xdist would count the machine's cores, whatever the CPU affinity or the container allows. The system
-suite gets one process more, because its tests often wait.
+xdist would count the machine's cores, whatever the CPU affinity or the container allows.
+``--extra-process`` adds one, for runs in which tests often wait for a broker or a worker.
 """
 
 import math
@@ -15,10 +15,14 @@ import pytest
 _MEMORY_PER_PROCESS = 1_500_000_000  # bytes, with its own MongoDB
 
 
-@pytest.hookimpl(tryfirst=True)
-def pytest_xdist_auto_num_workers() -> int:
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--extra-process", action="store_true", help="give -n auto one more process")
+
+
+@pytest.hookimpl(tryfirst=True, optionalhook=True)
+def pytest_xdist_auto_num_workers(config: pytest.Config) -> int:
     cores, memory = len(os.sched_getaffinity(0)), psutil.virtual_memory().total
-    return count_processes(cores, memory, extra=int(os.environ.get("SUITE") == "system"))
+    return count_processes(cores, memory, extra=int(config.option.extra_process))
 
 
 def count_processes(cores: int, memory: int, root: Path = Path("/"), extra: int = 0) -> int:

@@ -25,7 +25,7 @@ from tests.integration.activities.samples import (
     shift_and_role_ids,
 )
 from tests.support.databases import build_once
-from tests.support.suites import sample
+from tests.support.samples import sample
 
 # An anonymous caller, the sign-up's owner, another volunteer, an administrator elsewhere, and
 # an organiser, a coordinator and an administrator of the activity's organisation.
@@ -340,7 +340,6 @@ BODIES: dict[str, Callable[[ActivitiesService], Any]] = {
 }
 
 
-@pytest.mark.sampled
 @pytest.mark.usefixtures("check_openapi")
 @pytest.mark.parametrize("line", sample(list(TABLE), "routes"))
 def test_route_admits_only_the_listed_callers(service: ActivitiesService, line: str) -> None:

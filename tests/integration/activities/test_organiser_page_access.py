@@ -14,7 +14,7 @@ import pytest
 from tests.integration.activities.browsers import browser_for, main_text, organiser_browser
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS
-from tests.support.suites import sample
+from tests.support.samples import sample
 
 # In PAGES, each character is the result for one of these users, in order:
 # "o" is allowed, "x" is refused (403) and "-" is redirected to sign in.
@@ -52,7 +52,6 @@ PAGES = {
 }
 
 
-@pytest.mark.sampled
 @pytest.mark.parametrize("page", sample(list(PAGES), "pages"))
 def test_page_admits_only_the_listed_users(service: ActivitiesService, page: str) -> None:
     path = page.format(id=service.publish_activity()["activity_id"])

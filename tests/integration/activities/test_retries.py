@@ -112,7 +112,7 @@ from tests.integration.shared.retries import (
     retry_after_crash,
     state,
 )
-from tests.support.suites import sample
+from tests.support.samples import sample
 
 WALK_IN = "0e" * 12
 DUTY = "/schedule/duties/<duty_id>"
@@ -246,11 +246,12 @@ COMMANDS: dict[str, tuple[str, list[Callable[[ActivitiesService], Call]]]] = {
     "PUT /rosters/views": ("id", [save_view]),
     "DELETE /rosters/views/<view_id>": ("id", [delete_view]),
 }
-CASES = sample([(line, make) for line, (_, makes) in COMMANDS.items() for make in makes], "retries")
+CASES = [(line, make) for line, (_, makes) in COMMANDS.items() for make in makes]
 
 
-@pytest.mark.sampled
-@pytest.mark.parametrize(("line", "make"), CASES, ids=[make.__name__ for _, make in CASES])
+@pytest.mark.parametrize(
+    ("line", "make"), sample(CASES, "retries"), ids=[make.__name__ for _, make in CASES]
+)
 def test_retry_gets_the_first_response(
     service: ActivitiesService, line: str, make: Callable[[ActivitiesService], Call]
 ) -> None:

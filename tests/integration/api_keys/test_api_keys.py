@@ -87,7 +87,7 @@ def statuses(county, key):
     return {send(county, key, route).status for route in ("GET teams", "GET activities", totals)}
 
 
-@pytest.mark.system
+@pytest.mark.slow
 @pytest.mark.timeout(180)
 def test_a_key_with_every_permission_opens_only_the_declared_routes(county):
     key, _ = create_key(county, "the county")

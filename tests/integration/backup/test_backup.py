@@ -98,7 +98,7 @@ def test_all_databases_are_captured_at_the_same_moment(office: Client) -> None:
         assert source_minutes > 0
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_a_backup_may_outlast_the_servers_snapshot_history(office: Client) -> None:
     with short_snapshot_history(office), concurrent_transfers(office):
         contents = [part.of for part in read_slowly(office)]
@@ -106,7 +106,7 @@ def test_a_backup_may_outlast_the_servers_snapshot_history(office: Client) -> No
     assert "kindhours_volunteers.people" in contents
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_an_expired_snapshot_is_reported_with_advice(
     office: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -16,6 +16,8 @@ import yaml
 
 from deploy.local.service_environment import ROOT
 
+pytestmark = pytest.mark.system
+
 RULES = ROOT / "deploy/prometheus/kindhours.rules.yml"
 HANDLER = 'handler="hours.credit_attendance"'
 FAULTS = {

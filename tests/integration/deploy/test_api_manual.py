@@ -24,6 +24,8 @@ from tests.integration.deploy import generated_client
 from tests.integration.deploy.installed import Installed, install
 from tests.support.moments import START
 
+pytestmark = pytest.mark.system
+
 WALKTHROUGH_MARKER = "get() {"
 BLOCK = re.compile(r"^```(sh|text)\n(.*?)^```", re.DOTALL | re.MULTILINE)
 SHELL_REPLACEMENTS = """

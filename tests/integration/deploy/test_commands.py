@@ -28,6 +28,8 @@ from shared.storage.outbox import archive_messages, build_messages, outbox_entry
 from shared.time.clock import system_clock
 from tests.support.migrations import check_migration
 
+pytestmark = pytest.mark.slow
+
 HANDLER = "hours.keep_organisation"
 Run = Callable[..., Result]
 ORGANISATION = {

@@ -16,6 +16,8 @@ from deploy.local import users
 from deploy.local.service_environment import ENV_EXAMPLE, ROOT
 from shared.contracts.catalogue import SERVICES
 
+pytestmark = pytest.mark.system
+
 FILE = ROOT / "docker-compose.yml"
 IMAGE = "${COMPOSE_PROJECT_NAME}"
 

@@ -25,6 +25,8 @@ from deploy.local import programs
 from deploy.local.service_environment import ENV_EXAMPLE, ROOT
 from shared.contracts.catalogue import SERVICES
 
+pytestmark = pytest.mark.system
+
 COMPOSE: dict[str, Any] = yaml.safe_load((ROOT / "docker-compose.yml").read_text())
 PARTS = [f"{service}-{part}" for service in SERVICES for part in ("web", "worker")]
 ADDRESSES = {

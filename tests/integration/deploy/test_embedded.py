@@ -11,6 +11,8 @@ from pymongo import MongoClient
 from deploy.local import users
 from deploy.local.embedded import temporary_mongo, temporary_rabbitmq
 
+pytestmark = pytest.mark.system
+
 
 @pytest.mark.parametrize("durable", [True, False])
 def test_temporary_mongo_has_transactions_and_leaves_no_process(durable: bool) -> None:

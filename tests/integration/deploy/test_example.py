@@ -43,7 +43,7 @@ from tests.integration.deploy.first_visit import check_first_visit
 from tests.integration.deploy.languages import check_languages
 from tests.integration.deploy.tour import Tourist, check_leaving_and_cards, offers_tour, take_tour
 
-pytestmark = pytest.mark.timeout(600)
+pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 SPRING_FESTIVAL = date(2026, 2, 17)
 AT_START = f"--at={SPRING_FESTIVAL}T10:00"
 OURS = ("新桥村妇联", "黄素云")  # an organisation and a person that somebody adds

@@ -14,7 +14,7 @@ from tests.integration.deploy.example_helpers import read_until, run_command
 from tests.integration.deploy.first_visit import check_first_visit
 from tests.integration.deploy.tour import take_tour
 
-pytestmark = pytest.mark.timeout(600)
+pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 
 
 @pytest.mark.parametrize(

@@ -18,6 +18,8 @@ from shared.pages import gathering
 from shared.pages.gathering import contribute, gather, gathered
 from shared.security.auth import Grant, Identity
 
+pytestmark = pytest.mark.system
+
 STOPPED = "registers"
 RUNNING = [service for service in SERVICES if service != STOPPED]
 

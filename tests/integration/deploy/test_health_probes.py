@@ -26,6 +26,8 @@ from shared.pages import Bilingual
 from tests.integration.notifications.conftest import free_port
 from tests.support.moments import START
 
+pytestmark = pytest.mark.slow
+
 
 @contextmanager
 def serve(tls: ssl.SSLContext | None = None) -> Iterator[tuple[int, list[str]]]:

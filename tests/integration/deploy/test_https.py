@@ -21,6 +21,8 @@ from shared.contracts.catalogue import SERVICES
 from tests.integration.deploy.certificates import Authority
 from tests.integration.deploy.nginx_helpers import Echo, start_nginx
 
+pytestmark = pytest.mark.system
+
 VISITOR = "127.0.0.9"
 
 

@@ -2,8 +2,12 @@
 
 from pathlib import Path
 
+import pytest
+
 from deploy.local import keys, mongo, ports
 from deploy.local.mongo_only import run_mongo_only
+
+pytestmark = pytest.mark.system
 
 
 def write_old_data(folder: Path) -> None:

@@ -10,6 +10,8 @@ from pymongo.errors import OperationFailure
 from deploy.local import mongo
 from deploy.local.mongo_only import run_mongo_only
 
+pytestmark = pytest.mark.system
+
 PHONE = "+8613800138000"
 EARLIER_LINE = (
     '{"t":{"$date":"2026-12-01T08:00:00.000+00:00"},"s":"I",  "c":"COMMAND",  "id":51803,   '

@@ -28,6 +28,8 @@ from shared.web.caller import client_network
 from shared.web.openapi import Problem
 from tests.integration.deploy.nginx_helpers import Echo, start_nginx
 
+pytestmark = pytest.mark.system
+
 TEMPLATE = nginx.TEMPLATE.read_text()
 TABLE = re.search(r"map \$uri \$service \{\n(.*?)\n\}", TEMPLATE, re.DOTALL)
 _SHARED_PAGES = re.search(r"location ~ (\S+) \{[^}]*http://any_service;", TEMPLATE)[1]

@@ -12,6 +12,8 @@ from deploy.local.ports import PortTaken
 from deploy.local.run_file import RunFile
 from shared.contracts.catalogue import SERVICES
 
+pytestmark = pytest.mark.system
+
 CHOOSE = "import sys; from deploy.local.ports import free_port; print(free_port(preferred_port={}))"
 
 

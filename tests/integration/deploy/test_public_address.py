@@ -12,6 +12,8 @@ from tests.integration.deploy.certificates import Authority
 from tests.integration.deploy.nginx_helpers import start_nginx
 from tests.support.proxies import clear_way_out, reverse_proxy, tls_site
 
+pytestmark = pytest.mark.system
+
 TRUSTED = "proxy_bind 127.0.0.5;"
 ADDRESS = "proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;"
 SCHEME = "proxy_set_header X-Forwarded-Proto https;"

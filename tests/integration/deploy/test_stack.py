@@ -31,7 +31,7 @@ from deploy.local.stack import Stack
 from shared.contracts.catalogue import SERVICES, handlers_of
 from tests.support.moments import clock_settings
 
-pytestmark = pytest.mark.timeout(300)
+pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 MOST_MEGABYTES = 800
 MEGABYTE = 2**20
 

@@ -24,6 +24,8 @@ from deploy.local.processes import Process, wait_until
 from deploy.local.service_environment import ROOT
 from tests.integration.volunteers.worker_helpers import until
 
+pytestmark = pytest.mark.system
+
 PASSWORD = "plum blossom 7"
 PORTS = ("amqp", "distribution", "epmd", "web", "metrics")
 

@@ -24,6 +24,8 @@ from shared.storage import kernel
 from tests.integration.deploy.certificates import Authority
 from tests.integration.volunteers.worker_helpers import until
 
+pytestmark = pytest.mark.system
+
 _BROKER = """
 listeners.ssl.1 = 127.0.0.1:{port}
 ssl_options.cacertfile = {authority}

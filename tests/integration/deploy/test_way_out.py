@@ -33,6 +33,8 @@ from tests.integration.notifications.vendors import ROBOT_KEY, vendors
 from tests.integration.notifications.webhooks.conftest import Receiver
 from tests.support.proxies import PASSWORD, ForwardProxy, clear_way_out, reverse_proxy, tls_site
 
+pytestmark = pytest.mark.system
+
 NOW = datetime(2027, 3, 1, tzinfo=UTC)
 CHANNELS = ("sms", "group", "wechat", "tls", "starttls")
 

@@ -161,7 +161,7 @@ def export_totals(county: County) -> dict[str, tuple[int, int]]:
     return totals
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_every_view_shows_the_same_minutes_and_attendances(
     county: County, scenario: ShiftScenario, random: Random
 ) -> None:

@@ -25,7 +25,7 @@ from tests.integration.hours.access_matrix.routes import (
     ROUTES,
 )
 from tests.integration.hours.service import HoursService, organisation, person
-from tests.support.suites import sample
+from tests.support.samples import sample
 from tests.unit.hours.attendances import attendance
 
 
@@ -42,7 +42,6 @@ def journal(service: HoursService) -> str:
 
 
 @pytest.mark.usefixtures("check_openapi")
-@pytest.mark.sampled
 @pytest.mark.parametrize("route", sample(list(ROUTES), "access"))
 def test_route_returns_the_expected_status_to_each_caller(
     route: str,

@@ -14,7 +14,7 @@ from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.access_matrix.callers import COUNTY, OTHER, PATH, TOWN, VOLUNTEER
 from tests.integration.hours.access_matrix.routes import FEATURES, ROUTES
 from tests.integration.hours.service import HoursService, organisation, person
-from tests.support.suites import sample
+from tests.support.samples import sample
 from tests.unit.hours.attendances import attendance
 
 GIVING = (
@@ -31,7 +31,6 @@ OFFICE = ("handing over", "deciding a transfer", "printing certificates")
 
 
 @pytest.mark.parametrize("status", ["suspended", "left"])
-@pytest.mark.sampled
 @pytest.mark.parametrize("route", sample(GIVING + OFFICE, "inactive"))
 def test_inactive_volunteers_hours_cannot_be_spent_moved_or_certified(
     route: str,

@@ -16,7 +16,7 @@ from tests.integration.hours.access_matrix.routes import FEATURES, ROUTES
 from tests.integration.hours.service import HoursService, organisation, person
 from tests.unit.hours.attendances import attendance
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 INVALID_VALUES: tuple[Any, ...] = (
     -1, 0, 2.5, True, None, 10**20, 1e308, "-1", "2.5", "", "\x00", "$where", "長" * 20_000,

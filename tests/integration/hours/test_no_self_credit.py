@@ -29,7 +29,7 @@ from tests.integration.hours.access_matrix.routes import FEATURES, ROUTES
 from tests.integration.hours.office_api import APPROVER, FILER, OfficeApi
 from tests.integration.hours.service import HoursService, organisation, person
 from tests.integration.hours.time_credits.wallets import NUMBERS
-from tests.support.suites import sample
+from tests.support.samples import sample
 from tests.unit.hours.attendances import at, attendance
 
 REFUSED = {
@@ -141,7 +141,6 @@ def test_every_command_is_classified() -> None:
     assert sorted([*REFUSED, *NO_GAIN, *RETURNS]) == COMMANDS
 
 
-@pytest.mark.sampled
 @pytest.mark.parametrize("route", sample(COMMANDS, "self-credit"))
 def test_no_command_gives_its_sender_a_minute(
     route: str, town: HoursService, api: FlaskClient, own_headers: dict[str, str]

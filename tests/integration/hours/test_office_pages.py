@@ -10,7 +10,7 @@ import pytest
 from tests.integration.hours.access_matrix.callers import VOLUNTEER
 from tests.integration.hours.office_api import APPROVER, FILER
 from tests.integration.hours.office_site import COORDINATORS, ORGANISERS, OfficeSite
-from tests.support.suites import sample
+from tests.support.samples import sample
 
 FOR_ORGANISERS = (
     "/office", "/office/hours", "/office/back-entries",
@@ -27,7 +27,6 @@ FOR_COORDINATORS = (
 )  # fmt: skip
 
 
-@pytest.mark.sampled
 @pytest.mark.parametrize("path", sample([*FOR_ORGANISERS, *FOR_COORDINATORS], "office pages"))
 def test_a_page_opens_for_its_role_in_both_languages(office_site: OfficeSite, path: str) -> None:
     for language, sign in (("zh", "办公"), ("en", "Office")):

@@ -81,7 +81,7 @@ def test_crediting_reads_only_nearby_journals(large_ledger: HoursService) -> Non
     assert read["docsExamined"] <= 4
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_monthly_chart_reads_only_the_volunteers_months(service: HoursService) -> None:
     """400 days of one person among 200 journals of others."""
     service.credit(*(attendance(name=f"{day}", day=day) for day in range(-400, 0)))

@@ -15,7 +15,7 @@ from tests.integration.hours.release_replay import ReleaseReplay, load_recording
 from tests.integration.hours.service import HoursService
 from tests.releases.earlier import EARLIER
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 DECISIONS = EARLIER[0] / "decisions.json.gz"
 _HELD_EN = "; 170 more are over the limit of 540 minutes a day and will count once approved"

@@ -27,7 +27,7 @@ from tests.integration.hours.retry_cases import time_credits as ledger
 from tests.integration.hours.retry_cases.calls import COORDINATOR, Call, Commands, Make
 from tests.integration.hours.service import HoursService, organisation
 from tests.integration.shared.retries import commands_of, retry_after_crash
-from tests.support.suites import sample
+from tests.support.samples import sample
 from tests.unit.hours.attendances import ORGANISATION, attendance
 
 FEATURES: tuple[ModuleType, ...] = (findings, late, ledger, rewards, rules, notice, handovers)
@@ -61,11 +61,12 @@ COMMANDS: Commands = {
 }
 for feature in FEATURES:
     COMMANDS |= feature.COMMANDS
-CASES = sample([(line, make) for line, (_, makes) in COMMANDS.items() for make in makes], "retries")
+CASES = [(line, make) for line, (_, makes) in COMMANDS.items() for make in makes]
 
 
-@pytest.mark.sampled
-@pytest.mark.parametrize(("line", "make"), CASES, ids=[make.__name__ for _, make in CASES])
+@pytest.mark.parametrize(
+    ("line", "make"), sample(CASES, "retries"), ids=[make.__name__ for _, make in CASES]
+)
 def test_retry_returns_the_first_response(
     line: str,
     make: Make,

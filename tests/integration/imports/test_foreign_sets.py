@@ -18,7 +18,7 @@ from tests.integration.imports.conftest import ImportClient
 from tests.integration.imports.lists import counts
 from tests.support.tables import read_table
 
-pytestmark = [pytest.mark.system, pytest.mark.optional]
+pytestmark = [pytest.mark.slow, pytest.mark.optional]
 
 ROOT = Path(__file__).parents[3]
 DATA = ROOT.parent / "shared" / "data"

@@ -6,7 +6,7 @@ from tests.integration.imports.installation import Installation
 from tests.support.moments import START
 from tests.support.settable_clock import SettableClock
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 
 def test_an_office_that_moves_in_reports_only_what_is_new(settings_for, bearer, request):

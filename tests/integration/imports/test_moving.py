@@ -43,7 +43,7 @@ from tests.support.settable_clock import SettableClock
 from tests.unit.hours.attendances import attendance, attendance_event
 from tests.unit.volunteers.samples import registration_body
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 HOURS = (
     "姓名,身份证号,服务日期,服务时长,荣誉时数\n"

@@ -26,7 +26,7 @@ from tests.integration.imports.office import Office
 from tests.support.moments import START
 from tests.support.settable_clock import SettableClock
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 DECLARED = {
     ("volunteers", "organisations"): {*get_type_hints(Organisation)},

@@ -22,7 +22,7 @@ from tests.support.pages import open_browser
 from tests.support.settable_clock import SettableClock
 from tests.unit.hours.attendances import attendance, attendance_event
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 PEOPLE = (
     "姓名,身份证号,手机,同意,所属组织,服务队,注册日期\n"

@@ -67,7 +67,7 @@ class Round:
         return key
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_an_award_follows_a_merge_a_revocation_and_an_erasure(system):
     old, new = system.register(2)
     system.serve((old, 0, 1), (new, 1, 3))
@@ -112,7 +112,7 @@ def test_an_award_follows_a_merge_a_revocation_and_an_erasure(system):
     assert not any(text.encode() in stored for text in (DEEDS, EVIDENCE, nomination["name"]))
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_revocation_delivered_before_its_award_stays_in_force(system):
     [person] = system.register(1)
     award = Round(system)

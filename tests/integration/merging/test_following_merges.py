@@ -177,7 +177,7 @@ def test_late_attendance_and_corrections_reach_the_survivor(system):
 
 
 @pytest.mark.parametrize("seed", [1])
-@pytest.mark.system
+@pytest.mark.slow
 def test_chained_merges_give_the_same_hours_in_any_event_order_and_on_replay(system, seed):
     people = first, second, third = system.register(3)
     shift = system.serve((first, 0, 2), (second, 1, 3), (third, 2, 3))
@@ -484,7 +484,7 @@ def test_spending_freezes_reversals_and_objections_outlast_a_merge(system):
     assert system.wallets(old, new) == [70, -70]
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_imported_hours_move_to_the_survivor_and_a_row_imported_for_both_counts_once(system):
     old, new = system.register(2)
     first, second = (system.volunteers.store.people.get(key)["number"] for key in (old, new))

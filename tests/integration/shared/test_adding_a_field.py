@@ -52,7 +52,7 @@ def test_a_new_text_field_needs_only_two_lines(tmp_path: Path, mongo_uri: str) -
     done = subprocess.run(
         [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *checks],
         cwd=tmp_path,
-        env={**os.environ, "KINDHOURS_TEST_MONGO_URI": mongo_uri, "SUITE": ""},
+        env={**os.environ, "KINDHOURS_TEST_MONGO_URI": mongo_uri},
         capture_output=True,
         text=True,
         check=False,

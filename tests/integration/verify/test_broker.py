@@ -14,7 +14,7 @@ from deploy.verify import bus
 from shared.messaging import dead_letters, topology
 from shared.messaging.publisher import Publisher
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 HANDLER = "hours.credit_attendance"
 POISON = json.dumps({"id": "0" * 24, "type": "nonsense"})
 

@@ -329,7 +329,7 @@ def office(databases, clock):
     return Office(databases, clock)
 
 
-@pytest.mark.system
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_all_views_agree_after_changes_in_random_order(office, seed):
     office.random.seed(seed)

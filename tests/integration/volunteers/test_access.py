@@ -21,7 +21,7 @@ from tests.integration.shared.provisional import make_provisional_header, open_c
 from tests.integration.shared.route_guards import wrongly_admitted
 from tests.integration.volunteers.access_matrix import EVERYBODY, REFUSED, ROUTES, Factory
 from tests.integration.volunteers.conftest import VolunteersService, start_service
-from tests.support.suites import quick_first
+from tests.support.samples import quick_first
 
 ServiceWithCallers = tuple[VolunteersService, dict[str, str]]
 # The quick suite calls every route as a coordinator inside and outside the scope.

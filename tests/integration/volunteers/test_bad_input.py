@@ -2,7 +2,7 @@
 
 ``ROUTES`` (access_matrix.py) builds a valid request for each route, which the tests then spoil.
 They send it as "root", the top administrator, so that no permission check hides the result.
-``quick_first(n, values)`` leaves all but the first n values to the slower system suite.
+``quick_first(n, values)`` marks all but the first n values as slow.
 """
 
 import json
@@ -12,7 +12,7 @@ import pytest
 
 from tests.integration.volunteers.access_matrix import ROUTES, Factory
 from tests.integration.volunteers.conftest import VolunteersService
-from tests.support.suites import quick_first
+from tests.support.samples import quick_first
 from tests.unit.volunteers.samples import card, registration_body
 
 BAD_VALUES: tuple[Any, ...] = (

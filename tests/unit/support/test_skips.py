@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from tests.support.scheduling import ROOT
+from deploy.local.service_environment import ROOT
 
 TESTS = """
 import pytest

@@ -7,7 +7,7 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import shift_fields
 from tests.integration.activities.scenario import ShiftScenario
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 
 def test_organiser_moves_a_volunteer_to_a_full_role_after_confirming(

@@ -30,7 +30,7 @@ from tests.integration.activities.samples import COUNTY, OTHER, PATHS, problem_t
 from tests.support.archives import catalogue, check_access_and_retries, item_text, pdf_text, unpack
 from tests.support.pages import open_browser
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 URL = "/api/v1/archives/activities"
 REQUEST = {"organisation_id": COUNTY, "year": 2026, "fonds": "J001"}

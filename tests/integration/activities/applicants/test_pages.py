@@ -25,7 +25,7 @@ from tests.integration.activities.samples import (
     shift_id_of,
 )
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 
 def activity_with_applicants(

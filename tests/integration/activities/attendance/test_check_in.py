@@ -22,7 +22,7 @@ from shared.ids import id_from, new_id
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import ORGANISER, PATHS, TOWN, problem_type, shift_fields
 from tests.integration.activities.scenario import ShiftScenario, in_parallel
-from tests.support.suites import sample
+from tests.support.samples import sample
 from tests.unit.activities.sign_up_rows import RULES, START, make_open_check_in, row
 
 
@@ -247,7 +247,6 @@ def test_retry_after_check_out_replays_the_first_response(service: ActivitiesSer
     assert scenario.row()["open"] is None
 
 
-@pytest.mark.sampled
 @pytest.mark.parametrize(
     "body",
     sample(

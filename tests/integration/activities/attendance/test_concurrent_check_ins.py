@@ -13,7 +13,7 @@ import pytest
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.scenario import ShiftScenario, in_parallel
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 PHONES = 24
 

@@ -9,7 +9,7 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

@@ -11,7 +11,7 @@ import pytest
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, problem_type
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario, in_parallel
-from tests.support.suites import sample
+from tests.support.samples import sample
 
 
 @pytest.fixture
@@ -86,7 +86,6 @@ def test_impossible_times_and_stale_revisions_are_refused(
     assert scenario.attendance_events() == []
 
 
-@pytest.mark.sampled
 @pytest.mark.parametrize(
     "body",
     sample(

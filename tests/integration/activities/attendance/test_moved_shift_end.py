@@ -18,7 +18,7 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS, shift_body
 from tests.integration.activities.scenario import ShiftScenario
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 LENGTH = 2.0
 

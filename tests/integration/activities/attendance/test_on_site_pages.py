@@ -29,7 +29,7 @@ from tests.integration.activities.samples import (
 )
 from tests.integration.activities.scenario import ShiftScenario
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 PAGES = ("", "/screen", "/list", "/offline", "/now", "/screen/now", "/screen/code.svg")
 

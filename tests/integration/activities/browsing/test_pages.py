@@ -21,7 +21,7 @@ from tests.integration.activities.samples import (
     shift_id_of,
 )
 from tests.integration.activities.scenario import ShiftScenario
-from tests.support.suites import sample
+from tests.support.samples import sample
 
 SAFE = "=&%"
 
@@ -45,7 +45,6 @@ def seeded(service: ActivitiesService) -> ActivitiesService:
     return service
 
 
-@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("query", "expected"),
     sample(

@@ -18,7 +18,7 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, OTHER, PATHS
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 _TWO_PHOTOS = (("a.png", (40, 30)), ("b.png", (30, 40)))
 _GPS, _MAKE = 0x8825, 0x010F

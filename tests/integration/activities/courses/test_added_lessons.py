@@ -21,7 +21,7 @@ from tests.integration.activities.samples import (
     shift_id_of,
 )
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 
 def statuses(service: ActivitiesService, volunteer_id: str) -> list[str]:

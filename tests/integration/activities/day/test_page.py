@@ -14,7 +14,7 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS
 from tests.integration.activities.scenario import ShiftScenario
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 
 def tap(page: Any, sign_up_id: str, label: str) -> Any:

@@ -13,7 +13,7 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, OTHER, PATHS, TOWN, shift_fields
 from tests.integration.activities.scenario import ShiftScenario
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 
 def paste(scenario: ShiftScenario, text: str, path: str = PATHS[COUNTY], status: int = 200) -> Any:

@@ -17,7 +17,7 @@ from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS
 from tests.support.import_reviews import save
 from tests.support.tables import read_table
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 HEAD = "编号,活动名称,活动类别,日期,起止时间,人数\n"
 GOOD = HEAD + "a1,义诊,健康,2027-03-01,09:00-12:00,5\na2,<script>,健康,2027-03-02,09:00-12:00,5\n"

@@ -13,10 +13,9 @@ from tests.integration.activities.samples import (
     shift_fields,
     shift_id_of,
 )
-from tests.support.suites import sample
+from tests.support.samples import sample
 
 
-@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("query", "expected"),
     sample(

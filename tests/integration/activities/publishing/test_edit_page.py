@@ -22,7 +22,7 @@ from tests.integration.activities.samples import (
     shift_id_of,
 )
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 
 def test_edit_is_previewed_and_keeps_the_shift_ids(service: ActivitiesService) -> None:

@@ -7,7 +7,7 @@ import pytest
 
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import activity_fields
-from tests.support.suites import sample
+from tests.support.samples import sample
 
 ROLE = {"name": "A", "places": 1}
 
@@ -72,7 +72,6 @@ INVALID_FIELDS: list[tuple[dict[str, Any], str]] = [
 ]
 
 
-@pytest.mark.sampled
 @pytest.mark.parametrize("language", ["zh", "en"])
 @pytest.mark.parametrize(("wrong", "field"), sample(INVALID_FIELDS, "invalid field"))
 def test_invalid_field_is_named_in_the_callers_language(

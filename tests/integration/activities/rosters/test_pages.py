@@ -24,7 +24,7 @@ from tests.integration.activities.samples import (
     shift_id_of,
 )
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 COORDINATOR = [("coordinator", PATHS[COUNTY])]
 

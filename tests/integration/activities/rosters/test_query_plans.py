@@ -16,7 +16,7 @@ from shared.ids import id_from
 from shared.settings import Settings
 from shared.storage.mongo import connect
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 ROWS, LIMIT = 10_000, 100
 ACTIVITY, SHIFT, COUNTY, TEAM = "a" * 24, "b" * 24, "c0" * 12, "7e" * 12

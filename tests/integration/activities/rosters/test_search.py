@@ -15,7 +15,7 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.rosters.people import TEAM, name_volunteers
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, problem_type
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
-from tests.support.suites import sample
+from tests.support.samples import sample
 
 
 @pytest.fixture
@@ -214,7 +214,6 @@ def test_each_access_is_logged_and_coordinators_read_the_log(scenario: ShiftScen
     )
 
 
-@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("query", "status"),
     sample(

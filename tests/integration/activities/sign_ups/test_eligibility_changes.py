@@ -32,7 +32,7 @@ from tests.integration.activities.samples import (
     shift_id_of,
 )
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 TEAM = "7e" * 12
 ELIGIBLE = {"qualifications": ["驾驶证"], "team_ids": [TEAM], "birth_date": "1985-03-12"}

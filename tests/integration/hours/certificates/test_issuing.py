@@ -267,7 +267,7 @@ def test_period_without_hours_is_refused(client: CertificateClient) -> None:
     assert client.request_issue(**{"from": "0002-01-01", "to": "0005-01-01"}).status_code == 409
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_issuing_is_rate_limited(client: CertificateClient) -> None:
     client.credit_attendance()
     statuses = [client.request_issue().status_code for _ in range(61)]

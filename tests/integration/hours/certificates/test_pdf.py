@@ -72,7 +72,7 @@ def test_font_is_embedded_as_a_subset(client: CertificateClient) -> None:
         assert descriptor["/FontFile3"].get_object().get_data()
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_long_certificate_repeats_the_table_header_on_each_page(client: CertificateClient) -> None:
     for day in range(28):
         for name, clock in (("a", "09:00"), ("b", "14:00")):
@@ -111,7 +111,7 @@ def test_the_qr_code_leads_to_the_check_page(client: CertificateClient) -> None:
     assert client.api.get(certificate["check_url"].removeprefix(URL)).status_code == 200
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_changed_pdf_fails_verification(client: CertificateClient, tmp_path: Path) -> None:
     """Change every byte near both ends, and a sample of those between."""
     client.credit_attendance()

@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any, NamedTuple
 
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from services.hours.ledger.domain.allocation import count_all
@@ -16,7 +16,7 @@ from services.hours.ledger.operations.reversal import reverse_journal
 from services.hours.ledger.store import accounts, journals
 from shared.security.auth import Grant, Identity
 from tests.integration.hours.service import HoursService
-from tests.support.suites import examples
+from tests.support.samples import example_counts
 from tests.unit.hours.attendances import ZONE, attendance
 
 Data = dict[str, Any]
@@ -89,61 +89,61 @@ def stored_totals(service: HoursService) -> Totals:
     return Totals(credited_minutes(service), sum(row["minutes"] for row in rows), ledger)
 
 
-@pytest.mark.sampled
-@settings(
-    **examples(60),
-    deadline=None,
-    suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
-)
-@given(attendance_histories(), st.data())
+@pytest.mark.parametrize("examples", example_counts(60))
 def test_balances_do_not_depend_on_order_duplicates_or_batches(
-    service: HoursService, history: list[Data], data: st.DataObject
+    service: HoursService, examples: int
 ) -> None:
-    empty(service)
-    repeats = data.draw(st.lists(st.sampled_from(history), max_size=6))
-    arriving = data.draw(st.permutations(history + repeats))
-    while arriving:
-        size = data.draw(st.integers(1, len(arriving)))
-        batch, arriving = arriving[:size], arriving[size:]
-        service.credit(*batch)
-    expected = expected_minutes(service, history)
-    assert stored_totals(service) == Totals(expected, volunteers=sum(expected.values()), ledger=0)
-
-
-@pytest.mark.sampled
-@settings(
-    **examples(30),
-    deadline=None,
-    suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
-)
-@given(attendance_histories(), st.data())
-def test_redelivery_does_not_undo_reversals(
-    service: HoursService, history: list[Data], data: st.DataObject
-) -> None:
-    empty(service)
-    latest = list({data["attendance_id"]: data for data in history}.values())
-    late = data.draw(st.lists(st.sampled_from(history), max_size=4))
-    service.credit(*latest)
-    open_credits = [data["attendance_id"] for data in latest if not data["void"]]
-    reversed_ids = (
-        data.draw(st.lists(st.sampled_from(open_credits), unique=True)) if open_credits else []
-    )
-    for attendance_id in reversed_ids:
-        [claim] = [
-            claim
-            for claim in unreversed_claims(service.journals())
-            if claim.attendance_id == attendance_id
-        ]
-        reverse_journal(
-            f"{attendance_id}-{claim.entry:03d}", "不在现场", by=ROOT, context=service.context
+    @settings(max_examples=examples, derandomize=True)
+    @given(attendance_histories(), st.data())
+    def check(history: list[Data], data: st.DataObject) -> None:
+        empty(service)
+        repeats = data.draw(st.lists(st.sampled_from(history), max_size=6))
+        arriving = data.draw(st.permutations(history + repeats))
+        while arriving:
+            size = data.draw(st.integers(1, len(arriving)))
+            batch, arriving = arriving[:size], arriving[size:]
+            service.credit(*batch)
+        expected = expected_minutes(service, history)
+        assert stored_totals(service) == Totals(
+            expected, volunteers=sum(expected.values()), ledger=0
         )
-    service.credit(*late)
-    left = [data for data in latest if data["attendance_id"] not in reversed_ids]
-    expected = expected_minutes(service, left)
-    assert stored_totals(service) == Totals(expected, volunteers=sum(expected.values()), ledger=0)
+
+    check()
 
 
-@pytest.mark.system
+@pytest.mark.parametrize("examples", example_counts(30))
+def test_redelivery_does_not_undo_reversals(service: HoursService, examples: int) -> None:
+    @settings(max_examples=examples, derandomize=True)
+    @given(attendance_histories(), st.data())
+    def check(history: list[Data], data: st.DataObject) -> None:
+        empty(service)
+        latest = list({data["attendance_id"]: data for data in history}.values())
+        late = data.draw(st.lists(st.sampled_from(history), max_size=4))
+        service.credit(*latest)
+        open_credits = [data["attendance_id"] for data in latest if not data["void"]]
+        reversed_ids = (
+            data.draw(st.lists(st.sampled_from(open_credits), unique=True)) if open_credits else []
+        )
+        for attendance_id in reversed_ids:
+            [claim] = [
+                claim
+                for claim in unreversed_claims(service.journals())
+                if claim.attendance_id == attendance_id
+            ]
+            reverse_journal(
+                f"{attendance_id}-{claim.entry:03d}", "不在现场", by=ROOT, context=service.context
+            )
+        service.credit(*late)
+        left = [data for data in latest if data["attendance_id"] not in reversed_ids]
+        expected = expected_minutes(service, left)
+        assert stored_totals(service) == Totals(
+            expected, volunteers=sum(expected.values()), ledger=0
+        )
+
+    check()
+
+
+@pytest.mark.slow
 def test_parallel_consumers_agree(service: HoursService) -> None:
     """Each batch goes to two consumers at once, and all batches share four volunteers."""
     rng = random.Random(5)

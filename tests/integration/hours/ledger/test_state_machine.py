@@ -158,7 +158,7 @@ def machine(service: HoursService, make_database: Callable[[str], Db]) -> type[L
     return type("Machine", (LedgerMachine,), {"begin": begin})
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_both_ledgers_stay_consistent_under_random_operations(machine: type[LedgerMachine]) -> None:
     run_state_machine_as_test(
         machine,

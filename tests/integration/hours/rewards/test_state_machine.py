@@ -165,7 +165,7 @@ class Shopping(RuleBasedStateMachine):
             return None
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_stock_and_wallets_match_the_model_under_random_operations(service: HoursService) -> None:
     def begin(_: Shopping) -> HoursService:
         clear_database(service.database)

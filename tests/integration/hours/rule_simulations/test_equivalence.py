@@ -114,7 +114,7 @@ def prepare(service: HoursService, rules: RuleBook, approved: dict[date, int]) -
     return service_with_rules
 
 
-@pytest.mark.system
+@pytest.mark.slow
 @settings(
     max_examples=25,
     deadline=None,
@@ -165,7 +165,7 @@ def test_applied_simulation_equals_counting_under_the_new_rules(
     )
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_concurrent_recounting_and_crediting_give_the_expected_minutes(
     service: HoursService,
 ) -> None:

@@ -10,7 +10,7 @@ from datetime import date
 from typing import Any
 
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from services.hours.ledger.domain.daily_limits import DailyLimits
@@ -23,35 +23,32 @@ from tests.integration.hours.rules.delivery_order_helpers import (
     stored_counts,
 )
 from tests.integration.hours.service import HoursService
-from tests.support.suites import examples
+from tests.support.samples import example_counts
 from tests.unit.hours.attendances import ZONE, at, attendance
 from tests.unit.hours.strategies import APPROVED, Data, attendances, rule_books
 
 
-@pytest.mark.sampled
-@settings(
-    **examples(80),
-    deadline=None,
-    suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
-)
-@given(attendances(10), rule_books(), APPROVED, st.data())
+@pytest.mark.parametrize("examples", example_counts(80))
 def test_credits_do_not_depend_on_order_duplicates_or_batches(
-    service: HoursService,
-    history: list[Data],
-    rules: RuleBook,
-    approved: dict[date, int],
-    data: st.DataObject,
+    service: HoursService, examples: int
 ) -> None:
-    service_with_rules = reset_with_rules(service, rules, approved)
-    repeats = data.draw(st.lists(st.sampled_from(history), max_size=4))
-    arriving = data.draw(st.permutations(history + repeats))
-    while arriving:
-        size = data.draw(st.integers(1, len(arriving)))
-        batch, arriving = arriving[:size], arriving[size:]
-        service_with_rules.credit(*batch)
-    assert stored_counts(service_with_rules) == expected_counts(
-        history, DailyLimits(rules, ZONE, approved)
-    )
+    @settings(max_examples=examples, derandomize=True)
+    @given(attendances(10), rule_books(), APPROVED, st.data())
+    def check(
+        history: list[Data], rules: RuleBook, approved: dict[date, int], data: st.DataObject
+    ) -> None:
+        service_with_rules = reset_with_rules(service, rules, approved)
+        repeats = data.draw(st.lists(st.sampled_from(history), max_size=4))
+        arriving = data.draw(st.permutations(history + repeats))
+        while arriving:
+            size = data.draw(st.integers(1, len(arriving)))
+            batch, arriving = arriving[:size], arriving[size:]
+            service_with_rules.credit(*batch)
+        assert stored_counts(service_with_rules) == expected_counts(
+            history, DailyLimits(rules, ZONE, approved)
+        )
+
+    check()
 
 
 def test_new_attendance_recounts_a_dependent_one_four_days_later(service: HoursService) -> None:

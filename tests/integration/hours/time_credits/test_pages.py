@@ -78,7 +78,7 @@ def test_amount_can_be_entered_in_hours(site: VolunteerSite) -> None:
         assert page.html.select_one(".duration").text == shown
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_guessing_volunteer_numbers_is_rate_limited(site: VolunteerSite) -> None:
     statuses = [
         submit_gift(site, "transfer", number=f"V9{number:05d}", minutes=1).status_int

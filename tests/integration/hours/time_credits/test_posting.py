@@ -140,7 +140,7 @@ def test_concurrent_spends_never_overdraw(service: HoursService) -> None:
     assert service.database["currency_journals"].count_documents({"kind": "donate"}) == 20
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_concurrent_duplicate_spends_and_a_freeze_keep_the_ledger_balanced(
     service: HoursService,
 ) -> None:

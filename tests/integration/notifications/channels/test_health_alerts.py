@@ -106,7 +106,7 @@ def test_administrator_who_is_a_desk_member_gets_no_fault_sms(watch):
     assert watch.count_sent() == (1, 0, 1)
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_the_last_known_contacts_are_used_while_the_database_is_down(watch, monkeypatch):
     watch.run(1)
     working = watch.databases

@@ -83,7 +83,7 @@ def test_temporary_refusal_is_retried_after_a_minute(mail_service: MailService) 
     assert mail_service.states()["v1"] == "sent"
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_email_expires_after_five_days_of_temporary_refusals(mail_service: MailService) -> None:
     mail_service.smtp.open()
     mail_service.smtp.errors["v1@example.org"] = "450 not now"

@@ -35,7 +35,7 @@ def context(store, clock):
     return make_context(store=Store(store.database, KEYS), clock=clock, settings=settings)
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_archive_holds_plans_reports_registers_projects_and_awards(
     office, context, clock, tmp_path
 ):

@@ -267,7 +267,7 @@ def test_invalid_field_definition_is_refused(
     assert message in page.html.select_one("#trouble").text
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_a_form_has_at_most_30_custom_fields(town_browser: Any) -> None:
     page = town_browser.get("/desk/places/asked")
     for number in range(30):

@@ -29,7 +29,7 @@ from tests.integration.registers import desks
 from tests.integration.registers.desks import CITY, COUNTY, OTHER_TOWN, TOWN, VILLAGE
 from tests.support.case_inputs import PHONE, TEXT, api_body, form_values
 from tests.support.contexts import make_context
-from tests.support.suites import quick_first
+from tests.support.samples import quick_first
 
 CASE_ID, CSRF = id_from("case"), "c" * 32
 TODAY = ("GET", "/api/v1/today/registers", None)

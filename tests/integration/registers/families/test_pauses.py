@@ -20,8 +20,8 @@ from services.volunteers.store import Store
 from tests.integration.registers.families.pauses_helpers import can_visit, pause, report
 from tests.integration.registers.federation import federation
 from tests.integration.registers.rights_desk.office import REASON, office
+from tests.support.samples import quick_first
 from tests.support.shared_apps import find_everywhere
-from tests.support.suites import quick_first
 from tests.unit.volunteers.samples import card
 
 __all__ = ["federation", "office"]

@@ -46,7 +46,7 @@ from tests.support.contexts import make_context
 from tests.support.shared_apps import clear_database, find_everywhere
 from tests.unit.registers import sample_events
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 IN_COUNTY = {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}
 

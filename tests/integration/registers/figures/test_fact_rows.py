@@ -35,7 +35,7 @@ from tests.integration.registers.figures.season import (
     stored_statistics,
 )
 from tests.support.migrations import check_migration
-from tests.support.suites import quick_first
+from tests.support.samples import quick_first
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import activity, attendance, credit, event, shift
 

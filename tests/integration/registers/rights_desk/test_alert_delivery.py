@@ -153,7 +153,7 @@ def refer(site):
     return key
 
 
-@pytest.mark.system
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("limit", "expected"),
     [
@@ -194,7 +194,7 @@ def test_repeated_alerts_leave_sms_quota_for_new_cases(site, limit, expected):
     assert published_fields == {"volunteer_id", "number", "case_url", "sequence", "started"}
 
 
-@pytest.mark.system
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["down", "FailedOperation.InsufficientBalanceInSmsPackage"])
 def test_outage_alerts_every_desk_by_email_and_loses_no_sms(site, get, fault):
     if fault == "down":
@@ -245,7 +245,7 @@ def test_third_case_of_a_day_with_two_sms_goes_to_the_next_desk_at_once(site):
     assert [site.texts(name) for name in ("county", "city")] == [["02:10"], []]
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_second_case_within_thirty_seconds_waits_without_escalating(site):
     """The provider allows one SMS to a number in 30 seconds. Waiting for that is no failure."""
     refer(site)
@@ -295,7 +295,7 @@ def test_desk_and_reporter_see_who_was_not_reached(site, app, visitor, get):
     reporter.get("/desk/incidents/reported").mustcontain("some members only", no=["Colleague"])
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_without_sms_the_reporter_is_asked_to_telephone(site, app, visitor, get):
     site.restart(has_sms=False)
     key = refer(site)
@@ -304,7 +304,7 @@ def test_without_sms_the_reporter_is_asked_to_telephone(site, app, visitor, get)
     reporter.get("/desk/requests/reported").mustcontain("could not confirm", no=[MARKER, "Town"])
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_receipt_shows_a_failure_but_not_that_danger_was_ticked(site):
     """An abuser may hold the receipt, so it shows "sending" for two minutes, danger or not."""
     receipts = Receipts(site.context, "network")
@@ -322,7 +322,7 @@ def test_receipt_shows_a_failure_but_not_that_danger_was_ticked(site):
     assert receipts.progress(failed).notification == "unconfirmed"
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_alert_of_release_0_3_is_cancelled_too(site):
     site.vendor.answers["1"] = "LimitExceeded.PhoneNumberThirtySecondLimit"
     key = refer(site)
@@ -349,7 +349,7 @@ def test_member_acknowledges_a_dangerous_request_at_the_top_of_its_page(site, ap
     member.get(url + key).mustcontain(no=["has not acknowledged this request"])
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_alerts_go_out_and_escalate_while_the_clock_is_wrong_and_after_it_returns(site):
     def alerted_names():
         return {name for name in NAMES if site.texts(name)}

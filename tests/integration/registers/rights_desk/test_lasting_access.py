@@ -21,10 +21,10 @@ from tests.integration.registers.federation import (
 )
 from tests.integration.registers.rights_desk.lasting_access_helpers import excluding, invite
 from tests.integration.registers.rights_desk.office import office
-from tests.support.suites import quick_first
+from tests.support.samples import quick_first
 from tests.unit.volunteers.samples import card
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 __all__ = ["federation", "office"]
 

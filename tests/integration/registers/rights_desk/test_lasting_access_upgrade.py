@@ -45,7 +45,7 @@ def unset(collection, *names):
     collection.update_many({}, {"$unset": dict.fromkeys(names, "")})
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_earlier_moves_revocations_and_deletions_take_effect(federation, migrate, monkeypatch):
     mover, former = federation.add_member(federation.village), federation.add_member()
     accused = federation.register(number=(number := card()))

@@ -161,7 +161,7 @@ def test_lecture_figures_are_rounded_and_follow_a_correction(api: Api, deliver: 
     assert figures_of(api, text.replace("1300", "1400")) == [12, 1413, 9800]
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_course_figures_follow_a_voided_attendance(api: Api, deliver: Deliver) -> None:
     terms, events = {"qualification": None, "share": 80, "months": None}, []
     for n, (learners, start) in enumerate(zip(split(4867, 33), days(33), strict=True)):
@@ -231,7 +231,7 @@ def test_children_sentence_counts_activities_visits_and_gifts(
     assert text_and_rows() == ("儿童慰问与结对活动2次，赠物1280元，受益1人。", [2, 2, 1])
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_lecture_figures_drop_a_cancelled_session(api: Api, deliver: Deliver) -> None:
     item = add_plan_item(api, "家教巡回讲座")
     events = talks(item, split(9617, 40))
@@ -248,7 +248,7 @@ def test_lecture_figures_drop_a_cancelled_session(api: Api, deliver: Deliver) ->
     ]
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_venue_sentence_counts_model_and_childrens_homes(api: Api) -> None:
     for n in range(98):
         kind = {"type": "women", "level": "county"} if n < 10 else {"type": "children"}
@@ -270,7 +270,7 @@ def test_model_workplace_sentence_counts_by_level(api: Api) -> None:
     ]
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_organisation_sentence_states_new_units_and_coverage(api: Api, deliver: Deliver) -> None:
     events = [
         event(
@@ -289,7 +289,7 @@ def test_organisation_sentence_states_new_units_and_coverage(api: Api, deliver: 
     assert figures_of(api, "新建两新妇联组织489个，组建率95.5%。") == [489, 95.54]
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_campaign_sentence_counts_distinct_volunteers(api: Api, deliver: Deliver) -> None:
     body = {"title": "美丽家园行动", "organisation_id": TOWN, "purpose": "劝导"}
     project = api("/api/v1/projects", {**body, "starts": "2026-01-01", "ends": "2026-12-31"})[

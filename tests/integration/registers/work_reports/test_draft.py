@@ -33,14 +33,14 @@ __all__ = ["call", "item"]
 pytestmark = pytest.mark.usefixtures("item", "check_openapi")
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_copying_the_plan_skips_an_item_already_entered(call):
     call("/api/v1/tasks/copies", {"organisation_id": VILLAGE, "year": 2027}, status=409)
     [entered] = call(f"/api/v1/plans/2027?organisation_id={VILLAGE}")["items"]
     assert entered["targets"][0]["last_year"] == 2
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_three_activities_in_a_month_vary_their_opening(call, deliver, item):
     deliver([talk("探访", 10, belongs_to=[item])])
     text = paragraphs(call())[item]["text"]
@@ -179,7 +179,7 @@ def test_every_figure_leads_to_its_records(call, item):
             assert source.get("value", source.get("sessions")) == figure["value"]
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_half_years_measure_targets_from_january(call):
     first, second = (paragraphs(call(f"?half={half}")) for half in (1, 2))
     assert not {"missed", "behind"} & first.keys()
@@ -187,7 +187,7 @@ def test_half_years_measure_targets_from_january(call):
     assert "尚差1场" in second["missed"]["text"]
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_a_running_item_is_behind_and_a_completed_one_has_missed(call, clock, item, app, visitor):
     clock.now = MARCH.replace(month=4)
     assert not {"missed", "behind"} & paragraphs(call()).keys()
@@ -202,7 +202,7 @@ def test_a_running_item_is_behind_and_a_completed_one_has_missed(call, clock, it
     page.mustcontain("<span>66.7%</span>", "尚差1场")
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_a_surplus_does_not_hide_a_shortfall_in_the_plan_total(call, deliver, app, visitor):
     body = {"title": "宣讲", "organisation_id": VILLAGE, "year": 2026, "sessions": 1}
     task_id = call("/api/v1/tasks", body | {"first_month": 1, "last_month": 12}, status=201)[
@@ -213,7 +213,7 @@ def test_a_surplus_does_not_hide_a_shortfall_in_the_plan_total(call, deliver, ap
     assert "1场" in page.text.rpartition("100%")[2]
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_imported_hours_are_stated(call, store):
     entry = {"journal_id": "j", "minutes": 600, "date": "2026", "organisation_path": VILLAGE_PATH}
     row = apply_imported_entry(None, {"data": entry | {"volunteer_id": "li"}})
@@ -235,7 +235,7 @@ def test_text_entered_by_the_user_is_never_changed(call, deliver, name):
     assert text in "\n".join(word_lines(call))
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_an_edited_paragraph_keeps_its_live_figures(call, deliver, item):
     template = paragraphs(call())[item]["template"]
     call("/sentences", {"name": item, "text": template + "完。"})
@@ -245,7 +245,7 @@ def test_an_edited_paragraph_keeps_its_live_figures(call, deliver, item):
     assert "84人次受益" in text
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_numbers_linked_by_an_earlier_release_are_flagged(call, store, app, visitor):
     call("/sentences", {"name": "held", "text": "x"})
     pieces = ["签", {"figure": "held.guests", "about": True}, "户。"]
@@ -259,7 +259,7 @@ def test_numbers_linked_by_an_earlier_release_are_flagged(call, store, app, visi
     assert paragraphs(call())["held"]["text"] == "签300多户。"
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_sections_are_added_moved_renamed_and_excluded(call, item):
     name = call("/sections", {"title": "思想引领", "position": 2})["sections"][1]["name"]
     call("/sentences", {"text": "学习12次。", "section": name})
@@ -278,7 +278,7 @@ def test_sections_are_added_moved_renamed_and_excluded(call, item):
     assert call() == report
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_submission_freezes_the_document_and_shares_its_photos(call, deliver, clock, store):
     image = io.BytesIO()
     Image.new("RGB", (40, 30)).save(image, "PNG")

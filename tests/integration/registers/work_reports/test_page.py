@@ -72,7 +72,7 @@ def test_each_number_links_to_its_records(browser: Any) -> None:
     assert guests.html.find("a", href=lambda url: url.startswith("/organise/"))
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_page_shows_the_previous_year_once_it_has_records(browser: Any) -> None:
     assert "去年同期" not in browser.get(PAGE).text
     form = browser.get("/desk/reported/new").forms[0]
@@ -102,7 +102,7 @@ def test_an_edited_sentence_keeps_its_live_figures(
     assert "参与志愿者3人，服务3人次，共2.5小时。" in texts()
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_large_numbers_are_rounded(browser: Any, deliver: Deliver, texts: Texts) -> None:
     form = sentence_form(browser.get(PAGE))
     form["text"], form["rounded"] = "走访1312户，服务{{活动·受益人次}}人次。", True
@@ -111,7 +111,7 @@ def test_large_numbers_are_rounded(browser: Any, deliver: Deliver, texts: Texts)
     assert texts()[0] == "走访1312户，服务1300多人次。"
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_a_sentence_is_excluded_and_included_again(browser: Any, texts: Texts) -> None:
     sentence_form(browser.get(PAGE)).submit("left")
     assert HELD not in texts()
@@ -122,7 +122,7 @@ def test_a_sentence_is_excluded_and_included_again(browser: Any, texts: Texts) -
     assert texts()[0] == HELD
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_a_paragraph_is_added_and_deleted(browser: Any, texts: Texts) -> None:
     def add(text: str) -> None:
         form = next(
@@ -139,7 +139,7 @@ def test_a_paragraph_is_added_and_deleted(browser: Any, texts: Texts) -> None:
     assert "宣讲进村，120名群众到场。" not in texts()
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_a_submitted_report_is_frozen_until_it_is_withdrawn(
     browser: Any, deliver: Deliver, texts: Texts
 ) -> None:
@@ -158,7 +158,7 @@ def test_a_submitted_report_is_frozen_until_it_is_withdrawn(
     assert texts() != before
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_town_sees_a_villages_edits_only_after_submission(
     app: Flask, visitor: Any, browser: Any
 ) -> None:
@@ -183,7 +183,7 @@ def test_town_sees_a_villages_edits_only_after_submission(
     assert not [form for form in town_page.forms.values() if form.method == "post"]
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_a_manual_figure_needs_a_source_document(browser: Any, texts: Texts) -> None:
     form = browser.get("/desk/reported/new").forms[0]
     form["organisation_id"], form["fact"], form["number"] = VILLAGE, "screened", "12257"
@@ -197,7 +197,7 @@ def test_a_manual_figure_needs_a_source_document(browser: Any, texts: Texts) -> 
     assert "两癌普查12257人次。" not in texts("?half=1")
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_recount_restores_the_lost_row_of_a_manual_figure(
     client: FlaskClient, bearer: Callable[..., dict[str, str]], store: Store, texts: Texts
 ) -> None:
@@ -235,7 +235,7 @@ def test_town_does_not_see_a_villages_small_help_figures(
         client.post("/api/v1/reports/2026/send", headers=in_village)
 
 
-@pytest.mark.system
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("url", "status"),
     [

@@ -249,7 +249,7 @@ def test_a_duplicate_request_is_carried_out_once(database: Db) -> None:
     assert len(bus_store.pending_requests(database)) == 1
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_requests_wait_and_then_fail_without_a_broker(database: Db) -> None:
     run_monitor = QueueMonitor(database, (HANDLER,), (), lambda: Connection("amqp://127.0.0.1:1//"))
     request_action(database, "again")

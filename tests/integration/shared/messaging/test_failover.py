@@ -20,7 +20,7 @@ from shared.messaging.connection import connection_to, node_uris
 from shared.messaging.consumer import BatchConsumer
 from shared.messaging.publisher import Publisher
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 HANDLER = "hours.keep_volunteer"
 

@@ -9,7 +9,7 @@ from kombu import Connection
 from deploy.admin import event_readers
 from shared.messaging import topology
 
-pytestmark = pytest.mark.system
+pytestmark = pytest.mark.slow
 
 QUEUE = "reader.crashing"
 DELIVERIES = 25  # RabbitMQ 4 stops at 20 by default

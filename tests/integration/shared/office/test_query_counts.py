@@ -21,7 +21,7 @@ from tests.simulation.system import open_system, service_of_path
 from tests.support.databases import borrowed_database
 from tests.support.pages import open_browser
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(600)]
 
 # The town's coordinator sits on a desk with open cases. Only the administrator opens the settings.
 USERS = ("East coordinator Zheng", "County coordinator Zhou", "Administrator Chen")

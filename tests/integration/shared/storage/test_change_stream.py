@@ -7,7 +7,7 @@ from deploy.local.embedded import temporary_mongo
 from shared.storage import change_stream
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_a_write_that_is_not_yet_committed_when_the_stream_opens_wakes_the_worker(monkeypatch):
     """With a journal, an unconfirmed write is invisible to queries until the next flush."""
     monkeypatch.setattr(change_stream, "_WAIT_MILLISECONDS", 500)

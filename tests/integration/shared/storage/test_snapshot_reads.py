@@ -100,7 +100,7 @@ def test_all_queries_of_an_export_see_the_same_moment(samples):
     assert samples.distinct("_id", {"start": 0}) == ["e"]
 
 
-@pytest.mark.system
+@pytest.mark.slow
 def test_a_full_export_may_outlast_the_snapshot_history(samples, monkeypatch):
     def read_slowly(_scope):
         for row in scans.scan(samples, {}, order_by="start"):
