@@ -8,6 +8,7 @@ from services.registers.case_forms.store import settings
 from services.registers.committee import store as committee_store
 from services.registers.custom_registers.store import registers as custom_registers
 from services.registers.custom_registers.store.erasure import renew_outdated_digests
+from services.registers.custom_registers.store.registers import mark_registers_about_people
 from services.registers.families import store as families_store
 from services.registers.figures.store import held, histories, indicators, rows, subjects
 from services.registers.figures.store.recount import (
@@ -54,6 +55,7 @@ STEPS: tuple[Migration, ...] = (
     cache_migration(10),
     past_erasures_migration(11, renew_outdated_digests),
     Migration(12, "imported hours with a day count as attendances", count_imported_attendances),
+    Migration(13, "registers with a column of names are marked", mark_registers_about_people),
 )
 FORMAT = Format(
     merge_indexes(

@@ -14,7 +14,12 @@ from bson import Decimal128
 from pymongo import IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
-from services.registers.custom_registers.domain.definitions import MAX_ROWS, ROW_COUNT, Register
+from services.registers.custom_registers.domain.definitions import (
+    MAX_ROWS,
+    ROW_COUNT,
+    Register,
+    is_about_people,
+)
 from services.registers.custom_registers.domain.errors import RegisterFull
 from services.registers.custom_registers.domain.rows import Row, sum_changes
 from shared.cases.indexes import HISTORY, HISTORY_LENGTH
@@ -23,6 +28,7 @@ from shared.refusal import Changed
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.audit import RETENTION_SECONDS, AuditLog
 from shared.storage.expiry import ExpiryIndex
+from shared.storage.format import Progress
 from shared.storage.indexes import Indexes
 from shared.storage.joint_reads import Read, read_together
 from shared.storage.mongo import Db, Document
@@ -208,3 +214,11 @@ def _as_text(total: str) -> Document:
     MongoDB sums no values to the integer 0, whereas a real sum is a decimal.
     """
     return {"$cond": [{"$eq": [{"$type": total}, "decimal"]}, {"$toString": total}, "$$REMOVE"]}
+
+
+def mark_registers_about_people(database: Db, _: Progress) -> None:
+    """Migration: mark what saving would mark, such as an older register with a column 被走访人."""
+    registers = database[REGISTERS]
+    for register in [*registers.find({"names_people": False}, ["columns"])]:
+        if any(map(is_about_people, register["columns"])):
+            registers.update_one({"_id": register["_id"]}, {"$set": {"names_people": True}})

@@ -6,11 +6,13 @@ import pytest
 
 from services.registers.custom_registers.store.erasure import renew_outdated_digests
 from services.registers.store import OUTBOXES
+from services.registers.store.format import STEPS
 from services.registers.store.inventory import INVENTORY
 from shared.privacy.download import collect
 from shared.privacy.erasure import ServiceData, erase
 from shared.privacy.redaction import Redactor
 from tests.integration.registers.custom_registers.conftest import Workshops, problem
+from tests.support.migrations import check_migration
 
 FILE = {"name": "简历.txt", "content": b64encode(b"text").decode()}
 
@@ -100,6 +102,18 @@ def test_a_deleted_account_cannot_be_linked_afterwards(register, county):
     person = register.add_person("王芳")
     county.database.people.update_one({"_id": person}, {"$set": {"closed": "erased"}})
     assert problem(register.post(c6=person)) == "unknown-person"
+
+
+def test_upgrade_marks_an_older_register_with_a_column_of_names(workshops, county, make_database):
+    [plain] = county.database.custom_registers.find()
+    columns = [
+        column | {"name": "被走访人"} if column["key"] == "c5" else column
+        for column in plain["columns"]
+    ]
+    before = {"custom_registers": [plain | {"_id": "a"}, plain | {"_id": "b", "columns": columns}]}
+    [step] = (step for step in STEPS if "column of names" in step.says)
+    after = check_migration(make_database("registers_before"), step, before)
+    assert [row["names_people"] for row in after["custom_registers"]] == [False, True]
 
 
 def test_erasure_leaves_no_digest_that_would_confirm_a_guess(register, county):
