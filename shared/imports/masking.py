@@ -3,12 +3,13 @@
 import re
 
 from shared.parsing.identity_numbers import SPACED_NUMBER
+from shared.parsing.personal_numbers import replace_mobile_numbers
 
 _ID_NUMBER = re.compile(
     r"(?<![\da-f])(?:\d(?: ?\d){12,}?(?= ?\d ?[\dxXｘＸ](?! ?[\dxXｘＸ]|[a-f]))"
     r"|\d{6}-\d{8}-\d\d(?=\d[\dxX]))"
 )
-_PHONE = re.compile(r"(?:1[3-9]\d[ -]?\d{4}|(?<!\d)0\d{2,3}[ -]?\d{3,4})[ -]?\d{4}(?!\d)")
+_LANDLINE = re.compile(r"(?<!\d)0\d{2,3}[ -]?\d{3,4}[ -]?\d{4}(?!\d)")
 _SHORT = 6
 _SHORTEST_ID = 15
 
@@ -18,7 +19,7 @@ def mask_ids(text: str) -> str:
     if len(text) < _SHORTEST_ID:
         return text
     text = _ID_NUMBER.sub(lambda match: "*" * len(match[0]), text)
-    return SPACED_NUMBER.sub(lambda match: mask_secret(match[0]), text)
+    return SPACED_NUMBER.sub(_mask_match, text)
 
 
 def mask_secret(text: str) -> str:
@@ -28,7 +29,11 @@ def mask_secret(text: str) -> str:
 
 def mask_numbers(text: str) -> str:
     """Mask a text that is not imported, in which a phone may be anybody's."""
-    return _PHONE.sub(lambda match: mask_secret(match[0]), mask_ids(text))
+    return _LANDLINE.sub(_mask_match, replace_mobile_numbers(mask_ids(text), _mask_match))
+
+
+def _mask_match(match: re.Match[str]) -> str:
+    return mask_secret(match[0])
 
 
 def is_masked(text: str) -> bool:

@@ -17,7 +17,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any, NamedTuple
 
-from shared.parsing.identity_numbers import has_identity_number
+from shared.parsing.personal_numbers import has_personal_number
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound, Refusal
 from shared.time.births import age_range
 
@@ -39,7 +39,7 @@ NOMINEE_TYPES = {
 }
 PUBLIC_FIELDS = ("name", "workplace", "deeds")
 # A mobile number such as 138 0013 8000, or an 18-character ID number.
-_PRIVATE_NUMBER = re.compile(r"(?<!\d)((86)?1[3-9]\d([ -]?\d{4}){2}|\d{17}[\dXx])(?!\d)")
+
 PENDING = ("nominated", "reviewed", "vetted", "on_notice")
 """The states of a nomination that has not been decided."""
 ACTIVE = (*PENDING, "awarded")
@@ -265,8 +265,7 @@ def validate_round(award: Record) -> None:
 def check_public_text(nomination: Record) -> None:
     """Raise PrivateNumber if a field that the notice shows has a mobile or ID number."""
     for field in PUBLIC_FIELDS:
-        text = unicodedata.normalize("NFKC", nomination[field] or "")
-        if _PRIVATE_NUMBER.search(text) or has_identity_number(text):
+        if has_personal_number(unicodedata.normalize("NFKC", nomination[field] or "")):
             raise PrivateNumber(field=field)
 
 

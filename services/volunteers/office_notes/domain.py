@@ -10,13 +10,12 @@ from collections.abc import Sequence
 
 from services.volunteers.records.domain.types import OfficeNote, Volunteer, VolunteerChanges
 from shared.ids import id_from
-from shared.parsing.identity_numbers import IDENTITY_NUMBER, SPACED_NUMBER
+from shared.parsing.personal_numbers import ID_NUMBER
 from shared.refusal import Invalid
 
 MAX_LENGTH = 2000
 _MAX_REMEMBERED = 200
 _MAX_EXCERPT = 40
-_ID_NUMBER = re.compile(f"{IDENTITY_NUMBER.pattern}|{SPACED_NUMBER.pattern}")
 _DELICATE = re.compile(
     "暴|被打|挨打|殴|虐|性侵|骚扰|保护令|庇护|躲|保密|[别勿不].{0,6}(?:知道|告诉|外传)"
     "|离[异婚]|分居|丧偶|单亲|失独|再婚|孕|流产|病|癌|瘤|症|炎|残|[化放]疗|手术|住院|透析|抑郁"
@@ -39,7 +38,7 @@ def rewrite(person: Volunteer, seen: Sequence[OfficeNote], text: str) -> Volunte
     """Replace the notes that the writer can read. Raises NoteHasIdNumber."""
     if text == join_notes(seen):
         return {}
-    if _ID_NUMBER.search(text):
+    if ID_NUMBER.search(text):
         raise NoteHasIdNumber(field="note")
     notes = [note for note in person.get("office_notes", ()) if note not in seen]
     if text:
@@ -58,7 +57,7 @@ def add_remark(person: Volunteer, remark: str) -> VolunteerChanges:
     written = join_notes(notes).splitlines()
     lines = [
         line
-        for line in _ID_NUMBER.sub("***", remark).splitlines()
+        for line in ID_NUMBER.sub("***", remark).splitlines()
         if line not in written and _fingerprint(person, line) not in taken
     ]
     room = MAX_LENGTH - len(join_notes(notes)) - bool(notes)

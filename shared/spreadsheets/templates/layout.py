@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple, TypedDict
 
 from shared.parsing.identity_numbers import has_identity_number
+from shared.parsing.personal_numbers import replace_mobile_numbers
 from shared.spreadsheets.sheets import Merge
 from shared.spreadsheets.templates.errors import MAX_TEMPLATE_COLUMNS, TemplateUnusable, unusable
 from shared.spreadsheets.templates.references import format_area
@@ -34,7 +35,7 @@ _FIELD_KEY = re.compile(r"[a-z][A-Za-z_]+")
 _EXAMPLE_MARK = re.compile(r"[(（]?(?:[示样范举]?例如?|如|e\.g\.|example)\s*[:：)）]", re.I)
 # The running number of an empty row: "1", "2、", "……".
 _COUNTER = re.compile(r"[\d.…、]*")
-_MOBILE = re.compile(r"1[3-9]\d{9}")
+
 
 Cells = Mapping[int, str]
 """A row's texts by column index."""
@@ -241,7 +242,9 @@ def _read_columns(
 
 def _is_contact(text: str) -> bool:
     """Check for a cell of nothing but an ID or mobile number."""
-    return bool(_MOBILE.fullmatch(text)) or (text[0].isdigit() and has_identity_number(text))
+    return replace_mobile_numbers(text, "") == "" or (
+        text[0].isdigit() and has_identity_number(text)
+    )
 
 
 def _is_instruction(cells: Cells) -> bool:

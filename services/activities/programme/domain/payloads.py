@@ -6,6 +6,7 @@ from typing import Any, Final
 
 from services.activities.programme.domain import courses, role_credits
 from services.activities.programme.domain.records import Activity
+from shared.parsing.personal_numbers import has_personal_number
 
 _ACTIVITY_FIELDS: Final = (
     "title",
@@ -33,7 +34,7 @@ _MAX_BYTES = 360  # 120 Chinese characters, or about as much in English
 _SENTENCE_END = re.compile(r"(?:[。！？]+|[.!?]+(?=\s))[”’）)]*|$")
 # A short line without sentence punctuation, such as "一、活动概况".
 _HEADING = re.compile(r"[^。！？.!?，,]{0,30}$")
-_PERSONAL_NUMBER = re.compile(r"\d(?:[ -]?\d){6}")  # seven digits, such as "841 2345"
+_LANDLINE = re.compile(r"\d(?:[ -]?\d){6}")  # seven digits, such as "841 2345"
 
 
 def activity_data(activity: Activity, **extra: Any) -> dict[str, Any]:
@@ -110,7 +111,8 @@ def summary_excerpt(summary: str) -> str:
     excerpt = ""
     for end in _SENTENCE_END.finditer(paragraph):
         longer = paragraph[: end.end()]
-        if len(longer.encode()) > _MAX_BYTES or _PERSONAL_NUMBER.search(longer):
+        has_number = has_personal_number(longer) or _LANDLINE.search(longer)
+        if has_number or len(longer.encode()) > _MAX_BYTES:
             break
         # Do not end inside a quotation or on a colon.
         if longer.count("“") == longer.count("”") and not longer.endswith((":", "：")):

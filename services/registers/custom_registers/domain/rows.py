@@ -38,11 +38,11 @@ from services.registers.figures.domain.indicators import Indicator, parse_value
 from services.registers.figures.domain.registers import FIRST_YEAR
 from shared.json_types import JsonDict
 from shared.parsing.identity_numbers import has_identity_number
+from shared.parsing.personal_numbers import has_mobile_number
 from shared.time.periods import first_day, last_day
 
 Row = Mapping[str, Any]
 _TITLE_LENGTH = 100
-_MOBILE = re.compile(r"(?<![\dA-Za-z.])(?:86)?1[3-9]\d(?:[ -]?\d{4}){2}(?![\dA-Za-z])")
 
 
 class Mention(TypedDict):
@@ -74,17 +74,13 @@ def clean_value(register: Register, column: RegisterColumn, text: str, today: da
         text = f"{parse_value(Indicator(key, '', '', unit), text, key):f}"
     # Only a register marked as personal data (``names_people``) may hold phones, and only as text.
     bars_phones = kind in NUMBERS or (kind == "text" and not register["names_people"])
-    if bars_phones and has_mobile(text):
+    if bars_phones and has_mobile_number(text):
         raise RegisterTakesNoPhones(field=key)
     if kind == "choice" and text not in column["choices"]:
         raise NotARegisterChoice(field=key, choices=" / ".join(column["choices"]))
     if kind == "counting_date" and not date(FIRST_YEAR, 1, 1) <= first_day(text) <= today:
         raise CountingDateOutOfRange(field=key, first=f"{FIRST_YEAR}-01-01")
     return text
-
-
-def has_mobile(text: str) -> bool:
-    return bool(_MOBILE.search(text))
 
 
 def counting_day(period: str | None, today: date) -> str:

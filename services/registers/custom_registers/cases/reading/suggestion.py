@@ -36,7 +36,6 @@ from services.registers.custom_registers.domain.definitions import (
     is_about_people,
     is_id_heading,
 )
-from services.registers.custom_registers.domain.rows import has_mobile
 from shared.fields import Words
 from shared.imports.captions import stated_year
 from shared.imports.choices import Choices
@@ -51,6 +50,7 @@ from shared.imports.reading.lines import LineSorter
 from shared.imports.reading.tables import find_tables
 from shared.imports.units import is_money, unit_captions
 from shared.parsing.identity_numbers import has_identity_number
+from shared.parsing.personal_numbers import has_mobile_number
 from shared.people.names import is_full_name
 from shared.spreadsheets import NotATable, Sheet, iter_sheets
 from shared.spreadsheets.sheets import MAX_ROWS, too_long
@@ -135,7 +135,7 @@ def suggest_register(file: tuple[str, bytes], places: KnownPlaces, today: date) 
     has_names = _put_names_first(layout, columns)
     counting = _choose_counting(layout, title, columns, today)
     texts = (text for heading in kept for text in sample_texts(layout, heading))
-    names_people = has_names or any(map(has_mobile, texts))
+    names_people = has_names or any(map(has_mobile_number, texts))
     names_people |= any(holds_names(sample_texts(layout, heading)) for heading in kept)
     return Suggestion(
         title,
