@@ -25,6 +25,7 @@ Finding and informing people:
 - ``messages``: an organiser writes to the people signed up.
 - ``posters``: an activity's poster, for chat groups and for printing.
 - ``news``: news items and pictures on the home page.
+- ``shared_texts``: hides protected names and personal numbers in text that leaves the office.
 - ``calendar_feed``: a volunteer's shifts as an iCalendar feed.
 
 Planning:
@@ -63,6 +64,7 @@ Data from elsewhere:
 
 - ``replicas``: copies of other services' volunteers, organisations, teams and cases.
 - ``profile_changes``: applies a volunteer's new details, suspension or merge to her sign-ups.
+- ``erasure``: removes an erased volunteer's name from summaries, bulletins and news.
 - ``shelters``: erases the location of activities at a venue that has become a shelter.
 - ``import_export``: imports activities from a spreadsheet, and exports them.
 """

@@ -19,6 +19,7 @@ from services.activities.courses.operations.results import (
 from services.activities.credited_minutes.operations import replicate_credits
 from services.activities.duties.operations.days import note_staffing
 from services.activities.duties.operations.following import follow_calendar
+from services.activities.erasure.operations import erase_names
 from services.activities.profile_changes.operations.replication import replicate_volunteers
 from services.activities.publishing.operations.organisation_closure import follow_closures
 from services.activities.shelters.operations import replicate_cases
@@ -109,11 +110,16 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     def on_correction_accepted(batch: Batch) -> list[Outcome]:
         return accept_correction(batch.events, context=context)
 
+    data = ServiceData(
+        "activities",
+        context.store.database,
+        INVENTORY,
+        OUTBOXES,
+        amqp_uri,
+        erase_names=partial(erase_names, context=context),
+    )
     return {
-        "activities.handle_data_request": data_request_handler(
-            ServiceData("activities", context.store.database, INVENTORY, OUTBOXES, amqp_uri),
-            context.clock,
-        ),
+        "activities.handle_data_request": data_request_handler(data, context.clock),
         "activities.confirm_clock": replication_handler(
             partial(save_confirmations, context.store.database)
         ),

@@ -40,13 +40,18 @@ _RAW = CodecOptions(document_class=RawBSONDocument)
 
 @dataclass(frozen=True, slots=True)
 class ServiceData:
-    """The places where one service stores data. ``amqp_uri`` is empty if it has no broker."""
+    """The places where one service stores data. ``amqp_uri`` is empty if it has no broker.
+
+    ``erase_names`` removes the person's names from typed text, while her records still exist.
+    It returns those names, which may include earlier ones that only this service knows.
+    """
 
     service: str
     database: Db
     inventory: Inventory
     outboxes: Sequence[str]
     amqp_uri: str
+    erase_names: Callable[[Redactor], set[str]] | None = None
 
 
 def erase(data: ServiceData, redactor: Redactor) -> int:
@@ -57,6 +62,8 @@ def erase(data: ServiceData, redactor: Redactor) -> int:
     database = data.database
     inventory = data.inventory
     _require_published(data, redactor)
+    if data.erase_names:
+        _redact_earlier_names(data, data.erase_names(redactor) - set(redactor.names))
     for step in inventory.erasure_steps:
         step(database, redactor.record_ids)
     retained = sum(_erase_owned(database, entry, redactor) for entry in inventory.personal)
@@ -75,6 +82,15 @@ def erase(data: ServiceData, redactor: Redactor) -> int:
     _redact_history(database, redactor)
     redact_dead_letters(data.service, database, data.amqp_uri, redactor)
     return retained
+
+
+def _redact_earlier_names(data: ServiceData, names: set[str]) -> None:
+    """Redact past events now, because the next steps make the service forget these names."""
+    if names:
+        redactor = Redactor(record_ids=(), contacts=(), names=sorted(names))
+        _require_published(data, redactor)
+        _redact_history(data.database, redactor)
+        redact_dead_letters(data.service, data.database, data.amqp_uri, redactor)
 
 
 def _require_published(data: ServiceData, redactor: Redactor) -> None:

@@ -14,8 +14,10 @@ import phonenumbers
 
 from shared.contracts import activities, activities_sign_ups, volunteers, volunteers_privacy
 from shared.contracts.volunteer_fields import ERASED_NAME, ON_ROSTER, PAST_FIELDS
+from shared.people.shared_text import name_pattern
 
 REDACTED = "***"
+_EXCERPT = "summary_excerpt"
 # These fields hold somebody's own contact details, which only their own erasure may change.
 _CONTACT_FIELDS = frozenset({"phone", "email", "email_before", "phone_before", "to"})
 _STATE_TYPES = (volunteers.VolunteerRegistered.type, volunteers.VolunteerChanged.type)
@@ -58,7 +60,8 @@ class Redactor:
     """A remover of one person's details. ``contacts`` are E.164 numbers and email addresses.
 
     With ``own_records_only`` they are removed only from data that refers to the person by id.
-    ``names`` stay in free text; they are for the reports of ``shared.privacy.reports``.
+    Of ``names``, it removes only the excerpts of activities' summaries in events. They are also
+    for ``shared.privacy.reports`` and for a service's ``erase_names``.
     """
 
     def __init__(
@@ -69,7 +72,8 @@ class Redactor:
         names: Sequence[str] = (),
     ) -> None:
         self.names = list(names)
-        self._own_records_only = own_records_only
+        self._name = re.compile("|".join(map(name_pattern, names)) or "(?!)", re.IGNORECASE)
+        self.own_records_only = own_records_only
         self.record_ids = list(record_ids)
         self.contacts = list(contacts)
         self._patterns: list[re.Pattern[str]] = []
@@ -109,14 +113,15 @@ class Redactor:
         )
 
     def is_mentioned(self, serialised: str) -> bool:
-        """Return whether serialised data may contain the person's id or contact details."""
-        return self._has_id(serialised) or self.has_contact(serialised)
+        """Return whether serialised data may contain anything that an erasure removes."""
+        has_excerpt = _EXCERPT in serialised and self._name.search(serialised) is not None
+        return has_excerpt or self._has_id(serialised) or self.has_contact(serialised)
 
     def _has_id(self, serialised: str) -> bool:
         return any(key in serialised for key in self.record_ids)
 
     def _may_edit(self, data: object) -> bool:
-        return not self._own_records_only or self._has_id(str(data))
+        return not self.own_records_only or self._has_id(str(data))
 
     def redact_text(self, text: str) -> str:
         """Replace the contact details, however they are spaced. Ids and hashes are left alone."""
@@ -139,10 +144,11 @@ class Redactor:
 
     def redact_event(self, event: Any) -> Any:
         """Return a copy of an event, still valid and with its id, without the person's details."""
-        if not self._may_edit(event):
-            return event
         if isinstance(event, list):  # the broker can dead-letter a whole batch
             return [self.redact_event(item) for item in event]
+        event = self._without_excerpt(event)
+        if not self._may_edit(event):
+            return event
         if not isinstance(event, dict) or not isinstance(event.get("data"), dict):
             return self.redact(event)  # a dead letter can have any shape
         data = event["data"]
@@ -153,6 +159,13 @@ class Redactor:
             data = without_keys(data, _DROPPED.get(event_type, ()))
             data |= _OVERWRITTEN.get(event_type, {})
         return {**event, "data": self.redact(data)}
+
+    def _without_excerpt(self, event: Any) -> Any:
+        """Drop an excerpt that has her name. It is optional, and the activity has the summary."""
+        data = event.get("data") if isinstance(event, dict) else None
+        if isinstance(data, dict) and self._name.search(str(data.get(_EXCERPT, ""))):
+            return {**event, "data": without_keys(data, [_EXCERPT])}
+        return event
 
 
 def without_keys(value: Any, keys: Collection[str]) -> Any:

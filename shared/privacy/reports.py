@@ -1,7 +1,7 @@
 """Remove a person from the texts that Kindhours wrote about uploaded files.
 
-Names in free text stay after an erasure, because their author can edit them. Nobody can edit an
-import's report, which quotes the file's cells and suggests people by name and volunteer number.
+Most names in free text stay after an erasure, because their author can edit them. Nobody can edit
+an import's report, which quotes the file's cells and suggests people by name and volunteer number.
 """
 
 import re
@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from shared.imports import jobs
+from shared.people.shared_text import name_pattern
 from shared.privacy.redaction import REDACTED
 from shared.storage.inventory import Report
 from shared.storage.mongo import Document
@@ -30,7 +31,9 @@ class NameRedactor:
     def __init__(self, names: Sequence[str], numbers: Sequence[str]) -> None:
         self._numbers = list(numbers)
         longest_first = sorted(names, key=len, reverse=True)
-        self._patterns = [_name_pattern(name) for name in longest_first if name.strip()]
+        self._patterns = [
+            re.compile(name_pattern(name), re.IGNORECASE) for name in longest_first if name.strip()
+        ]
 
     def is_mentioned(self, text: str) -> bool:
         return self._has_number(text) or any(pattern.search(text) for pattern in self._patterns)
@@ -59,14 +62,6 @@ class NameRedactor:
             for pattern in self._patterns:
                 value = pattern.sub(REDACTED, value)
         return value
-
-
-def _name_pattern(name: str) -> re.Pattern[str]:
-    """Match a name however it is spaced: 王芳 matches "王　芳", and Li does not match "Lists"."""
-    letters = r"\s*".join(re.escape(letter) for letter in name if not letter.isspace())
-    if name.isascii():
-        return re.compile(rf"(?<![a-z]){letters}(?![a-z])", re.IGNORECASE)
-    return re.compile(letters, re.IGNORECASE)
 
 
 def without_text(message: Document) -> Document:

@@ -109,6 +109,10 @@ class TypedReplica(Generic[Row]):
     def _copy(self, state: State) -> Document:
         return {name: state[name] for name in self._fields if name in state}
 
+    def _stages_before_copy(self, state: State) -> list[Document]:
+        """Return update stages that see the stored document, even if ``state`` is outdated."""
+        return []
+
     def _upsert_if_newer(self, state: State) -> UpdateOne:
         """Build the conditional upsert. $literal is needed as a name may begin with "$"."""
         copy = self._copy(state)
@@ -118,7 +122,8 @@ class TypedReplica(Generic[Row]):
         # Replaying the stored revision adds the fields that an earlier release did not copy.
         completed = {"$mergeObjects": ["$$ROOT", {"$literal": copy}, "$$ROOT"]}
         current = {"$cond": [{"$eq": [state["revision"], "$revision"]}, completed, "$$ROOT"]}
-        change: list[Document] = [{"$replaceWith": {"$cond": [newer, merged, current]}}]
+        change = self._stages_before_copy(state)
+        change.append({"$replaceWith": {"$cond": [newer, merged, current]}})
         if self._derived:
             change.append({"$set": self._derived})
         return UpdateOne({"_id": state[self._key]}, change, upsert=True)

@@ -184,7 +184,7 @@ def publish_as_news(
     if not is_retry(bulletin):
         message = prepare_news(bulletin, paper, place_ids, photo_id, by, context=context)
         publish_prepared_news(bulletin, message, by, context=context)
-    return news_id_of(bulletin)
+    return news_id_of(bulletin["_id"])
 
 
 def prepare_news(
@@ -199,7 +199,7 @@ def prepare_news(
     """Check a publication without writing. Raises OutOfScope, TooLongForNews, NotInBulletin."""
     store = context.store
     by.must_reach("coordinator", bulletin["organisation_path"])
-    news_id = news_id_of(bulletin)
+    news_id = news_id_of(bulletin["_id"])
     if published := store.news.get(news_id):
         by.must_reach("coordinator", published["organisation_path"])
     if len(paper.headline) > MAX_TITLE or len(paper.body) > MAX_TEXT:
@@ -217,6 +217,7 @@ def prepare_news(
         news_id=news_id if published else None,
         key=news_id,
         place_ids=place_ids,
+        activity_ids=bulletin["activity_ids"],
     )
 
 

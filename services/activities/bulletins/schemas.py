@@ -7,7 +7,7 @@ from marshmallow import ValidationError, fields, validate
 
 from services.activities.bulletins.domain.records import MAX_ACTIVITIES, MAX_NUMBER, MAX_PHOTOS
 from shared.web.schema_fields import Day
-from shared.web.schemas import Id, Input, Prose, WholeNumber
+from shared.web.schemas import Id, Input, Prose, WholeNumber, YesNo
 
 YEARS = range(2000, 2201)
 
@@ -62,6 +62,10 @@ class BulletinChanges(Input):
         allow_none=True,
         validate=validate.Length(max=MAX_PHOTOS),
         metadata={"description": "The photos to print. List a child's only with consent."},
+    )
+    names_checked = YesNo(
+        allow_none=True,
+        metadata={"description": "True prints the texts that the note `unchecked` holds back."},
     )
     summaries = fields.Dict(
         keys=Id(),

@@ -5,6 +5,7 @@ from shared.refusal import NotFound
 MAX_TITLE = 60
 MAX_TEXT = 3000
 MAX_ABOUT = 100
+TEXT_FIELDS = ("title", "text", "about")
 ILLUSTRATION_KEYWORDS: tuple[tuple[str, tuple[str, ...]], ...] = (
     ("health", ("医", "诊", "健康", "急救", "献血", "health", "clinic")),
     ("law", ("法", "维权", "反诈", "反家暴", "law", "legal")),

@@ -26,7 +26,7 @@ class WriteNews:
     ``about`` is the picture's alternative text. ``news_id`` is given when editing.
     ``key`` is the id for a new item, if it is not to be derived from the command.
     ``place_ids`` are the venues that it reveals; it is deleted if one becomes a shelter,
-    whose location is secret.
+    whose location is secret. ``activity_ids`` are the activities that it reports.
     """
 
     title: str
@@ -37,10 +37,11 @@ class WriteNews:
     news_id: str | None = None
     key: str | None = None
     place_ids: Sequence[str] | None = None
+    activity_ids: Sequence[str] | None = None
 
 
 def write_news(command: WriteNews, *, by: Identity, context: Context) -> str:
-    """Save a news item and return its id.
+    """Save a news item without protected names or personal numbers, and return its id.
 
     Raises NoSuchNews, OutOfScope, PhotoTooLarge, NotAPhoto.
     """
@@ -58,7 +59,9 @@ def write_news(command: WriteNews, *, by: Identity, context: Context) -> str:
     news = {**before, **texts, "shown_from": shown_from, "by": by.volunteer_id, "at": now}
     if command.place_ids is not None:
         news["place_ids"] = list(command.place_ids)
-    store.save(news)
+    if command.activity_ids is not None:
+        news["activity_ids"] = list(command.activity_ids)
+    store.save(store.clean(news, context.today))
     if picture:
         store.set_picture(f"news/{news['_id']}", picture)
     return str(news["_id"])

@@ -14,6 +14,7 @@ from services.activities.news.domain import (
     MAX_ABOUT,
     MAX_TEXT,
     MAX_TITLE,
+    TEXT_FIELDS,
 )
 from services.activities.news.operations import (
     WriteNews,
@@ -210,6 +211,12 @@ def _add_news_routes(routes: Pages, context: Context) -> None:
             return write_news(message, by=current(), context=context)
 
         if form.sent and form.attempt(act):
+            if _was_cleaned(form, context):
+                return done(
+                    BASE_PATH,
+                    "新闻已保存。文中的手机号、身份证号或不能公开的姓名已隐去，请查看。",
+                    "News item saved. Some names or personal numbers in it were hidden.",
+                )
             return done(
                 BASE_PATH,
                 "新闻已保存，将显示在首页。",
@@ -233,6 +240,13 @@ def _add_news_routes(routes: Pages, context: Context) -> None:
             undo = Undo(f"{BASE_PATH}/news/{news_id}/again")
             return done(BASE_PATH, "新闻已撤回，首页不再显示。", "News item withdrawn.", undo=undo)
         return done(BASE_PATH, "已恢复显示。", "News item restored.")
+
+
+def _was_cleaned(form: Form, context: Context) -> bool:
+    """Return whether the saved item differs from what the form submitted."""
+    typed = form.load(NewsPage())
+    saved = context.store.news.get(form.result) or typed
+    return any(saved[name] != typed[name] for name in TEXT_FIELDS)
 
 
 def _add_image_route(routes: Pages, context: Context) -> None:

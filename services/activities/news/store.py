@@ -2,17 +2,20 @@
 
 news      _id, title, text, about (the picture's alt text), shown_from, taken_back (withdrawn),
           organisation_id, organisation_path, by, at, and from a bulletin place_ids (its venues)
+          and activity_ids
 pictures  _id, derived from place and data so that a URL always serves the same picture;
           place = "front" | "kind/<kind>" | "news/<id>" | "activity/<id>", unique;
           data: resized JPEG
 """
 
 from collections.abc import Iterable
-from datetime import datetime
+from datetime import date, datetime
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
+from services.activities.news.domain import TEXT_FIELDS
+from services.activities.shared_texts.store.people import clean_texts
 from shared.ids import id_from
 from shared.storage.mongo import Db, Document
 
@@ -43,6 +46,17 @@ class News:
     def list_latest(self, limit: int) -> list[Document]:
         """Return the latest news items, including scheduled and withdrawn ones."""
         return list(self._news.find({}, sort=[("shown_from", DESCENDING)], limit=limit))
+
+    def clean(self, item: Document, today: date) -> Document:
+        """Return the item without protected names and personal numbers."""
+        texts = clean_texts(
+            [item[name] for name in TEXT_FIELDS],
+            item.get("activity_ids", ()),
+            item["organisation_path"],
+            database=self._news.database,
+            today=today,
+        )
+        return item | dict(zip(TEXT_FIELDS, texts, strict=True))
 
     def save(self, item: Document) -> None:
         """Insert or replace a news item."""

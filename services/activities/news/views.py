@@ -4,10 +4,12 @@ from datetime import datetime
 from pathlib import Path
 from typing import NamedTuple
 
-from services.activities.news.domain import NoSuchNews, choose_illustration
+from services.activities.news.domain import TEXT_FIELDS, NoSuchNews, choose_illustration
 from services.activities.news.store import FRONT
+from services.activities.replicas.domain import names_of
 from services.activities.store import Store
 from shared.json_types import JsonDict
+from shared.people.shared_text import Censor
 from shared.pictures.canvas import THEMES, WIDTH, Canvas, Theme
 from shared.storage.mongo import Document
 
@@ -54,7 +56,7 @@ def get_banner_picture_id(*, store: Store) -> str | None:
 
 def list_published_news(*, store: Store, now: datetime, limit: int) -> list[JsonDict]:
     """Return the published news, newest first."""
-    return _with_pictures(store.news.list_published(now, limit), store)
+    return _with_pictures(_clean_again(store.news.list_published(now, limit), store, now), store)
 
 
 def list_all_news(*, store: Store, limit: int) -> list[JsonDict]:
@@ -67,7 +69,24 @@ def get_news_item(news_id: str, *, store: Store, now: datetime) -> JsonDict:
     item = store.news.get(news_id)
     if item is None or item["taken_back"] or item["shown_from"] > now:
         raise NoSuchNews
-    return _with_pictures([item], store)[0]
+    return _with_pictures(_clean_again([item], store, now), store)[0]
+
+
+def _clean_again(items: list[Document], store: Store, now: datetime) -> list[Document]:
+    """Hide a name that was left off after publication, and a number that release 0.6 missed.
+
+    The home page is read often, so a quick test picks the few items that need the whole filter.
+    """
+    if not items:
+        return items
+    left_off = store.people.get_with_merged(store.left_off_names.ids()).values()
+    quick = Censor(name for person in left_off for name in names_of(person))
+    return [
+        store.news.clean(item, now.date())
+        if any(quick.clean(item[name]) != item[name] for name in TEXT_FIELDS)
+        else item
+        for item in items
+    ]
 
 
 def _with_pictures(rows: list[Document], store: Store) -> list[JsonDict]:

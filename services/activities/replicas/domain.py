@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any, NotRequired, TypedDict
 
+from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.time.births import StatedAge
 
 TASK = "task"
@@ -94,6 +95,8 @@ class VolunteerReplica(TypedDict, total=False):
     calendar_turn: int  # how often the calendar key was rotated
     calendar_command: str  # the command that last rotated it
     calendar_fetch: CalendarFetch
+    known_names: list[str]  # once she was renamed, all her names; read it with ``names_of``
+    cleaned_summaries: dict[str, int]  # after an erasure: activity id -> its ``summary_revision``
     earned: list[dict[str, Any]]  # course results; see courses/store.py
 
 
@@ -104,6 +107,11 @@ class ChargedActivity(TypedDict, total=False):
     person_in_charge_id: str
     contact: str | None
     charge_ended: bool
+
+
+def names_of(person: VolunteerReplica) -> set[str]:
+    """Return a profile's present and earlier names. The label of an erased one is no name."""
+    return {person["name"], *person.get("known_names", ())} - {ERASED_NAME}
 
 
 def with_year(case: Mapping[str, Any]) -> Mapping[str, Any]:

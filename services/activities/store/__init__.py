@@ -17,6 +17,7 @@ from services.activities.courses.store import Learners
 from services.activities.credited_minutes.store import Credits
 from services.activities.duties.store.duties import Duties, DutyEntries
 from services.activities.duties.store.rotas import DutyRotas
+from services.activities.erasure.store import TypedTexts
 from services.activities.invitations.store import Invitations
 from services.activities.kiosks.store import KioskCodes, Kiosks
 from services.activities.messages import store as messages_store
@@ -36,6 +37,7 @@ from services.activities.replicas.store.left_off_names import PublishedLeftOffNa
 from services.activities.replicas.store.organisations import Replicas
 from services.activities.replicas.store.people import People
 from services.activities.schedule.store import Schedule
+from services.activities.shared_texts.store.mentions import Mentions
 from services.activities.sign_ups.store import access_log, sign_ups
 from services.activities.sign_ups.store.access_log import AccessLog
 from services.activities.sign_ups.store.agreements import Agreements
@@ -111,6 +113,8 @@ class Store:
         self.duty_entries = DutyEntries(database)
         self.duty_rotas = DutyRotas(database)
         self.left_off_names = PublishedLeftOffNames(database)
+        self.mentions = Mentions(database)
+        self.typed_texts = TypedTexts(database)
         self.access_log = AccessLog(database)
         self.overview = Overview(database)
         self.roster_views = SavedViews(database, "roster_views", "roster view")

@@ -78,6 +78,31 @@ def misspell_her_name(county, turn):
 
 
 @feature.action(weight=2)
+def write_about_her(county, turn):
+    """Her name gets into a summary and its excerpt, a bulletin's own text and a news item."""
+    woman = _pick_living(county, turn)
+    coordinator = pick_coordinator(county, turn, woman)
+    turn.say(f"{coordinator} logs an activity with {woman}, and names her in the news")
+    home = county.current_organisation(county.profile(woman)["organisation_id"])
+    body = {"title": "义务理发", "kind": "助老", "organisation_id": home["_id"], "closed": False}
+    body["start"] = county.from_now(hours=-2).isoformat()
+    body["end"] = county.from_now(hours=-1).isoformat()
+    held = county.call(coordinator, "POST activities/held", **body)
+    path = f"activities/{held['activity_id']}"
+    # An erasure leaves a text alone unless something shows that it is about her.
+    lines = [{"shift_id": held["shifts"][0]["shift_id"], "volunteer_id": woman.id}]
+    county.call(coordinator, "POST attendances/batches", lines=lines, reason="签到表遗失")
+    county.call(coordinator, f"PUT {path}/summary", summary=f"{woman.name}为十位老人理发。")
+    county.call(coordinator, f"PUT {path}/co-hosts", co_hosts=["敬老院"])  # publishes the excerpt
+    draft = county.call(
+        coordinator, "POST activities/bulletins", activity_ids=[held["activity_id"]]
+    )
+    bulletin = f"activities/bulletins/{draft['bulletin_id']}"
+    county.call(coordinator, f"PATCH {bulletin}", headline=f"{woman.name}的剪刀")
+    county.call(coordinator, f"PUT {bulletin}/news", photo_id=None)
+
+
+@feature.action(weight=2)
 def erase_marked(county, turn):
     woman = county.holder(_pick_living(county, turn))
     if turn.chance("by herself", 0.3):

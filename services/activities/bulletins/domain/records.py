@@ -32,6 +32,7 @@ class Choices(TypedDict, total=False):
     photo_ids: list[str]
     summaries: dict[str, str]  # by section id
     captions: dict[str, str]  # by photo id
+    names_checked: bool  # the writer found no erased volunteer's name in the texts
 
 
 class Bulletin(TypedDict):
@@ -123,9 +124,9 @@ def house_style(latest: Bulletin | None) -> Choices:
     return cast(Choices, {name: choices[name] for name in HOUSE_STYLE if name in choices})
 
 
-def news_id_of(bulletin: Bulletin) -> str:
+def news_id_of(bulletin_id: str) -> str:
     """Return the id of the one news item that the bulletin's text is published as."""
-    return id_from("news", bulletin["_id"])
+    return id_from("news", bulletin_id)
 
 
 class NoSuchBulletin(NotFound):

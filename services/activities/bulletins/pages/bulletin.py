@@ -18,7 +18,16 @@ from shared.pages import EditForm, Pages, Undo, done, show, t
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
-_WARNINGS = ("shelter", "children", "protected_person", "names", "numbers", "dropped")
+_WARNINGS = (
+    "shelter",
+    "children",
+    "protected_person",
+    "names",
+    "numbers",
+    "dropped",
+    "unchecked",
+    "erased_person",
+)
 _SUPPLIED_IN_FORM = ("no_summary", "no_captions")
 
 
@@ -110,7 +119,7 @@ def _save_and_publish(view: BulletinView, form: EditForm, context: Context) -> s
 def _show(view: BulletinView, form: EditForm, context: Context) -> Response:
     bulletin = view.bulletin
     url = f"{LIST_URL}/{bulletin['_id']}"
-    news = context.store.news.get(news_id_of(bulletin))
+    news = context.store.news.get(news_id_of(bulletin["_id"]))
     is_downloading = view.is_issued and request.method == "GET" and "download" in request.args
     response = show(
         "bulletins/bulletin.html",

@@ -10,8 +10,7 @@ Only an issued bulletin has the key ``year``. A draft takes the "house style" of
 one: its masthead, issuer and recipients. In ``Choices``, ``summaries`` are by section id and
 ``captions`` by photo id. The proposed captions have a key for every photo on offer.
 
-The ``Censor`` removes personal numbers, and the names of possible minors and of people whose names
-are to be left off.
+The ``Censor`` removes personal numbers, and the names that ``shared_texts`` decides to hide.
 """
 
 from collections.abc import Mapping, Sequence
@@ -20,7 +19,7 @@ from datetime import date
 from typing import Any
 
 from services.activities.bulletins.domain.facts import count_turnout
-from services.activities.bulletins.domain.privacy import Censor, may_involve_children
+from services.activities.bulletins.domain.privacy import may_involve_children
 from services.activities.bulletins.domain.records import (
     MAX_PHOTOS,
     Bulletin,
@@ -39,6 +38,7 @@ from services.activities.bulletins.views.subjects import Subject, load_subjects
 from services.activities.context import Context
 from shared.documents.tables import format_full_date
 from shared.parsing.text import clean_text
+from shared.people.shared_text import Censor
 from shared.security.auth import Identity
 
 # The photos preselected for a section, in a bulletin with one section and with several.
@@ -56,6 +56,7 @@ class BulletinView:
     values: Choices
     paper: Paper
     notes: list[Note]
+    asks_for_name_check: bool  # a text may name a volunteer who was erased
 
     @property
     def is_issued(self) -> bool:
@@ -115,15 +116,47 @@ def load_bulletin(
     proposed = writer.propose()
     values: Choices = {"captions": {}, **with_changes(proposed, bulletin["choices"])}
     values["photo_ids"] = [key for key in values["photo_ids"] if key in proposed["captions"]]
-    censor = writer.people.build_censor()
-    paper = writer.write(values, censor)
+    doubtful = [subject for subject in subjects if writer.people.may_name_erased_person(subject)]
+    unchecked = [] if values["names_checked"] else doubtful
+    printed = _without_texts_of(unchecked, values, proposed)
+    censor = writer.people.build_censor(_list_typed_texts(printed, subjects))
+    paper = writer.write(printed, censor)
     # The censor remembers what it has hidden, so this must follow ``write``.
     notes = [*list_omissions(censor, dropped)]
     for subject, section in zip(subjects, paper.sections, strict=True):
         summary = values["summaries"][subject.section_id]
         captions = [photo.caption for photo in section.photos]
         notes += list_gaps(subject, summary, captions, writer.caution(subject), context.clock())
-    return BulletinView(bulletin, subjects, proposed, values, paper, notes)
+        if writer.people.has_erased_person(subject):
+            code = "unchecked" if subject in unchecked else "erased_person"
+            notes.append(Note(code, subject.occasion.title, subject.activity_ids[-1]))
+    return BulletinView(
+        bulletin, subjects, proposed, values, paper, notes, asks_for_name_check=bool(doubtful)
+    )
+
+
+def _without_texts_of(subjects: Sequence[Subject], values: Choices, proposed: Choices) -> Choices:
+    """Blank the subjects' summaries and captions, and drop a typed headline or contributor."""
+    if not subjects:
+        return values
+    blank = {
+        "headline": proposed["headline"],
+        "contributor": proposed["contributor"],
+        "summaries": {subject.section_id: "" for subject in subjects},
+        "captions": {photo.photo_id: "" for subject in subjects for photo in subject.photos},
+    }
+    return with_changes(values, blank)
+
+
+def _list_typed_texts(values: Choices, subjects: Sequence[Subject]) -> list[str]:
+    activities = [activity for subject in subjects for activity in subject.activities]
+    return [
+        values["headline"],
+        *values["summaries"].values(),
+        *values.get("captions", {}).values(),
+        *(activity["title"] for activity in activities),
+        *(activity["address"] for activity in activities),
+    ]
 
 
 def _without_texts_about_shelters(bulletin: Bulletin, subjects: Sequence[Subject]) -> Bulletin:
@@ -165,9 +198,7 @@ class _Writer:
         self._organisation = context.store.copies.known_organisation(bulletin["organisation_id"])
         self._issued_on = bulletin["choices"].get("issued_on", context.today.isoformat())
         self._year = int(self._issued_on[:4])
-        ids = {writer_id, *(row["volunteer_id"] for row in self._sign_ups)}
-        ids |= {activity["person_in_charge_id"] for activity in self._activities}
-        self.people = People(ids, bulletin["organisation_path"], context)
+        self.people = People(subjects, writer_id, bulletin["organisation_path"], context)
 
     def caution(self, subject: Subject) -> str:
         """Return the note that says why none of the subject's photos is proposed, if so."""
@@ -176,7 +207,7 @@ class _Writer:
         typed.append(choices.get("summaries", {}).get(subject.section_id, ""))
         if subject.may_involve_children or may_involve_children([], [], typed):
             return "children"
-        return "" if all(map(self.people.may_name, subject.attendee_ids)) else "protected_person"
+        return "" if self.people.may_show_everyone(subject) else "protected_person"
 
     def propose(self) -> Choices:
         """Return every value as it is unless the office changes it."""
@@ -198,6 +229,7 @@ class _Writer:
             "recipients": parent["name"] if parent else "",
             "contributor": self.people.shareable_name(self._writer_id) or name,
             "headline": headline,
+            "names_checked": False,
             "photo_ids": photo_ids[:MAX_PHOTOS],
             "summaries": {subject.section_id: subject.summary for subject in self._subjects},
             "captions": {
@@ -219,9 +251,9 @@ class _Writer:
             contributor = self._organisation["name"]
         return Paper(
             language=self._language,
-            masthead=values["masthead"],
+            masthead=censor.clean(values["masthead"]),
             number_line=wording.number_line(values["number"]),
-            issuer=values["issuer"],
+            issuer=censor.clean(values["issuer"]),
             date_line=format_full_date(date.fromisoformat(values["issued_on"]), self._language),
             headline=censor.clean(values["headline"]),
             introduction=censor.clean(self._introduce()),
@@ -230,7 +262,7 @@ class _Writer:
                 for position, subject in enumerate(self._subjects, 1)
             ],
             recipients_line=values["recipients"]
-            and wording.recipients_label + values["recipients"],
+            and wording.recipients_label + censor.clean(values["recipients"]),
             contributor_line=contributor and wording.contributor_label + contributor,
         )
 

@@ -4,9 +4,9 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
-from services.activities.bulletins.domain.privacy import Censor
 from services.activities.bulletins.views.subjects import Subject
 from shared.language.english import agree
+from shared.people.shared_text import Censor
 
 _TEXTS = {
     "shelter": (
@@ -24,10 +24,10 @@ _TEXTS = {
         ),
     ),
     "protected_person": (
-        "有参加者是未成年人、年龄不详或不公开姓名，照片没有自动选用。确认照片中没有她们后再勾选。",
+        "有参加者是未成年人、年龄不详、不公开姓名或已注销账号，照片没有自动选用。确认照片中没有她们后再勾选。",
         (
-            "Someone who took part is a minor, of unknown age or left off shared lists, so no "
-            "photo is chosen for you. Tick one only if it does not show them."
+            "Someone who took part is a minor, of unknown age, left off shared lists or deleted, "
+            "so no photo is chosen for you. Tick one only if it does not show them."
         ),
     ),
     "unfinished": (
@@ -68,6 +68,21 @@ _TEXTS = {
         (
             "Names of minors, of people of unknown age and of people left off shared lists are "
             "replaced."
+        ),
+    ),
+    "unchecked": (
+        "参加这项活动的人中有人已注销账号，系统认不出她的姓名，因此正文、照片说明和修改过的标题暂未写入简报。请确认其中没有她的姓名，再勾选“已核对姓名”并保存。",
+        (
+            "Someone in this activity has deleted her account, and her name can no longer be "
+            "recognised. The text, the captions and an edited headline are left out. Check that "
+            "they do not name her, then tick “I have checked the names” and save."
+        ),
+    ),
+    "erased_person": (
+        "参加这项活动的人中有人已注销账号，系统认不出她的姓名，请不要写入。",
+        (
+            "Someone in this activity has deleted her account. Do not type her name: it can no "
+            "longer be recognised and hidden."
         ),
     ),
     "numbers": ("文中的手机号和身份证号已隐去。", "Mobile and ID numbers in the text are hidden."),

@@ -43,6 +43,10 @@ class Subject:
         return any(activity.get("results") == {} for activity in self.activities)
 
     @property
+    def activity_ids(self) -> list[str]:
+        return [activity["_id"] for activity in self.activities]
+
+    @property
     def attendee_ids(self) -> set[str]:
         return {row["volunteer_id"] for row in self.sign_ups if facts.has_attended(row)}
 

@@ -11,8 +11,10 @@ from datetime import date, timedelta
 
 from services.activities.context import Context
 from services.activities.duties.domain.month import Cell, Month
+from services.activities.shared_texts.store.people import MentionedPeople
 from shared.pages.words import t, weekday_name
 from shared.people.shared_names import may_be_named
+from shared.people.shared_text import Censor
 from shared.replicas.branches import branch_id_of
 from shared.replicas.site import load_site
 from shared.time.public_holidays import holiday_on
@@ -51,6 +53,7 @@ def build_sheet(month: Month, context: Context) -> Sheet:
     times = {_format_times(cell) for cell in month.cells}
     has_roles = len({cell.role for cell in month.cells}) > 1
     shown = _list_names(month, context)
+    censor = _build_censor(month, context)
     anonymous = t("志愿者", "A volunteer")
     lines: dict[date, list[SheetLine]] = defaultdict(list)
     for cell in month.cells:
@@ -60,7 +63,9 @@ def build_sheet(month: Month, context: Context) -> Sheet:
             shown[row.volunteer_id] for row in cell.confirmed if row.volunteer_id in shown
         )
         names += (anonymous,) * (len(cell.confirmed) - len(names))  # last, as the order is by name
-        lines[cell.day].append(SheetLine(label.strip(), names, _describe_vacancies(cell)))
+        lines[cell.day].append(
+            SheetLine(censor.clean(label.strip()), names, _describe_vacancies(cell))
+        )
     # Only a holiday is named. A cancellation's reason was written for those signed up alone.
     for day in month.closed_days:
         lines[day].append(SheetLine("", (), _describe_closure(day, context)))
@@ -71,7 +76,7 @@ def build_sheet(month: Month, context: Context) -> Sheet:
     host = context.store.copies.final_successor(month.duty["organisation_id"])
     branch_id = branch_id_of(host["path"]) if host else ""
     return Sheet(
-        title=month.title,
+        title=censor.clean(month.title),
         subtitle=" · ".join([heading, *times]) if len(times) == 1 else heading,
         host=host["name"] if host else "",
         days=tuple(
@@ -89,6 +94,15 @@ def build_sheet(month: Month, context: Context) -> Sheet:
         ),
         colour=load_site(context.store.database, branch_id).colour,
     )
+
+
+def _build_censor(month: Month, context: Context) -> Censor:
+    """Return the filter for the title and the roles, which an organiser typed."""
+    path = month.duty["organisation_path"]
+    people = MentionedPeople(
+        (), path, month.people, database=context.store.database, today=context.today
+    )
+    return people.build_censor([month.title, *{cell.role for cell in month.cells}])
 
 
 def _list_names(month: Month, context: Context) -> dict[str, str]:

@@ -6,6 +6,7 @@ from services.activities.browsing.views import describe_dates, get_illustrations
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.views import describe_location, get_visible_activity
+from services.activities.shared_texts.store.people import clean_texts
 from shared.pages.words import t
 from shared.replicas.branches import branch_id_of
 from shared.replicas.site import Letterhead, letterhead, load_site
@@ -42,10 +43,17 @@ def get_poster(activity_id: str, context: Context) -> Poster:
     organisation = store.copies.organisation(activity["organisation_id"]) or {}
     illustration = get_illustrations([activity], store=store)[0]
     dates = describe_dates(activity, store=store, now=context.clock())
-    contact = (activity.get("contact") or "").removeprefix("+86")
+    contact = _get_public_contact(activity, context)
+    title, location = clean_texts(
+        [activity["title"], describe_location(activity, store)],
+        [activity_id],
+        activity["organisation_path"],
+        database=store.database,
+        today=context.today,
+    )
     facts = (
         PosterFact(t("时间", "When"), dates.next, dates.pattern),
-        PosterFact(t("地点", "Where"), describe_location(activity, store)),
+        PosterFact(t("地点", "Where"), location),
         PosterFact(
             t("主办", "Host"),
             organisation.get("name", ""),
@@ -55,7 +63,7 @@ def get_poster(activity_id: str, context: Context) -> Poster:
     prompt, hint = _call_to_action(activity, context, has_dates=bool(dates.next))
     branch_id = branch_id_of(activity["organisation_path"])
     return Poster(
-        title=activity["title"],
+        title=title,
         facts=tuple(fact for fact in facts if fact.text),
         prompt=prompt,
         hint=hint,
@@ -66,6 +74,14 @@ def get_poster(activity_id: str, context: Context) -> Poster:
         colour=load_site(store.database, branch_id).colour,
         language=language(),
     )
+
+
+def _get_public_contact(activity: Activity, context: Context) -> str:
+    """Return the number that the organiser entered, unless the activity's page withholds it."""
+    if not activity.get("contact"):
+        return ""
+    phone = context.store.people.contacts_by_activity([activity])[activity["_id"]]["phone"]
+    return phone.removeprefix("+86") if phone == activity["contact"] else ""
 
 
 def _call_to_action(activity: Activity, context: Context, *, has_dates: bool) -> tuple[str, str]:

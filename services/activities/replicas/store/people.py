@@ -23,10 +23,11 @@ from services.activities.replicas.domain import (
 )
 from shared.context import command_key
 from shared.contracts.volunteer_fields import MERGE_FIELDS, ON_ROSTER
+from shared.parsing.personal_numbers import has_mobile_number
 from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off, may_be_named
 from shared.replicas.left_off_names import LeftOffNames
-from shared.replicas.volunteers import TypedReplica
+from shared.replicas.volunteers import State, TypedReplica
 from shared.sole_decisions.staff import STAFF_FIELDS
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry
@@ -88,6 +89,29 @@ class People(TypedReplica[VolunteerReplica]):
     def __init__(self, database: Db) -> None:
         super().__init__(database, COLLECTION, "volunteer_id", _FIELDS, _LOCAL_DEFAULTS)
         self._left_off_names = LeftOffNames(database)
+
+    def _stages_before_copy(self, state: State) -> list[Document]:
+        """Remember both names if they differ, whichever event is the later one.
+
+        The names outlast the event that says she is erased, until her erasure has removed them from
+        the texts. The undo of an import has no such second step.
+        """
+        if state.get("undone"):
+            return [{"$unset": "known_names"}]
+        name = {"$literal": state["name"]}
+        is_renamed = {"$ne": [{"$ifNull": ["$name", name]}, name]}
+        # A late event must not bring a name back. A duplicate's may even follow the erasure.
+        awaits_erasure = {"$eq": [{"$type": "$cleaned_summaries"}, "missing"]}
+        is_recorded = {"$and": [is_renamed, {"$ne": ["$closed", "erased"]}, awaits_erasure]}
+        names = {"$setUnion": [{"$ifNull": ["$known_names", []]}, ["$name", name]]}
+        return [{"$set": {"known_names": {"$cond": [is_recorded, names, "$known_names"]}}}]
+
+    def note_cleaned_summaries(
+        self, record_ids: Sequence[str], revisions: Mapping[str, int]
+    ) -> None:
+        """Record from which revision of each activity's summary an erasure removed her name."""
+        change = {"$set": {"cleaned_summaries": revisions}}
+        self.rows.update_many({"_id": {"$in": record_ids}}, change)
 
     def require(self, volunteer_id: str, session: ClientSession | None = None) -> VolunteerReplica:
         """Return a person who must exist. Raises LookupError if the reference is broken."""
@@ -213,6 +237,8 @@ class People(TypedReplica[VolunteerReplica]):
             is_gone = person.get("status", "active") != "active" or row.get("charge_ended")
             if is_gone or ("_id" in person and is_left_off(person, left_off_ids)):
                 is_personal = _normalise_phone(row["contact"]) == _normalise_phone(person["phone"])
+                # An erasure deletes her phone, after which any mobile number may be hers.
+                is_personal |= person.get("closed") == "erased" and has_mobile_number(phone or "")
                 name = ""
                 phone = None if is_personal else row["contact"]
             contacts[row["_id"]] = {"name": name, "phone": phone or "—"}

@@ -32,6 +32,7 @@ from services.notifications.messages.domain.sign_ups import sign_up_placeholders
 from shared.contracts.event import Event
 from shared.language.numerals import star_name
 from shared.language.stored_texts import localise, localise_address
+from shared.people.shared_text import Censor
 
 # Titles of group messages. Pairs here are (Chinese, English), in the order of LANGUAGES.
 _TITLES = {
@@ -231,6 +232,9 @@ def build_group_message(event: Event, zone: tzinfo, url: str) -> Message | None:
         return None
     # Cancelling has its own event, so a changed status here is a cancellation that was undone.
     titles = _REINSTATED_TITLES if "status" in changes else _TITLES[kind]
+    # This service does not know who may be named, so the filter hides only numbers.
+    typed = {name: Censor().clean(data[name]) for name in ("title", "address")}
+    data = {**data, **typed}
     texts = {}
     for number, language in enumerate(LANGUAGES):
         placeholders = {"title": data["title"], "changes": field_names(changes, language)}

@@ -1,6 +1,9 @@
 """Records and valid requests for the tests of bulletins."""
 
+import io
 from typing import Any
+
+from PIL import Image
 
 from shared.storage.mongo import Document
 from tests.integration.activities.commands import Call
@@ -26,6 +29,14 @@ def log_activity(service: ActivitiesService, **fields: Any) -> str:
     response = service.request("POST", "/activities/held", body, by=service.organiser_headers())
     assert response.status_code == 201, response.json
     return response.json["activity_id"]
+
+
+def add_photo(service: ActivitiesService, activity_id: str, about: str = "") -> str:
+    content = io.BytesIO()
+    Image.new("RGB", (40, 30), "red").save(content, "JPEG")
+    data = {"photo": (io.BytesIO(content.getvalue()), "a.jpg"), "about": about}
+    url = f"/api/v1/activities/{activity_id}/photos"
+    return service.client.post(url, data=data, headers=cadre(service)).json["photo_id"]
 
 
 def start(service: ActivitiesService, *activity_ids: str) -> Document:

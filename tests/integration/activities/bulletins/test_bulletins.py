@@ -5,12 +5,17 @@ from datetime import datetime, timedelta
 
 import pytest
 from docx import Document
-from PIL import Image
 
 from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.replicas.left_off_names import LIST_ID
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
-from tests.integration.activities.bulletins.commands import BULLETINS, cadre, log_activity, start
+from tests.integration.activities.bulletins.commands import (
+    BULLETINS,
+    add_photo,
+    cadre,
+    log_activity,
+    start,
+)
 from tests.integration.activities.duties.office import DECEMBER, DutyOffice
 from tests.integration.activities.samples import (
     COUNTY,
@@ -42,14 +47,6 @@ def issue(service, bulletin):
 
 def cadres_browser(service, language="zh"):
     return browser_for(service, ORGANISER, [("coordinator", PATHS[TOWN])], language)
-
-
-def add_photo(service, activity_id, about=""):
-    content = io.BytesIO()
-    Image.new("RGB", (40, 30), "red").save(content, "JPEG")
-    data = {"photo": (io.BytesIO(content.getvalue()), "a.jpg"), "about": about}
-    url = f"/api/v1/activities/{activity_id}/photos"
-    return service.client.post(url, data=data, headers=cadre(service)).json["photo_id"]
 
 
 def hold_activity(service, **fields):

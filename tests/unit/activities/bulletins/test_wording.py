@@ -3,7 +3,6 @@
 import pytest
 
 from services.activities.bulletins.domain.facts import Occasion, Turnout, Volunteers
-from services.activities.bulletins.domain.privacy import Censor
 from services.activities.bulletins.domain.titles import break_headline, build_headline
 from services.activities.bulletins.domain.wording import Chinese, English, word_overall_figures
 
@@ -168,17 +167,3 @@ def test_volunteers_come_first_among_several_activities():
     )
     english = word_overall_figures(English(), turnout, Volunteers(), HOST)
     assert english.startswith(" In all, 11 volunteers")
-
-
-@pytest.mark.parametrize(
-    ("text", "shared"),
-    [
-        ("小志愿者王芳和王芳芳包饺子", "一名志愿者和王芳芳包饺子"),
-        ("王　芳送餐", "一名志愿者送餐"),
-        ("Ann Li and Ann Lin cooked", "a volunteer and Ann Lin cooked"),
-        ("电话138 0013 8000，热线12338", "电话***，热线12338"),
-        ("证件33060219800504002X。", "证件***。"),
-    ],
-)
-def test_censor_hides_protected_names_and_personal_numbers(text, shared):
-    assert Censor({"王芳", "Ann Li"}, {"王芳芳"}).clean(text) == shared

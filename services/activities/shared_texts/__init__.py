@@ -1,0 +1,1 @@
+"""Hides protected names and personal numbers in typed text that leaves the office."""
