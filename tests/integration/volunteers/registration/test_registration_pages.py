@@ -56,6 +56,15 @@ def test_errors_and_going_back_keep_the_input_except_the_password(
     assert (person["birth_date"], person["skills"]) == ("1970-05-06", ["急救", "手语"])
 
 
+def test_a_birth_date_that_contradicts_the_card_is_refused_in_the_first_step(
+    shared_service: VolunteersService,
+) -> None:
+    typed = answers(shared_service) | {"birth_date": "1990-01-01"}
+    first_step = open_browser(shared_service.app).get("/register")
+    page = fill(first_step, typed).submit(status=422)
+    assert set(field_errors(page)) == {"birth_date"}
+
+
 def test_adult_gets_the_links_village_and_no_area_code_or_guardian_fields(
     shared_service: VolunteersService,
 ) -> None:
