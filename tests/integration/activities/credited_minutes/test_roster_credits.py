@@ -97,6 +97,16 @@ def test_the_ledgers_reason_is_kept_only_while_minutes_differ(scenario: ShiftSce
     assert (interval()["credited"], "explanation" in interval()) == (120, False)
 
 
+@pytest.mark.parametrize("order", [list, reversed])
+def test_a_correction_wins_over_its_credit_in_one_batch(scenario: ShiftScenario, order) -> None:
+    rows, volunteer_id = scenario.service.store.database["sign_ups"], scenario.people[0]
+    attendance = rows.find_one({"volunteer_id": volunteer_id})["intervals"][0]["attendance_id"]
+    first = credit(scenario, volunteer_id, attendance)
+    correction = credit(scenario, volunteer_id, attendance, entry=1, minutes=45)
+    scenario.service.consume([*order([first, correction])])
+    assert rows.find_one({"volunteer_id": volunteer_id})["intervals"][0]["credited"] == 45
+
+
 def test_hold_reasons_follow_the_nearest_organisations_rule(scenario: ShiftScenario) -> None:
     service = scenario.service
     listed = service.put_volunteer(identified=False, listed=True)
