@@ -1,6 +1,6 @@
 """A pytest plugin that counts the MongoDB commands of a test run by call site.
 
-``make test QUERY_SITES=var/queries`` writes one file for each process into that folder, and
+``make test ALL=yes QUERY_SITES=var/queries`` writes a file for each process into that folder, and
 ``python -m tests.support.query_sites var/queries`` adds them up. Commands of the processes
 that a test starts are not counted.
 """
