@@ -21,7 +21,7 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS, shift_id_of
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
 
-pytestmark = pytest.mark.system
+pytestmark = [pytest.mark.system, pytest.mark.release]
 
 expect.set_options(timeout=15_000)
 
