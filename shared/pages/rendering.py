@@ -132,11 +132,21 @@ def template_helpers(lang: str) -> dict[str, Any]:
     }
 
 
+def _get_page_session() -> str | None:
+    """Return the browser's session id, "" if it has none, or None if this request cannot tell."""
+    if identity := g.get("identity"):
+        return identity.session_id or None
+    # An error page may precede authentication, and a POST from another site has no cookies.
+    is_signed_out = request.method == "GET" and not cookies.get(cookies.SESSION)
+    return "" if is_signed_out else None
+
+
 def template_globals() -> dict[str, Any]:
     """Return the variables available to every template. The language is resolved once per page."""
     return {
         **template_helpers(language()),
         "me": g.get("identity"),
+        "page_session": _get_page_session(),
         "large": cookies.get_preference(cookies.SIZE) == "large",
         "here": request.path,
         "when": words.when,

@@ -86,8 +86,8 @@
   });
 })();
 
-/* Delete the rosters that the day's page saved on this device once they expire or any such page is forbidden,
-   unless they have unsent or refused taps. */
+/* The one place that deletes the rosters which the day's page saved on this device. A roster goes when it
+   expires, when any such page is forbidden, or when the session ends. Unsent or refused taps keep it. */
 (function () {
   "use strict";
   var store;
@@ -95,21 +95,55 @@
   function read(name) {
     try { return JSON.parse(store.getItem(name)) || {}; } catch (broken) { return {}; }
   }
+  function keys(prefix) {
+    return Object.keys(store).filter(function (name) { return name.indexOf(prefix) === 0; });
+  }
+  function prefixOf(name) { return "onsite:" + name.split(":")[1] + ":"; }
+  function openTaps(prefix) {
+    return keys(prefix).map(read).filter(function (tap) { return /^(waiting|conflict)$/.test(tap.state); });
+  }
+  /* A cached page names no volunteer, but it shows where the organiser will be. */
+  function deleteCachedPage(prefix) {
+    if (!window.caches) { return; }
+    window.caches.open("onsite-1").then(function (cache) { return cache.delete("/onsite/" + prefix.split(":")[1] + "/offline"); });
+  }
   function deleteExpired() {
-    Object.keys(store).forEach(function (name) {
-      var match = /^(onsite:([0-9a-f]{24}):)roster$/.exec(name), roster = match && read(name);
-      if (!roster) { return; }
-      var isForbidden = document.getElementById("forbidden") && location.pathname.indexOf("/onsite/") === 0;
-      if (!isForbidden && !(new Date(roster.phone_expires_at || roster.until) <= new Date())) { return; }
-      var taps = Object.keys(store).filter(function (other) { return other.indexOf(match[1] + "tap:") === 0; });
-      if (taps.some(function (tap) { return /^(waiting|conflict)$/.test(read(tap).state); })) { return; }
-      taps.concat(name).forEach(function (other) { store.removeItem(other); });
-      if (window.caches) {
-        window.caches.open("onsite-1").then(function (cache) { return cache.delete("/onsite/" + match[2] + "/offline"); });
-      }
+    var isForbidden = document.getElementById("forbidden") && location.pathname.indexOf("/onsite/") === 0;
+    keys("onsite:").forEach(function (name) {
+      var prefix = prefixOf(name), roster = read(name);
+      var isOver = isForbidden || new Date(roster.phone_expires_at || roster.until) <= new Date();
+      if (name !== prefix + "roster" || !isOver || openTaps(prefix).length) { return; }
+      keys(prefix + "tap:").concat(name).forEach(function (other) { store.removeItem(other); });
+      deleteCachedPage(prefix);
       window.dispatchEvent(new Event("roster-deleted"));
     });
   }
+  /* Open taps are the only copy of an attendance, so they stay, with only the people whom they concern. */
+  function deleteAll() {
+    var hasOpenTaps = openTaps("onsite:").length > 0;
+    if (window.caches && !hasOpenTaps) { window.caches.delete("onsite-1"); }
+    keys("onsite:").forEach(function (name) {
+      var prefix = prefixOf(name), taps = openTaps(prefix), roster = read(name);
+      if (!taps.length && hasOpenTaps) { deleteCachedPage(prefix); }
+      if (!taps.length) { store.removeItem(name); return; }
+      if (name !== prefix + "roster") { return; }
+      roster.people = (roster.people || []).filter(function (person) {
+        return taps.some(function (tap) { return tap.sign_up_id ? tap.sign_up_id === person.id : tap.number && tap.number === person.number; });
+      });
+      roster.phone_expires_at = 1;
+      store.setItem(name, JSON.stringify(roster));
+    });
+  }
+  /* Each page names its session, or "" for none. However a session ends, the next page names another.
+     The guided tour's frames have sessions of their own. */
+  var session = document.querySelector("meta[name=session]");
+  if (session && window.top === window) {
+    var earlier = store.getItem("session");
+    if (!session.content || (earlier && earlier !== session.content)) { deleteAll(); }
+    if (session.content) { store.setItem("session", session.content); } else { store.removeItem("session"); }
+  }
+  var warning = document.getElementById("unsent");
+  if (warning) { warning.hidden = !openTaps("onsite:").length; }
   deleteExpired();
   window.setInterval(deleteExpired, 60000);
   window.addEventListener("roster-expired", deleteExpired);
