@@ -1,6 +1,7 @@
 """The public news pages and images, and the office pages that manage them."""
 
 from datetime import datetime
+from functools import partial
 from typing import Any, NamedTuple
 
 from flask import Response, abort, request
@@ -28,7 +29,7 @@ from shared.pages import EditForm, Form, Pages, Undo, done, show, t
 from shared.pictures.previews import PreviewSize, make_preview
 from shared.pictures.render_cache import PICTURES
 from shared.replicas.site import load_site
-from shared.web import allow, current
+from shared.web import allow, current, current_or_none
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Input, Instant, Prose, Text
 
@@ -97,33 +98,42 @@ def public_pages(context: Context) -> Pages:
     @routes.get("/news/pictures/<string:picture_id>.jpg")
     @allow("public")
     def serve_picture(picture_id: str) -> Response:
-        return _serve_picture(store.news.picture(picture_id))
+        return _serve_picture(picture_id, context)
 
     @routes.get("/news/pictures/<string:picture_id>/card.webp")
     @allow("public")
     def serve_card_picture(picture_id: str) -> Response:
-        return _serve_picture(store.news.picture(picture_id), _CARD)
+        return _serve_picture(picture_id, context, _CARD)
 
     @routes.get("/news/pictures/<string:picture_id>/cover.webp")
     @allow("public")
     def serve_cover_picture(picture_id: str) -> Response:
-        return _serve_picture(store.news.picture(picture_id), _COVER)
+        return _serve_picture(picture_id, context, _COVER)
 
     @routes.get("/news/pictures/<string:picture_id>/whole.webp")
     @allow("public")
     def serve_whole_picture(picture_id: str) -> Response:
-        return _serve_picture(store.news.picture(picture_id), _WHOLE)
+        return _serve_picture(picture_id, context, _WHOLE)
 
     return routes
 
 
-def _serve_picture(data: bytes | None, size: PreviewSize | None = None) -> Response:
-    """Serve an image. It can be cached indefinitely, as a replacement gets a new URL."""
-    if data is None:
+def _serve_picture(picture_id: str, context: Context, size: PreviewSize | None = None) -> Response:
+    """Serve a picture to those who may see its news item or activity."""
+    store = context.store
+    picture = store.news.find_picture(picture_id)
+    if picture is None:
         abort(404)
-    body, mimetype = (make_preview(data, size), "image/webp") if size else (data, "image/jpeg")
-    response = Response(body, mimetype=mimetype)
-    response.headers["Cache-Control"] = "public, max-age=31536000, immutable"
+    can_see = partial(news_views.can_see_picture, picture.place, store=store, now=context.clock())
+    is_public = can_see(None)
+    if not (is_public or can_see(current_or_none())):
+        abort(404)
+    if size:
+        response = Response(make_preview(picture.data, size), mimetype="image/webp")
+    else:
+        response = Response(picture.data, mimetype="image/jpeg")
+    if is_public:  # a replacement gets a new URL
+        response.headers["Cache-Control"] = "public, max-age=31536000, immutable"
     return response
 
 

@@ -10,6 +10,7 @@ pictures  _id, derived from place and data so that a URL always serves the same 
 
 from collections.abc import Iterable
 from datetime import date, datetime
+from typing import NamedTuple
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
@@ -26,6 +27,11 @@ INDEXES = {
     NEWS: [IndexModel([("taken_back", ASCENDING), ("shown_from", DESCENDING)])],
     PICTURES: [IndexModel([("place", ASCENDING)], unique=True)],
 }
+
+
+class StoredPicture(NamedTuple):
+    place: str  # such as "news/<id>" or "activity/<id>"
+    data: bytes
 
 
 class News:
@@ -68,6 +74,10 @@ class News:
     def picture(self, picture_id: str, session: ClientSession | None = None) -> bytes | None:
         picture = self._pictures.find_one({"_id": picture_id}, {"data": 1}, session=session)
         return bytes(picture["data"]) if picture else None
+
+    def find_picture(self, picture_id: str) -> StoredPicture | None:
+        row = self._pictures.find_one({"_id": picture_id})
+        return StoredPicture(row["place"], bytes(row["data"])) if row else None
 
     def picture_ids(self, places: Iterable[str]) -> dict[str, str]:
         """Return the picture id for each of these page positions that has one."""

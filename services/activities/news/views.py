@@ -6,11 +6,14 @@ from typing import NamedTuple
 
 from services.activities.news.domain import TEXT_FIELDS, NoSuchNews, choose_illustration
 from services.activities.news.store import FRONT
+from services.activities.programme.domain.not_found import NoSuchActivity
+from services.activities.programme.views import get_visible_activity
 from services.activities.replicas.domain import names_of
 from services.activities.store import Store
 from shared.json_types import JsonDict
 from shared.people.shared_text import Censor
 from shared.pictures.canvas import THEMES, WIDTH, Canvas, Theme
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 _MAX_DESCRIPTION = 120
@@ -67,7 +70,7 @@ def list_all_news(*, store: Store, limit: int) -> list[JsonDict]:
 def get_news_item(news_id: str, *, store: Store, now: datetime) -> JsonDict:
     """Return a published news item. Raises NoSuchNews."""
     item = store.news.get(news_id)
-    if item is None or item["taken_back"] or item["shown_from"] > now:
+    if item is None or not _is_published(item, now):
         raise NoSuchNews
     return _with_pictures(_clean_again([item], store, now), store)[0]
 
@@ -87,6 +90,29 @@ def _clean_again(items: list[Document], store: Store, now: datetime) -> list[Doc
         else item
         for item in items
     ]
+
+
+def _is_published(item: Document, now: datetime) -> bool:
+    return not item["taken_back"] and item["shown_from"] <= now
+
+
+def can_see_picture(place: str, identity: Identity | None, *, store: Store, now: datetime) -> bool:
+    """Return whether the caller may see the news item or activity that a picture belongs to.
+
+    The site's own pictures, such as the banner, belong to neither and are public.
+    """
+    owner_kind, _, owner_id = place.partition("/")
+    if owner_kind == "news":
+        item = store.news.get(owner_id)
+        # The office's list of news shows scheduled and withdrawn items to every coordinator.
+        is_coordinator = identity is not None and identity.has("coordinator")
+        return item is not None and (is_coordinator or _is_published(item, now))
+    if owner_kind == "activity":
+        try:
+            get_visible_activity(owner_id, identity, store=store)
+        except NoSuchActivity:
+            return False
+    return True
 
 
 def _with_pictures(rows: list[Document], store: Store) -> list[JsonDict]:

@@ -299,7 +299,7 @@ class ActivityAnswer(Schema):
         required=True,
         allow_none=True,
         dump_default=None,
-        metadata={"description": "The picture is served at /news/pictures/{picture_id}.jpg."},
+        metadata={"description": "Once published, it is at /news/pictures/{picture_id}.jpg."},
     )
     copied_from = fields.String(required=True, allow_none=True)
     published_at = Instant(required=True, allow_none=True)

@@ -8,7 +8,7 @@ from services.hours.corrections.domain.submissions import Upload
 from services.hours.corrections.operations import batch_decisions
 from services.hours.corrections.operations.batch_review import BatchReview, OpenLine
 from services.hours.corrections.views.batches import BatchView
-from services.hours.corrections.views.submissions import Download
+from services.hours.corrections.views.files import Download
 from shared.json_types import JsonDict
 from shared.web import current
 from shared.web.files import FileName, serve_file

@@ -15,8 +15,8 @@ from services.hours.corrections.schemas import BackEntryBatchApproval, ReverseBo
 from services.hours.corrections.views.batches import (
     list_batches,
     read_batch,
-    read_batch_photo,
 )
+from services.hours.corrections.views.files import read_batch_photo
 from services.hours.corrections.web import approve_from_input, as_download, as_upload, review_lines
 from shared.contracts.hours_batches import BATCH_STATUSES
 from shared.imports.http import Routes
@@ -187,6 +187,6 @@ def photo_blueprint(context: Context) -> Routes:
     @sends(routes, *MEDIA_TYPES)
     def get_batch_photo(batch_id: str, number: int) -> Response:
         """Download one of a batch's photos, counted from 1."""
-        return as_download(read_batch_photo(batch_id, number, by=current(), context=context))
+        return as_download(read_batch_photo(batch_id, number, by=current(), store=context.store))
 
     return routes

@@ -13,7 +13,8 @@ from services.hours.corrections.domain.refusals import ProofTooLarge
 from services.hours.corrections.domain.submissions import MAX_MEGABYTES, MEDIA_TYPES, Upload
 from services.hours.corrections.operations.submissions import attach_proof
 from services.hours.corrections.store.submissions import Submissions
-from services.hours.corrections.views.submissions import read_proof, serialise_submission
+from services.hours.corrections.views.files import read_proof
+from services.hours.corrections.views.submissions import serialise_submission
 from services.hours.corrections.web import as_download
 from shared.imports.http import Routes
 from shared.pictures import MAX_BYTES
@@ -53,7 +54,7 @@ def add_proof_routes(
     @allow("volunteer")
     @sends(routes, *MEDIA_TYPES)
     def get_proof(key: str) -> Response:
-        """Download the evidence (its submitter or organisers in scope)."""
+        """Download the evidence (organisers in scope, or the volunteer who proved her request)."""
         return as_download(
             read_proof(key, by=current(), repository=repository, store=context.store)
         )

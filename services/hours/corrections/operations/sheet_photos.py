@@ -1,7 +1,8 @@
 """Upload photos of a paper sheet, and make them the proof of a batch.
 
 A photo is uploaded before its batch exists, so it survives a form that comes back with errors.
-Only its uploader can see or use it. If no batch takes it within a day, ``clear_proofs`` deletes it.
+Until a batch takes it, only its uploader can see or use it. After a day without a batch,
+``clear_proofs`` deletes it.
 """
 
 import hashlib
@@ -12,7 +13,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.corrections.domain.batches import Batch, SheetPhoto
-from services.hours.corrections.domain.refusals import NoProof, Settled, TooManyPhotos
+from services.hours.corrections.domain.refusals import Settled, TooManyPhotos
 from services.hours.corrections.domain.submissions import (
     Upload,
     detect_media_type,
@@ -52,23 +53,32 @@ def upload_photos(uploads: Sequence[Upload], *, by: Identity, context: Context) 
     return ids
 
 
-def get_own_photo(photo_id: str, *, by: Identity, context: Context) -> SheetPhoto:
-    """Return a photo that the caller has uploaded. Raises NoProof."""
-    files = context.store.proofs.list_uploaded_by(by.volunteer_id, [photo_id])
-    if not files:
-        raise NoProof
-    return _as_photo(files[0])
-
-
 def take_photos(
     photo_ids: Sequence[str], uploader_id: str, context: Context, session: ClientSession
 ) -> list[SheetPhoto]:
-    """Return those of the photos that this person uploaded, and protect them from deletion."""
+    """Return those of the photos that this person may use, and protect them from deletion."""
     proofs = context.store.proofs
-    photos = [_as_photo(file) for file in proofs.list_uploaded_by(uploader_id, photo_ids, session)]
+    photos = [
+        _as_photo(file)
+        for file in proofs.list_uploaded_by(uploader_id, photo_ids, session)
+        if _may_use(file, uploader_id, context, session)
+    ]
     for photo in photos:
         proofs.mark_linked(photo["file_id"], None, context.clock(), session)
     return photos
+
+
+def _may_use(file: Document, uploader_id: str, context: Context, session: ClientSession) -> bool:
+    """Return whether the uploader is still staff of every batch that already has this photo.
+
+    Otherwise an organiser who has moved could read her former village's sheet in a new batch.
+    """
+    copies = context.store.copies
+    roles = copies.people([uploader_id]).get(uploader_id, {}).get("roles", ())
+    return all(
+        any(f"/{role['organisation_id']}/" in copies.path_of(batch) for role in roles)
+        for batch in context.store.batches.list_with_photo(file["_id"], session)
+    )
 
 
 def _as_photo(file: Document) -> SheetPhoto:

@@ -21,6 +21,7 @@ from services.hours.corrections.operations.submissions import withdraw_submissio
 from services.hours.corrections.pages.proofs import add_proof_pages
 from services.hours.corrections.schemas import ApproveBody, DeclineBody
 from services.hours.corrections.views.batches import list_batches
+from services.hours.corrections.views.files import can_read_proof
 from services.hours.corrections.views.submissions import (
     SubmissionFilter,
     list_submissions,
@@ -126,6 +127,7 @@ def pages(context: OfficeContext) -> Pages:
             "corrections/back_entry.html",
             title=t("补录详情", "Back-entry details"),
             entry=with_conditions(entry, current(), context),
+            can_read_proof=can_read_proof(entry, current(), context.store),
             status=max(form.status for form in forms.values()),
             forms=forms,
             reason=localise(entry["reason"], language()),

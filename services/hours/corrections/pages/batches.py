@@ -16,10 +16,9 @@ from services.hours.corrections.schemas import BackEntryBatchApproval, DeclineBo
 from services.hours.corrections.views.batches import (
     BatchView,
     LineView,
-    open_photo,
     read_batch,
-    read_batch_photo,
 )
+from services.hours.corrections.views.files import read_batch_photo, read_uploaded_photo
 from services.hours.corrections.web import approve_from_input, as_download, as_upload, review_lines
 from services.hours.page_components.pages.statuses import BADGES
 from shared.office.back_entry_links import BATCHES_URL, LIST_URL, PHOTOS_URL, RECORDED_URL
@@ -52,7 +51,7 @@ def pages(context: Context) -> Pages:
     @routes.get("/<string:batch_id>/photos/<int:number>")
     @allow("organiser")
     def download_photo(batch_id: str, number: int) -> Response:
-        return as_download(read_batch_photo(batch_id, number, by=current(), context=context))
+        return as_download(read_batch_photo(batch_id, number, by=current(), store=context.store))
 
     return routes
 
@@ -86,8 +85,7 @@ def photo_pages(context: Context) -> Pages:
     @routes.get("/<string:photo_id>")
     @allow("organiser")
     def download_own_photo(photo_id: str) -> Response:
-        photo = sheet_photos.get_own_photo(photo_id, by=current(), context=context)
-        return as_download(open_photo(photo, context))
+        return as_download(read_uploaded_photo(photo_id, by=current(), store=context.store))
 
     return routes
 

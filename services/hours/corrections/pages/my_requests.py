@@ -15,11 +15,11 @@ from services.hours.corrections.operations.submissions import (
     withdraw_submission,
 )
 from services.hours.corrections.schemas import CorrectionBody
+from services.hours.corrections.views.files import can_read_proof, read_proof
 from services.hours.corrections.views.submissions import (
     get_correction_subject,
     list_own_submissions,
     must_accept_hours,
-    read_proof,
     read_submission,
 )
 from services.hours.corrections.web import as_download
@@ -195,5 +195,6 @@ def _render_correction(key: str, form: Form, context: Context) -> Response:
         back=(HREF, t("我的更正申请", "My correction requests")),
         form=form,
         correction=correction,
+        can_read_proof=can_read_proof(correction, current(), store),
         mine=correction["filed_by"] == current().volunteer_id,
     )

@@ -11,6 +11,7 @@ from services.hours.corrections.operations.requests import check_correction, dec
 from services.hours.corrections.pages.back_entries import ALL
 from services.hours.corrections.pages.proofs import add_proof_pages
 from services.hours.corrections.schemas import CheckBody, DecideBody
+from services.hours.corrections.views.files import can_read_proof
 from services.hours.corrections.views.submissions import (
     SubmissionFilter,
     entry_for_correction,
@@ -95,6 +96,7 @@ def pages(context: OfficeContext) -> Pages:
             title=t("更正申请详情", "Correction request"),
             status=max(form.status for form in forms.values()),
             entry=with_conditions(correction, by, context),
+            can_read_proof=can_read_proof(correction, by, context.store),
             forms=forms,
             line=line,
             badge=BADGES[correction["status"]],

@@ -5,7 +5,7 @@ from flask import Response, request
 from services.hours.corrections.domain.submissions import Upload
 from services.hours.corrections.operations.submissions import attach_proof
 from services.hours.corrections.store.submissions import Submissions
-from services.hours.corrections.views.submissions import read_proof
+from services.hours.corrections.views.files import read_proof
 from services.hours.corrections.web import as_download
 from services.hours.page_components.pages.office import OfficeContext
 from shared.pages import Form, Pages, done, show, t

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from typing import cast
 
+from bson import ObjectId
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
@@ -19,6 +20,7 @@ IS_WAITING = {"waiting.count": {"$gt": 0}}
 _ORDER = paging.by_time("filed_at", DESCENDING)
 INDEXES = [
     IndexModel([("organisation_path", ASCENDING), *_ORDER.sort], name="organisation"),
+    IndexModel([("photos.file_id", ASCENDING)], name="photos"),
     outbox_index(),
 ]
 _PROJECTION = {FIELD: 0}
@@ -39,6 +41,13 @@ class Batches:
         if batch is None:
             raise NoSuchBackEntry
         return batch
+
+    def list_with_photo(
+        self, file_id: ObjectId, session: ClientSession | None = None
+    ) -> list[Batch]:
+        """Return the batches that have this file among their photos."""
+        rows = self._rows.find({"photos.file_id": file_id}, _PROJECTION, session=session)
+        return cast(list[Batch], list(rows))
 
     def add(self, batch: Batch, session: ClientSession) -> None:
         self._rows.insert_one({**batch}, session=session)

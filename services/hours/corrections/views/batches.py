@@ -1,4 +1,4 @@
-"""List and read batches of back-entries, and their photos.
+"""List and read batches of back-entries.
 
 A *back-entry* is an attendance entered afterwards. A *batch* submits several (its *lines*) with
 photos of one paper sheet. A line's ``minutes`` are as submitted, and ``credited`` is what the
@@ -12,10 +12,8 @@ from typing import NamedTuple
 from services.hours.access.views import log_read
 from services.hours.context import Context
 from services.hours.corrections.domain import batches
-from services.hours.corrections.domain.batches import Batch, SheetPhoto
-from services.hours.corrections.domain.refusals import NoProof
-from services.hours.corrections.domain.submissions import extension_for
-from services.hours.corrections.views.submissions import READER, Download
+from services.hours.corrections.domain.batches import Batch
+from services.hours.corrections.views.submissions import READER
 from services.hours.ledger.domain.journals import minutes_of
 from services.hours.ledger.domain.merges import last_journals
 from shared.people.namesakes import Namesakes
@@ -120,17 +118,3 @@ def read_batch(key: str, *, by: Identity, context: Context) -> BatchView:
             )
         )
     return BatchView(batch, views, {key: names.get(key, "") for key in staff_ids})
-
-
-def read_batch_photo(key: str, number: int, *, by: Identity, context: Context) -> Download:
-    """Return a batch's photo, counted from 1. Raises NoSuchBackEntry, OutOfScope, NoProof."""
-    batch = context.store.batches.get(key)
-    by.must_reach(READER, context.store.copies.path_of(batch))
-    if not 1 <= number <= len(batch["photos"]):
-        raise NoProof
-    return open_photo(batch["photos"][number - 1], context)
-
-
-def open_photo(photo: SheetPhoto, context: Context) -> Download:
-    name = f"sheet-{photo['file_id']}.{extension_for(photo['kind'])}"
-    return Download(context.store.proofs.read(photo["file_id"]), photo["kind"], name)

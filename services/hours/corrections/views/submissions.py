@@ -1,18 +1,17 @@
-"""List and read back-entries and correction requests, their proofs and the entries concerned.
+"""List and read back-entries and correction requests, and the entries concerned.
 
 A *submission* is either of the two, and ``repository`` decides which. ``filed_by`` is its
 submitter: staff for a back-entry, and the volunteer herself for a request. A *journal* is a ledger
 entry.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
 from services.hours.access.views import COORDINATOR, log_read
 from services.hours.context import Context
 from services.hours.corrections.domain.back_entries import must_be_past_service
-from services.hours.corrections.domain.refusals import EitherLineOrShift, NoProof, NoSuchShift
-from services.hours.corrections.domain.submissions import STATEMENT, extension_for
+from services.hours.corrections.domain.refusals import EitherLineOrShift, NoSuchShift
 from services.hours.corrections.store.submissions import Submissions
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.refusals import NoSuchJournal
@@ -36,14 +35,6 @@ class SubmissionFilter(NamedTuple):
     status: str | None = None
     waiting: bool = False
     with_batches: bool = True
-
-
-class Download(NamedTuple):
-    """A proof file to stream: its chunks, media type and file name."""
-
-    parts: Iterable[bytes]
-    kind: str
-    name: str
 
 
 def list_submissions(
@@ -88,26 +79,6 @@ def read_submission(
         by.must_reach(READER, store.copies.path_of(record))
     log_read([record["volunteer_id"]], by, context=context)
     return serialise_submission(record, store=store)
-
-
-def read_proof(key: str, *, by: Identity, repository: Submissions, store: Store) -> Download:
-    """Return the proof, for its submitter or an organiser in scope.
-
-    Raises NoSuchBackEntry, NoSuchCorrection, OutOfScope, NoProof.
-    """
-    record = repository.get(key)
-    # A volunteer may always read the proof that she submitted for her own hours. Proof about
-    # somebody else needs ``holds``, which also requires a session that may open others' data.
-    is_own = record["volunteer_id"] == record["filed_by"] == by.volunteer_id
-    if not (is_own or by.holds(record["filed_by"])):
-        by.must_reach(READER, store.copies.path_of(record))
-    proof = record["proof"]
-    if proof is None:
-        raise NoProof
-    name = f"proof-{key}.{extension_for(proof['kind'])}"
-    if proof["kind"] == STATEMENT:
-        return Download([proof["text"].encode()], STATEMENT, name)
-    return Download(store.proofs.read(proof["file_id"]), proof["kind"], name)
 
 
 def serialise_submission(record: Document, *, store: Store) -> dict[str, Any]:

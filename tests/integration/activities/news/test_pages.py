@@ -59,6 +59,8 @@ def test_news_item_is_published_withdrawn_and_republished(service: ActivitiesSer
     assert "已撤回" in main_text(form_posting_to(listed, "/back").submit().follow())
     assert "溪边干净了" not in main_text(browser_for(service).get("/"))
     browser_for(service).get(page.request.path, status=404)
+    browser_for(service).get(thumbnail["src"], status=404)
+    assert coordinator_browser(service).get(thumbnail["src"]).headers["Cache-Control"] == "no-store"
     form_posting_to(coordinator_browser(service).get("/office/front"), "/again").submit()
     assert "溪边干净了" in main_text(browser_for(service).get("/"))
 

@@ -18,7 +18,8 @@ from tests.integration.activities.publishing.pictures_helpers import photo, uplo
 
 def picture_of(service: ActivitiesService, activity_id: str) -> bytes | None:
     picture_id = service.store.activities.require(activity_id).get("picture_id")
-    return service.client.get(f"/news/pictures/{picture_id}.jpg").data if picture_id else None
+    url = f"/news/pictures/{picture_id}.jpg"
+    return organiser_browser(service).get(url).body if picture_id else None
 
 
 def stored_pictures(service: ActivitiesService) -> int:
@@ -40,6 +41,15 @@ def test_visitors_see_a_published_picture_without_its_metadata(service: Activiti
         assert not Image.open(io.BytesIO(preview)).getexif()
     image = Image.open(io.BytesIO(visitor.get(url).body))
     assert (image.size, dict(image.getexif()), stored_pictures(service)) == ((1600, 900), {}, 1)
+
+
+def test_picture_of_a_draft_is_hidden_like_the_draft(service: ActivitiesService) -> None:
+    draft_id = service.create_draft()["activity_id"]
+    upload(service, draft_id)
+    picture_id = service.store.activities.require(draft_id)["picture_id"]
+    for ending in (".jpg", "/card.webp", "/cover.webp", "/whole.webp"):
+        organiser_browser(service).get(f"/news/pictures/{picture_id}{ending}", status=200)
+        browser_for(service, None).get(f"/news/pictures/{picture_id}{ending}", status=404)
 
 
 def test_refused_form_stores_nothing_and_asks_for_the_file(service: ActivitiesService) -> None:
