@@ -9,14 +9,13 @@ for example, the inviter lost her role, or another profile was merged into the i
 account's ``generation`` is a number that rises whenever the account may have changed hands.
 """
 
-from datetime import date, datetime
+from datetime import datetime
 from typing import Literal
 
-from services.volunteers.claims.domain import is_ordinary_adult, may_have_been_used
+from services.volunteers.people.domain.opening import Obstacle, may_have_been_used
 from services.volunteers.people.domain.volunteers import (
     AlreadyMerged,
     StandingUnfit,
-    has_age_on_record,
     is_unclaimed,
 )
 from services.volunteers.records.domain.types import AccountInvitation, Volunteer
@@ -85,26 +84,17 @@ class AccountConfirmed(Conflict):
     )
 
 
-def find_obstacle(person: Volunteer, today: date, *, is_protected: bool) -> Refusal | None:
-    """Return why the person cannot be invited, if there is a reason.
-
-    ``is_protected`` means that the person has access to other people's data, or that a record
-    merged into this one had a password.
-    """
+def find_refusal(person: Volunteer, obstacles: set[Obstacle]) -> Refusal | None:
+    """Return the error for inviting a person whose record has these obstacles, if there is one."""
     if person.get("merged_into"):
         return AlreadyMerged(number=person["number"])
-    if person["status"] != "active":
+    if "inactive" in obstacles:
         return StandingUnfit()
     if person["password_hash"]:
         return HasAccount()
-    # An *unclaimed* profile was entered by staff and has no password. Only a child whom a guardian
-    # brought has a ``stated_age``, and ``adult`` is a statement that the person is of age.
-    is_plain = is_unclaimed(person) and is_ordinary_adult(person, today)
-    if is_protected or not is_plain or person.get("stated_age") or may_have_been_used(person):
+    if not is_unclaimed(person) or obstacles - {"age_unknown"}:
         return CodeInPersonNeeded()
-    if not (has_age_on_record(person) or person.get("adult")):
-        return AdulthoodUnknown()
-    return None
+    return AdulthoodUnknown() if obstacles else None
 
 
 def get_status(

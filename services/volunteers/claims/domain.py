@@ -25,7 +25,6 @@ from services.volunteers.people.domain.volunteers import get_profile_fields, is_
 from services.volunteers.records.domain.types import Volunteer, VolunteerChanges
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 from shared.time.births import age_range
-from shared.time.dates import ADULT_AGE
 
 Evidence = Literal["document", "phone", "organisation"]
 """The detail that links the two: the ID document, or the name with the phone or organisation."""
@@ -202,29 +201,6 @@ def is_in_effect(claim: Claim, record: Volunteer) -> bool:
     account_id = claim["account_id"]
     is_joined = account_id is None or record.get("merge_chain", [])[:1] == [account_id]
     return claim["status"] == "accepted" and is_joined
-
-
-def is_staff(person: Volunteer) -> bool:
-    """Return whether the person has or had a role."""
-    return bool(person["grants"] or person.get("role_history"))
-
-
-def is_ordinary_adult(person: Volunteer, today: date) -> bool:
-    """Return whether the profile is active, and neither a child's nor a staff member's.
-
-    A profile without a birth date passes, because its claimant must pass too.
-    """
-    born = person["birth_date"]
-    is_adult = not (born and age_range(born, today).may_be_under(ADULT_AGE))
-    has_guardian = person["guardian"] or person.get("guardian_links")
-    return person["status"] == "active" and is_adult and not (has_guardian or is_staff(person))
-
-
-def may_have_been_used(record: Volunteer) -> bool:
-    """Return whether leaving or a reset may have deleted a password, or a merge was undone."""
-    steps = (*record["standings"], *record.get("merge_history", ()))
-    was_reset = record.get("had_own_password", False)
-    return was_reset or any(step["step"] in ("left", "undone") for step in steps)
 
 
 def takeover_changes(record: Volunteer, entered: VolunteerChanges) -> VolunteerChanges:

@@ -24,6 +24,7 @@ from services.volunteers.people.store import people
 from services.volunteers.people.store.accesses import AccessLog
 from services.volunteers.people.store.encryption import Vault
 from services.volunteers.people.store.former_identities import FormerIdentities
+from services.volunteers.people.store.opening import ListedRecords
 from services.volunteers.people.store.people import People
 from services.volunteers.people.store.powers import Powers
 from services.volunteers.people.store.service_records import ServiceRecords
@@ -105,6 +106,7 @@ class Store:
         self.claims = Claims(database, self.people)
         self.reset_codes = ResetCodes(database)
         self.accesses = AccessLog(database)
+        self.listed_records = ListedRecords(self.people, self.powers, self.accesses)
 
     def prepare(self) -> None:
         """Migrate the database to this release's schema. Idempotent."""

@@ -33,6 +33,7 @@ from services.volunteers.store.migrations import (
     publish_unclaimed,
     trace_inheritance,
 )
+from services.volunteers.store.wrongly_opened import close_wrongly_opened
 from services.volunteers.teams import store as teams_store
 from shared.health import bus_store
 from shared.imports import jobs
@@ -63,6 +64,7 @@ STEPS: tuple[Migration, ...] = (
     past_erasures_migration(11, _schedule_cleanup),
     Migration(12, "publish ended roles and stated ages", publish_ended_roles_and_ages),
     Migration(13, "publish who has no account", publish_unclaimed),
+    Migration(14, "close listed records that a reset opened", close_wrongly_opened),
 )
 
 

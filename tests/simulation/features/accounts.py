@@ -73,8 +73,12 @@ def reset_password(county, turn):
     turn.say(f"{person} resets her password with a code sent to her phone")
     code = _request_code(county, None, "POST volunteers/forgotten-password", phone=person.number)
     body = {"phone": person.number, "code": code, "new_password": _new_password(county)}
+    before = county.profile(person)
     county.call(None, "PUT volunteers/forgotten-password", **body)
     _note_password(county, person)
+    is_protected = before["guardian"] or before["grants"] or before["status"] != "active"
+    if before.get("created_by") and not before["password_hash"] and is_protected:
+        county.report(Violation("No gain", "a reset opens a protected listed record", str(person)))
 
 
 @feature.action()

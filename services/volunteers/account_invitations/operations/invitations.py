@@ -19,7 +19,7 @@ from services.volunteers.account_invitations.operations.state import (
 )
 from services.volunteers.accounts.operations import passwords
 from services.volunteers.context import Context
-from services.volunteers.people.domain import evidence, roles
+from services.volunteers.people.domain import opening, roles
 from services.volunteers.records.domain.types import AccountInvitation, Volunteer, VolunteerChanges
 from services.volunteers.staff_invitations.store import hash_token
 from shared.ids import command_id
@@ -164,9 +164,7 @@ def _take_back(
     """Save the changes, and remove every way in that the user of the invitation had."""
     store = context.store
     at = context.clock()
-    changes = changes | evidence.remove_steps(person, ["reset"])
-    changes |= {"password_hash": None, "provisional_by": None, "check_number": None}
-    changes |= {"phone_proved_at": None, "set_aside": None, "second_factor": None}
+    changes = changes | opening.closing_changes(person)
     store.people.change(person, changes, told="details", at=at, session=session)
     store.sessions.start_generation(person["_id"], at, session, used_at)
     store.reset_codes.invalidate(person["_id"], session)

@@ -8,7 +8,6 @@ from pymongo.client_session import ClientSession
 from services.volunteers.account_invitations import domain
 from services.volunteers.claims.domain import is_open
 from services.volunteers.context import Context
-from services.volunteers.people.operations import has_powers
 from services.volunteers.records.domain.types import AccountInvitation, Volunteer
 from shared.refusal import Refusal
 
@@ -27,11 +26,9 @@ def find_obstacle(
     person: Volunteer, context: Context, session: ClientSession | None = None
 ) -> Refusal | None:
     """Return why the person cannot be invited, if there is a reason."""
-    store = context.store
-    merged = (store.people.get(key, session) for key in person.get("merged_ids", ()))
-    was_account = any(record["password_hash"] for record in merged)
-    is_protected = was_account or has_powers(person, store, session)
-    return domain.find_obstacle(person, context.today, is_protected=is_protected)
+    records = context.store.listed_records
+    obstacles = records.list_obstacles(person, "invitation", context.today, session)
+    return domain.find_refusal(person, obstacles)
 
 
 def get_status(

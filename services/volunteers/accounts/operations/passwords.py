@@ -18,6 +18,7 @@ from typing import NamedTuple
 from cryptography.exceptions import InvalidTag
 from pymongo.client_session import ClientSession
 
+from services.volunteers.accounts.operations.codes import OwnCodeWrong
 from services.volunteers.accounts.store.passwords import personal_data
 from services.volunteers.context import Context
 from services.volunteers.organisations.store.queries import retry_on_conflict
@@ -156,6 +157,15 @@ def is_password_retry(person: Volunteer, new: str, store: Store) -> bool:
     return is_retry(person) and store.passwords.verify(new, person["password_hash"])
 
 
+def can_reset_by_code(
+    person: Volunteer, context: Context, session: ClientSession | None = None
+) -> bool:
+    """Return whether a code that is sent by SMS or email may set this profile's password."""
+    if not is_unclaimed(person):
+        return True
+    return not context.store.listed_records.list_obstacles(person, "reset", context.today, session)
+
+
 def replace_password(
     volunteer_id: str, new: str, context: Context, *, reset: Reset | None = None
 ) -> None:
@@ -192,6 +202,9 @@ def save_password(
     """Save a hashed password within the caller's transaction; see ``replace_password``."""
     store = context.store
     at = context.clock()
+    # The record may have changed since the code was checked, for example by a merge.
+    if reset and reset.channel and not can_reset_by_code(person, context, session):
+        raise OwnCodeWrong(field="code")
     changes: VolunteerChanges = {"password_hash": hashed, "sign_in_code": None}
     # When an unconfirmed password is replaced, the owner may know only the earlier one. A
     # confirmation must then quote a check number, which only the new password reveals.
@@ -222,6 +235,7 @@ def _reset_changes(person: Volunteer, reset: Reset, at: datetime) -> VolunteerCh
     changes: VolunteerChanges = {"set_aside": None}
     if reset.by is not None:
         changes["provisional_by"] = reset.by
+        changes |= evidence.remove_steps(person, ["opened"])  # staff have now let the owner in
         if person["password_hash"] and not person.get("provisional_by"):
             # This marks the account as having been in use, which makes its confirmation stricter.
             changes["had_own_password"] = True

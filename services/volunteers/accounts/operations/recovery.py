@@ -15,6 +15,7 @@ from services.volunteers.accounts.operations.codes import (
 )
 from services.volunteers.accounts.operations.passwords import (
     Reset,
+    can_reset_by_code,
     is_password_retry,
     replace_password,
 )
@@ -35,7 +36,6 @@ from services.volunteers.records.domain.formats import is_volunteer_number
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.records.store.phones import can_receive_sms
 from services.volunteers.settings import VolunteerSettings
-from services.volunteers.store import Store
 from shared.parsing.phones import parse_phone
 from shared.refusal import Conflict
 from shared.storage.repeats import is_retry
@@ -61,7 +61,7 @@ def request_reset_code(raw_login: object, *, address: str, context: Context) -> 
     if is_sms_limit_reached(context) and not (channels := channels - {"sms"}):
         raise SmsLimitReached()
     login = _parse_login(raw_login, context.settings)
-    accounts = _find_accounts(login, context.store)
+    accounts = _find_accounts(login, context)
     if any(is_retry(account) for account in accounts):
         accounts = []  # a retry is still counted, or the rate limit would reveal the account
     count_request(login, address, context=context)
@@ -94,7 +94,7 @@ def recover_password(
     at = context.clock()
     login = _parse_login(raw_login, context.settings)
     context.store.throttles.count("own code", login, address, at=at)
-    accounts = {account["_id"]: account for account in _find_accounts(login, context.store)}
+    accounts = {account["_id"]: account for account in _find_accounts(login, context)}
     for account in accounts.values():
         if is_password_retry(account, new, context.store):
             return str(account["number"])
@@ -127,7 +127,7 @@ def check_reset_code(
     at = context.clock()
     login = _parse_login(raw_login, context.settings)
     context.store.throttles.count("own code", login, address, at=at)
-    accounts = {account["_id"]: account for account in _find_accounts(login, context.store)}
+    accounts = {account["_id"]: account for account in _find_accounts(login, context)}
     _, stored = _find_owner(accounts, code, id_ending, context)
     context.store.reset_codes.refund_attempt(stored["_id"])
     context.store.throttles.refund_attempt("own code", login, address, at=at)
@@ -178,8 +178,12 @@ def _parse_login(raw_login: object, settings: VolunteerSettings) -> str:
     )
 
 
-def _find_accounts(login: str, store: Store) -> list[Volunteer]:
-    """Leave unclaimed records out of a search by phone, which may be shared or have a new owner."""
+def _find_accounts(login: str, context: Context) -> list[Volunteer]:
+    """Return the profiles that a code may reset. Any other is treated as if it did not exist.
+
+    A search by phone leaves out every unclaimed record, as the number may be shared or reissued.
+    """
+    people = context.store.people
     if is_volunteer_number(login):
-        return store.people.find_by_number(login)
-    return [person for person in store.people.find_by_phone(login) if not is_unclaimed(person)]
+        return [row for row in people.find_by_number(login) if can_reset_by_code(row, context)]
+    return [person for person in people.find_by_phone(login) if not is_unclaimed(person)]

@@ -11,7 +11,7 @@ from services.volunteers.accounts.operations.passwords import (
 )
 from services.volunteers.accounts.store.codes import ResetCodes
 from services.volunteers.accounts.store.passwords import Passwords
-from services.volunteers.accounts.store.sessions import Sessions, TokenRevocations
+from services.volunteers.accounts.store.sessions import build_ending_sessions
 from services.volunteers.people.domain import evidence
 from services.volunteers.people.store.accesses import AccessLog
 from services.volunteers.people.store.people import People
@@ -19,7 +19,6 @@ from services.volunteers.records.domain.types import VolunteerChanges
 from shared.storage.mongo import Db, transaction
 
 _CODE_VALIDITY = timedelta(hours=24)
-_REVOCATION_MINUTES = 24 * 60  # ACCESS_TOKEN_MINUTES is unknown here, so outlast any likely value
 
 
 class Recovery(NamedTuple):
@@ -40,8 +39,7 @@ def reset_from_server(
     people = People(database)
     recovery = Recovery(new_sign_in_code(), at + _CODE_VALIDITY)
     hashed = Passwords("standard", workers=1).hash(recovery.code)
-    revocations = TokenRevocations(database, people, _REVOCATION_MINUTES)
-    sessions = Sessions(database, days=0, key="", revocations=revocations)  # only ends sessions
+    sessions = build_ending_sessions(database)
 
     def write(session: ClientSession) -> None:
         person = people.get(volunteer_id, session)

@@ -270,6 +270,13 @@ class Sessions:
         return hmac.digest(self._key, message, "sha256")[:_PART_BYTES]
 
 
+def build_ending_sessions(database: Db) -> Sessions:
+    """Return a repository that can only end sessions, for code that has no settings or secrets."""
+    minutes = 24 * 60  # ACCESS_TOKEN_MINUTES is unknown here, so outlast any likely value
+    token_revocations = TokenRevocations(database, People(database), minutes)
+    return Sessions(database, days=0, key="", revocations=token_revocations)
+
+
 def _hash(secret: str) -> str:
     """Hash a secret. A fast hash is enough for 128 random bits."""
     return hashlib.sha256(secret.encode()).hexdigest()

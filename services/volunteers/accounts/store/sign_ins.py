@@ -58,6 +58,12 @@ class SignIns:
         query = {"volunteer_id": {"$in": list(volunteer_ids)}, "place": ip_hash, "went_well": True}
         return self.collection.find_one(query, {"_id": 1}) is not None
 
+    def find_first_since(self, volunteer_id: str, since: datetime) -> datetime | None:
+        """Return the time of the first successful sign-in from ``since`` on, if there is one."""
+        query = {"volunteer_id": volunteer_id, "went_well": True, "at": {"$gte": since}}
+        first = self.collection.find_one(query, ["at"], sort=[("_id", ASCENDING)])
+        return first["at"] if first else None
+
     def has_signed_in_since(self, volunteer_id: str, since: datetime) -> bool:
         query = {"volunteer_id": volunteer_id, "went_well": True, "at": {"$gt": since}}
         return self.collection.find_one(query, {"_id": 1}) is not None

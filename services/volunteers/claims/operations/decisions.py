@@ -18,9 +18,8 @@ from services.volunteers.claims.domain import Claim
 from services.volunteers.context import Context
 from services.volunteers.duplicates import domain as duplicates_domain
 from services.volunteers.duplicates import operations as merges
-from services.volunteers.people.domain import evidence, roles
+from services.volunteers.people.domain import evidence, opening, roles
 from services.volunteers.people.domain.volunteers import AlreadyMerged, get_profile_fields
-from services.volunteers.people.operations import has_powers
 from services.volunteers.records.domain.types import Volunteer, VolunteerChanges
 from services.volunteers.registration.operations.register import check_phone
 from services.volunteers.store import Store
@@ -128,7 +127,7 @@ def _take_over(
     # "identity" mean that staff changed those numbers.
     if by is None:
         changes |= evidence.add_step({**record, **changes}, "claim", editors["sms"], at)
-    elif _is_like_sign_in_code(record, changes["phone"], by, store, session):
+    elif _is_like_sign_in_code(record, changes["phone"], by, context, session):
         changes["provisional_by"] = by
     else:
         changes |= evidence.remove_steps(record, ["phone", "identity"])
@@ -151,18 +150,20 @@ def _take_over(
 
 
 def _is_like_sign_in_code(
-    record: Volunteer, new_phone: str | None, by: str, store: Store, session: ClientSession
+    record: Volunteer, new_phone: str | None, by: str, context: Context, session: ClientSession
 ) -> bool:
     """Return whether the account must become provisional, as after a coordinator's sign-in code.
 
     It must if the record has access to other people's data or was in use. It also must if the
     coordinator ``by`` may be the claimant: she typed the record's ID number, or the phone is hers.
     """
+    store = context.store
+    obstacles = store.listed_records.list_obstacles(record, "claim", context.today, session)
     return (
         evidence.get_editor(record, "identity") == by
         or new_phone == store.people.get(by, session)["phone"]
-        or domain.may_have_been_used(record)
-        or has_powers(record, store, session)
+        or "used" in obstacles
+        or "powers" in obstacles
     )
 
 
@@ -226,8 +227,9 @@ def _take_back(
     if record.get("merged_into"):
         raise AlreadyMerged(number=record["number"])
     before: VolunteerChanges = claim.get("before") or {}
-    changes: VolunteerChanges = {"unconfirmed": [], **before, "second_factor": None}
-    changes |= {"provisional_by": None, "phone_proved_at": None, "set_aside": None}
+    changes: VolunteerChanges = {**opening.closing_changes(record), "unconfirmed": [], **before}
+    # The record was in use, so from now on only a coordinator can give it away.
+    changes |= {"provisional_by": None, "phone_proved_at": None, "had_own_password": True}
     store.people.change(record, changes, told="details", at=at, session=session)
     # End all sessions, links and codes. The last argument is when the wrong person took over.
     store.sessions.start_generation(record["_id"], at, session, claim.get("decided_at"))

@@ -22,9 +22,8 @@ from services.volunteers.claims.operations.decisions import grant_claim
 from services.volunteers.context import Context
 from services.volunteers.duplicates.domain import has_document
 from services.volunteers.organisations.store.queries import retry_on_conflict
-from services.volunteers.people.domain import evidence
+from services.volunteers.people.domain import opening
 from services.volunteers.people.domain.volunteers import is_unclaimed
-from services.volunteers.people.operations import has_powers
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.records.store.phones import can_receive_sms
 from services.volunteers.registration.operations.register import Registration, build_person
@@ -171,10 +170,9 @@ def _prove(
 def is_provable(claim: Claim, context: Context, session: ClientSession | None = None) -> bool:
     """Return whether holding the record's phone is enough. Otherwise a coordinator decides.
 
-    A code is enough only for an ordinary adult's record that nobody has used or claimed before, and
-    that gives no access to other people's data (*powers*). Staff must not have changed its phone
-    without confirmation (``get_editor``). A claimant without an account is compared by what she
-    ``entered`` when registering.
+    The rule for listed records must allow it (people/domain/opening.py), and the claimant must be
+    an adult without a role whose details match. A claimant without an account is compared by what
+    she ``entered`` when registering.
     """
     store = context.store
     record, account = store.claims.load_profiles(claim, session)
@@ -183,16 +181,11 @@ def is_provable(claim: Claim, context: Context, session: ClientSession | None = 
     if account and (account["phone"] != record["phone"] or has_document(record)):
         return False
     claimant = account or cast(Volunteer, {**record, **(claim["entered"] or {})})
-    earlier = store.claims.list_for_profile(record["_id"], session)
-    duplicates = store.people.find_many(record.get("merged_ids", ()), "password_hash")
     return (
         can_receive_sms(record["phone"])
-        and not evidence.get_editor(record, "phone")
         and normalise_name(record["name"]) == normalise_name(claimant["name"])
         and not domain.has_conflict(record, claimant)
-        and all(domain.is_ordinary_adult(person, context.today) for person in (record, claimant))
-        and not has_powers(record, store, session)
-        and not domain.may_have_been_used(record)
-        and not any(row["status"] in ("accepted", "undone") for row in earlier)
-        and not any(duplicate["password_hash"] for duplicate in duplicates)
+        and claimant["status"] == "active"
+        and not (opening.may_be_child(claimant, context.today) or opening.has_held_role(claimant))
+        and not store.listed_records.list_obstacles(record, "claim", context.today, session)
     )

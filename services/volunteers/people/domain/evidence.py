@@ -11,6 +11,7 @@ factor    staff removed the second factor (security baseline)         no powers
 phone     staff changed the phone number                              its codes are provisional
 identity  staff changed the ID number                                 it proves nothing
 age       staff changed an adult's birth date to a minor's            no guardians
+opened    an upgrade closed a record that a reset had opened          no code opens it
 
 An account is *provisional* if a member of staff could have set its password (``provisional_by``).
 

@@ -63,6 +63,20 @@ class AccessLog(AuditLog):
         }
         return list(self.collection.find(query, {"about": 0}).sort("_id", DESCENDING).limit(limit))
 
+    def find_actions(
+        self,
+        volunteer_id: str,
+        actions: Sequence[str],
+        *,
+        since: datetime | None = None,
+        session: ClientSession | None = None,
+    ) -> set[str]:
+        """Return those of the actions that the volunteer's log has."""
+        query: Document = {"about": volunteer_id, "what": {"$in": list(actions)}}
+        if since:
+            query["at"] = {"$gte": since}
+        return {row["what"] for row in self.collection.find(query, ["what"], session=session)}
+
     def has_viewed(self, by: str, volunteer_id: str, since: datetime) -> bool:
         """Return whether the volunteer's latest entries include a recent profile view by ``by``."""
         entries = self.collection.find({"about": volunteer_id}, {"about": 0})

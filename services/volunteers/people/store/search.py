@@ -38,6 +38,8 @@ from shared.storage.subtrees import in_subtrees
 
 # Staff helped to set the password, and nobody has confirmed the account's owner in person yet.
 PROVISIONAL = {"provisional_by": {"$type": "string"}}
+# An upgrade ended the password that a reset code had set on a listed record.
+_WRONGLY_OPENED = {"unconfirmed.step": "opened"}
 UNLISTED = {"$or": [{"merged_into": {"$type": "string"}}, {"erased_at": {"$type": "date"}}]}
 """Records that no longer stand for a person of their own. Their status is "left"."""
 _HAS_DUPLICATES = {"merged_ids": {"$type": "string"}}
@@ -319,7 +321,8 @@ def _identity_conditions(people: Collection[Document], filters: Search) -> Itera
         yield {"birth_date": "", "adult": None, "guardian": None}
         yield {"guardian_links.0": {"$exists": False}, "stated_age": None}
     if filters.provisional:
-        yield {"$or": [PROVISIONAL, {"_id": {"$in": list(filters.closed_power_ids)}}]}
+        has_closed_powers = {"_id": {"$in": list(filters.closed_power_ids)}}
+        yield {"$or": [PROVISIONAL, _WRONGLY_OPENED, has_closed_powers]}
     if filters.volunteer_ids:
         yield {"_id": {"$in": list(filters.volunteer_ids)}}
     exact = {"status": filters.status, "team_ids": filters.team_id}

@@ -42,6 +42,11 @@ _UNCONFIRMED_STEPS = {
     "handover": Bilingual("认领或合并了记录", "Record claimed or merged in"),
     "merge": Bilingual("合并了记录", "Record merged in"),
     "factor": Bilingual("关闭了两步验证", "Two-step verification turned off"),
+    "opened": Bilingual(
+        "曾有人仅凭验证码设置密码，该密码已作废。本人需要账号的，请当面开具登录码",
+        "A password set with a code alone was cancelled. If she needs an account, issue a "
+        "sign-in code in person",
+    ),
     "age": Bilingual("由成年改为未成年", "Birth date changed to a minor's"),
     "phone": Bilingual("修改了手机号", "Phone number changed"),
     "identity": Bilingual("登记或修改了证件号码", "ID number entered or changed"),
@@ -190,7 +195,7 @@ def _list_unconfirmed(volunteer: Volunteer, context: Context) -> list[Detail]:
         label = t("经妇联干部设置了密码", "Password set with a coordinator's help")
         details.append(Detail(label, _handled_by(names.get(issuer))))
     for step in evidence.list_steps(volunteer):
-        is_by_staff = step["step"] not in ("reset", "claim")
+        is_by_staff = step["step"] not in ("reset", "claim", "opened")
         by = f" · {_handled_by(names.get(step['by'] or ''))}" if is_by_staff else ""
         details.append(Detail(str(_UNCONFIRMED_STEPS[step["step"]]), when(step["at"]) + by))
     # Earlier releases recorded who entered the phone, but no step and no time.
