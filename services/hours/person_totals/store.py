@@ -157,11 +157,46 @@ class PersonTotals:
 
     def homes_of(self, volunteer_ids: Sequence[str], year: int) -> dict[str, str]:
         """Return the id of each volunteer's organisation at the end of ``year``."""
-        return self._homes({"_id": {"$in": list(volunteer_ids)}}, year, {})
+        earlier_ids = self._earlier_profile_ids(year)
+        profile_ids = {key: earlier_ids.get(key, key) for key in volunteer_ids}
+        homes = self._homes({"_id": {"$in": [*profile_ids.values()]}}, year, {})
+        return {key: homes[profile] for key, profile in profile_ids.items() if profile in homes}
 
     def members_of(self, organisation_ids: Sequence[str], year: int) -> dict[str, str]:
         """Return ``homes_of`` everyone who belonged to these organisations."""
-        return self._homes({}, year, {"home": {"$in": list(organisation_ids)}})
+        members = self._homes({}, year, {"home": {"$in": list(organisation_ids)}})
+        for kept_id, earlier_id in self._earlier_profile_ids(year).items():
+            members.pop(kept_id, None)
+            if earlier_id in members:
+                members[kept_id] = members[earlier_id]
+        return members
+
+    def _earlier_profile_ids(self, year: int) -> dict[str, str]:
+        """Map each kept profile that is newer than ``year`` to the duplicate that she had before.
+
+        Suppose that a volunteer of village A registers again in village B in 2027, and her old
+        profile is merged into the new one. Her hours of 2026 move with it, but stay in A's table.
+        """
+        merged = {"status": "left", "merge_chain.0": {"$exists": True}}
+        duplicates = self._database["people"].find(merged, ["merge_chain"], batch_size=_BATCH_SIZE)
+        # A chain lists the profiles that a duplicate is merged into, ending with the kept one.
+        chains = {row["_id"]: row["merge_chain"] for row in duplicates}
+        if not chains:
+            return {}
+        query = {"_id": {"$in": [*chains, *(chain[-1] for chain in chains.values())]}}
+        rows = self._database[REGISTRATIONS].find(query, ["at", "year"], batch_size=_BATCH_SIZE)
+
+        def precedence(row: Document) -> tuple[bool, int, float]:
+            """Prefer profiles that existed in ``year``, nearest to the kept one, then by age."""
+            is_newer = row.get("year", 0) > year
+            distance = 0 if is_newer else len(chains.get(row["_id"], ()))
+            return is_newer, distance, row["at"].timestamp() if row.get("at") else 0
+
+        chosen: dict[str, str] = {}
+        for row in sorted(rows, key=precedence):
+            kept_id = chains.get(row["_id"], [row["_id"]])[-1]
+            chosen.setdefault(kept_id, row["_id"])
+        return {kept_id: key for kept_id, key in chosen.items() if key != kept_id}
 
     def _homes(self, people: Document, year: int, homes: Document) -> dict[str, str]:
         """Read the membership history. Before her first year, a volunteer has her first home."""
@@ -169,9 +204,10 @@ class PersonTotals:
         # ``$max`` picks the latest one up to ``year``.
         states = {"$objectToArray": "$years"}
         so_far = {"$filter": {"input": states, "cond": {"$lte": ["$$this.k", str(year)]}}}
+        first = {"$cond": ["$first", {"v": "$first"}, None]}
         pipeline: list[Document] = [
             {"$match": people},
-            {"$project": {"state": {"$ifNull": [{"$max": so_far}, {"$min": states}]}}},
+            {"$project": {"state": {"$ifNull": [{"$max": so_far}, first, {"$min": states}]}}},
             {"$project": {"home": "$state.v.organisation_id"}},
             {"$match": homes},
         ]

@@ -1,10 +1,15 @@
 """The ``registrations`` collection: where each volunteer was registered at the end of each year.
 
 _id = volunteer_id, at and year (of registration), years: {"2026": {revision, organisation_id,
-left}}, undated (imported without a date of registration, and so new in no year)
+left}}, first (the earliest state), undated (imported without a date of registration, and so new in
+no year)
 
 ``years`` holds the last state of each year with a change. The key "0000" is the state found when an
 earlier release was upgraded, which stands in for the unrecorded years before.
+
+``first`` is a volunteer's home in the years before she was entered, for which she can have imported
+hours and back-entries. If she is entered at A and moves to B, both in 2026, ``years`` has only B,
+and her hours of 2025 stay in A's table. A row without ``first`` has it in its earliest year.
 
 ``head_counts`` is written with it: _id = organisation; by year, its ``growth`` and who is ``new``.
 
@@ -53,7 +58,10 @@ class Memberships:
         for event in events:
             at = datetime.fromisoformat(event["time"])
             person = event["data"]
-            change: Document = {"$max": {f"years.{at.astimezone(zone).year}": _state(person)}}
+            change: Document = {
+                "$max": {f"years.{at.astimezone(zone).year}": _state(person)},
+                "$min": {"first": _state(person)},
+            }
             if event["type"] == VolunteerRegistered.type:
                 # An import may state an earlier date, or "" if the date is unknown. Without the
                 # key, the event's time is the time of registration.
@@ -62,15 +70,16 @@ class Memberships:
                     change["$max"][f"years.{at.astimezone(zone).year}"] = _state(person)
                 elif stated == "":
                     change["$set"] = {"undated": True}
-                change["$min"] = {"at": at, "year": at.astimezone(zone).year}
+                change["$min"] |= {"at": at, "year": at.astimezone(zone).year}
             writes.append(UpdateOne({"_id": person["volunteer_id"]}, change, upsert=True))
         query = {"_id": {"$in": [event["data"]["volunteer_id"] for event in events]}}
 
         def save(session: ClientSession) -> None:
-            before = count_heads(self._rows.find(query, session=session))
-            self._rows.bulk_write(writes, ordered=False, session=session)
+            before = list(self._rows.find(query, session=session))
+            updates = [*_keep_first_states(before), *writes]
+            self._rows.bulk_write(updates, ordered=False, session=session)
             heads = count_heads(self._rows.find(query, session=session))
-            heads.subtract(before)
+            heads.subtract(count_heads(before))
             self._add(heads, session)
 
         if writes:
@@ -129,8 +138,17 @@ def count_heads(registrations: Iterable[Document]) -> Heads:
     return heads
 
 
+def _keep_first_states(rows: Iterable[Document]) -> list[UpdateOne]:
+    """Give ``first`` to the rows that lack it, before a move overwrites their earliest year."""
+    return [
+        UpdateOne({"_id": row["_id"]}, {"$min": {"first": row["years"][min(row["years"])]}})
+        for row in rows
+        if "first" not in row and row.get("years")
+    ]
+
+
 def _state(person: Mapping[str, Any]) -> Document:
-    """Build a year's entry. ``revision`` is first, so that $max keeps the newest."""
+    """Build a year's entry. ``revision`` is first, so that $max and $min compare by it."""
     return {
         "revision": person["revision"],
         "organisation_id": person["organisation_id"],

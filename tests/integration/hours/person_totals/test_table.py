@@ -3,10 +3,12 @@
 from copy import deepcopy
 from datetime import datetime
 
+import pytest
+
 from services.hours.replicas.operations import replicate_volunteers
 from services.hours.statistics.domain.counts import DATED
 from services.hours.store.format import STEPS
-from shared.contracts.volunteers import OrganisationChanged, VolunteerChanged
+from shared.contracts.volunteers import OrganisationChanged, VolunteerChanged, VolunteerRegistered
 from shared.ids import id_from
 from tests.integration.hours.access_matrix.callers import COUNTY, PATH, TOWN
 from tests.integration.hours.person_totals.conftest import EAST, MAY, NEIGHBOUR, WEST, id_of
@@ -163,6 +165,69 @@ def test_last_years_table_keeps_its_villages_after_a_move_and_a_merger(town):
         assert [row.text.split() for row in rows] == [["1", "王秀英", "东河村", "1", "2.5", "2.5"]]
     county = town.open(query="period=2026-05", key=COUNTY).html.select("#units .row-line")
     assert [row.text.split()[1::3] for row in county] == [["邻镇", "0.0"], ["镇", "2.5"]]
+
+
+def profile_event(contract, number, path, day, **fields):
+    """Build the event of a volunteer's state on this day of February 2027."""
+    data = person(id_from(number), path, number=number, **fields)
+    return {"type": contract.type, "time": str(datetime(2027, 2, day, tzinfo=ZONE)), "data": data}
+
+
+def deliver(town, *events):
+    for event in events:
+        replicate_volunteers([event], store=town.service.store, zone=ZONE)
+
+
+def homes_in_december(town):
+    """Return the minutes in the two villages' tables of December 2026, and the town's row."""
+    minutes = [
+        town.read("from=2026-12-01&to=2026-12-31", id_of(path))["total"]["minutes"]
+        for path in (EAST, WEST)
+    ]
+    [row] = town.open("/paper", "period=2026-12&scope=hosted").html.select(".row-line")
+    return minutes, row.text.split()[2]
+
+
+@pytest.mark.parametrize("is_reversed", [False, True])
+@pytest.mark.parametrize("stated", [{}, {"registered_on": ""}, {"registered_on": "2027-01"}])
+def test_hours_from_before_she_was_entered_stay_in_her_first_village(town, stated, is_reversed):
+    town.service.clock.now = datetime(2027, 2, 9, tzinfo=ZONE)
+    events = [
+        profile_event(VolunteerRegistered, "1", EAST, 1, **stated),
+        profile_event(VolunteerChanged, "1", WEST, 2, revision=2),
+    ]
+    deliver(town, *(events[::-1] if is_reversed else events), events[1])
+    town.import_hours("1", "2026-12-10", 120)
+    assert homes_in_december(town) == ([120, 0], "东河村")
+    assert town.service.store.memberships.count([id_of(EAST)], 2026).registered == 0
+
+
+def test_a_move_keeps_the_first_village_of_a_history_that_an_earlier_release_stored(town):
+    town.service.clock.now = datetime(2027, 2, 9, tzinfo=ZONE)
+    deliver(town, profile_event(VolunteerRegistered, "1", EAST, 1))
+    town.service.database["registrations"].update_many({}, {"$unset": {"first": ""}})
+    town.import_hours("1", "2026-12-10", 120)
+    assert homes_in_december(town) == ([120, 0], "东河村")
+    deliver(town, profile_event(VolunteerChanged, "1", WEST, 2, revision=2))
+    assert homes_in_december(town) == ([120, 0], "东河村")
+
+
+def test_registering_again_in_another_village_leaves_last_years_hours_in_the_first(town):
+    town.add("old", "王秀英")
+    town.service.clock.now = datetime(2027, 2, 9, tzinfo=ZONE)
+    kept_id = id_from("new")
+    merged = {"status": "left", "merged_into": kept_id, "merge_chain": [kept_id]}
+    deliver(
+        town,
+        profile_event(VolunteerRegistered, "new", WEST, 1),
+        profile_event(VolunteerChanged, "old", EAST, 2, revision=2, **merged),
+    )
+    town.import_hours("new", "2026-12-10", 120)  # where the merge puts the old profile's hours
+    assert homes_in_december(town) == ([120, 0], "东河村")
+
+    undone = {"merged_into": None, "merge_chain": []}
+    deliver(town, profile_event(VolunteerChanged, "old", EAST, 3, revision=3, **undone))
+    assert homes_in_december(town) == ([0, 120], "西山村")
 
 
 def test_the_upgrade_adds_the_days_to_counts_that_lack_them(town, make_database):
