@@ -32,7 +32,7 @@ from shared.imports.web import file_response, mapping_response, raise_upload_lim
 from shared.pages.forms import Form
 from shared.pages.rendering import done, show
 from shared.pages.routes import Pages
-from shared.pages.words import Bilingual, t
+from shared.pages.words import Bilingual, t, zone
 from shared.refusal import Conflict
 from shared.storage.mongo import Db, Document
 from shared.time.clock import Clock
@@ -135,7 +135,7 @@ class ImportPageConfig:
         mapping = request.files.get("mapping")
         return jobs.start(
             self.importer,
-            _read_table(self.lists_people, self.clock().date()),
+            _read_table(self.lists_people, self.clock().astimezone(zone()).date()),
             (mapping.read() or None) if mapping else None,
             {**values, "organisation_path": path, "by": caller.volunteer_id}
             | {"dry_run": True, "accept_valid": False, "preview": True, "confirms_names": True},

@@ -1,6 +1,7 @@
-"""Tests start their clocks at a fixed moment, so that none depends on the day it runs."""
+"""Tests start their clocks at a fixed moment, and the product takes its days in local time."""
 
 import ast
+import re
 
 from tests.architecture.sources import files, name_of, tree_of
 
@@ -24,3 +25,14 @@ def test_every_simulated_clock_is_given_its_start():
                 if not is_given and name_of(path) not in EXEMPT:
                     unfixed.append(f"{name_of(path)}:{call.lineno}")
     assert unfixed == []
+
+
+def test_no_day_is_taken_from_the_clock_in_utc():
+    """Before 08:00 in China, the clock's own date is yesterday. Use ``context.today`` instead."""
+    utc_day = re.compile(r"clock\(\)(\.(date|year|month|day|weekday)\b|:%Y)|date\.today\(")
+    assert [
+        f"{name_of(path)}:{number}"
+        for path in files("services", "shared")
+        for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1)
+        if utc_day.search(line)
+    ] == []

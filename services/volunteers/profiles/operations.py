@@ -113,7 +113,9 @@ def change_details(
                 patch.get("password"), actor=actor, context=context, always=not trust_recent_sign_in
             )
         changes |= _contact_editor_changes(person, changed_contacts, actor, context.store)
-        changes |= evidence.note_edits(person, changes, actor.volunteer_id, context.clock())
+        changes |= evidence.note_edits(
+            person, changes, actor.volunteer_id, context.clock(), context.today
+        )
         changes |= _former_identity_changes(person, changes, context.store)
         events = [
             credential_changed_event(person, name, context.clock()) for name in changed_contacts
@@ -226,7 +228,7 @@ def _replace_childrens_phone(
         if (contact := child["guardian"]) and contact["phone"] == old and guardian["phone"]:
             changes["guardian"] = {**contact, "phone": guardian["phone"]}
         changes["reached_by"] = {**store.accesses.contact_editors(child), "sms": by}
-        changes |= evidence.note_edits(child, changes, by or child_id, at)
+        changes |= evidence.note_edits(child, changes, by or child_id, at, context.today)
         store.people.change(child, changes, told="details", at=at, session=session)
         store.reset_codes.invalidate(child_id, session)
         store.sessions.end_phone_access(child_id, at, session)

@@ -297,7 +297,7 @@ class ListWriter:
         editors = {"sms": by} if "phone" in changes else {}
         editors |= {"email": by} if "email" in changes else {}
         changes["reached_by"] = {**person.get("reached_by", {}), **editors}
-        changes |= evidence.note_edits(person, changes, by, self._at)
+        changes |= evidence.note_edits(person, changes, by, self._at, self._context.today)
         # The new details may match a deleted account of the same person, which is then linked.
         [linked] = store.former_identities.with_former_accounts([{**person, **changes}])
         if "former_account_ids" in linked:

@@ -26,7 +26,7 @@ address, with None for the owner.
 
 import hashlib
 from collections.abc import Collection
-from datetime import datetime
+from datetime import date, datetime
 from typing import Final
 
 from services.volunteers.records.domain.types import (
@@ -108,7 +108,7 @@ def remove_steps(
 
 
 def note_edits(
-    person: Volunteer, changes: VolunteerChanges, by: str, at: datetime
+    person: Volunteer, changes: VolunteerChanges, by: str, at: datetime, today: date
 ) -> VolunteerChanges:
     """Return the update that records who changed the phone, ID number or age.
 
@@ -122,15 +122,17 @@ def note_edits(
     if "phone" in changes:
         updates["phone_proved_at"] = None
     if "birth_date" in changes:
-        updates |= _note_age_change({**person, **updates}, changes["birth_date"], by, at)
+        updates |= _note_age_change({**person, **updates}, changes["birth_date"], by, at, today)
     return updates
 
 
-def _note_age_change(person: Volunteer, born: str, by: str, at: datetime) -> VolunteerChanges:
+def _note_age_change(
+    person: Volunteer, born: str, by: str, at: datetime, today: date
+) -> VolunteerChanges:
     """Return the update that keeps one coordinator from putting an adult under a guardian."""
-    if not age_range(born, at.date()).may_be_under(ADULT_AGE):
+    if not age_range(born, today).may_be_under(ADULT_AGE):
         return remove_steps(person, ["age"])
-    if age_range(person["birth_date"], at.date()).may_be_under(ADULT_AGE):
+    if age_range(person["birth_date"], today).may_be_under(ADULT_AGE):
         return {}
     changes = add_step(person, "age", by, at)
     if person.get("guardian_links"):  # left from their childhood

@@ -8,6 +8,8 @@ registration says about her mother. Here "root" makes the links.
 the request.
 """
 
+from datetime import datetime
+
 from services.volunteers.people.domain.evidence import get_editor
 from services.volunteers.store.format import STEPS
 from services.volunteers.store.migrations import publish_guardians
@@ -80,6 +82,15 @@ def test_an_adult_who_was_edited_into_a_minor_gets_no_guardian(service):
     adult, spare = (service.register().json["volunteer_id"] for _ in range(2))
     passport = {"kind": "passport", "number": "E12345678"}
     edit(service, adult, birth_date="2011-03-12", identity=passport, guardian=GUARDIAN)
+    assert link(service, adult, spare).json["type"] == "/problems/age-unconfirmed"
+
+
+def test_she_is_an_adult_from_the_local_start_of_her_eighteenth_birthday(service):
+    service.clock.now = datetime.fromisoformat("2027-03-11T23:00:00+00:00")  # 07:00 on the 12th
+    adult = service.register(birth_date="2009-03-12").json["volunteer_id"]
+    spare = service.register().json["volunteer_id"]
+    passport = {"kind": "passport", "number": "E12345678"}
+    edit(service, adult, birth_date="2012-03-12", identity=passport, guardian=GUARDIAN)
     assert link(service, adult, spare).json["type"] == "/problems/age-unconfirmed"
 
 
