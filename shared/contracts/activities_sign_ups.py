@@ -156,6 +156,9 @@ class SignUpEligibilityChanged(SignUpFact):
         },
     )
     missing_qualifications = fields.List(fields.String(), required=True)
+    team_dissolved = fields.Boolean(
+        metadata={"description": "True if not_in_team is due to her team's being dissolved."}
+    )
 
 
 class SignUpDeclined(SignUpFact):

@@ -1,7 +1,11 @@
 """Cancelling and voiding say first whom they affect, and are refused if that has changed."""
 
+from datetime import UTC
+
 import pytest
 
+from services.notifications.messages.domain.builders import build_message
+from shared.contracts.activities_sign_ups import SignUpEligibilityChanged
 from tests.integration.activities.browsers import browser_for, organiser_browser
 from tests.integration.activities.samples import (
     OTHER,
@@ -83,3 +87,9 @@ def test_dissolving_a_team_counts_those_who_are_in_no_other_of_the_activitys_tea
     assert service.request("GET", path, by=elsewhere).status_code == 403
     service.put_team(teams[0], status="dissolved", revision=2)
     assert sorted(row.get("unmet", []) for row in service.sign_ups()) == [[], ["not_in_team"]]
+    [event] = (
+        row for row in service.publish_events() if row["type"] == SignUpEligibilityChanged.type
+    )
+    texts = build_message(event, UTC).texts
+    assert "所在服务队已解散" in texts["zh"].body
+    assert "): your team has been dissolved." in texts["en"].body

@@ -180,6 +180,10 @@ class Requirements:
         teams = {*self.activity["team_ids"]}
         return not teams or bool((teams - self.dissolved_teams) & {*person["team_ids"]})
 
+    def is_in_dissolved_team(self, person: VolunteerReplica) -> bool:
+        """Return whether the volunteer belonged to a required team when it was dissolved."""
+        return bool({*self.activity["team_ids"]} & self.dissolved_teams & {*person["team_ids"]})
+
     def check(self, person: VolunteerReplica, row: SignUp) -> None:
         """Check that the volunteer is active and eligible for this sign-up.
 

@@ -196,11 +196,13 @@ def _update(
         notice = None
         if "unmet" in fields and (row["activity_id"], fields["unmet"]) not in notified:
             notified.append((row["activity_id"], fields["unmet"]))
-            extra = {
+            extra: dict[str, object] = {
                 "status": row["status"],
                 "unmet": fields["unmet"],
                 "missing_qualifications": requirements.missing_qualifications(person, row),
             }
+            if "not_in_team" in fields["unmet"] and requirements.is_in_dissolved_team(person):
+                extra["team_dissolved"] = True
             notice = Notice(SignUpEligibilityChanged, extra)
         if fields:
             changes.append(Change(row, fields, now, notice))

@@ -35,6 +35,7 @@ _UNMET = {
     "too_old": {"zh": "超过年龄上限", "en": "you are above the maximum age"},
     "not_in_team": {"zh": "不在指定服务队", "en": "you are not in a required team"},
 }
+_TEAM_DISSOLVED = {"zh": "所在服务队已解散", "en": "your team has been dissolved"}
 
 SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "sign_up_received": {
@@ -566,8 +567,9 @@ def _partial_course_sentence(data: Data, language: str) -> str:
 def _unmet_requirements(data: Data, language: str) -> str:
     comma = "，" if language == "zh" else ", "
     missing = comma.join(data.get("missing_qualifications", ()))
+    phrases = _UNMET | {"not_in_team": _TEAM_DISSOLVED} if data.get("team_dissolved") else _UNMET
     return comma.join(
-        _UNMET[name][language].format(missing) if name in _UNMET else name
+        phrases[name][language].format(missing) if name in phrases else name
         for name in data.get("unmet", ())
     )
 
