@@ -319,6 +319,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         *_OFFICE_EVENTS,
         volunteers.OfficeMessageSent,
         volunteers.TeamMemberAdded,
+        volunteers.RoleRemoved,
         volunteers.GuardianLinked,
         activities_invitations.InvitationSent,
     ),

@@ -257,6 +257,15 @@ class TeamMemberAdded(Contract):
     added_by_name = text()
 
 
+class RoleRemoved(Contract):
+    """Somebody else removed one of a volunteer's roles. Addressed to that volunteer."""
+
+    type = "volunteers.role_removed"
+    volunteer_id = text()
+    role = text(metadata={"description": "organiser, coordinator or administrator."})
+    organisation = text(metadata={"description": "The name of the role's organisation."})
+
+
 class GuardianLinked(Contract):
     """A coordinator linked a guardian to a child. Addressed to the child or to another guardian.
 

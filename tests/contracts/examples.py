@@ -304,6 +304,11 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "child_number": "330102000000000018",
         "added_by_name": "陈秀英",
     },
+    "volunteers.role_removed": {
+        "volunteer_id": "v1",
+        "role": "organiser",
+        "organisation": "东湖街道妇联",
+    },
     "volunteers.team_member_added": {
         "volunteer_id": "v1",
         "team_id": "t1",

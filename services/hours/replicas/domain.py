@@ -1,4 +1,7 @@
-"""Errors for volunteers and organisations that are unknown or inactive."""
+"""Errors for unknown or inactive volunteers and organisations, and the rule for former staff."""
+
+from collections.abc import Mapping
+from typing import Any
 
 from shared.refusal import Forbidden, NotFound
 
@@ -20,3 +23,14 @@ class NoSuchVolunteer(NotFound):
 class NoSuchOrganisation(NotFound):
     zh = "未找到该组织。"
     en = "Organisation not found."
+
+
+def has_lost_role_over(person: Mapping[str, Any], activity: Mapping[str, Any]) -> bool:
+    """Return whether a role of the person was removed, and none that is left covers the activity.
+
+    She can then neither close it nor check its corrections, although it still names her. A role
+    that she keeps in another village does not help.
+    """
+    hosts_and_above = activity["organisation_path"].split("/")
+    has_role = any(role["organisation_id"] in hosts_and_above for role in person.get("roles", ()))
+    return bool(person.get("ended_roles")) and not has_role

@@ -12,7 +12,9 @@ from services.volunteers.people.operations import check_not_last_administrator
 from services.volunteers.records.domain.types import Organisation, RoleGrant, Volunteer
 from services.volunteers.roles import domain
 from services.volunteers.teams.domain import NotActive
+from shared.contracts.volunteers import RoleRemoved
 from shared.security.auth import Identity
+from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 
@@ -93,8 +95,8 @@ def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context)
 def revoke_role(assignment: RoleAssignment, *, actor: Identity, context: Context) -> Volunteer:
     """Revoke a role, if held, and return the volunteer.
 
-    Their access tokens are revoked but their sessions continue. Anyone may give up their own role.
-    Raises RoleNotYours, LastAdministrator.
+    Their access tokens are revoked but their sessions continue. Anyone may give up their own role,
+    and is notified if somebody else removes it. Raises RoleNotYours, LastAdministrator.
     """
 
     def work(session: ClientSession) -> Volunteer:
@@ -113,6 +115,16 @@ def revoke_role(assignment: RoleAssignment, *, actor: Identity, context: Context
         at = context.clock()
         context.store.token_revocations.revoke(person["_id"], at, session)
         changes = roles.revocation_changes(person, remaining, by=actor.volunteer_id, at=at)
-        return context.store.people.change(person, changes, told="details", at=at, session=session)
+        events = []
+        if person["_id"] != actor.volunteer_id:
+            data = {
+                "volunteer_id": person["_id"],
+                "role": assignment.role,
+                "organisation": organisation["name"],
+            }
+            events.append(outbox_entry(RoleRemoved, person["_id"], data, at=at))
+        return context.store.people.change(
+            person, changes, told="details", at=at, session=session, events=events
+        )
 
     return context.store.transaction(work)

@@ -13,6 +13,7 @@ from typing import Any
 
 from services.activities.import_export.domain.rows import Values, common_value
 from services.activities.programme.domain.case_links import PLACE
+from services.activities.programme.domain.charge import charge_holder_id
 from services.activities.programme.domain.courses import DEFAULT_TERMS
 from services.activities.programme.domain.records import Activity, SignUpQuestion
 from services.activities.sign_ups.domain import agreements
@@ -197,7 +198,9 @@ class SettingCells:
         stored: Mapping[str, Any] = activity
         form = get_form(activity)
         teams = self._teams.by_id
-        person = self._find_person(activity["person_in_charge_id"])
+        # Naming someone whose charge has ended would put her in charge again after the move.
+        in_charge_id = charge_holder_id(activity)
+        person = self._find_person(in_charge_id) if in_charge_id else None
         cells = {
             **{name: stored.get(name) for name in _PLAIN},
             **{name: _format_moment(stored[name], zone) for name in _MOMENTS},

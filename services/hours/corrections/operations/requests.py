@@ -62,6 +62,7 @@ from services.hours.ledger.domain.journals import entry_number, unreversed_claim
 from services.hours.ledger.domain.refusals import NoSuchJournal
 from services.hours.ledger.domain.visits import CorrectTheVisit, is_visit
 from services.hours.ledger.operations.reversal import reverse_in_transaction
+from services.hours.replicas.domain import has_lost_role_over
 from services.hours.store import Store
 from shared.conditions import require
 from shared.contracts.hours_people import (
@@ -201,8 +202,8 @@ def _submission_events(request: Document, store: Store, at: datetime) -> list[Ou
     activity = store.copies.activity(request["activity_id"])
     in_charge_id = activity and activity["person_in_charge_id"]
     in_charge = store.copies.person(in_charge_id) if in_charge_id else None
-    is_former_staff = in_charge and in_charge.get("ended_roles") and not in_charge.get("roles")
-    if in_charge_id and in_charge_id != volunteer_id and not is_former_staff:
+    has_lost_role = activity and in_charge and has_lost_role_over(in_charge, activity)
+    if in_charge_id and in_charge_id != volunteer_id and not has_lost_role:
         events.append(
             outbox_entry(
                 CorrectionRequested, key, correction_event_data(request, in_charge_id), at=at

@@ -20,6 +20,7 @@ from services.notifications.messages.domain.duties import (
 from services.notifications.messages.domain.formatting import (
     CREDENTIAL_LABELS,
     LANGUAGES,
+    STAFF_ROLE_LABELS,
     field_names,
     format_date,
     format_date_range,
@@ -168,6 +169,7 @@ def _placeholders(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[
     values: dict[str, object] = {
         "activity": localise(data.get("activity_title", ""), language) or None,
         "role": data.get("role"),
+        "staff_role": STAFF_ROLE_LABELS[language].get(data.get("role", "")),
         "address": localise_address(data["address"], language) if "address" in data else None,
         "position": data.get("position"),
         "star": star_name(data["star"], language) if data.get("star") else None,

@@ -50,6 +50,19 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "You can leave the team under My profile.",
         ),
     },
+    "role_removed": {
+        "zh": MessageTemplate(
+            "您的一项角色已撤销",
+            "您在{organisation}的{staff_role}角色已撤销。因该角色负责的活动不再由您负责，"
+            "妇联另有安排的除外。您本人的报名和服务时长不受影响。",
+        ),
+        "en": MessageTemplate(
+            "One of your roles was removed",
+            "Your role as {staff_role} at {organisation} was removed. You are no longer in charge "
+            "of the activities that you led through it, unless the office arranges otherwise. "
+            "Your own sign-ups and hours are unaffected.",
+        ),
+    },
     "guardian_linked": {
         "zh": MessageTemplate(
             "新关联了一位监护人",

@@ -16,6 +16,14 @@ CREDENTIAL_LABELS = {
         "second_factor": "two-step verification",
     },
 }
+STAFF_ROLE_LABELS = {
+    "zh": {"organiser": "活动负责人", "coordinator": "妇联干部", "administrator": "系统管理员"},
+    "en": {
+        "organiser": "organiser",
+        "coordinator": "coordinator",
+        "administrator": "administrator",
+    },
+}
 _WEEKDAYS = {
     "zh": ("周一", "周二", "周三", "周四", "周五", "周六", "周日"),
     "en": ("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"),

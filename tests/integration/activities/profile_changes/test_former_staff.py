@@ -3,11 +3,18 @@
 ``leaver`` organises the town. ``reads`` tells whether she gets an activity's roster and contacts.
 """
 
+from io import BytesIO
+from zipfile import ZipFile
+
 import pytest
 
+from services.activities.import_export.operations.exporter import build_exporter
+from shared.security.auth import Grant, Identity
+from shared.spreadsheets import read_sheets
 from tests.integration.activities.browsers import main_text, organiser_browser
 from tests.integration.activities.duties.office import DutyOffice
-from tests.integration.activities.samples import COUNTY, TOWN
+from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS, TOWN
+from tests.support.contexts import make_context
 
 ROLE = {"role": "organiser", "organisation_id": TOWN}
 
@@ -117,3 +124,20 @@ def test_activity_that_was_started_on_site_without_a_description_is_handed_over(
     form["person_in_charge_id"] = "V000777"
     form.submit().follow()
     assert reads(service, successor, key)
+
+
+def export_activities(service):
+    """Return the text of Move out's workbook of activities."""
+    by = Identity(ORGANISER, "", (Grant("coordinator", PATHS[COUNTY]),))
+    with service.client.application.test_request_context():
+        context = make_context(service.store, service.clock, service.activity_settings)
+        archive = ZipFile(BytesIO(build_exporter(context).run(by, "zh", COUNTY)))
+    [name] = (name for name in archive.namelist() if name.endswith(".xlsx"))
+    return str([line.cells for line in read_sheets(name, archive.read(name))[0].lines])
+
+
+def test_move_out_does_not_put_her_in_charge_again(service, leaver):
+    service.publish_activity(person_in_charge_id=leaver)
+    assert "V000900" in export_activities(service)
+    end_role(service, leaver)
+    assert "V000900" not in export_activities(service)

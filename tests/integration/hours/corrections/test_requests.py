@@ -15,7 +15,8 @@ from typing import Any
 
 import pytest
 
-from tests.integration.hours.access_matrix.callers import VOLUNTEER
+from shared.contracts.volunteers import VolunteerRegistered
+from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER
 from tests.integration.hours.corrections.requests import (
     accepted,
     check,
@@ -35,6 +36,7 @@ from tests.integration.hours.office_api import (
     OfficeApi,
     replicate_activity,
 )
+from tests.integration.hours.service import person
 from tests.unit.hours.attendances import at
 
 
@@ -56,6 +58,17 @@ def test_order_67_articles_12_and_13_each_step_publishes_an_event(office_api: Of
         ("correction_accepted", VOLUNTEER),
         ("correction_decided", VOLUNTEER),
     ]
+
+
+def test_a_person_in_charge_who_keeps_only_a_role_elsewhere_is_not_asked_to_check(
+    office_api: OfficeApi,
+) -> None:
+    roles = [{"role": "organiser", "organisation_id": "5" * 24}]
+    ended = [{"id": TOWN, "until": "2026-05-01T00:00:00.000+00:00"}]
+    leaver = person(FILER, PATH, roles=roles, ended_roles=ended, revision=2)
+    office_api.service.replicate(VolunteerRegistered, leaver)
+    request_correction(office_api, journal_id=credit_attendance(office_api))
+    assert [kind for kind, _ in outbox_events(office_api)] == ["correction_filed"]
 
 
 def test_accepted_request_asks_the_activities_service_to_correct_the_attendance(

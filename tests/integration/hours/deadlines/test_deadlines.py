@@ -140,6 +140,21 @@ def test_person_in_charge_is_reminded_once_before_and_once_after_the_deadline(
     assert due()["items"] == []
 
 
+@pytest.mark.parametrize(
+    ("remaining_ids", "count"), [([], 0), (["5" * 24], 0), ([TOWN], 1), ([COUNTY], 1)]
+)
+def test_someone_who_lost_her_role_is_reminded_only_if_another_lets_her_close(
+    town: HoursService, remaining_ids: list[str], count: int
+) -> None:
+    replicate_activity(town, "sweeping", datetime(2026, 11, 6, 17, tzinfo=ZONE))
+    roles = [{"role": "organiser", "organisation_id": key} for key in remaining_ids]
+    ended = [{"id": TOWN, "until": format_instant(AT)}]
+    leaver = person(VOLUNTEER, PATH, roles=roles, ended_roles=ended, revision=2)
+    town.replicate(volunteers.VolunteerRegistered, leaver)
+    town.clock.now = datetime(2026, 11, 17, 9, tzinfo=ZONE)
+    assert len(remind(town)) == count
+
+
 def test_coordinators_tasks_are_listed_most_urgent_first(town: HoursService, due: Any) -> None:
     town.clock.now = datetime(2026, 5, 6, 9, tzinfo=ZONE)
     town.credit(attendance(volunteer_id=VOLUNTEER, organisation_id=TOWN, organisation_path=PATH))

@@ -12,10 +12,12 @@ contains the town 东一镇 with its village 东一村; 西区 contains the town
 """
 
 from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC
 from typing import Any
 
 import pytest
 
+from services.notifications.messages.domain.builders import build_message
 from services.volunteers.people.domain.roles import LastAdministrator
 from services.volunteers.roles.operations import RoleAssignment, revoke_role
 from services.volunteers.store.format import STEPS
@@ -73,6 +75,18 @@ def test_migration_publishes_the_roles_that_ended_before_it(service, make_databa
     assert [role["id"] for role in event["data"]["ended_roles"]] == [
         service.organisation_id("东一镇")
     ]
+
+
+def test_the_holder_is_told_once_unless_she_gave_up_the_role(service: VolunteersService) -> None:
+    for by in ("stranger", "root"):
+        grant_role_as(service, "root", "stranger", "organiser", "东一镇")
+        assert revoke_role_as(service, by, "stranger", "organiser", "东一镇") == 204
+    assert revoke_role_as(service, "root", "stranger", "organiser", "东一镇") == 204
+    [event] = (row for row in service.events() if row["type"] == "volunteers.role_removed")
+    message = build_message(event, UTC)
+    assert message.volunteer_id == service.person("stranger")["_id"]
+    assert message.texts["zh"].body.startswith("您在东一镇的活动负责人角色已撤销。")
+    assert message.texts["en"].body.startswith("Your role as organiser at 东一镇 was removed.")
 
 
 def test_nobody_can_grant_a_role_to_herself(service: VolunteersService) -> None:
