@@ -6,8 +6,9 @@ from services.hours.context import Context
 from services.hours.handovers import schemas, web
 from services.hours.handovers.domain.services import count_times, list_people, sum_minutes
 from services.hours.handovers.operations import handing_over, templates
+from services.hours.handovers.operations.comparison import compare
 from services.hours.handovers.operations.corrections import describe_corrections, mark_corrections
-from services.hours.handovers.operations.pending import compare, needs_ticket, preview
+from services.hours.handovers.operations.pending import needs_ticket, preview
 from services.hours.handovers.store import Handover, Template
 from shared.imports.http import Routes
 from shared.json_types import JsonDict

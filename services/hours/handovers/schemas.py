@@ -9,6 +9,7 @@ from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, QueryNumbe
 
 MAX_MARKED = 200
 _MAX_NAME_LENGTH = 40
+_TIMES_ABSENT = "Absent for 0 minutes, for a visit to a family, or if it is unknown."
 _TICKET = "From POST /api/v1/volunteers/identity-tickets, with the purpose handover."
 
 
@@ -183,13 +184,15 @@ class HandoverCorrectionArgs(CursorArgs):
 
 
 class HandedOverCredit(Schema):
-    """A service's person, day and minutes. A reversed service has 0 minutes."""
+    """A person's time at one shift on one day. A reversed service has 0 minutes."""
 
     volunteer_id = fields.String()
     name = fields.String()
     number = fields.String()
     date = fields.String()
     minutes = fields.Integer()
+    check_in_at = Instant(metadata={"description": f"The first check-in. {_TIMES_ABSENT}"})
+    check_out_at = Instant(metadata={"description": f"The last check-out. {_TIMES_ABSENT}"})
 
 
 class HandoverCorrection(Schema):
@@ -198,6 +201,7 @@ class HandoverCorrection(Schema):
     correction_id = fields.String(metadata={"description": "It changes with the correction."})
     handover_id = fields.String()
     kind = fields.String(metadata={"description": "reversed, restored, changed or merged"})
+    shift_id = fields.String()
     activity_title = fields.String()
     before = fields.Nested(HandedOverCredit())
     after = fields.Nested(HandedOverCredit())

@@ -1,11 +1,6 @@
-"""The collections of templates, hand-overs and their lines. None holds an ID number.
+"""The collections of templates, hand-overs and their lines. None holds an ID number."""
 
-A *template* is the spreadsheet in which another platform wants hours reported. A *hand-over* is one
-such report, with a *line* for each attendance in it. If the ledger later differs from a line, a
-coordinator *settles* that correction, which appends the new values to the line's ``settled``.
-"""
-
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence, Set
 from datetime import datetime
 from typing import NotRequired, TypedDict, cast
 
@@ -13,7 +8,7 @@ from pymongo import DESCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.hours.handovers.domain.contents import ColumnChoice
-from services.hours.handovers.domain.services import Correction, Line
+from services.hours.handovers.domain.corrections import Correction, Line
 from shared.spreadsheets.templates.layout import Layout
 from shared.storage import paging
 from shared.storage.mongo import Db, Document
@@ -28,6 +23,7 @@ INDEXES = {
     HANDOVERS: [IndexModel(["template_id", *_NEWEST_FIRST.sort], name="template")],
     LINES: [
         IndexModel(["template_id", "date"], name="template"),
+        IndexModel(["template_id", "shift_id"], name="shift"),
         IndexModel("handover_id", name="handover"),
         IndexModel("volunteer_id", name="volunteer"),
     ],
@@ -66,6 +62,7 @@ class Template(TemplateFile, TemplateSettings):
     by: str
     at: datetime
     revision: int
+    locks: NotRequired[int]  # counts the hand-overs and settlements; see ``Templates.lock``
 
 
 class Undoing(TypedDict):
@@ -99,7 +96,7 @@ class Templates:
         self._rows.update_one({"_id": template["_id"]}, {"$setOnInsert": row}, upsert=True)
 
     def find(self, template_id: str) -> Template | None:
-        return cast("Template | None", self._rows.find_one({"_id": template_id}, {"locks": 0}))
+        return cast("Template | None", self._rows.find_one({"_id": template_id}))
 
     def list_for(self, organisation_ids: Sequence[str]) -> list[Template]:
         """Return the organisations' templates without their files, oldest first."""
@@ -113,11 +110,12 @@ class Templates:
         self._rows.update_one({"_id": template_id}, change)
 
     def lock(self, template: Template, session: ClientSession) -> bool:
-        """Return whether the template still has this revision.
+        """Return whether the template and its rows are still as they were when it was read.
 
-        ``locks`` is incremented only so that concurrent transactions on the template conflict.
+        Each transaction that adds or settles rows calls this, so of two that compared the same rows
+        with the ledger only the first succeeds.
         """
-        query = {"_id": template["_id"], "revision": template["revision"]}
+        query = {name: template.get(name) for name in ("_id", "revision", "locks")}
         result = self._rows.update_one(query, {"$inc": {"locks": 1}}, session=session)
         return result.matched_count == 1
 
@@ -133,7 +131,7 @@ class Handovers:
         self._lines = database[LINES]
 
     def add(self, handover: Handover, lines: Sequence[Line], session: ClientSession) -> None:
-        """Raise DuplicateKeyError for a retry, or BulkWriteError if a line was handed over."""
+        """Raise DuplicateKeyError for a retry."""
         self._rows.insert_one(dict(handover), session=session)
         self._lines.insert_many(map(dict, lines), session=session)
 
@@ -159,8 +157,10 @@ class Handovers:
     def lines_since(self, template_id: str, first_date: str) -> list[Line]:
         return self._find_lines({"template_id": template_id, "date": {"$gte": first_date}})
 
-    def lines_by_id(self, line_ids: Sequence[str]) -> list[Line]:
-        return self._find_lines({"_id": {"$in": list(line_ids)}}) if line_ids else []
+    def earlier_lines(self, template_id: str, first_date: str, shift_ids: Set[str]) -> list[Line]:
+        """Return the lines of these shifts that ``lines_since`` leaves out."""
+        query = {"shift_id": {"$in": list(shift_ids)}, "date": {"$lt": first_date}}
+        return self._find_lines({"template_id": template_id, **query}) if shift_ids else []
 
     def has_settled(self, template_id: str, command_id: str) -> bool:
         """Return whether this command has already settled or reopened corrections."""
@@ -171,15 +171,13 @@ class Handovers:
     ) -> bool:
         """Settle or reopen the corrections. Return whether all their lines were as expected."""
         updates = []
-        for line, _, after in corrections:
-            history = line["settled"]
-            change: Document = {
-                "$set": {"settled": [*history, after] if is_settled else history[:-1]}
-            }
-            if pushed := push_command_id():
-                change["$push"] = pushed
-            query = {"_id": line["_id"], "handover_id": line["handover_id"]}
-            updates.append(UpdateOne({**query, "settled": history}, change))
+        for correction in corrections:
+            histories = correction.histories(is_settled=is_settled)
+            for line, history in zip(correction.lines, histories, strict=True):
+                change: Document = {"$set": {"settled": history}}
+                if pushed := push_command_id():
+                    change["$push"] = pushed
+                updates.append(UpdateOne({"_id": line["_id"], "settled": line["settled"]}, change))
         return self._lines.bulk_write(updates, session=session).matched_count == len(updates)
 
     def _find_lines(self, query: Document) -> list[Line]:

@@ -100,7 +100,8 @@ _PERSONAL = {"name", IDENTITY_NUMBER, "phone"}
 # A valid template has a column from ``_WHO`` and one from ``_HOW_LONG``.
 _WHO = {"name", "number", IDENTITY_NUMBER}
 _HOW_LONG = {"hours", "minutes", "end", "end_time"}
-_OF_ONE_SERVICE = {"date", "start", "end", "start_time", "end_time"}
+_TIMES = {"start", "end", "start_time", "end_time"}
+_OF_ONE_SERVICE = {"date", *_TIMES}
 # Text that is dropped before matching: anything in brackets, "required", "optional" and a unit.
 _REMARK = re.compile(r"[(\[【][^()\[\]【】]*[)\]】]|[必选]填项?|/(?:小时|分钟|h)$")
 # Usual headings for which no content is proposed, such as 备注 (remarks).
@@ -165,6 +166,10 @@ def propose_row_unit(columns: Sequence[ColumnChoice]) -> str:
 
 def has_identity_column(columns: Sequence[ColumnChoice]) -> bool:
     return any(column["holds"] in (IDENTITY_NUMBER, "identity_kind") for column in columns)
+
+
+def has_time_column(columns: Sequence[ColumnChoice]) -> bool:
+    return any(column["holds"] in _TIMES for column in columns)
 
 
 def validate_columns(columns: Sequence[ColumnChoice], headings: Sequence[str]) -> None:

@@ -1,9 +1,4 @@
-"""List the corrections to what was handed over, and mark them as dealt with.
-
-A *hand-over* reports hours to another platform. A *correction* is a later difference in the ledger,
-such as 90 minutes where 120 were reported. A coordinator *settles* it once she has dealt with it on
-that platform.
-"""
+"""List the corrections to what was handed over, and settle them: mark them as dealt with."""
 
 from collections.abc import Sequence
 from typing import TypedDict
@@ -11,9 +6,9 @@ from typing import TypedDict
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
+from services.hours.handovers.domain.corrections import Correction, Credit
 from services.hours.handovers.domain.refusals import CorrectionChanged
-from services.hours.handovers.domain.services import Correction, Credit
-from services.hours.handovers.operations.pending import compare
+from services.hours.handovers.operations.comparison import compare
 from services.hours.handovers.operations.templates import get_template
 from shared.context import command_key
 from shared.security.auth import Identity
@@ -28,6 +23,7 @@ class CorrectionRow(TypedDict):
     correction_id: str
     handover_id: str
     kind: str
+    shift_id: str
     activity_title: str
     before: NamedCredit
     after: NamedCredit
@@ -47,9 +43,10 @@ def describe_corrections(
     return [
         CorrectionRow(
             correction_id=correction.key,
-            handover_id=correction.line["handover_id"],
+            handover_id=correction.lines[0]["handover_id"],
             kind=correction.kind,
-            activity_title=correction.line["activity_title"],
+            shift_id=correction.lines[0]["shift_id"],
+            activity_title=correction.lines[0]["activity_title"],
             before=name(correction.before),
             after=name(correction.after),
         )
@@ -73,6 +70,8 @@ def mark_corrections(
         raise CorrectionChanged
 
     def write(session: ClientSession) -> None:
+        if not store.handover_templates.lock(template, session):
+            raise CorrectionChanged
         if not store.handovers.set_settled(chosen, session, is_settled=is_settled):
             raise CorrectionChanged
 

@@ -1,8 +1,6 @@
 """Record a hand-over, download it, and undo it.
 
-A *hand-over* reports hours to another platform in that platform's spreadsheet, the *template*. It
-stores a *line* for each attendance (a *service*), and the next hand-over takes only the *new*
-services, which have no line. The file is not stored, but built again for each download.
+A hand-over stores its lines, but not its file, which is built again for each download.
 
 ID numbers are not stored in this service. They arrive with the request, in a short-lived signed
 *ticket* (shared/security/identity_tickets.py).
@@ -13,9 +11,10 @@ from datetime import date
 from typing import NamedTuple
 
 from pymongo.client_session import ClientSession
-from pymongo.errors import BulkWriteError, DuplicateKeyError
+from pymongo.errors import DuplicateKeyError
 
 from services.hours.context import Context
+from services.hours.handovers.domain.corrections import Line
 from services.hours.handovers.domain.refusals import (
     MAX_SERVICES,
     HandoverTooLong,
@@ -28,18 +27,17 @@ from services.hours.handovers.domain.refusals import (
     TemplateNotConfirmed,
 )
 from services.hours.handovers.domain.services import (
-    Line,
     Service,
     count_times,
     list_people,
     sum_minutes,
 )
+from services.hours.handovers.operations.comparison import compare, load_nameable_people
 from services.hours.handovers.operations.files import FilledFile, build_file, check_file_count
-from services.hours.handovers.operations.pending import compare, line_id, needs_ticket, preview
+from services.hours.handovers.operations.pending import needs_ticket, preview
 from services.hours.handovers.operations.templates import get_template
 from services.hours.handovers.store import Handover, Template, Undoing
-from shared.ids import command_id, new_id
-from shared.people.shared_names import is_left_off
+from shared.ids import command_id, id_from, new_id
 from shared.security.auth import Identity
 from shared.security.identity_tickets import TICKET_FIELD, IdentityNumber
 from shared.storage.mongo import Document
@@ -117,15 +115,13 @@ def _save(
 ) -> Handover:
     """Store the hand-over with its lines. Raises PendingHoursChanged.
 
-    A line's id derives from the template and the attendance, so the insert fails if a colleague has
-    just handed over the same service. ``lock`` fails if the template was edited. ``settled`` will
-    list the later corrections that were entered on the other platform.
+    ``lock`` fails if a colleague has just handed hours over, or edited the template.
     """
     store = context.store
     lines: list[Line] = [
         {
             **service,
-            "_id": line_id(template, service),
+            "_id": id_from(handover["_id"], service["attendance_id"]),
             "template_id": template["_id"],
             "handover_id": handover["_id"],
             "settled": [],
@@ -140,7 +136,7 @@ def _save(
 
     try:
         store.transaction(write)
-    except (DuplicateKeyError, BulkWriteError) as error:
+    except (DuplicateKeyError, PendingHoursChanged) as error:
         if existing := store.handovers.find(handover["_id"]):  # a concurrent retry was first
             return existing
         raise PendingHoursChanged from error
@@ -158,18 +154,8 @@ def get_handover(handover_id: str, *, by: Identity, context: Context) -> tuple[H
 def get_contents(handover_id: str, *, by: Identity, context: Context) -> Contents:
     """Load the lines, without the people who have since been deleted or left off shared lists."""
     handover, template = get_handover(handover_id, by=by, context=context)
-    copies = context.store.copies
     lines = context.store.handovers.lines_of(handover_id)
-    everyone = copies.people(list_people(lines))
-    # For a merged duplicate, the profile that it was merged into decides whether it is left off.
-    holders = copies.people({person.get("merged_into") or "" for person in everyone.values()})
-    left_off_ids = context.store.left_off_names.ids()
-    people = {
-        key: person
-        for key, person in everyone.items()
-        if person.get("closed") != "erased"
-        and not is_left_off(holders.get(person.get("merged_into") or "", person), left_off_ids)
-    }
+    people = load_nameable_people(list_people(lines), context)
     kept = [line for line in lines if line["volunteer_id"] in people]
     return Contents(handover, template, kept, people, len(list_people(lines)) - len(people))
 

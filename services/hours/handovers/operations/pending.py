@@ -1,48 +1,21 @@
-"""Compare the ledger with what was handed over: what is new, who must wait, what was corrected.
-
-A *hand-over* reports hours to another platform in that platform's spreadsheet, the *template*. A
-*service* is a credited attendance, and a *line* records that it was handed over. A service without
-a line is *new*. One that differs from its line, say 90 minutes against 120, is a *correction*,
-which is *settled* once a coordinator has dealt with it. A *ticket* carries ID numbers from the
-volunteers service for one download.
-"""
+"""Preview a template's next hand-over: which new services are ready, and who must wait."""
 
 from collections.abc import Iterable, Mapping, Set
 from dataclasses import dataclass
 from datetime import date
 from typing import Literal, NamedTuple
 
-from services.hours.certificates.domain.lines import active_credits
-from services.hours.certificates.domain.period import DateRange
 from services.hours.context import Context
 from services.hours.handovers.domain.contents import has_identity_column
-from services.hours.handovers.domain.refusals import (
-    MAX_COMPARED_SERVICES,
-    HandoverDateInvalid,
-    TemplateHistoryTooLong,
-    TemplateNotConfirmed,
-)
-from services.hours.handovers.domain.services import (
-    Correction,
-    Line,
-    Service,
-    find_corrections,
-    fingerprint,
-    last_settled,
-    list_people,
-    service_of,
-)
+from services.hours.handovers.domain.refusals import HandoverDateInvalid
+from services.hours.handovers.domain.services import Service, fingerprint, list_people
+from services.hours.handovers.operations.comparison import Comparison
 from services.hours.handovers.store import Template
-from services.hours.ledger.domain.journal_types import Journal
-from services.hours.statistics.store.services import volumes
-from shared.ids import id_from
 from shared.people.shared_names import is_left_off, may_be_named
 from shared.security.auth import Identity
-from shared.storage.mongo import Document, one_snapshot
+from shared.storage.mongo import Document
 
 Reason = Literal["no_id_number", "other_organisation", "may_be_minor", "name_left_off", "deleted"]
-_ALL_DAYS = DateRange(date.min, date.max)
-_CHAINS_PER_QUERY = 500
 
 
 class Waiting(NamedTuple):
@@ -51,15 +24,6 @@ class Waiting(NamedTuple):
     volunteer_id: str
     reason: Reason
     minutes: int
-
-
-@dataclass(frozen=True)
-class Comparison:
-    """A template's services and lines at one moment, from its first day on."""
-
-    new: list[Service]
-    corrections: list[Correction]
-    settled: list[Correction]
 
 
 @dataclass(frozen=True)
@@ -72,31 +36,6 @@ class Pending:
     people: Mapping[str, Document]
     needs_ticket: bool
     fingerprint: str
-
-
-def line_id(template: Template, service: Service) -> str:
-    return id_from(template["_id"], service["attendance_id"])
-
-
-def compare(template: Template, context: Context) -> Comparison:
-    """Raise TemplateNotConfirmed or TemplateHistoryTooLong, or return the comparison."""
-    if not template["is_confirmed"]:
-        raise TemplateNotConfirmed
-    store = context.store
-    with one_snapshot(store.database):
-        current = _load_services(template, context)
-        lines = _load_lines(template, current, context)
-        known = {line["attendance_id"] for line in lines}
-        new = [service for key, service in current.items() if key not in known]
-        # A line may lack its service because that was reversed, or because it has left the period
-        # or the organisation. Leaving is no correction, so look these up without either filter.
-        absent = sorted(known - current.keys())
-        for start in range(0, len(absent), _CHAINS_PER_QUERY):
-            chains = store.journals.chains(absent[start : start + _CHAINS_PER_QUERY])
-            current |= _index_services(chains, _ALL_DAYS, context)
-    lines.sort(key=lambda line: (line["date"], line["_id"]))
-    settled = [correction for line in lines if (correction := last_settled(line))]
-    return Comparison(new, find_corrections(lines, current), settled)
 
 
 def preview(
@@ -165,37 +104,3 @@ def _find_missing_number(person: Document, by: Identity) -> Reason | None:
     if not by.reaches("coordinator", person["organisation_path"]):
         return "other_organisation"
     return "no_id_number" if person.get("identified") is False else None
-
-
-def _load_services(template: Template, context: Context) -> dict[str, Service]:
-    """Return the services that the organisation and those below it hosted, by attendance."""
-    store = context.store
-    path = store.copies.known_organisation(template["organisation_id"])["path"]
-    host_ids = [organisation["_id"] for organisation in store.copies.within([path])]
-    days = DateRange(date.fromisoformat(template["since"]), context.today)
-    services: dict[str, Service] = {}
-    # A volume is one UTC month of the ledger, such as 202605.
-    for volume in volumes(*days.around(context.zone)):
-        services |= _index_services(
-            store.services.journals_in_month(volume, host_ids), days, context
-        )
-        if len(services) > MAX_COMPARED_SERVICES:
-            raise TemplateHistoryTooLong(most=f"{MAX_COMPARED_SERVICES:,}")
-    return services
-
-
-def _index_services(
-    journals: Iterable[Journal], days: DateRange, context: Context
-) -> dict[str, Service]:
-    zone = context.zone
-    services = (service_of(credit, zone) for credit in active_credits(journals, days, zone))
-    return {service["attendance_id"]: service for service in services if service["minutes"]}
-
-
-def _load_lines(template: Template, current: Mapping[str, Service], context: Context) -> list[Line]:
-    """Return the period's lines, and earlier ones whose service was moved into the period."""
-    handovers = context.store.handovers
-    lines = handovers.lines_since(template["_id"], template["since"])
-    known = {line["attendance_id"] for line in lines}
-    others = [line_id(template, service) for key, service in current.items() if key not in known]
-    return lines + handovers.lines_by_id(others)

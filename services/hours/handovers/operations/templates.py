@@ -69,6 +69,7 @@ def add_template(
         "by": by.volunteer_id,
         "at": context.clock(),
         "revision": 1,
+        "locks": 0,
         "name": name,
         "since": _propose_first_day(context.today).isoformat(),
         "row_unit": contents.propose_row_unit(file["columns"]),

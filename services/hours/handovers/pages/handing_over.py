@@ -18,8 +18,9 @@ from flask import Response, make_response, redirect, request
 from services.hours.handovers import schemas, web
 from services.hours.handovers.domain.services import count_times, list_people, sum_minutes
 from services.hours.handovers.operations import handing_over
+from services.hours.handovers.operations.comparison import compare
 from services.hours.handovers.operations.corrections import describe_corrections, mark_corrections
-from services.hours.handovers.operations.pending import Pending, compare, needs_ticket, preview
+from services.hours.handovers.operations.pending import Pending, needs_ticket, preview
 from services.hours.handovers.operations.templates import get_template
 from services.hours.handovers.pages.urls import (
     HANDOVERS_URL,

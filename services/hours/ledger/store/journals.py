@@ -159,6 +159,15 @@ class Journals:
         }
         return self._find(query, None, session)
 
+    def list_at_shifts(self, people: Iterable[str], shift_ids: Iterable[str]) -> list[Journal]:
+        """Return the journals that any of these volunteers has at any of these shifts."""
+        query = {
+            "volume": {"$gt": 0},
+            "volunteer_id": {"$in": list(people)},
+            "shift_id": {"$in": list(shift_ids)},
+        }
+        return self._find(query, None, None)
+
     def find(self, key: str, session: ClientSession | None = None) -> Journal | None:
         return self._rows.find_one({"_id": key, **_OF_ATTENDANCES}, session=session)
 

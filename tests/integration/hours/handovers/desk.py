@@ -4,7 +4,7 @@ from io import BytesIO
 from typing import Any
 
 from services.hours.handovers.operations import handing_over, templates
-from services.hours.handovers.operations.pending import compare
+from services.hours.handovers.operations.comparison import compare
 from services.hours.handovers.store import TemplateSettings
 from services.hours.ledger.operations.reversal import reverse_journal
 from shared.contracts.volunteers import VolunteerRegistered
@@ -57,7 +57,7 @@ def prepare(service: HoursService) -> dict[str, str]:
     lines = service.database["handover_lines"]
     lines.update_many({}, {"$set": {"minutes": 60}})
     first, second = compare(template, context).corrections
-    lines.update_one({"_id": second.line["_id"]}, {"$set": {"settled": [second.after]}})
+    lines.update_one({"_id": second.lines[0]["_id"]}, {"$set": {"settled": [second.after]}})
     return {
         "template_id": template_id,
         "handover_id": handover["_id"],
