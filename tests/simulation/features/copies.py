@@ -9,6 +9,9 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from services.activities.calendar_feed.domain import FEED_PATH, calendar_key
+from services.hours.ledger.domain.journals import minutes_of
+from services.hours.ledger.domain.merges import last_journals
+from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from tests.simulation.feature import Feature
 from tests.simulation.features.intentions import ACTIVE
 from tests.simulation.features.programme import find_activities, find_sign_ups
@@ -97,6 +100,15 @@ def receiver_agrees(county):
         for copy in (copy for copy in latest["sign_up"][key] if copy["status"] in ACTIVE):
             detail = " in ".join(map(county.label_of, (copy["volunteer_id"], copy["shift_id"])))
             yield Violation("Copies agree", "the webhook receiver keeps a deleted sign-up", detail)
+
+
+@feature.check
+def receiver_has_the_ledgers_hours(county):
+    query = {"kind": {"$in": ["credit", "reversal"]}, "activity_id": {"$ne": VISIT_ACTIVITY_ID}}
+    for key, last in last_journals(county.db.hours["journals"].find(query)).items():
+        label = f"The ledger's entry for {county.label_of(last['volunteer_id'])}"
+        expected = {"minutes": max(0, minutes_of(last)), "volunteer_id": last["volunteer_id"]}
+        yield from _compare(county, "hours", key, label, journal_id=last["_id"], **expected)
 
 
 class _Entry(NamedTuple):
