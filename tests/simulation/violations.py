@@ -26,6 +26,7 @@ Property = Literal[
     "The preview is the effect",
     "Only what was named",
     "Round trip",
+    "The receiver agrees",
     "One answer",
 ]
 

@@ -95,6 +95,21 @@ def hold_shift(county, turn):
 
 
 @feature.action(weight=2)
+def serve_with_break(county, turn):
+    organiser, organisation = pick_host(county, turn)
+    person = pick_volunteer(county, turn)
+    turn.say(f"{person} serves activity {county.step_number} of {organiser}, with an hour's break")
+    shifts = [build_shift(county.from_now(minutes=2), hours=3)]
+    [shift] = publish(county, organiser, organisation, shifts=shifts)["shifts"]
+    route = f"POST shifts/{shift['shift_id']}/roll-call"
+    arrival = {"volunteer_id": person.id, "action": "in", "walk_in": True}
+    departure = {"volunteer_id": person.id, "action": "out"}
+    for hours, line in enumerate((arrival, departure, arrival, departure)):
+        county.wait_until(datetime.fromisoformat(shift["start"]) + timedelta(hours=hours))
+        require_done(county.call(organiser, route, rows=[line]))
+
+
+@feature.action(weight=2)
 def start_shift(county, turn):
     organiser, organisation = pick_host(county, turn)
     person = pick_volunteer(county, turn)

@@ -1,21 +1,21 @@
 """Coordinators hand hours over to another platform, undo that, and deal with corrections.
 
-Checks that the platform's minutes, the corrections and what is still new add up to the ledger's,
-that the preview is the file, and that each undo restores.
+Checks that the receiver agrees (laws/receiver.py), that the preview is the file, and that each undo
+restores.
 """
 
 from io import BytesIO
 
-from services.hours.ledger.domain.journals import minutes_of
 from shared.spreadsheets import read_sheets
 from tests.simulation.county import Refused
 from tests.simulation.feature import Feature
 from tests.simulation.features.field_values import today
+from tests.simulation.laws import receiver
 from tests.simulation.violations import Violation
 
-feature = Feature(needs=["hours", "corrections"])
+feature = Feature(needs=["hours", "corrections", "attendance"])
 
-_TEMPLATE = "姓名,服务日期,服务时长（分钟）\n".encode()
+_TEMPLATE = "编号,服务日期,开始时间,结束时间,服务时长（分钟）\n".encode()
 
 
 def _call(county, method, template, suffix, **body):
@@ -30,6 +30,7 @@ def _corrections(county, template, state="open"):
 @feature.action()
 def add_template(county, turn):
     actor = county.administrator
+    row_unit = turn.pick("rows", ("service", "person"))
     turn.say(f"{actor} uploads template {county.step_number}")
     form = {"organisation_id": county.organisations[0].id, "name": "省平台"}
     route = "POST records/templates"
@@ -42,11 +43,11 @@ def add_template(county, turn):
         f"PUT records/templates/{template_id}",
         name="省平台",
         since=today(county, -800),
-        columns=[{"holds": column["holds"]} for column in reply.data["columns"]],
-        row_unit=turn.pick("rows", ("service", "person")),
+        columns=[{"holds": holds} for holds in receiver.COLUMNS],
+        row_unit=row_unit,
         includes_minors=turn.pick("minors", ("yes", "no")) == "yes",
     )
-    county.add("template", template_id)
+    county.add("template", template_id, platform=receiver.Platform(row_unit))
 
 
 @feature.action(weight=5)
@@ -59,7 +60,7 @@ def hand_over(county, turn):
     handover = _call(county, "POST", template, "handovers", fingerprint=before["fingerprint"])
     path = f"records/handovers/{handover['handover_id']}"
     file = county.call(county.administrator, f"POST {path}/file")
-    minutes = sum(int(line.cells[2]) for line in read_sheets("", file)[0].lines[1:])
+    minutes = sum(int(line.cells[-1]) for line in read_sheets("", file)[0].lines[1:])
     if not before["minutes"] == handover["minutes"] == minutes:
         detail = f"The preview has {before['minutes']} minutes, and the file {minutes}."
         county.report(Violation("The preview is the effect", "a hand-over differs", detail))
@@ -67,6 +68,19 @@ def hand_over(county, turn):
         county.call(county.administrator, f"POST {path}/undo")
         if _call(county, "GET", template, "pending") != before:
             county.report(Violation("Undo restores", "an undone hand-over loses hours"))
+    else:
+        template.facts["platform"].take_file(county, handover["handover_id"], file)
+        county.add("hand-over", handover["handover_id"], template_id=template.id)
+
+
+@feature.action(weight=0.7)
+def withdraw_handover(county, turn):
+    platforms = {template.id: template.facts["platform"] for template in county.things("template")}
+    handover = turn.pick("hand-over", county.things("hand-over"))
+    turn.say(f"the platform deletes the rows of {handover}, which is undone")
+    county.call(county.administrator, f"POST records/handovers/{handover.id}/undo")
+    platforms[handover.facts["template_id"]].delete_file(handover.id)
+    county.things("hand-over").remove(handover)
 
 
 @feature.action(weight=2)
@@ -74,31 +88,25 @@ def settle_corrections(county, turn):
     template = turn.pick("template", county.things("template"))
     county.bus.settle()
     before = _corrections(county, template)
-    turn.pick("state", ["open"] if before else [])
-    turn.say(f"the corrections of {template} are dealt with, reopened and dealt with again")
-    ids = [row["correction_id"] for row in before]
+    share = turn.pick("share", ("all", "the first", "the last") if before else ())
+    turn.say(f"{share} of the corrections of {template}: dealt with, reopened and dealt with again")
+    chosen = {"all": before, "the first": before[:1], "the last": before[-1:]}[share]
+    ids = [row["correction_id"] for row in chosen]
     _call(county, "POST", template, "corrections/settle", correction_ids=ids)
     _call(county, "POST", template, "corrections/reopen", correction_ids=ids)
     if _corrections(county, template) != before:
         county.report(Violation("Undo restores", "reopened corrections differ"))
     _call(county, "POST", template, "corrections/settle", correction_ids=ids)
+    for correction in chosen:
+        template.facts["platform"].correct(county, correction)
 
 
 @feature.check
-def every_minute_is_accounted_for(county):
-    database = county.db.hours
-    for template in county.things("template")[:2] if county.token(county.administrator) else ():
+def receiver_agrees(county):
+    for template in county.things("template") if county.token(county.administrator) else ():
         try:
             pending = _call(county, "GET", template, "pending")
         except Refused:  # the administrator has lost her role
             return
-        lines = database["handover_lines"].find({"template_id": template.id})
-        handed = sum((line.get("settled") or [line])[-1]["minutes"] for line in lines)
         corrections = _corrections(county, template)
-        corrected = sum(row["after"]["minutes"] - row["before"]["minutes"] for row in corrections)
-        new = pending["minutes"] + sum(row["minutes"] for row in pending["waiting"])
-        journals = database["journals"].find({"kind": {"$in": ["credit", "reversal"]}})
-        ledger = sum(map(minutes_of, journals))
-        if handed + corrected + new != ledger:
-            detail = f"{handed} handed over, {corrected} corrected, {new} new; {ledger} in all."
-            yield Violation("Exact", "a template loses or doubles minutes", detail)
+        yield from receiver.check(county, template.facts["platform"], corrections, pending)
