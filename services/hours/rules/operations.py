@@ -11,12 +11,14 @@ from services.hours.context import Context
 from services.hours.rules.domain.refusals import (
     NoSuchRule,
     RuleInForce,
+    RuleSuperseded,
     RuleTakenBack,
     RuleTooEarly,
     RuleTooFar,
     SamePersonTwice,
 )
 from services.hours.rules.domain.validation import validate_rules
+from services.hours.rules.store import to_rule_row
 from shared.ids import command_id
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import decide_alone, waive
@@ -62,7 +64,7 @@ def confirm_rules(row_id: str, *, by: Identity, context: Context) -> Document:
     This must happen before that date, because hours are credited under the rules then in force.
 
     Raises NoSuchRule, OutOfScope, SamePersonTwice (a second person is required), RuleTakenBack
-    (withdrawn), RuleInForce.
+    (withdrawn), RuleInForce, RuleSuperseded.
     """
     row = context.store.rules.find(row_id)
     now = context.clock()
@@ -80,6 +82,8 @@ def confirm_rules(row_id: str, *, by: Identity, context: Context) -> Document:
         raise RuleTakenBack
     if row["from"] <= now.astimezone(context.zone).date().isoformat():
         raise RuleInForce
+    if context.store.rules.book().is_superseded(to_rule_row(row)):
+        raise RuleSuperseded
     return context.store.rules.confirm(
         row_id, {"by": by.volunteer_id, "at": now, **decide_alone(waiver, "rule_change", row_id)}
     )

@@ -131,6 +131,19 @@ class RuleBook:
             "periods": periods,
         }
 
+    def is_superseded(self, row: Row) -> bool:
+        """Return whether a later row with the same start date overrides one of its values."""
+        rivals = (
+            other
+            for other in self._own.get(row.organisation_id, ())
+            if not other.bounded and other.first == row.first and other._rank > row._rank
+        )
+        return any(
+            other.values.get(key, value) != value
+            for other in rivals
+            for key, value in row.values.items()
+        )
+
     def with_row(self, row: Row) -> "RuleBook":
         """Return a copy of this book with ``row`` added."""
         return RuleBook((*self.rows, row), self.defaults)

@@ -47,6 +47,16 @@ class SamePersonTwice(Forbidden):
     en = "You have already acted on this. A second person must approve it."
 
 
+class RuleSuperseded(Conflict):
+    zh = (
+        "同一生效日期已有一项后提出的变更获得确认，并优先于本项。请撤回本项；如仍需要，请重新提出。"
+    )
+    en = (
+        "A later change from the same date has been confirmed, and would override this one. "
+        "Withdraw this change, and propose it again if it is still wanted."
+    )
+
+
 class RuleTakenBack(Conflict):
     zh = "这条规则已被撤回。"
     en = "This rule change has been withdrawn."

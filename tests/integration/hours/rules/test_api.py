@@ -69,6 +69,21 @@ def client(api: FlaskClient, bearer: Bearer) -> RulesClient:
     return RulesClient(api, bearer)
 
 
+def test_a_proposal_that_a_later_one_overrides_cannot_be_confirmed(client: RulesClient) -> None:
+    def propose(values: Any) -> str:
+        body = {"organisation_id": TOWN, "from": "2026-05-10", "values": values}
+        response = client.api.post("/api/v1/rules", json=body, headers=client.headers)
+        return str(response.get_json()["row_id"])
+
+    overridden = propose({"grace_after": 10})
+    unrelated = propose({"grace_before": 5})
+    client.set(TOWN, "2026-05-10", {"grace_after": 20})
+    assert client.confirm(overridden).get_json()["type"].endswith("/rule-superseded")
+    assert client.confirm(unrelated).status_code == 200
+    rules = client.read(TOWN, "2026-05-10")
+    assert (rules["grace_after"]["value"], rules["grace_before"]["value"]) == (20, 5)
+
+
 def test_rule_applies_from_its_start_date_and_is_inherited(client: RulesClient) -> None:
     response = client.set(COUNTY, "2026-05-04", {"grace_after": 10, "weights": {"elderly": 150}})
     assert response.status_code == 201
