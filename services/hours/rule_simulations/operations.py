@@ -168,8 +168,8 @@ def authorise_apply(trial: Document, by: Identity, context: Context) -> Waiver |
         waiver = waive(SamePersonTwice(), by, path, context)
     if trial["state"] == COUNTING:
         raise TrialNotCounted
-    own_result = context.store.trials.line(trial["_id"], by.volunteer_id)
-    if own_result and own_result["difference"] > 0:
+    # Her stored result may be days old, and applying recounts the hours that she has now.
+    if any(line["difference"] > 0 for line in _simulate([by.volunteer_id], trial, context)):
         return waive(ApproverWouldGain(), by, path, context)
     return waiver
 
@@ -190,6 +190,18 @@ def recount_by_rules(*, context: Context) -> int:
 def _simulate_step(trial: Document, context: Context) -> None:
     """Simulate the next batch of volunteers and store a result for each who is affected."""
     people = context.store.recounts.people(trial["cursor"], JOURNALS_PER_STEP)
+    lines = _simulate(people, trial, context)
+    # An interrupted attempt at this step may have left results behind.
+    if trial["tries"] > 1:
+        context.store.trials.delete_lines(trial["_id"], people)
+    context.store.trials.save_lines(lines)
+    sums = {"done": len(people), **_gain_and_loss([result["difference"] for result in lines])}
+    end = {} if people else {"state": COUNTED, "working": False}
+    context.store.trials.advance(trial, {"cursor": people[-1] if people else "", **end}, sums)
+
+
+def _simulate(people: Sequence[str], trial: Document, context: Context) -> list[Document]:
+    """Return a result for each of these volunteers whom the simulated rules affect."""
     # The newest rule change wins, so date the simulated one after all others.
     trial_row = replace(to_rule_row(trial), at=_MAX_DATETIME)
     book = context.store.rules.book().with_row(trial_row)
@@ -204,13 +216,7 @@ def _simulate_step(trial: Document, context: Context) -> None:
         )
         if line["attendances"]:
             lines.append(line)
-    # An interrupted attempt at this step may have left results behind.
-    if trial["tries"] > 1:
-        context.store.trials.delete_lines(trial["_id"], people)
-    context.store.trials.save_lines(lines)
-    sums = {"done": len(people), **_gain_and_loss([result["difference"] for result in lines])}
-    end = {} if people else {"state": COUNTED, "working": False}
-    context.store.trials.advance(trial, {"cursor": people[-1] if people else "", **end}, sums)
+    return lines
 
 
 def _simulate_volunteer(

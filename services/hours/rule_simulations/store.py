@@ -145,9 +145,6 @@ class Trials:
             {"_id": {"$in": [f"{trial_id}:{volunteer_id}" for volunteer_id in people]}}
         )
 
-    def line(self, trial_id: str, volunteer_id: str) -> Document | None:
-        return self._lines.find_one({"_id": f"{trial_id}:{volunteer_id}"})
-
     def lines(self, trial_id: str, cursor: str | None, limit: int) -> paging.Page[Document]:
         """Return a page of result lines, largest loss first."""
         return _LINE_ORDER.find(self._lines, {"trial_id": trial_id}, cursor, limit)

@@ -139,6 +139,16 @@ def test_simulation_reports_gains_and_losses_without_changing_the_ledger(
     assert client.service.store.rules.book().rows == ()
 
 
+def test_an_approver_who_would_gain_from_hours_credited_since_is_refused(
+    client: SimulationClient,
+) -> None:
+    trial = client.simulate({"grace_after": 20})
+    serve(client.service, SECOND, "09:00", "11:50")
+    refusal = client.apply(trial["trial_id"])
+    assert refusal.get_json()["type"].endswith("/gains-by-it")
+    assert client.service.store.rules.book().rows == ()
+
+
 def test_applied_changes_equal_the_simulated_ones(client: SimulationClient) -> None:
     credit_sample_hours(client.service)
     before, old = balances(client.service), client.service.journals()
