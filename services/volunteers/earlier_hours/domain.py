@@ -6,6 +6,7 @@ are an *account*, and its balance is *carried over* into her *wallet* of time cr
 10 hours served and 3 spent give 10 hours of service and 7 in the wallet.
 """
 
+import re
 from collections.abc import Iterable
 from datetime import date, datetime
 from functools import lru_cache
@@ -28,6 +29,8 @@ _ENCLOSING = 2
 # By the period's precision: more than is possible is refused, more than is plausible warned of.
 _POSSIBLE_HOURS = {DAY: 24, MONTH: 31 * 24, YEAR: 366 * 24, UNDATED: 100_000}
 PLAUSIBLE_HOURS = {DAY: 12, MONTH: 250, YEAR: 1_500, UNDATED: 5_000}
+PART_OF_TOTAL = re.compile(r"(?:累计|补足)至([\d.]+)小时")
+"""The title of the hours that a summary adds to earlier ones. Group 1 is its total in hours."""
 
 
 class EarlierRow(TypedDict):
@@ -94,7 +97,21 @@ class VolunteerRows(TypedDict):
     rows: list[EarlierRow]
     captions: NotRequired[list[str]]  # hashes of the titles of the tables that list the volunteer
     bank: NotRequired[CarriedAccount]
+    uncarried: NotRequired[CarriedAccount]  # in place of ``bank``, if the wallet was not changed
+    total: NotRequired[
+        EarlierRow
+    ]  # a summary's hours as stated, of which ``rows`` are the new part
     is_banked: NotRequired[bool]  # the rows are a time bank's, and so earn no time credits
+    # The volunteer's other groups at the upload, by id: True if approved, and False if pending.
+    compared_with: NotRequired[dict[str, bool]]
+
+
+class Dependency(TypedDict):
+    """Another import, because of which the upload left out some hours or a balance."""
+
+    import_id: str
+    was_pending: bool
+    merged_ids: list[str]  # two profiles, if only their merge made the hours one person's
 
 
 class YearTotal(TypedDict):
@@ -122,6 +139,7 @@ class Summary(TypedDict):
     warnings: list[RowWarning]
     bank: NotRequired[BankTotals]
     banked_people: NotRequired[int]  # those whose rows are a time bank's
+    depends_on: NotRequired[list[Dependency]]  # only in the job, from which the import takes it
 
 
 class Decision(TypedDict):
@@ -153,6 +171,7 @@ class HoursImport(TypedDict):
     impossible_minutes: NotRequired[int]  # left out, as dated after a death or before a birth
     impossible_by_volunteer: NotRequired[dict[str, int]]  # those minutes by volunteer id
     carried_minutes: NotRequired[int]  # added to wallets as a time bank's balances
+    depends_on: NotRequired[list[Dependency]]  # absent if release 0.6 or earlier read the file
 
 
 def can_reverse(record: HoursImport) -> bool:
@@ -192,6 +211,57 @@ class ImportDecided(Conflict):
 class ImportNotCredited(Conflict):
     zh = "这次导入没有计入任何时长，无需撤销。"
     en = "This import credited no hours, so there is nothing to undo."
+
+
+class ComparedImportWaits(Conflict):
+    zh = "本表接在另一次尚未审核完的导入（{source}）之后，重复的部分已略去。请先审核那次导入。"
+    en = (
+        "This file leaves out what another import ({source}) has, and that one is still waiting. "
+        "Decide that import first."
+    )
+
+
+class ComparedImportGone(Conflict):
+    zh = (
+        "本表上传时与另一次导入（{source}）核对并略去了重复的部分，而那次导入已被驳回或撤销。"
+        "请驳回本次导入，再重新上传本表。"
+    )
+    en = (
+        "The upload left out what another import ({source}) had, which has since been rejected or "
+        "reversed. Reject this import, and upload its file again."
+    )
+
+
+class ComparedProfilesSeparated(Conflict):
+    zh = (
+        "本表上传时略去了已合并档案中已有的时长，而该合并已被撤销。请驳回本次导入，再重新上传本表。"
+    )
+    en = (
+        "The upload left out hours that a merged profile had, and that merge has been undone. "
+        "Reject this import, and upload its file again."
+    )
+
+
+class RowsMayCountTwice(Conflict):
+    zh = (
+        "本表上传后，以下志愿者因其他导入或档案合并有了新的时长，可能与本表重复：{numbers}。"
+        "请驳回本次导入，再重新上传本表核对。"
+    )
+    en = (
+        "Since the upload, another import or a merge has given these volunteers hours that this "
+        "file may repeat: {numbers}. Reject this import, and upload its file again."
+    )
+
+
+class TotalsChanged(Conflict):
+    zh = (
+        "时间银行的累计时长只补记差额。"
+        "现在通过，差额为 {now:g} 小时，而非上传时的 {before:g} 小时。"
+    )
+    en = (
+        "A time bank's totals add only what is not credited yet. If you approve now, that is "
+        "{now:g} h, and not {before:g} h as at the upload."
+    )
 
 
 class HoursMissing(Invalid):
@@ -272,6 +342,10 @@ def is_empty(group: VolunteerRows) -> bool:
 
 def wallet_change(carried: CarriedAccount | None) -> int:
     return carried["deposited_minutes"] - carried["spent_minutes"] if carried else 0
+
+
+def changes_wallet(carried: CarriedAccount | None) -> bool:
+    return bool(carried and (carried["deposited_minutes"] or carried["spent_minutes"]))
 
 
 def check_possible(amount: Amount, birth_date: str, today: date) -> None:

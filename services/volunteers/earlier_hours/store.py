@@ -10,8 +10,8 @@ FIELD is a document's outbox of events. ``_credits`` is this service's replica o
 with the latest journal of each entry.
 """
 
-from collections.abc import Iterator, Mapping, Sequence, Set
-from typing import NamedTuple, cast
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence, Set
+from typing import NamedTuple, TypedDict, cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
@@ -67,6 +67,7 @@ class StoredRow(NamedTuple):
     title: str
     minutes: int
     import_id: str
+    volunteer_id: str
     is_approved: bool
     captions: Sequence[str]
     """Hashes of the titles of the import's tables. Releases up to 0.3 stored none."""
@@ -91,6 +92,25 @@ class EarlierGroup(NamedTuple):
     """True if the rows earned time credits."""
     rows: Sequence[EarlierRow]
     carried: CarriedAccount | None
+    is_banked: bool = False
+    is_summary: bool = False
+    """True if the approval works out the rows from a time bank's total."""
+    is_being_approved: bool = False
+    compared_with: Container[str] = ()
+    """The ids of the groups that the upload was compared with."""
+
+    @property
+    def group_id(self) -> str:
+        return f"{self.import_id}:{self.volunteer_id}"
+
+
+class GroupDetails(TypedDict, total=False):
+    """The fields of ``VolunteerRows`` that an upload sets beside the rows."""
+
+    compared_with: dict[str, bool]
+    is_banked: bool
+    bank: CarriedAccount
+    total: EarlierRow
 
 
 class EarlierHours:
@@ -146,14 +166,6 @@ class EarlierHours:
             if holder:
                 yield {**record, "holder": holder}
 
-    def pending_periods(self, import_id: str) -> dict[str, set[str]]:
-        """Return the periods of each volunteer's rows that await approval."""
-        query = {"import_id": import_id, "status": "pending"}
-        return {
-            group["volunteer_id"]: {row.get("date") or "" for row in group["rows"]}
-            for group in self._rows.find(query, ["volunteer_id", "rows.date"])
-        }
-
     def recorded_days(self, volunteer_ids: Sequence[str]) -> dict[str, list[str]]:
         """Return the days on which these volunteers have checked-in or back-entered hours."""
         query = {"volunteer_id": {"$in": volunteer_ids}, "imported": False, "minutes": {"$gt": 0}}
@@ -193,10 +205,16 @@ class EarlierHours:
             "import_id": {"$ne": import_id},
         }
         for group in self._rows.find(query, {FIELD: 0}, session=session):
-            origin = group["import_id"], group["status"] == "approved", group.get("captions", ())
             stored[group["volunteer_id"]] += (
                 StoredRow(
-                    row["key"], row["date"] or "", row["title"] or "", row["minutes"], *origin
+                    key=row["key"],
+                    period=row["date"] or "",
+                    title=row["title"] or "",
+                    minutes=row["minutes"],
+                    import_id=group["import_id"],
+                    volunteer_id=group["volunteer_id"],
+                    is_approved=group["status"] == "approved",
+                    captions=group.get("captions", ()),
                 )
                 for row in group["rows"]
             )
@@ -218,7 +236,9 @@ class EarlierHours:
         }
         groups = list(self._rows.find(query, {FIELD: 0}, session=session))
         import_query = {"_id": {"$in": list({group["import_id"] for group in groups})}}
-        listed = self._imports.find(import_query, ["source", "decisions"], session=session)
+        listed = self._imports.find(
+            import_query, ["source", "decisions", "status"], session=session
+        )
         imports = {record["_id"]: record for record in listed}
         for group in groups:
             record = imports[group["import_id"]]
@@ -233,7 +253,11 @@ class EarlierHours:
                 is_approved=group["status"] == "approved",
                 has_earned=group["approved_by"] in awarding and not group.get("is_banked"),
                 rows=group["rows"],
-                carried=group.get("bank"),
+                carried=group.get("bank") or group.get("uncarried"),
+                is_banked=group.get("is_banked", False),
+                is_summary="total" in group,
+                is_being_approved=record["status"] == "approving",
+                compared_with=group.get("compared_with", ()),
             )
             found[group["volunteer_id"]].append(earlier)
         return {key: [row for item in ids for row in found[item]] for key, ids in records.items()}
@@ -270,6 +294,7 @@ class EarlierHours:
         record: HoursImport,
         rows: Mapping[str, list[EarlierRow]],
         captions: Mapping[str, Set[str]],
+        details: Mapping[str, GroupDetails],
         session: ClientSession,
     ) -> None:
         """Append rows by volunteer, creating the import with its first batch."""
@@ -283,6 +308,7 @@ class EarlierHours:
                 {"_id": f"{key}:{volunteer_id}"},
                 {
                     "$setOnInsert": {**pending, "volunteer_id": volunteer_id},
+                    "$set": details[volunteer_id],
                     "$push": {"rows": {"$each": own_rows}},
                     "$addToSet": {"captions": {"$each": sorted(captions[volunteer_id])}},
                 },
@@ -292,21 +318,13 @@ class EarlierHours:
         ]
         self._rows.bulk_write(writes, session=session)
 
-    def mark_banked(
-        self, import_id: str, banked: Mapping[str, CarriedAccount | None], session: ClientSession
-    ) -> None:
-        """Note that these volunteers' submitted rows are a time bank's, with their balances."""
-        writes = [
-            UpdateOne(
-                {"_id": f"{import_id}:{volunteer_id}"},
-                {"$set": {"is_banked": True} | ({"bank": carried} if carried else {})},
-            )
-            for volunteer_id, carried in banked.items()
-        ]
-        self._rows.bulk_write(writes, session=session)
-
     def find(self, import_id: str, session: ClientSession | None = None) -> HoursImport | None:
         return self._imports.find_one({"_id": import_id}, session=session)
+
+    def find_many(
+        self, import_ids: Iterable[str], session: ClientSession | None = None
+    ) -> list[HoursImport]:
+        return list(self._imports.find({"_id": {"$in": list(import_ids)}}, session=session))
 
     def list_imports(self, status: Status | None = None) -> list[HoursImport]:
         """List the imports, newest first."""

@@ -3,10 +3,6 @@
 ``wallets(services)`` gives Shen's and Li's balance and spending, in hours.
 """
 
-import json
-
-from deploy.verify import carried, currency
-from deploy.verify.readers import Databases
 from services.hours.profile_merges.operations import follow_merges
 from services.hours.time_credits.domain.journals import DONATE, build_time_credit_journal
 from services.hours.time_credits.operations import post_time_credits
@@ -14,47 +10,19 @@ from services.hours.time_credits.views import wallet_statement
 from tests.integration.imports import import_hours_helpers as earlier
 from tests.integration.imports.import_hours_helpers import LI, SHEN, browse
 from tests.integration.imports.lists import counts
+from tests.integration.imports.time_bank_helpers import (
+    SUMMARY,
+    answered,
+    approve,
+    faults,
+    wallet_of,
+    wallets,
+)
 
 hours_database = earlier.hours_database
 service = earlier.service
 services = earlier.services
-SUMMARY = "姓名,手机号,累计存入,已兑换,余额\n"
 TABLE = f"{SUMMARY}{SHEN},100,30,70\n{LI},5,5,0"
-
-
-def wallet_of(person):
-    return f"volunteer:{person['_id']}"
-
-
-def wallets(services):
-    store = services.hours.context.store
-    found = [store.wallets.find(wallet_of(person)) for person in services.people[:2]]
-    return [(wallet["minutes"] / 60, wallet["spent"] / 60) for wallet in found]
-
-
-def faults(services):
-    databases = Databases(
-        services.imports.store.database, None, services.hours.database, None, None
-    )
-    checks = (
-        carried.check_balances_posted,
-        carried.check_balances_approved,
-        currency.check_zero_sums,
-        currency.check_balances,
-    )
-    return services.faults() | {item.invariant for check in checks for item in check(databases)}
-
-
-def approve(services, job, **terms):
-    path = f"{services.imports.path}/{job['id']}/approve"
-    response = services.imports.client.post(path, json=terms, headers=services.coordinator())
-    assert response.status_code == 202, response.text
-    services.imports.work()
-    services.deliver()
-
-
-def answered(services, table, answers):
-    return services.imports.run_import(table, json.dumps({"answers": answers}), source="志愿汇")
 
 
 def test_the_balance_opens_the_wallet_and_a_reversal_takes_it_back_after_spending(services, clock):

@@ -16,7 +16,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from services.volunteers.earlier_hours.domain import BankAccount, CarriedAccount
+from services.volunteers.earlier_hours.domain import BankAccount, CarriedAccount, changes_wallet
 from services.volunteers.earlier_hours.store import EarlierGroup
 
 # How often each (date, minutes) occurs. Negative minutes were spent.
@@ -35,7 +35,8 @@ class Book:
     """The earlier accounts that a new one continues, oldest import first.
 
     ``is_separate`` is the user's answer that the file comes from another bank. ``has_account`` says
-    that these very figures were carried over before.
+    that these very figures were carried over before. An approval gives the ``name`` of the book
+    that the upload chose.
     """
 
     def __init__(
@@ -45,6 +46,7 @@ class Book:
         groups: Sequence[EarlierGroup],
         *,
         is_separate: bool,
+        name: str | None = None,
     ) -> None:
         self._account = account
         self._groups = groups
@@ -52,9 +54,9 @@ class Book:
         same = [item for item in entries if item.carried["key"] == account["key"]]
         alike = [item for item in entries if item.source == source]
         # Continue the book that has this very account, else the latest from the same source, else
-        # the latest of any. With ``is_separate``, only the first of these applies.
-        chosen = same or ([] if is_separate else alike or entries)
-        self._name = chosen[-1].carried["book"] if chosen else account["key"]
+        # the latest of any. With ``is_separate`` or a name, only the first of these applies.
+        chosen = same or ([] if is_separate or name else alike or entries)
+        self._name = chosen[-1].carried["book"] if chosen else name or account["key"]
         self._is_separate = is_separate
         self.entries = [item for item in entries if item.carried["book"] == self._name]
         if not is_separate:
@@ -70,6 +72,11 @@ class Book:
     @property
     def balance(self) -> int:
         return _balance_of(self.accounts)
+
+    @property
+    def has_changed_wallet(self) -> bool:
+        """False if the book is empty, or only its hours were approved."""
+        return any(changes_wallet(item.carried) for item in self.entries)
 
     @property
     def served_minutes(self) -> int:
@@ -125,23 +132,29 @@ class Book:
         spent_before = sum(item.carried["spent_minutes"] for item in self.entries)
         change = _balance_of(accounts) - (held - spent_before)
         # The net change is settled. This only decides how much new spending is recorded with it.
-        if self.has_account or self._is_superseded():
+        if not self.has_changed_wallet:
+            spent = account["spent_minutes"]
+        elif self.has_account or self._is_superseded():
             spent = 0
-        elif account["is_cumulative"] or not self.entries:
+        elif account["is_cumulative"]:
             spent = account["spent_minutes"] - spent_before
         else:
             spent = -_sum(Counter({k: n for k, n in self._new_lines().items() if k[1] < 0}))
-        if not change and (self.entries or not spent):
+        if not change and (self.has_changed_wallet or not spent):
             return None
         # Keep both figures at 0 or more, while deposited minus spent equals the change.
         spent = max(spent, -change, 0)
+        return {**self.carry_nothing(), "deposited_minutes": change + spent, "spent_minutes": spent}
+
+    def carry_nothing(self) -> CarriedAccount:
+        """Return the account without a change to the wallet, so that later ones can continue it."""
         return {
-            "key": account["key"],
+            "key": self._account["key"],
             "book": self._name,
             "is_separate": self._is_separate,
-            "deposited_minutes": change + spent,
-            "spent_minutes": spent,
-            "account": account,
+            "deposited_minutes": 0,
+            "spent_minutes": 0,
+            "account": self._account,
         }
 
     def _new_lines(self) -> Lines:
@@ -160,7 +173,7 @@ class Book:
         return any(_is_before(self._account["until"], item["until"]) for item in complete)
 
 
-def _list_entries(account: BankAccount, groups: Iterable[EarlierGroup]) -> list[Entry]:
+def _list_entries(account: BankAccount, groups: Sequence[EarlierGroup]) -> list[Entry]:
     """List the carried accounts. Of merged profiles with the same one, the first listed has it."""
     entries = []
     owners: dict[str, str] = {}
@@ -168,9 +181,20 @@ def _list_entries(account: BankAccount, groups: Iterable[EarlierGroup]) -> list[
         carried = group.carried
         if not carried or (carried["key"] == account["key"] and not group.is_approved):
             continue  # the approval of the later import leaves out what the first has brought
+        if _is_overtaken(group, groups):
+            continue
         if owners.setdefault(carried["key"], group.volunteer_id) == group.volunteer_id:
             entries.append(Entry(group.import_id, group.source, carried))
     return sorted(entries, key=lambda item: item.import_id)
+
+
+def _is_overtaken(group: EarlierGroup, groups: Iterable[EarlierGroup]) -> bool:
+    """Check for a pending summary that will add nothing, as a later one of its book is approved."""
+    if group.is_approved or not (group.is_summary and group.carried):
+        return False
+    later = (other for other in groups if other.is_approved and other.import_id > group.import_id)
+    summaries = (other.carried for other in later if other.is_summary and other.carried)
+    return any(carried["book"] == group.carried["book"] for carried in summaries)
 
 
 def _list_earnings(account: BankAccount, groups: Iterable[EarlierGroup]) -> list[Entry]:

@@ -23,9 +23,11 @@ from services.volunteers.earlier_hours.domain import (
     Amount,
     BankAccount,
     CarriedAccount,
+    changes_wallet,
     wallet_change,
 )
 from services.volunteers.earlier_hours.operations.bank_books import Book
+from services.volunteers.earlier_hours.operations.dependencies import Dependencies
 from services.volunteers.earlier_hours.operations.people import MatchedPerson
 from services.volunteers.earlier_hours.operations.reading.bank_figures import (
     find_unreadable,
@@ -73,8 +75,9 @@ def account_of(row: ParsedRow) -> Account | None:
 class Balances:
     """The accounts of one file, as its rows are checked."""
 
-    def __init__(self, repository: EarlierHours, job: Document) -> None:
+    def __init__(self, repository: EarlierHours, job: Document, dependencies: Dependencies) -> None:
         self._repository = repository
+        self._dependencies = dependencies
         self._job = job
         self._is_strict = is_strict(job)
         self._groups: dict[str, list[EarlierGroup]] = {}
@@ -88,7 +91,18 @@ class Balances:
         """Read what earlier imports gave these volunteers, in one query."""
         new = (person for person in people if person.volunteer_id not in self._groups)
         if records := {person.volunteer_id: person.record_ids for person in new}:
-            self._groups |= self._repository.earlier_groups(records, self._job["_id"])
+            for key, groups in self._repository.earlier_groups(records, self._job["_id"]).items():
+                self._groups[key] = groups
+                self._dependencies.note_compared(key, groups)
+
+    def list_pending(self, outcome: Outcome) -> list[EarlierGroup]:
+        """List the accounts that await approval, and that the outcome may have been decided by."""
+        groups = self._groups[outcome.volunteer_id]
+        pending = [group for group in groups if group.carried and not group.is_approved]
+        if outcome.book is None:
+            return pending if outcome.warning in ("balance_exists", "overspent") else []
+        import_ids = {entry.import_id for entry in outcome.book.entries}
+        return [group for group in pending if group.import_id in import_ids]
 
     def decide(self, account: Account, row: ParsedRow, person: MatchedPerson) -> Outcome:
         """Return the outcome of a row's account. Its last row raises the open question."""
@@ -133,6 +147,12 @@ class Balances:
                 figures = {**figures, "key": key, "balance_minutes": account.stated_balance}
         groups = self._groups[volunteer_id]
         book = Book(figures, self._job["source"], groups, is_separate=False)
+        if not (book.is_continued or book.has_changed_wallet or _has_more_service(figures, book)):
+            # Neither the hours nor the wallet can count twice, so there is nothing to ask.
+            groups = [
+                group for group in groups if changes_wallet(group.carried) or group.has_earned
+            ]
+            book = Book(figures, self._job["source"], groups, is_separate=False)
         if not book.is_continued:
             question = _ask_about_book(account, figures, book)
             choice = row.answers.get(question.key)
@@ -165,6 +185,25 @@ class Balances:
         return Outcome(volunteer_id, warning=warning, question=question if is_open else None)
 
 
+def _has_more_service(figures: BankAccount, book: Book) -> bool:
+    return book.has_grown and figures["served_minutes"] > book.accounts[-1]["served_minutes"]
+
+
+def is_total(amounts: Sequence[Amount], account: Account) -> bool:
+    """Check for a summary's row, whose one amount is the hours of all time."""
+    is_cumulative = bool(account.figures and account.figures["is_cumulative"])
+    return is_cumulative and len(account.rows) == len(amounts) == 1 and not amounts[0].period
+
+
+def subtract_from_total(total: Amount, book: Book) -> list[Amount]:
+    """Return the part of a summary's total that its book lacks, if any."""
+    # Another upload of a summary may add as much as the first did, so it needs another title.
+    verb = "补足" if book.has_account else "累计"
+    title = f"{verb}至{_hours(total.minutes)}小时"
+    excess = total._replace(minutes=total.minutes - book.served_minutes, title=title)
+    return [excess] if excess.minutes > 0 else []
+
+
 def leave_out_restated(
     amounts: Sequence[Amount], account: Account, book: Book | None
 ) -> list[Amount]:
@@ -176,12 +215,8 @@ def leave_out_restated(
     if not (book and account.figures and book.entries):
         return list(amounts)
     held = book.served_minutes
-    is_total = len(account.rows) == len(amounts) == 1 and not amounts[0].period
-    if account.figures["is_cumulative"] and is_total and held:
-        total = amounts[0]
-        title = f"累计至{round(total.minutes / 60, 2):g}小时"
-        excess = total._replace(minutes=total.minutes - held, title=title)
-        return [excess] if excess.minutes > 0 else []
+    if held and is_total(amounts, account):
+        return subtract_from_total(amounts[0], book)
     closing_balances = {item["balance_minutes"] for item in book.accounts if item["is_complete"]}
     is_known = any(item["key"] == account.figures["key"] for item in book.accounts)
     # The opening balance is a repeat if it equals the book's balance. On a second upload the book

@@ -8,10 +8,13 @@ An import goes from "pending" through "approving" to "approved", and perhaps on 
 to "reversed". A *group* is one volunteer's rows in one import. The approver's own group stays
 pending for a colleague, unless she has a *waiver*, which lets a coordinator without colleagues
 decide alone. A group's ``bank`` is a time bank's balance, which becomes time credits.
+
+An approval is refused if decisions since the upload have outdated its rows (dependencies.py). The
+background job checks that again for each batch, and returns the import to "pending" if need be.
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
@@ -27,20 +30,26 @@ from services.volunteers.earlier_hours.domain import (
     NothingToApprove,
     OwnImport,
     OwnImportedHours,
+    RowsMayCountTwice,
     RowsOfDeceased,
     RowsOfErased,
     RowsOfSuspended,
     RowsOutsideLifetime,
     Status,
+    TotalsChanged,
     VolunteerRows,
     can_reverse,
     is_empty,
     wallet_change,
 )
-from services.volunteers.earlier_hours.operations.bank_books import Book
+from services.volunteers.earlier_hours.operations.dependencies import (
+    find_unmet_dependency,
+    may_count_twice,
+)
 from services.volunteers.earlier_hours.operations.importer import HoursImporter
+from services.volunteers.earlier_hours.operations.settlement import settle_account, settle_rows
 from services.volunteers.earlier_hours.store import EarlierHours
-from shared.conditions import Unmet, lifetime_conditions
+from shared.conditions import Unmet, lifetime_conditions, require
 from shared.contracts.volunteers_imports import EarlierHoursDecided
 from shared.decisions import with_decision
 from shared.impacts.domain import ANY_IMPACT, MAX_NAMED, Consent, Impact, SeatImpact, order_seats
@@ -135,11 +144,52 @@ def _already_decided(record: HoursImport, context: Context) -> ImportDecided:
 
 
 def import_conditions(record: HoursImport, context: Context) -> list[Unmet]:
-    """Warn of the pending rows whose volunteers are suspended, have died or were erased."""
+    """List what has changed for the pending rows since the upload."""
     if record["status"] != "pending":
         return []
     repository = context.store.earlier_hours
-    periods = repository.pending_periods(record["_id"])
+    groups = repository.with_status(record["_id"], "pending", [], 0)
+    return [
+        *_compare_with_other_imports(record, groups, repository),
+        *_warn_about_people(groups, repository),
+    ]
+
+
+def _compare_with_other_imports(
+    record: HoursImport, groups: Sequence[VolunteerRows], repository: EarlierHours
+) -> Iterator[Unmet]:
+    """Yield what outdates the rows. An import that is being credited counts as approved."""
+    if obstacle := find_unmet_dependency(record, repository, waiting_statuses=["pending"]):
+        yield Unmet(obstacle)
+        return
+    records = repository.record_ids([group["volunteer_id"] for group in groups])
+    earlier = repository.earlier_groups(records, record["_id"])
+    doubtful_ids = []
+    uploaded_minutes = 0
+    settled_minutes = 0
+    for group in groups:
+        others = earlier.get(group["volunteer_id"], ())
+        credited = [other for other in others if other.is_approved or other.is_being_approved]
+        if may_count_twice(group, credited):
+            doubtful_ids.append(group["volunteer_id"])
+        if "total" in group:
+            approved = [other for other in others if other.is_approved]
+            rows = settle_rows(group, record["source"], approved)
+            uploaded_minutes += _minutes(group)
+            settled_minutes += sum(row["minutes"] for row in rows)
+    if doubtful_ids:
+        numbers = {person["number"] for person in repository.kept_profiles(doubtful_ids).values()}
+        yield Unmet(RowsMayCountTwice(numbers=_listed([*numbers])))
+    elif settled_minutes != uploaded_minutes:
+        now = round(settled_minutes / 60, 2)
+        yield Unmet(TotalsChanged(now=now, before=round(uploaded_minutes / 60, 2)), blocks=False)
+
+
+def _warn_about_people(groups: Sequence[VolunteerRows], repository: EarlierHours) -> list[Unmet]:
+    """Warn of the groups whose volunteers are suspended, have died or were erased."""
+    periods = {
+        group["volunteer_id"]: {row["date"] or "" for row in group["rows"]} for group in groups
+    }
     numbers: defaultdict[type[Refusal], list[str]] = defaultdict(list)
     for key, person in repository.kept_profiles([*periods]).items():
         if person.get("closed") == "erased":
@@ -168,11 +218,12 @@ def approve_import(
 ) -> HoursImport:
     """Approve all rows but the caller's own, or all of them if the caller decides alone.
 
-    Raises OwnImport, OwnImportedHours, ImportDecided.
+    Raises OwnImport, OwnImportedHours, ImportDecided and the errors of ``import_conditions``.
     """
 
     def check(record: HoursImport, session: ClientSession) -> Status:
         waiver = authorise_approval(record, by, context)
+        require(import_conditions(record, context))
         decision["decided_alone"] = bool(decide_alone(waiver, "earlier_hours", import_id, session))
         return "approving"
 
@@ -368,17 +419,36 @@ def _approve_batch(
     if not groups:
         has_own_rows = repository.with_status(key, "pending", [], 1, session)
         record["status"] = "pending" if has_own_rows else "approved"
+        return []
     records = repository.record_ids([group["volunteer_id"] for group in groups])
+    approved = {
+        volunteer_id: [other for other in others if other.is_approved]
+        for volunteer_id, others in repository.earlier_groups(records, key, session).items()
+    }
+    undecided = ("pending", "approving")
+    is_outdated = find_unmet_dependency(record, repository, session, waiting_statuses=undecided)
+    if is_outdated or any(
+        may_count_twice(group, approved.get(group["volunteer_id"], ())) for group in groups
+    ):
+        record["status"] = "pending"
+        return []
+    with_balances = not record["decisions"][-1].get("without_balances")
     imported = repository.stored_rows(records, key, session)
     people = repository.kept_profiles([*records], session)
-    _settle_balances(record, groups, records, repository, session)
     for group in groups:
         group["status"] = "approved"
         group["approved_by"] = approver
         group["decided_alone"] = was_alone
         if (stored := imported.get(group["volunteer_id"])) is None:  # erased since the upload
             group["rows"] = []
+            group.pop("bank", None)
             continue
+        uploaded_minutes = _minutes(group)
+        others = approved[group["volunteer_id"]]
+        settle_account(group, record["source"], others, with_balance=with_balances)
+        record["repeated_minutes"] += max(uploaded_minutes - _minutes(group), 0)
+        if carried := group.get("bank"):
+            record["carried_minutes"] = record.get("carried_minutes", 0) + wallet_change(carried)
         person = people[group["volunteer_id"]]
         impossible = (
             row for row in group["rows"] if any(lifetime_conditions(person, row["date"] or ""))
@@ -391,29 +461,6 @@ def _approve_batch(
         record["credited_people"] += not is_empty(group)
         record["credited_minutes"] += _minutes(group)
     return groups
-
-
-def _settle_balances(
-    record: HoursImport,
-    groups: Sequence[VolunteerRows],
-    profile_ids: Mapping[str, Sequence[str]],
-    repository: EarlierHours,
-    session: ClientSession,
-) -> None:
-    """Work out each wallet's change again, as other imports were decided since the upload."""
-    # Take every balance out of its group. Only those that still change a wallet are put back.
-    submitted = {group["volunteer_id"]: group.pop("bank") for group in groups if "bank" in group}
-    if not submitted or record["decisions"][-1].get("without_balances"):
-        return
-    people = {key: profile_ids[key] for key in submitted if key in profile_ids}
-    earlier = repository.earlier_groups(people, record["_id"], session)
-    for group in (item for item in groups if item["volunteer_id"] in people):
-        asked = submitted[group["volunteer_id"]]
-        approved = [item for item in earlier[group["volunteer_id"]] if item.is_approved]
-        book = Book(asked["account"], record["source"], approved, is_separate=asked["is_separate"])
-        if carried := book.carry(record["_id"]):
-            group["bank"] = carried
-            record["carried_minutes"] = record.get("carried_minutes", 0) + wallet_change(carried)
 
 
 def _drop_rows(group: VolunteerRows, keys: set[str]) -> int:

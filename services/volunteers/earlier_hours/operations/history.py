@@ -26,6 +26,7 @@ from typing import NamedTuple
 from services.volunteers.earlier_hours.domain import (
     DAY,
     MONTH,
+    PART_OF_TOTAL,
     YEAR,
     Amount,
     EarlierRow,
@@ -79,6 +80,8 @@ class EarlierImports:
         self.is_strict = is_strict(job)
         self._names: dict[str, tuple[str, str]] = {}
         self._contained: dict[str, bool] = {}
+        self.confirmed_ids: set[str] = set()
+        """The imports of which the user has said that they have the same hours."""
 
     def is_same_file(self, stored: StoredRow, row: ParsedRow) -> bool:
         """Judge whether a stored amount came from an earlier upload of the list being read.
@@ -139,7 +142,10 @@ class EarlierImports:
             "Are they the same? To replace those, reject or reverse that import first."
         )
         group = "都是已导入的时长", "All of these were imported before"
-        return row.choose(MayBeImported(field="name"), key, (zh, en), labels, group) == SAME
+        is_same = row.choose(MayBeImported(field="name"), key, (zh, en), labels, group) == SAME
+        if is_same:
+            self.confirmed_ids.add(stored.import_id)
+        return is_same
 
     def _name_of(self, import_id: str) -> tuple[str, str]:
         """Return an import's file name and source, unless it belongs to another office."""
@@ -339,6 +345,8 @@ class History:
 
     def _is_reread(self, amount: Amount, row: ParsedRow, seen: Counter[str]) -> bool:
         """Check for the amount as this file gave it before: in less detail, or in another size."""
+        if PART_OF_TOTAL.fullmatch(amount.title):  # computed, and so no reading of a cell
+            return False
         texts = " ".join([amount.title, *(normalise_code(p.heading.label) for p in row.parts)])
         return any(
             self._claim(item, row, seen[item.content])
@@ -393,7 +401,9 @@ class History:
     def _find_outdated(self, row: ParsedRow) -> dict[str, StoredRow]:
         """Return by period what was stored from the identical file, and is no longer read in it."""
         if self._outdated is None:
-            stored = [*filter(self._imports.is_identical_file, self._stored)]
+            identical = filter(self._imports.is_identical_file, self._stored)
+            # The part of a total was computed, and so no file lists it.
+            stored = [item for item in identical if not PART_OF_TOTAL.fullmatch(item.title)]
             listed = _listed_amounts(row) if stored else []  # listing reads the whole file
             read = {_hash(amount, None) for amount in listed}
             self._outdated = {
@@ -494,6 +504,11 @@ def _hash(amount: Amount, reference: str | None) -> str:
     return id_from(*parts, reference or "") + "h" * amount.is_honorary
 
 
+def build_first_row(amount: Amount, source: str, reference: str | None = None) -> EarlierRow:
+    """Build the row of an amount that the volunteer has no other of."""
+    return _build_row(amount, f"{_hash(amount, reference)}.1", source)
+
+
 def _build_row(amount: Amount, key: str, source: str) -> EarlierRow:
     return {
         "key": key,
@@ -544,5 +559,6 @@ def _list_former_minutes(amounts: Sequence[Amount], row: ParsedRow) -> list[int]
     sizes += [part.value for part in row.parts if part.field == "subtotals"]
     sizes += [part.value for part in row.parts if "时" in part.heading.name][:1]
     if not {item.column for item in amounts} & {"credit", "honorary"}:
-        sizes.insert(0, sum(item.minutes for item in amounts if not item.is_balance))
+        stated = (item for item in amounts if not PART_OF_TOTAL.fullmatch(item.title))
+        sizes.insert(0, sum(item.minutes for item in stated if not item.is_balance))
     return list(dict.fromkeys(size for size in sizes if size and isinstance(size, int)))

@@ -9,7 +9,8 @@ the file of a *time bank*, which also lists hours spent, an *account* is one per
 The import framework calls ``interpret`` for the tables, ``look_up`` for each batch, ``entry`` for
 each row, and finally ``write``. An entry's record has ``volunteer_id``, ``rows`` (its new amounts)
 and ``caption`` (a hash of the table's title). It has ``person`` if a profile is to be created. A
-time bank's record has ``bank``, which is None unless the row brings a balance.
+time bank's record has ``bank``, which is None unless the row brings a balance, and a summary's has
+``total``. For ``compared_with``, see dependencies.py.
 
 A person's ``named_id`` is the profile that the row names, and her ``volunteer_id`` the one that was
 kept after any merges. Rows are stored under the first, and compared under the second. Warnings are
@@ -28,8 +29,8 @@ from services.volunteers.earlier_hours.domain import (
     DAY,
     PLAUSIBLE_HOURS,
     Amount,
-    CarriedAccount,
     EarlierRow,
+    HoursImport,
     Summary,
     check_possible,
 )
@@ -37,11 +38,20 @@ from services.volunteers.earlier_hours.operations.carrying import (
     Balances,
     account_of,
     describe_figures,
+    is_total,
     leave_out_restated,
 )
-from services.volunteers.earlier_hours.operations.cells import BALANCE
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
-from services.volunteers.earlier_hours.operations.history import EarlierImports, History, NewRow
+from services.volunteers.earlier_hours.operations.dependencies import (
+    Dependencies,
+    is_brought_forward,
+)
+from services.volunteers.earlier_hours.operations.history import (
+    EarlierImports,
+    History,
+    NewRow,
+    build_first_row,
+)
 from services.volunteers.earlier_hours.operations.people import MatchedPerson, PersonFinder
 from services.volunteers.earlier_hours.operations.preview import Preview
 from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
@@ -49,6 +59,7 @@ from services.volunteers.earlier_hours.operations.reading.bank_model import Acco
 from services.volunteers.earlier_hours.operations.reading.interpret import interpret
 from services.volunteers.earlier_hours.operations.reading.plan import plan_of
 from services.volunteers.earlier_hours.operations.undoing import ImportedHours
+from services.volunteers.earlier_hours.store import GroupDetails
 from services.volunteers.import_undo.operations.recording import Recorder
 from services.volunteers.import_undo.operations.reversers import build_reversers
 from services.volunteers.registration.operations.newcomers import add_newcomer
@@ -91,6 +102,7 @@ class HoursImporter(Importer):
         self._ledger_owners: dict[str, str] = {}  # volunteer ids by the batch's record IDs
         self._repeated: set[str] = set()
         self._preview = Preview()
+        self._dependencies = Dependencies()
         self._last: tuple[str, Sequence[Amount]] = "", ()
 
     @cached_property
@@ -132,18 +144,38 @@ class HoursImporter(Importer):
     ) -> Entry | None:
         """Build a row of a time bank. The last of a person's rows brings her balance."""
         outcome = self._balances.decide(account, row, person)
-        new = self._select_new(leave_out_restated(amounts, account, outcome.book), row, person, job)
+        remaining = leave_out_restated(amounts, account, outcome.book)
+        new = self._select_new(remaining, row, person, job)
         carried = None
         if final := self._balances.accept(account, row, person):
             outcome = final
             carried = final.carried
             if final.warning:
                 self._preview.warn(final.warning, row)
+            elif new and final.book and final.book.entries:
+                # The wallet may need this balance if an earlier account is rejected.
+                carried = carried or final.book.carry_nothing()
+
+        # The approval works out a summary's hours again, unless other rows were found to have them.
+        is_summary = bool(carried) and is_total(amounts, account) and _has_all(new, remaining)
+        pending = self._balances.list_pending(outcome)
+        if is_summary:
+            if needed_ids := {group.import_id for group in pending if not group.is_summary}:
+                self._dependencies.note_left_out(person, needed_ids)
+        elif remaining != list(amounts) or (final and not carried):
+            self._dependencies.note_left_out(person, {group.import_id for group in pending})
+
         if not (new or outcome.carried):
             return None if outcome.warning and not amounts else self._build_repeated(row)
         self._preview.add_banked(person.volunteer_id, carried)
         entry = self._build_entry(new, row, person, job)
-        return entry._replace(record=entry.record | {"bank": carried})
+        record = entry.record | {"bank": carried}
+        if is_summary and remaining == list(amounts):
+            record["total"] = new[0].stored
+        elif is_summary:
+            source = row.values["source"] or job["source"]
+            record["total"] = build_first_row(amounts[0], source, row.values["reference"])
+        return entry._replace(record=record)
 
     def _select_new(
         self, amounts: Sequence[Amount], row: ParsedRow, person: MatchedPerson, job: Document
@@ -164,7 +196,10 @@ class HoursImporter(Importer):
         source = row.values["source"] or job["source"]
         # An exported row goes through the history too, which counts identical amounts.
         new = history.select_new(amounts, row, person.named_id, source)
-        return [] if is_exported else new
+        new = [] if is_exported else new
+        if not _has_all(new, amounts):
+            self._dependencies.note_left_out(person, self._imports.confirmed_ids)
+        return new
 
     def _build_repeated(self, row: ParsedRow) -> Entry:
         """Build an empty entry for a row with nothing new, whose key ``known`` then reports."""
@@ -183,7 +218,8 @@ class HoursImporter(Importer):
             self._preview.warn(kind, row)
         stored = [item.stored for item in new]
         caption = plan_of(row).caption
-        record = {"volunteer_id": person.named_id, "rows": stored, "caption": caption}
+        record: Document = {"volunteer_id": person.named_id, "rows": stored, "caption": caption}
+        record["compared_with"] = self._dependencies.list_compared(person.volunteer_id)
         return Entry([], record | ({"person": person.planned} if person.planned else {}))
 
     def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:
@@ -228,7 +264,7 @@ class HoursImporter(Importer):
         for item, *_ in counted:
             period = item["date"] or ""
             history.minutes[period] += item["minutes"]
-            if not _is_balance(item):
+            if not is_brought_forward(item):
                 history.listed.add(period)
             if history.minutes[period] > PLAUSIBLE_HOURS[len(period)] * 60:
                 warnings.add("implausible")
@@ -248,7 +284,7 @@ class HoursImporter(Importer):
         return self._repeated.intersection(keys)
 
     def summary(self) -> Summary:
-        return self._preview.summary()
+        return {**self._preview.summary(), "depends_on": self._dependencies.list_needed()}
 
     def combine(self, entries: Iterable[Entry]) -> Iterator[Entry]:
         """Join a volunteer's consecutive rows, which are stored in one document anyway."""
@@ -271,7 +307,7 @@ class HoursImporter(Importer):
         """Add the rows to the import, which awaits approval, and store its new people."""
         rows: dict[str, list[EarlierRow]] = {}
         captions: dict[str, set[str]] = {}
-        banked: dict[str, CarriedAccount | None] = {}
+        details: dict[str, GroupDetails] = {}
         records = [record for record in records if record["rows"] or record.get("bank")]
         recorder = Recorder(job, self._context, session)
         ids = self._add_people(records, job, session, recorder)
@@ -281,32 +317,30 @@ class HoursImporter(Importer):
             if key := ids.get(record["volunteer_id"], record["volunteer_id"]):
                 rows.setdefault(key, []).extend(record["rows"])
                 captions.setdefault(key, set()).add(record.get("caption", ""))
-                if "bank" in record:
-                    banked[key] = record["bank"] or banked.get(key)
-        if not rows:
-            return
-        self._store.earlier_hours.submit(
-            {
-                "_id": job["_id"],
-                "organisation_id": job["organisation_id"],
-                "organisation_path": job["organisation_path"],
-                "source": job["source"],
-                "file_name": redact(job["file_name"]),
-                "submitters": submitters(job),
-                "submitted_at": self._context.clock(),
-                "summary": job["summary"],
-                "status": "pending",
-                "decisions": [],
-                "credited_people": 0,
-                "credited_minutes": 0,
-                "repeated_minutes": 0,
-            },
-            rows,
-            captions,
-            session,
-        )
-        if banked:
-            self._store.earlier_hours.mark_banked(job["_id"], banked, session)
+                _add_details(details.setdefault(key, {}), record)
+        if rows:
+            submitted = self._build_import(job)
+            self._store.earlier_hours.submit(submitted, rows, captions, details, session)
+
+    def _build_import(self, job: Document) -> HoursImport:
+        record: HoursImport = {
+            "_id": job["_id"],
+            "organisation_id": job["organisation_id"],
+            "organisation_path": job["organisation_path"],
+            "source": job["source"],
+            "file_name": redact(job["file_name"]),
+            "submitters": submitters(job),
+            "submitted_at": self._context.clock(),
+            "summary": job["summary"].copy(),
+            "status": "pending",
+            "decisions": [],
+            "credited_people": 0,
+            "credited_minutes": 0,
+            "repeated_minutes": 0,
+        }
+        if "depends_on" in record["summary"]:  # not if release 0.6 checked the rows
+            record["depends_on"] = record["summary"].pop("depends_on")
+        return record
 
     def _add_people(
         self, records: Sequence[Document], job: Document, session: ClientSession, recorder: Recorder
@@ -337,7 +371,7 @@ class HoursImporter(Importer):
         if self._finder is None:
             self._finder = PersonFinder(self._context, job)
             self._imports = EarlierImports(self._store.earlier_hours, job)
-            self._balances = Balances(self._store.earlier_hours, job)
+            self._balances = Balances(self._store.earlier_hours, job, self._dependencies)
         if self._batch:
             people = self._finder.look_up(self._batch)
             self._load_histories(people, job)
@@ -354,6 +388,24 @@ class HoursImporter(Importer):
             recorded = self._store.earlier_hours.recorded_days(list(records))
             for key, stored in self._store.earlier_hours.stored_rows(records, job["_id"]).items():
                 self._histories[key] = History(recorded.get(key, ()), stored, self._imports)
+                self._dependencies.note_compared(key, stored)
+
+
+def _has_all(new: Sequence[NewRow], amounts: Sequence[Amount]) -> bool:
+    """Check that nothing of the amounts was left out as imported before."""
+    return sum(row.stored["minutes"] for row in new) == sum(amount.minutes for amount in amounts)
+
+
+def _add_details(details: GroupDetails, record: Document) -> None:
+    """Copy what a staged record says about its volunteer's group."""
+    if "compared_with" in record:
+        details["compared_with"] = record["compared_with"]
+    if "bank" in record:
+        details["is_banked"] = True
+    if record.get("bank"):
+        details["bank"] = record["bank"]
+    if "total" in record:
+        details["total"] = record["total"]
 
 
 def _can_join(first: Document, second: Document) -> bool:
@@ -365,10 +417,6 @@ def _can_join(first: Document, second: Document) -> bool:
 
 def _describe(period: str, title: str, minutes: int, undated: str, unit: str) -> str:
     return " ".join(filter(None, (period or undated, title, f"{round(minutes / 60, 2):g}", unit)))
-
-
-def _is_balance(row: EarlierRow) -> bool:
-    return not row["date"] and bool(BALANCE.search(row["title"] or ""))
 
 
 def _overlap_warnings(new: NewRow, history: History) -> Iterator[str]:
@@ -383,5 +431,5 @@ def _overlap_warnings(new: NewRow, history: History) -> Iterator[str]:
     is_total = len(period) != DAY and not row["title"]
     if new.is_identical:
         yield "identical"
-    elif not _is_balance(row) and history.listed.overlaps(period, counts_equal=is_total):
+    elif not is_brought_forward(row) and history.listed.overlaps(period, counts_equal=is_total):
         yield "overlaps_file"

@@ -1,0 +1,55 @@
+"""Work out what a time bank's account adds at its approval, given the imports approved by then.
+
+A summary of 120 hours adds 20 if that of 100 hours is approved. It adds all 120 if that one was
+rejected or still waits, and the summary of 100 hours then adds none.
+"""
+
+from collections.abc import Sequence
+
+from services.volunteers.earlier_hours.domain import Amount, EarlierRow, VolunteerRows
+from services.volunteers.earlier_hours.operations.bank_books import Book
+from services.volunteers.earlier_hours.operations.carrying import subtract_from_total
+from services.volunteers.earlier_hours.operations.history import build_first_row
+from services.volunteers.earlier_hours.store import EarlierGroup
+
+
+def settle_account(
+    group: VolunteerRows, source: str, approved: Sequence[EarlierGroup], *, with_balance: bool
+) -> None:
+    """Replace the group's change to the wallet, and the hours of a summary, in place."""
+    if "bank" not in group:
+        return
+    group["rows"] = settle_rows(group, source, approved)
+    book = _open_book(group, source, approved)
+    del group["bank"]
+    if with_balance and (carried := book.carry(group["import_id"])):
+        group["bank"] = carried
+    else:
+        group["uncarried"] = book.carry_nothing()
+
+
+def settle_rows(
+    group: VolunteerRows, source: str, approved: Sequence[EarlierGroup]
+) -> list[EarlierRow]:
+    """Return the rows that the group adds now. Only those of a summary can differ."""
+    if not (total := group.get("total")):
+        return group["rows"]
+    # A later statement that is no summary lists service from after this one.
+    earlier = [
+        other for other in approved if other.is_summary or group["_id"] not in other.compared_with
+    ]
+    book = _open_book(group, source, earlier)
+    held = book.served_minutes
+    if not held:
+        return [total]
+    if sum(row["minutes"] for row in group["rows"]) == total["minutes"] - held:
+        return group["rows"]
+    amount = Amount("total", "", total["minutes"], is_honorary=total["honorary"])
+    return [build_first_row(rest, total["source"]) for rest in subtract_from_total(amount, book)]
+
+
+def _open_book(group: VolunteerRows, source: str, approved: Sequence[EarlierGroup]) -> Book:
+    """Open the book that the upload chose. Release 0.6 renamed books, so its choice is redone."""
+    asked = group["bank"]
+    name = asked["book"] if "compared_with" in group else None
+    return Book(asked["account"], source, approved, is_separate=asked["is_separate"], name=name)
