@@ -5,7 +5,7 @@ from functools import cache
 
 import click
 
-from deploy.health import public_address, settings
+from deploy.health import earlier_imports, public_address, settings
 from deploy.health.broker import BrokerProbe
 from deploy.health.probes import Installation, run_checks
 from deploy.local.discovery import database_of, get_endpoints
@@ -24,10 +24,15 @@ def command() -> None:
     except click.ClickException as error:
         click.echo(error.message)
     broker = BrokerProbe(lambda: get_endpoints().amqp_uri)
-    checks = run_checks(Installation(cache(database_of), system_clock(), broker=broker))
+    site = Installation(cache(database_of), system_clock(), broker=broker)
+    checks = run_checks(site)
     for check in checks:
         click.echo(f"{BADGES[check.status][0].en:<12} {check.title.en}: {check.text.en}")
-    results = public_address.examine(os.environ)  # too heavy for every minute of `watch`
+    # The remaining checks are too heavy for every minute of `watch`.
+    results = public_address.examine(os.environ)
+    # A service's own check is listed only if the database can be used.
+    if any(check.name == "volunteers" and check.status != "unknown" for check in checks):
+        results += earlier_imports.examine(site.database_of)
     for result in results:
         click.echo(f"{BADGES[result.status][0].en:<12} {result.title}: {result.text}")
     has_failed = "failing" in (item.status for item in results)

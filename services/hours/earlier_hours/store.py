@@ -1,5 +1,6 @@
 """Query the ledger entries (journals) that credit or reverse hours imported from spreadsheets."""
 
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 from typing import cast
@@ -11,10 +12,13 @@ from services.hours.ledger.domain.imported import (
     IMPORTED_VOLUME,
     ImportedJournal,
     active_imports,
+    find_supplementary_keys,
+    imported_attendances,
     imported_minutes,
     last_in_chains,
 )
 from services.hours.ledger.domain.journals import journal_id
+from services.hours.ledger.domain.merges import origin_of
 from services.hours.ledger.store.journals import COLLECTION
 from shared.storage.mongo import Db
 
@@ -57,6 +61,23 @@ class ImportedJournals:
         """Return these volunteers' unreversed credits, including those of 0 minutes."""
         query = {"volume": IMPORTED_VOLUME, "volunteer_id": {"$in": list(volunteer_ids)}}
         return active_imports(self._rows.find(query, session=session))
+
+    def count_double_attendances(self) -> Counter[str]:
+        """Count by import the honorary journals that repeat an ordinary credit's attendance.
+
+        Releases before 0.6 did not mark those as ``supplementary``, and a journal never changes.
+        """
+        unmarked = {"volume": IMPORTED_VOLUME, "honorary": True, "supplementary": None}
+        groups: defaultdict[tuple[str, str], list[ImportedJournal]] = defaultdict(list)
+        for credit in self.active(self._rows.distinct("volunteer_id", unmarked)):
+            groups[credit["import_id"], origin_of(credit)].append(credit)
+        counts: Counter[str] = Counter()
+        for (import_id, _), journals in groups.items():
+            keys = find_supplementary_keys(journals)
+            counts[import_id] += sum(
+                imported_attendances(row) for row in journals if row["key"] in keys
+            )
+        return +counts  # without the imports that have none
 
     def active_in_years(
         self, organisation_ids: Sequence[str], first: int, last: int

@@ -262,6 +262,10 @@ class EarlierHours:
             found[group["volunteer_id"]].append(earlier)
         return {key: [row for item in ids for row in found[item]] for key, ids in records.items()}
 
+    def list_banked_volunteers(self) -> list[str]:
+        """List the profiles that have approved rows or a balance from a time bank."""
+        return self._rows.distinct("volunteer_id", {"is_banked": True, "status": "approved"})
+
     def undated_rows(self, import_id: str) -> Iterator[tuple[str, int]]:
         """Yield the title and minutes of an import's undated rows."""
         for group in self._rows.find({"import_id": import_id}, ["rows"]):
