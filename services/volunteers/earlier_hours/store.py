@@ -176,7 +176,8 @@ class EarlierHours:
     def known_ledger_entries(self, journal_ids: Sequence[str]) -> dict[str, str]:
         """Map those ids that name entries of this installation's ledger to their volunteers.
 
-        Reversed imports are left out, because a corrected file may bring those hours again.
+        Reversed imports are left out, because a corrected file may bring those hours again. The id
+        "<volunteer id>-wallet" names a balance of time credits.
         """
         entry_ids = {key: key.rpartition("-")[0] for key in journal_ids}
         rows = self._credits.find({"_id": {"$in": list(entry_ids.values())}}) if entry_ids else ()
@@ -185,6 +186,9 @@ class EarlierHours:
             for row in rows
             if not (row["imported"] and _is_reversal(row["journal_id"]))
         }
+        if wallet_ids := [entry for key, entry in entry_ids.items() if key.endswith("-wallet")]:
+            known_ids = self._people.distinct("_id", {"_id": {"$in": wallet_ids}})
+            owners |= {volunteer_id: volunteer_id for volunteer_id in known_ids}
         return {key: owners[entry] for key, entry in entry_ids.items() if entry in owners}
 
     def stored_rows(

@@ -19,6 +19,8 @@ from zipfile import ZipFile
 import pytest
 
 from services.hours.import_export.cases import HonourImporter
+from services.hours.time_credits.domain.journals import TRANSFER, build_time_credit_journal
+from services.hours.time_credits.operations import post_time_credits
 from services.volunteers.import_export.operations.qualifications import QualificationImporter
 from services.volunteers.import_export.operations.teams import TeamImporter
 from services.volunteers.reorganisation.operations import merge_organisation
@@ -196,6 +198,67 @@ def test_an_export_without_id_numbers_gives_an_empty_installation_the_same_balan
         seeded.load(kind, data)
 
     assert balances(seeded) == before
+
+
+def wallets(seeded):
+    """Return the minutes of time credits by volunteer number."""
+    store = seeded.contexts["hours"].store
+    return {
+        row["number"]: store.wallets.find(f"volunteer:{row['_id']}")["minutes"]
+        for row in people(seeded)
+    }
+
+
+@pytest.mark.parametrize("language", ["zh", "en"])
+def test_moving_out_and_in_changes_no_balance_of_time_credits(seeded, bearer, language):
+    """One volunteer has spent a part, one is overdrawn, and one has only a gift."""
+    elder, member, leader = people(seeded)
+    rows = f"{elder['number']},100,30,70\n{leader['number']},1,3.5,-2.5"
+    seeded.load("hours", f"志愿者编号,累计存入,已兑换,余额\n{rows}")
+    store = seeded.contexts["hours"].store
+    lines = {f"volunteer:{elder['_id']}": -7, f"volunteer:{member['_id']}": 7}
+    gift = build_time_credit_journal("transfer:1", TRANSFER, lines, at=START)
+    store.transaction(
+        lambda session: post_time_credits([gift], store=store, session=session, at=START)
+    )
+    before = (balances(seeded), wallets(seeded))
+    assert list(before[1].values()) == [4_193, 7, -150]
+    files = seeded.export(language)
+    assert seeded.load("hours", files["hours"])["accepted"] == 0
+
+    seeded.reset(bearer)
+    for kind in ("organisations", "volunteers", "hours"):
+        seeded.load(kind, files[kind])
+    assert (balances(seeded), wallets(seeded)) == before
+    assert seeded.load("hours", files["hours"])["accepted"] == 0
+
+
+@pytest.mark.parametrize("language", ["zh", "en"])
+def test_the_export_of_the_five_kinds_of_record_is_read_as_its_hours(seeded, bearer, language):
+    """Its sheet of imported hours has minutes beside 单位, which is an organisation and no unit."""
+    _, member, leader = people(seeded)
+    seeded.load("hours", f"志愿者编号,服务日期,服务时长\n{leader['number']},2026-03-05,2")
+    seeded.load("trainings", TABLES["trainings"].replace("2018年5月", "2026年3月"))
+    host = {"organisation_id": seeded.root, "organisation_path": f"/{seeded.root}/"}
+    served = attendance("09:00", "11:00", volunteer_id=member["_id"], **host)
+    seeded.deliver([attendance_event(served)])
+    seeded.work()
+    query = {"organisation_id": seeded.root, "from": "2026-01-01", "to": "2026-12-31"}
+    headers = seeded.headers | {"Accept-Language": language}
+    export = seeded.call("hours", "GET", "records/export", query_string=query, headers=headers)
+    assert export.status_code == 200, export.json
+
+    def upload():
+        job = seeded.finish("hours", seeded.upload("hours", export.data, source="旧系统"))
+        assert (job["state"], job["problems"]) == ("done", []), job["questions"]
+        return job["summary"]["minutes"]
+
+    assert upload() == 0
+    files = seeded.export()
+    seeded.reset(bearer)
+    for kind in ("organisations", "volunteers"):
+        seeded.load(kind, files[kind])
+    assert upload() == 240
 
 
 def answer(seeded, kind, table, **choices):

@@ -145,9 +145,10 @@ def values_in(records):
 
 
 def hours_in(files):
-    """Return the words of the exported hours, without the last column: the entries' ids."""
+    """Return the words of the exported hours, without the entries' ids."""
     [sheet] = read_sheets("hours.xlsx", files["hours"])
-    return sorted([cell.split() for cell in line.cells[:-1]] for line in sheet.lines)
+    lines = ([*line.cells[:7], *line.cells[8:]] for line in sheet.lines)
+    return sorted([cell.split() for cell in cells] for cells in lines)
 
 
 @pytest.mark.parametrize(("seed", "language"), [(1, "zh"), (2, "en")])

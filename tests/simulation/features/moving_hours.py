@@ -35,14 +35,25 @@ def _read_rows(workbook):
 
 def _check_balances(county, organisation, workbook):
     exported = Counter()
+    wallets = Counter()
     for row in _read_rows(workbook):
-        number, _, _, _, hours, honorary, *_ = row.cells.values()
+        number, _, _, _, hours, honorary, _, _, wallet = row.cells.values()
+        wallets[number] += round(float(wallet or 0) * 60)
         exported[number] += round(float(hours or honorary or 0) * 60)
     for person in members(county, organisation.id):
         number = county.profile(person)["number"]  # a merge may have given her a listed one
         if (minutes := account_of(county, person.id)["minutes"]) != exported[number]:
             detail = f"{person} has {minutes} minutes, and the file {exported[number]}."
             county.report(Violation("Reversible", "Move out omits or adds hours", detail))
+        purse = county.db.hours["purses"].find_one(f"volunteer:{person.id}") or {"minutes": 0}
+        if purse["minutes"] != wallets[number]:
+            detail = f"{person} has {purse['minutes']} minutes, and the file {wallets[number]}."
+            county.report(Violation("Reversible", "Move out omits or adds time credits", detail))
+
+
+def _list_imports(county, *statuses):
+    query = {"status": {"$in": statuses}}
+    return set(county.db.volunteers["hour_imports"].distinct("_id", query))
 
 
 def _move_in(county, export):
@@ -66,7 +77,7 @@ def move_out(county, turn):
     workbook = _export(county, organisation)
     _check_balances(county, organisation, workbook)
     key = f"export:{county.step_number}"
-    imports = {row.id for row in earlier_hours.imports_with(county, "approved", "pending")}
+    imports = _list_imports(county, "approved", "pending")
     export = county.add("export", key, scope=organisation.id, workbook=workbook, imports=imports)
     if is_imported and (job := _move_in(county, export))["refused"]:
         detail = str(job["mistakes"] or job["problems"])[:200]
@@ -76,7 +87,7 @@ def move_out(county, turn):
 @feature.action()
 def move_in(county, turn):
     # A corrected file may bring the hours of a reversed import again.
-    gone = {row.id for row in earlier_hours.imports_with(county, "reversing", "reversed")}
+    gone = _list_imports(county, "reversing", "reversed")
     exports = [row for row in county.things("export") if not gone & row.facts["imports"]]
     export = turn.pick("export", exports)
     turn.say(f"The file of {export} is imported")

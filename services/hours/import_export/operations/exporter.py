@@ -1,4 +1,4 @@
-"""Export hours, training and honours as tables that another installation can import.
+"""Export hours, time credits, training and honours as tables that another installation can import.
 
 Imports use the same spreadsheet columns.
 
@@ -19,6 +19,7 @@ from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import minutes_of
 from services.hours.ledger.domain.merges import origin_of
 from services.hours.recognition.store import Records
+from services.hours.time_credits.domain.journals import volunteer_wallet
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.exports.archive import Cells, ExportTable, without
 from shared.exports.counts import RecordCounter
@@ -38,6 +39,7 @@ _HOURS_COLUMNS = (
     Column("honorary", "荣誉时数", "Honorary hours"),
     Column("source", "来源", "Source"),
     Column("record", "记录编号", "Record ID"),
+    Column("wallet", "迁出时的时间币", "Time credits at Move out"),
 )
 
 
@@ -116,7 +118,20 @@ def _hours(people: dict[str, Cells], scope: ExportScope, context: Context) -> li
                 "record": journal["_id"],
             }
         )
+    rows += _wallets(people, context)
     return sorted(rows, key=lambda row: str(row["number"]))
+
+
+def _wallets(people: dict[str, Cells], context: Context) -> Iterator[Cells]:
+    """Yield a row of 0 hours for each balance of time credits, also a negative one.
+
+    The record ID has the volunteer's id, by which this installation knows the balance as its own.
+    """
+    wallets = context.store.wallets.get_many(map(volunteer_wallet, people))
+    for volunteer_id, person in people.items():
+        if minutes := wallets.get(volunteer_wallet(volunteer_id), {}).get("minutes"):
+            record_id = f"{volunteer_id}-wallet"
+            yield {**person, "service": 0, "record": record_id, "wallet": _duration(minutes)}
 
 
 def _group_by_attendance(journals: Iterable[Journal]) -> list[list[Journal]]:

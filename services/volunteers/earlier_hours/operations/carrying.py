@@ -36,6 +36,7 @@ from services.volunteers.earlier_hours.operations.reading.bank_figures import (
 from services.volunteers.earlier_hours.operations.reading.bank_model import Account, RowKey
 from services.volunteers.earlier_hours.operations.reading.plan import plan_of
 from services.volunteers.earlier_hours.store import EarlierGroup, EarlierHours
+from shared.ids import id_from
 from shared.imports.columns import CellUnreadable
 from shared.imports.importer import ParsedRow
 from shared.imports.jobs import is_strict
@@ -69,7 +70,20 @@ class Outcome(NamedTuple):
 
 
 def account_of(row: ParsedRow) -> Account | None:
-    return plan_of(row).accounts.get(_key_of(row))
+    """Return the account that the row belongs to, or the one that it is in a file of Move out."""
+    if not ((wallet := row.values.get("wallet")) and wallet.minutes):
+        return plan_of(row).accounts.get(_key_of(row))
+    figures: BankAccount = {
+        "key": id_from("wallet", row.values["reference"] or "", str(wallet.minutes)),
+        "served_minutes": 0,
+        "spent_minutes": 0,
+        "balance_minutes": wallet.minutes,
+        "until": "",
+        "is_complete": True,
+        "is_cumulative": False,
+        "lines": [],
+    }
+    return Account(row.values["name"] or "", {_key_of(row)}, _key_of(row), figures, is_stated=True)
 
 
 class Balances:

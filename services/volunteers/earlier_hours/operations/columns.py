@@ -214,4 +214,8 @@ COLUMNS = (
     _bank_column("spent_total", "历年累计支出", "Hours spent in all years", repeats=True),
     _bank_column("served_total", "历年累计存入", "Hours served in all years"),
     _bank_column("balance", "余额", "Balance"),
+    replace(
+        _unlisted("wallet", "迁出时的时间币", "Time credits at Move out", cells.parse_change),
+        unit=HOURS,
+    ),
 )

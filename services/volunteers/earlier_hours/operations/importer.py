@@ -128,6 +128,9 @@ class HoursImporter(Importer):
         account = account_of(row)
         if not (amounts or account) or not (person := finder.require(row)):
             return None
+        if row.values.get("wallet") and row.values["reference"] in self._ledger_owners:
+            self._last = person.label, ()
+            return self._build_repeated(row)  # this installation's own balance
         if account:
             return self._build_bank_entry(account, amounts, row, person, job)
         if new := self._select_new(amounts, row, person, job):
@@ -375,7 +378,7 @@ class HoursImporter(Importer):
         if self._batch:
             people = self._finder.look_up(self._batch)
             self._load_histories(people, job)
-            if any(plan_of(row).accounts for row in self._batch):
+            if any(map(account_of, self._batch)):
                 self._balances.load(people)
             references = [key for row in self._batch if (key := row.values.get("reference"))]
             self._ledger_owners = self._store.earlier_hours.known_ledger_entries(references)
