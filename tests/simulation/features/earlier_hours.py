@@ -41,6 +41,7 @@ _ROWS = {
     "2 hours in 2036": ("2036", 2),
 }
 _MAX_EARNING_RATE = 2
+_MAX_STATEMENT_MINUTES = 80 * 60
 _FIRST_ROW = "80 hours in 2018"
 _ALL_ROWS = _ROWS | {_FIRST_ROW: ("2018", 80)}
 
@@ -49,10 +50,15 @@ def _statuses(county):
     return {row["_id"]: row["status"] for row in county.db.volunteers["hour_imports"].find()}
 
 
-def imports_with(county, *statuses):
+def imports_with(county, *statuses, kind="import"):
     """Return the imports in these states. ``facts["rows"]`` has pairs of a label and a row."""
     current = _statuses(county)
-    return [row for row in county.things("import") if current.get(row.id) in statuses]
+    return [row for row in county.things(kind) if current.get(row.id) in statuses]
+
+
+def list_with_statements(county):
+    """Return the accounts that have time_bank.py's statements, whose hours no model adds up."""
+    return accounts_of(county, *(thing.facts["person"] for thing in county.things("statement")))
 
 
 def _held_rows(county, person_id, imports):
@@ -101,7 +107,9 @@ def submit(county, actor, organisation, rows, *, has_preview=False, table=None):
     form = {"organisation_id": organisation.id, "source": source, "has_preview": has_preview}
     job = run_import(county, actor, "hours", "hours.csv", as_csv(table), **form)
     if job["id"] not in _statuses(county):
-        if job["repeated"] == len(rows) and _new_entries(county, entries, "pending"):
+        is_modelled = not {key for key, _ in entries} & list_with_statements(county)
+        is_new = is_modelled and _new_entries(county, entries, "pending")
+        if job["repeated"] == len(rows) and is_new:
             county.report(Violation("Reversible", "a new row is skipped as imported", str(rows)))
         return None
     facts = {"rows": rows, "entries": entries, "new": _new_entries(county, entries)}
@@ -209,6 +217,8 @@ def rows_count_once(county):
     recorded = _count_recorded_attendances(county)
     for person in people_where(county, {"closed": {"$ne": "erased"}, "merged_into": None}):
         ids, account = accounts_of(county, person.id), account_of(county, person.id)
+        if ids & list_with_statements(county):
+            continue
         entries = [e for t in approved + partly for e in t.facts["possible"]]
         most = _minutes(entries, ids)
         certain = [t.facts["named"][e] for t in approved for e in t.facts["new"]]
@@ -232,6 +242,7 @@ def _check_time_credits(county, imports):
     people, volunteers = county.people, {"_id": {"$regex": "^volunteer:"}}
     most = sum(_minutes(earning, {person.id}) for person in people)
     most += sum(thing.facts.get("balances", 0) for thing in imports)
+    most += _MAX_STATEMENT_MINUTES * len(county.things("statement"))
     for row in county.db.hours["accounts"].find(volunteers):
         most += _MAX_EARNING_RATE * (row["minutes"] - row.get("imported_minutes", 0))
     if (held := sum(row["minutes"] for row in county.db.hours["purses"].find(volunteers))) > most:

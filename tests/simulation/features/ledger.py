@@ -1,7 +1,8 @@
 """Helpers that read the hours service's balances and entries, and upload tables."""
 
 import csv
-from dataclasses import dataclass
+import json
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from io import BytesIO, StringIO
 
@@ -22,6 +23,23 @@ class Labelled:
 
     def __getitem__(self, key):
         return self.row[key]
+
+
+@dataclass
+class Upload:
+    """The arguments of ``run_import``, with the uploader's id."""
+
+    by: str
+    name: str
+    content: bytes
+    form: dict
+
+
+@dataclass
+class Uploads:
+    """The files that were imported, so that a law can upload one again."""
+
+    by_job: dict[str, Upload] = field(default_factory=dict)
 
 
 def labelled(county, collection, **query):
@@ -93,8 +111,11 @@ def upload(county, actor, route, name, content, **form):
     return reply.data
 
 
-def run_import(county, actor, kind, name, content, *, has_preview=False, **form):
+def run_import(county, actor, kind, name, content, *, has_preview=False, answers=None, **form):
     """Upload a table, confirm its preview if it has one, and return the finished job."""
+    file = Upload(actor.id, name, content, form | {"answers": answers})
+    if answers:
+        form["mapping"] = (BytesIO(json.dumps({"answers": answers}).encode()), "choices.json")
     form |= {"preview": "true"} if has_preview else {}
     job_id = upload(county, actor, f"imports/{kind}", name, content, **form)["id"]
     county.bus.settle()
@@ -104,4 +125,5 @@ def run_import(county, actor, kind, name, content, *, has_preview=False, **form)
     job = county.call(actor, f"GET imports/{kind}/{job_id}")
     if job["state"] == "refused":
         raise Refused(f"imports/{kind}", Reply(422, job | {"type": "rows-with-errors"}))
+    county.notes(Uploads).by_job[job_id] = file
     return job

@@ -8,6 +8,7 @@ from tests.simulation.laws import (
     counted_preview,
     named,
     one_answer,
+    order,
     preview,
     round_trip,
     undo,
@@ -63,6 +64,7 @@ def list_declared() -> set[str]:
     names += [inverse.route.partition("?")[0] for inverse in undo.INVERSES.values()]
     for operation, suffix in preview.PREVIEWS.items():
         names.append(f"POST {operation.partition(' ')[2]}/{suffix}")
+    names += order.APPROVALS
     names += counted_preview.ROUTES
     names += certificate_preview.ROUTES
     return set(names)

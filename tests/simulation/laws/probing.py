@@ -12,6 +12,7 @@ from tests.simulation.laws import (
     counted_preview,
     named,
     one_answer,
+    order,
     preview,
     round_trip,
     undo,
@@ -41,6 +42,7 @@ def _probe(county: County, manner: str, person: Person | None, route: str, optio
     send: Send = send_plainly
     for law in (round_trip, one_answer, named, preview, counted_preview, certificate_preview):
         send = partial(law.check, county, send=send)
+    send = partial(order.check, county, send=send)
     request = build_request(county, person, route, **options)
     interceptor = county.interceptor
     county.interceptor = None  # the laws' own requests are not probed
