@@ -38,8 +38,6 @@ NOMINEE_TYPES = {
     "workplace": ("巾帼文明岗", "Women's model workplaces"),
 }
 PUBLIC_FIELDS = ("name", "workplace", "deeds")
-# A mobile number such as 138 0013 8000, or an 18-character ID number.
-
 PENDING = ("nominated", "reviewed", "vetted", "on_notice")
 """The states of a nomination that has not been decided."""
 ACTIVE = (*PENDING, "awarded")

@@ -10,7 +10,7 @@ SOURCES = {
     "tests/unit/test_importer.py": "from services.hours.loans.rules import due",
     "tests/unit/test_package.py": "from services.hours.loans import (\n    api,\n    rules,\n)",
     "tests/unit/test_similar.py": "from services.hours.loans.rules_of_thumb import due",
-    "tests/unit/test_guide.py": "GUIDE = 'docs/guide/loans.md'",
+    "tests/unit/test_guide.py": "GUIDE = 'docs/guide/duties.md'",
     "tests/integration/hours/test_office_pages.py": "from tests.unit.lenders import lender",
     "tests/integration/registers/conftest.py": "from tests.unit.items import item",
     "tests/unit/lenders.py": "from tests.unit.items import item",
@@ -29,7 +29,7 @@ SOURCES = {
             {OWN_TESTS, "tests/integration/hours/test_office_pages.py"},
         ),
         (
-            "docs/guide/loans.md",
+            "docs/guide/duties.md",
             {"tests/architecture", "tests/contracts", "tests/unit/test_guide.py"},
         ),
         ("tests/unit/test_guide.py", {"tests/unit/test_guide.py"}),
