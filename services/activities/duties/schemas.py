@@ -5,6 +5,7 @@ from typing import Any
 
 from marshmallow import Schema, fields, validate
 
+from services.activities.duties.domain.copying import Omission
 from services.activities.duties.domain.filling import MAX_PEOPLE, Obstacle
 from services.activities.duties.domain.pattern import MAX_PLACES, MAX_TIMES
 from shared.contracts.volunteer_fields import WEEKDAYS
@@ -264,6 +265,29 @@ class DutyMonth(Schema):
         metadata={"description": "Only statutory holidays and entered days off are skipped."},
     )
     shifts = fields.List(fields.Nested(DutyMonthShift()), required=True)
+
+
+class DutyLeftOut(Schema):
+    """A person of the month before who does not have the matching shift of this month."""
+
+    volunteer_id = fields.String(required=True)
+    name = fields.String(required=True)
+    earlier_shift_id = fields.String(required=True)
+    shift_id = fields.String(
+        required=True, allow_none=True, metadata={"description": "The matching shift, if any."}
+    )
+    reason = fields.String(
+        required=True, validate=validate.OneOf([*map(str, Omission), *map(str, Obstacle)])
+    )
+    covered_for_id = fields.String(
+        required=True,
+        allow_none=True,
+        metadata={"description": "With the reason `cover`: whose shift it usually is."},
+    )
+
+
+class DutyCopiedMonth(DutyMonth):
+    left_out = fields.List(fields.Nested(DutyLeftOut()), required=True)
 
 
 class DutyRotaText(Input):

@@ -31,7 +31,9 @@ from services.activities.programme.domain.not_found import NoSuchSignUp
 from services.activities.programme.domain.payloads import format_timestamp
 from services.activities.programme.domain.records import Activity, required
 from services.activities.sign_ups.domain import eligibility, rules, stand_ins
+from services.activities.sign_ups.domain.covering import pass_on
 from services.activities.sign_ups.domain.edit_effects import active_shift_ids
+from services.activities.sign_ups.domain.originals import best_origin
 from services.activities.sign_ups.domain.records import SignUp, StandInOffer
 from services.activities.sign_ups.operations import handovers
 from services.activities.sign_ups.operations.requirements import load_requirements
@@ -193,7 +195,14 @@ def take_place(offer_id: str, message: SignUpRequest, *, context: Context) -> Si
             handovers.notify_organiser(giver, activity, "applied", transaction)
         else:
             handovers.hand_over(giver, activity, transaction)
-        request = replace(message, role_id=giver["role_id"], stands_in_for=offer_id)
+        covering = pass_on(giver, [own] if own else [])
+        is_own_shift = covering["for_id"] in (message.volunteer_id, own and best_origin(own))
+        request = replace(
+            message,
+            role_id=giver["role_id"],
+            stands_in_for=offer_id,
+            covering=None if is_own_shift else covering,
+        )
         return sign_up_in_transaction(request, context, session)
 
     return store.transaction(work, lock_key=message.shift_id)

@@ -117,7 +117,8 @@ INVENTORY = Inventory(
             counts_if={"$or": [{"intervals.0": {"$exists": True}}, {"open": {"$ne": None}}]},
             drop=("device", "distance", "children_along", *FORM_FIELDS),
             on_merge="custom",
-            hidden=("pairs", "reassignments"),
+            # ``covering`` names somebody else, whom a stand-in is never told.
+            hidden=("pairs", "reassignments", "covering", "originals.covering"),
         ),
         Personal(
             "agreement_acceptances",

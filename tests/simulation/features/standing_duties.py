@@ -249,6 +249,38 @@ def swap_or_replace(county, turn):
         county.call(organiser, f"POST {path}/replacements", **body, replacement_id=person.id)
 
 
+def _try_copy(county, organiser, month_path: str) -> dict[str, list[str]]:
+    """Return the people whom copying gives each shift, and discard the copy."""
+    shifts = county.call(organiser, f"POST {month_path}/copy")["shifts"]
+    county.call(organiser, f"POST {month_path}/discard")
+    return {
+        shift["shift_id"]: sorted(seat["volunteer_id"] for seat in shift["people"])
+        for shift in shifts
+    }
+
+
+@feature.action(weight=2)
+def swap_and_copy(county, turn):
+    """Require that a swap does not change what the next month's copy has."""
+    duty, organiser, path = _pick_duty(county, turn)
+    is_drafted = {"duty_id": duty.id, "month": {"$ne": None}, "is_settled": {"$ne": True}}
+    if len(duty.facts["months"]) < 2 or county.db.activities["duty_entries"].find_one(is_drafted):
+        raise NotApplicable  # discarding the copy would discard that draft too
+    first, second = (f"{path}/months/{month}" for month in duty.facts["months"][:2])
+    row = _pick_seat(county, turn, duty, first)
+    other = _pick_seat(county, turn, duty, first, "other sign-up")
+    turn.say(f"{organiser} swaps {row} with {other}, and copies the month")
+    county.bus.settle()
+    _confirm(county, organiser, first)
+    before = _try_copy(county, organiser, second)
+    body = {"shift_id": row["shift_id"], "volunteer_id": row["volunteer_id"]}
+    body |= {"other_shift_id": other["shift_id"], "other_volunteer_id": other["volunteer_id"]}
+    county.call(organiser, f"POST {first}/swaps", **body)
+    _confirm(county, organiser, first)
+    for _, detail in snapshots.find_differences(before, _try_copy(county, organiser, second)):
+        county.report(Violation("Only what was named", "a swap changes the copied month", detail))
+
+
 @feature.action(weight=0.7)
 def bring_children(county, turn):
     duty, _, path = _pick_month(county, turn)

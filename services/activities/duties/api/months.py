@@ -10,7 +10,7 @@ from services.activities.duties.api.duties import PREFIX
 from services.activities.duties.domain.filling import Gap
 from services.activities.duties.domain.month import Cell, Month
 from services.activities.duties.domain.pattern import parse_month
-from services.activities.duties.operations import confirmation, draft, exchanges, months
+from services.activities.duties.operations import confirmation, copying, draft, exchanges, months
 from services.activities.duties.operations.discarding import discard_draft
 from services.activities.duties.web import swap
 from shared.impacts.schemas import ConsentInput, take_consent
@@ -59,11 +59,17 @@ def blueprint(context: Context) -> Blueprint:
 
     @routes.post("/copy")
     @allow("organiser")
-    @routes.response(200, schemas.DutyMonth())
+    @routes.response(200, schemas.DutyCopiedMonth())
     def copy_duty_month(duty_id: str, month: str) -> JsonDict:
-        """Draft the usual people of the month before, without its one-off cover."""
-        draft.copy_last_month(duty_id, parse_month(month), current(), context=context)
-        return read(duty_id, month)
+        """Draft the usual people of the month before, without its one-off cover.
+
+        `left_out` lists everybody of that month who did not get her shift, with the reason.
+        """
+        first = parse_month(month)
+        copying.copy_last_month(duty_id, first, current(), context=context)
+        copied = months.load_editable(duty_id, first, current(), context)
+        left_out = copying.read_left_out(copied, current(), context)
+        return read(duty_id, month) | {"left_out": _serialise_left_out(left_out)}
 
     @routes.post("/fill")
     @allow("organiser")
@@ -139,6 +145,20 @@ def _serialise(month: Month, gaps: list[Gap]) -> JsonDict:
         "has_draft": month.has_draft(),
         "shifts": [_serialise_cell(cell) | {"gap": reasons.get(cell.id)} for cell in month.cells],
     }
+
+
+def _serialise_left_out(left_out: copying.LeftOutList) -> list[JsonDict]:
+    return [
+        {
+            "volunteer_id": row.volunteer_id,
+            "name": left_out.people[row.volunteer_id]["name"],
+            "earlier_shift_id": row.earlier.shift_id,
+            "shift_id": row.cell.shift_id if row.cell else None,
+            "reason": str(row.reason),
+            "covered_for_id": row.covered_for_id,
+        }
+        for row in left_out.rows
+    ]
 
 
 def _serialise_cell(cell: Cell) -> JsonDict:

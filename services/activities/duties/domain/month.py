@@ -31,7 +31,8 @@ from services.activities.duties.domain.records import Duty, Entry, EntryKind
 from services.activities.programme.domain.records import Activity, Shift, counter_id
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import eligibility, rules
-from services.activities.sign_ups.domain.records import EndingCause, SignUp, Unrecorded
+from services.activities.sign_ups.domain.covering import get_covering
+from services.activities.sign_ups.domain.records import Covering, EndingCause, SignUp, Unrecorded
 from services.activities.sign_ups.domain.roster_rows import get_unrecorded
 from services.activities.sign_ups.domain.stand_ins import is_offered
 from services.activities.sign_ups.domain.terminations import ending_cause
@@ -87,6 +88,7 @@ class Seat:
     is_unplanned: bool = False  # only a back-entry put her here
     problem: Refusal | None = None
     cause: EndingCause | None = None  # of a removal
+    covering: Covering | None = None
     seeks_stand_in: bool = False
     children_along: int = 0
 
@@ -393,7 +395,14 @@ class Month:
                 obstacles[obstacle] = (*obstacles.get(obstacle, ()), volunteer_id)
         return Gap(cell.id, cell.missing, obstacles)
 
-    def draft(self, volunteer_id: str, cell: Cell, *, is_blocked: bool = False) -> None:
+    def draft(
+        self,
+        volunteer_id: str,
+        cell: Cell,
+        *,
+        is_blocked: bool = False,
+        covering: Covering | None = None,
+    ) -> None:
         """Seat a drafted person, with the problem that would stop her confirmation."""
         problem = self.find_refusal(volunteer_id, cell)
         if problem is None and is_blocked:
@@ -401,7 +410,7 @@ class Month:
         elif problem is None and not cell.missing:
             problem = CellFull()
         name = self.people[volunteer_id]["name"]
-        self._seat(cell, Seat(volunteer_id, name, "drafted", problem=problem))
+        self._seat(cell, Seat(volunteer_id, name, "drafted", problem=problem, covering=covering))
 
     def _seat(self, cell: Cell, seat: Seat) -> None:
         seat.is_standing = self.find_standing(seat.volunteer_id, cell) is not None
@@ -439,6 +448,7 @@ class Month:
                 seat.unrecorded = get_unrecorded(row)
                 seat.is_unplanned = row.get("status_before_back_entry", "accepted") not in _HOLDING
                 seat.seeks_stand_in = cell.is_open and is_offered(row)
+                seat.covering = get_covering(row, self.sign_ups.values())
                 seat.children_along = row.get("children_along", 0)
                 # A draft cannot remove somebody who already has attendance.
                 if cell.is_open and rules.may_be_released(row):
@@ -448,13 +458,13 @@ class Month:
     def _mark_if_leaving(self, seat: Seat, row: SignUp, cell: Cell) -> None:
         """Mark a seat that the draft removes: by hand, or by leave recorded since its sign-up.
 
-        The cause matters later. After "cover", a one-off exchange, copying the month gives her the
-        shift back. After "leave", cancelling the leave drafts her again.
+        The cause matters later. After "exchange", copying the month gives her the shift back.
+        After "leave", cancelling the leave drafts her again.
         """
         leave = self.find_leave(seat.volunteer_id, cell)
         if removal := self.find_removal(seat.volunteer_id, cell):
             seat.state = "removing"
-            seat.cause = "cover" if "exchange_id" in removal else None
+            seat.cause = removal.get("cause", "cover") if "exchange_id" in removal else None
         elif leave and leave["at"] >= row["signed_up_at"]:
             seat.state = "removing"
             seat.cause = "leave"
@@ -465,7 +475,8 @@ class Month:
             key = entry["volunteer_id"]
             cell = self.cells_by_id.get(entry["cell_id"])
             if cell and self._can_appear(key, cell) and self._is_in_force(entry, cell):
-                self.draft(key, cell, is_blocked=entry.get("exchange_id") in self.blocked_exchanges)
+                is_blocked = entry.get("exchange_id") in self.blocked_exchanges
+                self.draft(key, cell, is_blocked=is_blocked, covering=entry.get("covering"))
         for entry in (row for row in self.entries if row["kind"] == "standing"):
             key = entry["volunteer_id"]
             if self.people[key]["status"] != "active":

@@ -1,46 +1,10 @@
-"""Propose people for a month's free places: as in the month before, or by the solver.
-
-A "cell" is one role of one shift of a duty. Its ``slot`` is shared with its repeats in other weeks,
-such as every Monday morning. People with a "standing" assignment to a slot are not copied, because
-that assignment already gives them their weeks.
-"""
-
-from collections import defaultdict
-from datetime import date
+"""Propose people for a month's free places with the solver."""
 
 from services.activities.duties.domain import filling
 from services.activities.duties.domain.month import Cell, Month
-from services.activities.duties.domain.usual_people import list_usual_people
 
-_WEEKS_OF_A_PATTERN = 3
 Proposed = list[tuple[str, str]]
 """Pairs of a cell's id and a volunteer's id."""
-
-
-def copy_month(earlier: Month, month: Month) -> Proposed:
-    """Give the first Monday the usual people of the earlier month's first Monday, and so on.
-
-    A cell without a counterpart, such as a fifth Monday, gets those who had every Monday.
-    """
-    by_slot: dict[str, dict[int, list[str]]] = defaultdict(dict)
-    for cell, people in list_usual_people(earlier).items():
-        by_slot[cell.slot][_week(cell.day)] = people
-    proposed = []
-    for cell in month.cells:
-        weeks = by_slot[cell.slot]
-        people = weeks.get(_week(cell.day), _list_weekly_people([*weeks.values()]))
-        proposed += [(cell.id, key) for key in people if not month.has_standing(key, cell.slot)]
-    return proposed
-
-
-def _list_weekly_people(weeks: list[list[str]]) -> list[str]:
-    if len(weeks) < _WEEKS_OF_A_PATTERN:
-        return []
-    return [key for key in weeks[0] if all(key in people for people in weeks)]
-
-
-def _week(day: date) -> int:
-    return (day.day - 1) // 7
 
 
 def fill_month(month: Month) -> Proposed:

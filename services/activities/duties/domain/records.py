@@ -16,6 +16,7 @@ imported           a rota's addition or removal of her was confirmed
 from datetime import datetime
 from typing import Literal, TypedDict
 
+from services.activities.sign_ups.domain.records import Covering, EndingCause
 from shared.refusal import Invalid, NotFound
 
 Repeat = Literal["once", "weekly", "fortnightly"]
@@ -133,9 +134,11 @@ class Entry(TypedDict, total=False):
     # A removal.
     drafted_in: str | None  # an earlier month, whose draft takes her off all later weeks
     is_settled: bool  # confirmed, and kept so that nothing drafts her into the cell again
+    cause: EndingCause  # in an exchange; "cover" if absent
 
     # An addition.
     is_proposed: bool  # by automatic filling, which plans it afresh the next time
+    covering: Covering | None  # is passed on to her sign-up
 
     # What an imported rota added. A "listed" entry is attendance to confirm, and an "imported" one
     # is a change that was confirmed. Both have ``month`` and ``cell_id``, and are settled.

@@ -434,7 +434,7 @@ class Placing:
         if row is None or row["status"] in rules.ACTIVE_STATUSES or ending_cause(row) == "leave":
             return False
         ended = row.get("ended")
-        # ``again`` means that she may sign up again. A cause, such as "cover" for a swap, also
+        # ``again`` means that she may sign up again. A cause, such as a swap, also
         # keeps her off.
         if not ended or ended["by"] != "organiser" or not ended["again"] or ending_cause(row):
             return True

@@ -1,103 +1,93 @@
-"""Find a month's pattern: who usually takes each shift, apart from one-off cover.
+"""Tell a shift's usual people from those who cover on it once.
 
-Mei has the second Tuesday. She takes leave on it, and Lan covers for her. The usual person of that
-shift is Mei, so copying the month gives it to her and not to Lan.
-
-A "cell" is one role of one shift, and a "seat" is one person in it. The cells of one ``slot`` are
-weekly repeats, such as every Tuesday morning. A "regular" serves in that slot in a week when nobody
-is absent, and is therefore never taken for cover.
+Mei has the second Tuesday. She takes leave or swaps, and Lan covers for her. The usual person of
+that shift is Mei, and she is away. Both facts are stored when the change is made: Lan's seat has a
+``covering``, and Mei's removal a cause.
 """
 
-from collections import defaultdict
-from datetime import datetime, timedelta
-
 from services.activities.duties.domain.month import Cell, Month, Seat
-from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.covering import get_covering, pass_on
+from services.activities.sign_ups.domain.records import Covering, EndingCause
 from services.activities.sign_ups.domain.terminations import ending_cause
 
-_SAME_CONFIRMATION = timedelta(minutes=1)
-Absences = dict[str, datetime | None]
-"""The absent people of a cell, each with the time from which somebody may have covered for her."""
 
-
-def list_usual_people(month: Month) -> dict[Cell, list[str]]:
-    """Return each cell's usual people. Leave out those with a standing (recurring) assignment."""
-    by_slot: dict[str, list[Cell]] = defaultdict(list)
-    for cell in month.cells:
-        by_slot[cell.slot].append(cell)
-    usual = {}
-    for cells in by_slot.values():
-        absences = {cell: _find_absences(month, cell, cells) for cell in cells}
-        regulars = {
-            seat.volunteer_id for cell in cells if not absences[cell] for seat in cell.seats
-        }
-        for cell in cells:
-            # An unplanned seat comes only from attendance that was entered afterwards. A seat takes
-            # no place if its removal is drafted or a problem stops its confirmation.
-            planned = [seat for seat in cell.seats if not seat.is_unplanned]
-            seats = [seat for seat in planned if seat.takes_place and not seat.is_standing]
-            others = [seat for seat in seats if seat.volunteer_id not in regulars]
-            cover_ids = _find_cover(month, cell, others, absences[cell])
-            staying = [seat.volunteer_id for seat in seats if seat.volunteer_id not in cover_ids]
-            people = [*absences[cell], *staying]
-            usual[cell] = [key for key in people if not month.has_standing(key, cell.slot)]
-    return usual
-
-
-def _find_absences(month: Month, cell: Cell, same_slot: list[Cell]) -> Absences:
-    """Return the duty's members who usually have this cell, but not on this day.
-
-    A member without a place is absent if her standing assignment covers the cell, or the draft
-    removes her for leave or a swap (``seat.cause``). If she had a sign-up (``row``), she is also
-    absent if it ended as a one-off or she has the slot in a later week. Otherwise she has given the
-    slot up.
-    """
-    absences: Absences = {}
-    for volunteer_id in month.members:
+def list_away(month: Month, cell: Cell) -> list[str]:
+    """Return the people whose shift this is, and who miss it only this once."""
+    covered_ids = _list_covered(month, cell)
+    away = []
+    for volunteer_id in month.people:
         seat = cell.find_seat(volunteer_id)
-        if seat and seat.takes_place:
+        if seat and seat.state != "removing":
             continue
-        row = month.sign_ups.get((cell.shift_id, volunteer_id))
-        is_back_later = any(
-            other.start > cell.start and other in month.list_cells_of(volunteer_id)
-            for other in same_slot
-        )
-        is_expected = month.find_standing(volunteer_id, cell) is not None
-        if is_expected or (seat and seat.cause) or (row and (is_back_later or _is_one_off(row))):
-            absences[volunteer_id] = _absent_since(month, volunteer_id, cell, row)
-    return absences
+        if (
+            volunteer_id in covered_ids
+            or find_absence_cause(month, volunteer_id, cell) in ("leave", "exchange")
+            or month.find_standing(volunteer_id, cell)
+        ):
+            away.append(volunteer_id)
+    return away
 
 
-def _is_one_off(row: SignUp) -> bool:
-    """Return whether leave, a swap by staff ("cover") or her own stand-in ended the sign-up."""
+def find_absence_cause(month: Month, volunteer_id: str, cell: Cell) -> EndingCause | None:
+    """Return why a person lost her own place in the cell, if a cause was stored."""
+    if seat := cell.find_seat(volunteer_id):
+        return None if find_covering(month, seat) else seat.cause
+    # Somebody who was only drafted has no sign-up, so her removal is the only record.
+    removal = month.find_removal(volunteer_id, cell)
+    if removal and "exchange_id" in removal:
+        return removal.get("cause", "cover")
+    row = month.sign_ups.get((cell.shift_id, volunteer_id))
+    if row is None or row["role_id"] != cell.role_id or get_covering(row):
+        return None
     ended = row.get("ended")
-    return ending_cause(row) in ("leave", "cover") or bool(ended and ended.get("handed_over"))
+    return "exchange" if ended and ended.get("handed_over") else ending_cause(row)
 
 
-def _absent_since(
-    month: Month, volunteer_id: str, cell: Cell, row: SignUp | None
-) -> datetime | None:
-    if leave := month.find_leave(volunteer_id, cell):
-        return leave["at"]
-    # Somebody who was confirmed together with the absent person is a colleague, and not cover.
-    return row["signed_up_at"] + _SAME_CONFIRMATION if row else None
+def find_covering(month: Month, seat: Seat) -> Covering | None:
+    """Return for whom the seat covers, under the profile that this person has now.
+
+    Nobody covers for herself, as she would after a merge with the woman whom she replaced.
+    """
+    if seat.covering is None:
+        return None
+    for_id = seat.covering["for_id"]
+    for person in month.people.values():
+        if for_id in person.get("merged_ids", ()) and not person.get("merged_into"):
+            for_id = person["_id"]
+    return None if for_id == seat.volunteer_id else {"for_id": for_id}
 
 
-def _find_cover(month: Month, cell: Cell, seats: list[Seat], absences: Absences) -> list[str]:
-    """Take the latest additions since an absence as its cover, one for each absent person."""
-    added_at = {}
-    for seat in seats:
-        is_confirmed = seat.state == "confirmed"
-        row = month.sign_ups[cell.shift_id, seat.volunteer_id] if is_confirmed else None
-        # A drafted seat has no sign-up time. The shift's end makes it the latest addition.
-        added_at[seat.volunteer_id] = row["signed_up_at"] if row else cell.end
-    candidates = sorted(added_at, key=added_at.__getitem__, reverse=True)
-    # The latest absence has the fewest candidates, so it is matched first.
-    times = sorted((since for since in absences.values() if since), reverse=True)
-    cover_ids = []
-    for since in times:
-        if candidates and added_at[candidates[0]] >= since:
-            latest = candidates.pop(0)
-            cover_ids.append(latest)
-    # Any addition may cover an absence without a time.
-    return cover_ids + candidates[: len(absences) - len(times)]
+def cover_for_seat(month: Month, volunteer_id: str, seat: Seat, cell: Cell) -> Covering | None:
+    """Return the ``covering`` of a person who takes over a seat. None if the shift is her own."""
+    if is_returning(month, volunteer_id, cell):
+        return None
+    if seat.sign_up_id and not seat.covering:
+        return pass_on(month.sign_ups[cell.shift_id, seat.volunteer_id])
+    return seat.covering or {"for_id": seat.volunteer_id}
+
+
+def cover_for_free_place(month: Month, volunteer_id: str, cell: Cell) -> Covering | None:
+    """Return the ``covering`` of a person who is put into a free place for one day.
+
+    She covers for a usual person who is away and has no cover yet. Otherwise the place is her own.
+    """
+    if is_returning(month, volunteer_id, cell):
+        return None
+    covered_ids = _list_covered(month, cell)
+    uncovered_ids = [key for key in list_away(month, cell) if key not in covered_ids]
+    # A standing assignment skips its person's leave before the month is staffed. Her colleagues
+    # are still to be added then, so only the last free places are hers.
+    if cell.missing > len(uncovered_ids):
+        uncovered_ids = [key for key in uncovered_ids if (cell.shift_id, key) in month.sign_ups]
+    return {"for_id": uncovered_ids[0]} if uncovered_ids else None
+
+
+def is_returning(month: Month, volunteer_id: str, cell: Cell) -> bool:
+    """Return whether a person who joins the cell gets back a shift that she had left for once."""
+    was_swapped = find_absence_cause(month, volunteer_id, cell) == "cover"
+    return was_swapped or volunteer_id in list_away(month, cell)
+
+
+def _list_covered(month: Month, cell: Cell) -> set[str | None]:
+    coverings = (find_covering(month, seat) for seat in cell.seats if seat.takes_place)
+    return {covering["for_id"] for covering in coverings if covering}

@@ -125,7 +125,12 @@ def _add(
     for cell, seat in joining:
         # ``entered`` is stored as the way in which the volunteer agreed to be added.
         request = SignUpRequest(
-            cell.shift_id, seat.volunteer_id, cell.role_id, organiser=by, entered=DUTY_ROTA
+            cell.shift_id,
+            seat.volunteer_id,
+            cell.role_id,
+            organiser=by,
+            entered=DUTY_ROTA,
+            covering=seat.covering,
         )
         try:
             [pending] = prepare_sign_ups(request, context, bookings)

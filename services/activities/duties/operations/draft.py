@@ -32,6 +32,7 @@ from services.activities.duties.domain.month import (
     last_day_of,
 )
 from services.activities.duties.domain.records import Entry, Repeat
+from services.activities.duties.domain.usual_people import cover_for_free_place
 from services.activities.duties.operations.members import (
     build_change,
     build_entry,
@@ -147,7 +148,12 @@ def assign(request: SeatRequest, repeat: Repeat, *, context: Context) -> None:
         # A standing assignment skips a cell that she gave up or was taken off (``has_left``).
         is_covered = repeat != "once" and not month.has_left(key, cell)
         if not (is_covered or cover or (seat and seat.sign_up_id)):
-            new.append(build_change("addition", month, key, cell, context))
+            addition = build_change("addition", month, key, cell, context)
+            if seat:  # she is drafted already, and stays what she was
+                addition["covering"] = seat.covering
+            else:
+                addition["covering"] = cover_for_free_place(month, key, cell)
+            new.append(addition)
         if repeat != "once":
             new += _stop_standing(month, key, cell, context, session)
             rule = {"slot": cell.slot, "weeks": _WEEKS[repeat], "first_day": cell.day.isoformat()}
@@ -245,13 +251,6 @@ def _with_their_exchanges(entries: list[Entry], month: Month) -> list[Entry]:
     return entries + [row for row in month.entries if row.get("exchange_id") in exchange_ids]
 
 
-def copy_last_month(duty_id: str, first: date, by: Identity, *, context: Context) -> int:
-    """Draft the usual people of the month before, where they can come. Return how many."""
-    month = load_editable(duty_id, first, by, context)
-    earlier = load_month(month.duty, pattern.add_months(first, -1), by, context)
-    return _propose(month, proposals.copy_month(earlier, month), by, context).added
-
-
 def fill_gaps(duty_id: str, first: date, by: Identity, *, context: Context) -> Drafted:
     """Draft the fullest and fairest rota. It replaces earlier proposals and keeps all other seats.
 
@@ -267,10 +266,10 @@ def fill_gaps(duty_id: str, first: date, by: Identity, *, context: Context) -> D
         raise TooLargeToFill(shifts=filling.MAX_SHIFTS) from error
     except filling.NotSolved as error:
         raise NotFilled() from error
-    return _propose(month, proposed, by, context, is_filling=True)
+    return propose(month, proposed, by, context, is_filling=True)
 
 
-def _propose(
+def propose(
     seen: Month,
     proposed: proposals.Proposed,
     by: Identity,
@@ -294,9 +293,10 @@ def _propose(
             if not (cell and cell.missing and key in month.members) or cell.find_seat(key):
                 continue
             if month.find_obstacle(key, cell) is None:
-                month.draft(key, cell)
+                covering = cover_for_free_place(month, key, cell) if is_filling else None
+                month.draft(key, cell, covering=covering)
                 entry = build_change("addition", month, key, cell, context)
-                entries.append(entry | {"is_proposed": is_filling})
+                entries.append(entry | {"is_proposed": is_filling, "covering": covering})
         context.store.duty_entries.put(entries, session)
         return Drafted(len(entries), sum(cell.missing for cell in month.cells))
 

@@ -4,7 +4,8 @@ The entries of such an *exchange* share an id. They are confirmed together or no
 never takes a woman off her shift without giving her the other one.
 
 A *cell* is one role of one shift of a duty, a *seat* is a person in it, and an *entry* is a stored
-draft change. Swapping Li's Monday with Wang's Friday stores two removals and two additions.
+draft change. Swapping Li's Monday with Wang's Friday stores two removals and two additions. Each
+addition says for whom its person covers; see usual_people.py.
 """
 
 from collections.abc import Sequence
@@ -13,6 +14,7 @@ from typing import NamedTuple
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
+from services.activities.duties.domain import usual_people
 from services.activities.duties.domain.month import Cell, CellFull, Month, NotFreeThen
 from services.activities.duties.domain.records import Entry
 from services.activities.duties.operations.draft import (
@@ -23,6 +25,7 @@ from services.activities.duties.operations.draft import (
 )
 from services.activities.duties.operations.members import build_change, enrol, require_in_scope
 from services.activities.duties.operations.months import change_month, log_availability
+from services.activities.sign_ups.domain.records import Covering, EndingCause
 from shared.ids import new_id
 from shared.refusal import Conflict, Refusal
 
@@ -98,7 +101,7 @@ def _exchange(
     A clash elsewhere is not refused. It becomes the seat's problem, as it does for ``assign``.
     """
     for volunteer_id, cell in leaving:
-        if require_removable_seat(month, volunteer_id, cell).cause == "cover":
+        if require_removable_seat(month, volunteer_id, cell).cause in ("exchange", "cover"):
             raise NotInCell()  # a colleague has just given her place away
     for seating in joining:
         _check_can_join(month, seating, leaving)
@@ -108,12 +111,15 @@ def _exchange(
         cover = [row for row in month.list_drafted("addition", volunteer_id, cell) if _id_of(row)]
         undone += cover
         if not (cover or month.list_drafted("removal", volunteer_id, cell)):
-            added.append(build_change("removal", month, volunteer_id, cell, context))
+            removal = build_change("removal", month, volunteer_id, cell, context)
+            added.append(removal | {"cause": _choose_cause(month, cell, joining)})
     for volunteer_id, cell in joining:
         removals = month.list_drafted("removal", volunteer_id, cell)
         undone += removals
         if not any(map(_id_of, removals)):  # or else she only returns to her own place
-            added.append(build_change("addition", month, volunteer_id, cell, context))
+            addition = build_change("addition", month, volunteer_id, cell, context)
+            covering = _choose_covering(month, _Seating(volunteer_id, cell), leaving)
+            added.append(addition | {"covering": covering})
     # Changing a drafted exchange continues it: A replaced by B, and B by C, is A replaced by C.
     continued = set(filter(None, map(_id_of, undone)))
     added += (row for row in month.entries if _id_of(row) in continued and row not in undone)
@@ -124,6 +130,31 @@ def _exchange(
     context.store.duty_entries.delete(undone, session)
     context.store.duty_entries.put([*linked, *members], session)
     log_availability(joining_ids, month, request.by, context)
+
+
+def _choose_covering(
+    month: Month, seating: _Seating, leaving: Sequence[_Seating]
+) -> Covering | None:
+    """Return for whom a joining person covers, or None if she gets her own shift back."""
+    volunteer_id, cell = seating
+    for seat in cell.seats:
+        if (seat.volunteer_id, cell) in leaving:
+            return usual_people.cover_for_seat(month, volunteer_id, seat, cell)
+    if usual_people.is_returning(month, volunteer_id, cell):
+        return None
+    # A move is for one day, even if she covers for nobody.
+    return usual_people.cover_for_free_place(month, volunteer_id, cell) or {"for_id": None}
+
+
+def _choose_cause(month: Month, cell: Cell, joining: Sequence[_Seating]) -> EndingCause:
+    """Return the cause of a removal from the cell.
+
+    If it takes back a swap that did not record who covers, nothing says whether the shift was the
+    leaving person's own. Her removal then stays unrecorded too.
+    """
+    joining_ids = [seating.volunteer_id for seating in joining if seating.cell is cell]
+    causes = [usual_people.find_absence_cause(month, key, cell) for key in joining_ids]
+    return "cover" if "cover" in causes else "exchange"
 
 
 def _id_of(entry: Entry) -> str | None:

@@ -20,10 +20,18 @@ from services.activities.duties import schemas
 from services.activities.duties.domain.filling import MAX_PEOPLE
 from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.pattern import MONTHS_AHEAD
-from services.activities.duties.operations import confirmation, draft, exchanges, members, months
+from services.activities.duties.operations import (
+    confirmation,
+    copying,
+    draft,
+    exchanges,
+    members,
+    months,
+)
 from services.activities.duties.operations.discarding import discard_draft
 from services.activities.duties.pages import labels, rotas
 from services.activities.duties.pages.editor import EditorArgs, build_editor
+from services.activities.duties.pages.left_out import describe_left_out
 from services.activities.duties.pages.month_view import build_view
 from services.activities.duties.web import list_rotas, swap
 from services.activities.programme.operations.permissions import require_managed_activity
@@ -115,6 +123,9 @@ def _show(duty_id: str, form: Form, context: Context) -> Response:
     if month.can_edit and not month.members:
         everyone = len(members.list_everyone(month.duty, caller, context))
     imports = list_rotas(month, context) if month.can_edit else []
+    left_out = []
+    if month.can_edit and "copied" in request.args:
+        left_out = describe_left_out(copying.read_left_out(month, caller, context), context.today)
     is_coordinator = caller.reaches("coordinator", month.duty["organisation_path"])
     return show(
         "duties/month.html",
@@ -126,6 +137,7 @@ def _show(duty_id: str, form: Form, context: Context) -> Response:
         view=view,
         url=url,
         editor=editor,
+        left_out=left_out,
         rotas=[row for row in imports if row.is_open or row.rota_id == request.args.get("rota")],
         # By cell id, the names that an import adds to past shifts and that await confirmation.
         waiting=rotas.name_waiting(month, view.names),
@@ -207,15 +219,18 @@ def _note_children(edit: _Edit) -> Response:
 
 
 def _copy(edit: _Edit) -> Response:
-    added = draft.copy_last_month(edit.duty_id, edit.first, current(), context=edit.context)
+    added = copying.copy_last_month(edit.duty_id, edit.first, current(), context=edit.context)
+    # With ``copied``, the month lists the people who were left out.
+    url = f"{labels.month_url(edit.duty_id, edit.first)}&copied=1"
     if not added:
         zh = "上月的排班没有可以沿用到本月空位的。请点“自动补齐”，或点空位安排。"
         en = (
             "Nothing from last month fits the free places. Choose Fill the gaps, or select a "
             "free place."
         )
-        return edit.done(zh, en, is_refusal=True)
-    return edit.done(
+        return done(url, zh, en, is_refusal=True)
+    return done(
+        url,
         f"已沿用上月的{added}人次，请核对后点“确认并通知”。",
         f"Places copied from last month: {added}. Check them, then choose Confirm and notify.",
     )

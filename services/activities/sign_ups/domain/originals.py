@@ -34,7 +34,10 @@ Originals = dict[str, SignUp]
 """Places and responses by the id of the profile that each belongs to."""
 
 _STATE_FIELDS = ("status", "queue", "reason", "ended", "marks", "role_id", "role", "gives")
-PLACE_FIELDS = (*_STATE_FIELDS, "signed_up_by", "left_course", "guardian_id", "children_along")
+PLACE_FIELDS = (
+    *_STATE_FIELDS,
+    *("signed_up_by", "left_course", "guardian_id", "children_along", "covering"),
+)
 OWN_FIELDS = (
     *PLACE_FIELDS,
     *questions.FORM_FIELDS,
@@ -227,7 +230,8 @@ def _continue(parts: Mapping[str, SignUp], row: SignUp, best: str) -> Originals:
         is_wanted = origin == best or part["status"] in ACTIVE_STATUSES
         state = pick(row, _STATE_FIELDS if is_wanted else ("role_id", "role", "gives"))
         # Without ``bound_at`` it counts as changed: only the holder was told of the new shift.
-        continued[origin] = {**pick(part, set(OWN_FIELDS) - {"gives"}), **state, "origin": origin}
+        kept = pick(part, set(OWN_FIELDS) - {"gives", "covering"})
+        continued[origin] = {**kept, **state, "origin": origin}
     return continued
 
 

@@ -18,11 +18,12 @@ BACK_ENTRY = "back_entry"
 """The check-in and check-out method of a back-entry."""
 
 
-EndingCause = Literal["leave", "cover", "death", "excuse"]
+EndingCause = Literal["leave", "exchange", "cover", "death", "excuse"]
 """Why a sign-up ended, where something later depends on that.
 
 - leave: she took leave from a duty. Cancelling the leave drafts her into the shift again.
-- cover: a one-off swap or replacement. Copying the duty's month gives the shift back to her.
+- exchange: a one-off swap, replacement or move. Copying the duty's month gives her the shift back.
+- cover: an exchange without a record of who covers for her, as release 0.6 stored it.
 - death: her death was recorded. Undoing that restores the sign-up.
 - excuse: her absence from a lesson was excused. Her child does not count as left alone.
 """
@@ -141,6 +142,12 @@ class StandInOffer(TypedDict):
     times: int  # how often the place was offered
 
 
+class Covering(TypedDict):
+    """The fact that a volunteer has a place on one shift only; see covering.py."""
+
+    for_id: str | None  # whose shift it usually is; None after a move to a free place
+
+
 class Decision(KeyUsed):
     """An organiser's latest acceptance or refusal of a sign-up."""
 
@@ -228,6 +235,7 @@ class SignUp(TypedDict, total=False):
     decision: Decision
     stand_in_offer: StandInOffer
     stands_in_for: str  # the offer's id, while the sign-up is flagged "stand_in"
+    covering: Covering | None
     first_in_at: datetime  # first check-in
     unrecorded: Unrecorded  # has no meaning once she has attendance
     status_before_back_entry: str  # to return to if that is reversed; "cancelled" if she had none

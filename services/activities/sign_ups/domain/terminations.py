@@ -2,7 +2,7 @@
 
 The record is the sign-up's ``ended``, in which ``was`` and ``queue`` are the earlier status and
 waitlist number. ``cause`` adds a detail on which something later depends: "leave" from a duty,
-"cover" (a one-off swap), "death" or "excuse" (from a lesson).
+"exchange" (a one-off swap), "death" or "excuse" (from a lesson).
 """
 
 from dataclasses import dataclass

@@ -186,7 +186,7 @@ def _accept(
     person = store.people.require(row["volunteer_id"], session)
     missed = _missed_edits(row, activity, transaction)
     load_requirements(activity, transaction).check(person, row | missed)
-    marks = _relieve_giver(row, activity, transaction)
+    stand_in = _relieve_giver(row, activity, transaction)
     guardian = require_guardian(row, "accepted", Bookings(store, session), together)
     busy = reserve(person["busy"], row | missed)
     place_id = records.counter_id(row["shift_id"], row["role_id"])
@@ -197,7 +197,7 @@ def _accept(
     fields: SignUpChanges = {
         **missed,
         **guardian,
-        "marks": marks,
+        **stand_in,
         "status": "accepted",
         # From now she has a grace period to cancel, even if the deadline has passed.
         "bound_at": now,
@@ -225,18 +225,21 @@ def _missed_edits(
     return fields_from_activity(activity, shift, role, settings.window) | {"remind_at": reminder}
 
 
-def _relieve_giver(row: SignUp, activity: Activity, transaction: TransactionContext) -> list[str]:
-    """Free the place that a stand-in applied for, and return the applicant's flags.
+def _relieve_giver(
+    row: SignUp, activity: Activity, transaction: TransactionContext
+) -> SignUpChanges:
+    """Free the place that a stand-in applied for, and return the changes to her sign-up.
 
     If the offer has closed, the application is an ordinary one.
     """
     offer_id = stand_ins.get_offer_id(row)
     if offer_id is None or was_removed(row):
-        return row["marks"]
+        return {}
     if giver := find_giver(activity["_id"], offer_id, transaction):
         hand_over(giver, activity, transaction)
-        return row["marks"]
-    return [mark for mark in row["marks"] if mark != stand_ins.STAND_IN]
+        return {}
+    marks = [mark for mark in row["marks"] if mark != stand_ins.STAND_IN]
+    return {"marks": marks, "covering": None}
 
 
 def decline(message: Decline, *, context: Context) -> SignUp:

@@ -120,6 +120,8 @@ def build_sign_up(
     check-out, and ``intervals`` are the completed attendances.
     """
     carried = _kept_fields(old, is_own=by is None) if old else {}
+    if old and old.get("covering"):  # the new sign-up overwrites only the keys that it has
+        carried["covering"] = None
     reminder = settings.remind_at(shift["start"], activity["withdrawal_minutes"])
     return {
         **carried,

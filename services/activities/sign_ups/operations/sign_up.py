@@ -40,7 +40,7 @@ from services.activities.sign_ups.domain import (
     questions,
     rules,
 )
-from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from services.activities.sign_ups.domain.records import Covering, SignUp, SignUpChanges
 from services.activities.sign_ups.operations.guardians import find_guardian, require_guardian
 from services.activities.sign_ups.operations.new_children import find_or_create_children
 from services.activities.sign_ups.operations.placement import (
@@ -115,6 +115,7 @@ class SignUpRequest:
     previewed_ids: frozenset[str] = frozenset()
     agreement_version: int | None = None  # accepted by the volunteer, also for the children
     stands_in_for: str | None = None  # an offer's id; see stand_ins.py
+    covering: Covering | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -401,6 +402,8 @@ def _prepare_sign_up(
         rules.check_can_sign_up_again(old, walk_in=is_admitted)
     if message.stands_in_for:
         row["stands_in_for"] = message.stands_in_for
+    if message.covering or message.stands_in_for:
+        row["covering"] = message.covering
     if message.shift_id in person.get("shown", ()):
         row["shows_code"] = True  # she has displayed the check-in code, so she may not use it
 

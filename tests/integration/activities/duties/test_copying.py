@@ -1,0 +1,213 @@
+"""Copying a month gives each shift to its usual people, and names everybody whom it leaves out."""
+
+import pytest
+
+from services.activities.store.inventory import INVENTORY
+from shared.contracts.volunteer_fields import ERASED_NAME
+from shared.privacy.download import collect
+from tests.integration.activities.browsers import organiser_browser
+from tests.integration.activities.duties.office import JANUARY, DutyOffice
+
+USUAL = [{"朱红"}, {"李梅", "王兰"}, {"张菊", "朱红"}, set()]
+
+
+class Wednesdays:
+    """朱红 has 2 December, 李梅 and 王兰 the 9th, and 张菊 and 朱红 the 16th."""
+
+    def __init__(self, service):
+        self.service = service
+        self.duty = DutyOffice(service, weekdays=["wed"], places=2)
+        names = ("李梅", "王兰", "张菊", "朱红", "赵芳")
+        self.ids = {name: service.put_volunteer(name=name) for name in names}
+        for day, people in zip((2, 9, 16), USUAL[:3], strict=True):
+            for name in sorted(people):
+                self.duty.assign(day, self.ids[name])
+
+    def confirm(self):
+        self.duty.act("confirm", {})
+        self.service.clock.advance(minutes=5)
+
+    def swap(self, day, name, other_day, other_name=None):
+        body = self.duty.seat(day, self.ids[name], other_volunteer_id=self.ids.get(other_name))
+        self.duty.act("swaps", body | {"other_shift_id": self.duty.shifts()[other_day]["shift_id"]})
+
+    def replace(self, day, name, other_name):
+        body = self.duty.seat(day, self.ids[name], replacement_id=self.ids[other_name])
+        self.duty.act("replacements", body)
+
+    def find_sign_up(self, day, name):
+        shift_id = self.duty.shifts()[day]["shift_id"]
+        return self.service.store.sign_ups.get_for_shift(shift_id, self.ids[name])
+
+    def stand_in(self, day, name, other_name):
+        path = f"/sign-ups/{self.find_sign_up(day, name)['_id']}/stand-in-offer"
+        self.service.request("POST", path, by=self.ids[name])
+        row = self.find_sign_up(day, name)
+        path = f"/shifts/{row['shift_id']}/stand-in-offers/{row['stand_in_offer']['offer_id']}/take"
+        response = self.service.request("POST", path, {}, by=self.ids[other_name])
+        assert response.status_code == 200, response.json
+
+    def store_as_release_0_6(self):
+        rows = self.service.store.database["sign_ups"]
+        rows.update_many({}, {"$unset": {"covering": ""}})
+        rows.update_many({"ended.cause": "exchange"}, {"$set": {"ended.cause": "cover"}})
+
+    def copy(self):
+        """Return January's people by shift, and each omission as name, reason and covered name."""
+        month = self.duty.act("copy", month=JANUARY)
+        self.duty.act("discard", month=JANUARY)
+        names = {volunteer_id: name for name, volunteer_id in self.ids.items()}
+        people = [{seat["name"] for seat in shift["people"]} for shift in month["shifts"]]
+        left_out = {
+            (row["name"], row["reason"], names.get(row["covered_for_id"]))
+            for row in month["left_out"]
+        }
+        return people, left_out
+
+
+@pytest.fixture
+def rota(service):
+    rota = Wednesdays(service)
+    rota.confirm()
+    return rota
+
+
+@pytest.mark.parametrize("confirms_first", [True, False])
+@pytest.mark.parametrize("confirms_swap", [True, False])
+def test_a_swap_does_not_change_the_copy(service, confirms_first, confirms_swap):
+    rota = Wednesdays(service)
+    if confirms_first:
+        rota.confirm()
+    rota.swap(9, "王兰", 16, "朱红")
+    if confirms_swap:
+        rota.confirm()
+
+    people, left_out = rota.copy()
+
+    assert people == USUAL
+    assert left_out == {("朱红", "cover", "王兰"), ("王兰", "cover", "朱红")}
+
+
+@pytest.mark.parametrize("is_confirmed", [True, False])
+def test_a_move_to_a_free_place_does_not_change_the_copy(service, is_confirmed):
+    rota = Wednesdays(service)
+    if is_confirmed:
+        rota.confirm()
+    rota.swap(9, "王兰", 23)
+    rota.confirm()
+
+    assert rota.copy() == (USUAL, {("王兰", "cover", None)})
+
+
+def test_whoever_takes_over_from_cover_covers_for_the_usual_person(rota):
+    rota.swap(9, "王兰", 16, "朱红")
+    rota.confirm()
+    rota.replace(9, "朱红", "赵芳")
+    rota.confirm()
+
+    assert rota.copy() == (USUAL, {("赵芳", "cover", "王兰"), ("王兰", "cover", "朱红")})
+
+
+@pytest.mark.parametrize("is_from_0_6", [False, True])
+def test_swapping_back_leaves_nobody_as_cover(rota, is_from_0_6):
+    rota.swap(9, "王兰", 16, "朱红")
+    rota.confirm()
+    if is_from_0_6:
+        rota.store_as_release_0_6()
+    rota.swap(9, "朱红", 16, "王兰")
+    rota.confirm()
+
+    people, left_out = rota.copy()
+
+    assert people == USUAL
+    assert {reason for _, reason, _ in left_out} == ({"unrecorded_swap"} if is_from_0_6 else set())
+
+
+def test_a_swap_from_release_0_6_is_copied_as_served_and_named(rota):
+    rota.swap(9, "王兰", 16, "朱红")
+    rota.confirm()
+    rota.store_as_release_0_6()
+
+    people, left_out = rota.copy()
+
+    assert people == [{"朱红"}, {"李梅", "朱红"}, {"张菊", "王兰"}, set()]
+    assert left_out == {("王兰", "unrecorded_swap", None), ("朱红", "unrecorded_swap", None)}
+
+
+@pytest.mark.parametrize("is_from_0_6", [False, True])
+def test_a_stand_in_covers_until_she_gives_the_place_back(rota, is_from_0_6):
+    rota.stand_in(9, "王兰", "朱红")
+    if is_from_0_6:
+        rota.store_as_release_0_6()
+    assert rota.copy() == (USUAL, {("朱红", "cover", "王兰")})
+
+    rota.stand_in(9, "朱红", "王兰")
+
+    assert rota.copy() == (USUAL, set())
+
+
+@pytest.mark.parametrize(
+    ("duplicate", "kept"), [("王兰", "赵芳"), ("王兰", "朱红"), ("朱红", "赵芳")]
+)
+def test_cover_follows_a_merge_and_its_undo(service, rota, duplicate, kept):
+    rota.replace(9, "王兰", "朱红")
+    rota.confirm()
+    before = rota.copy()
+    duplicate_id = rota.ids[duplicate]
+    kept_id = rota.ids[kept]
+    merge = {"merged_into": kept_id, "merge_chain": [kept_id], "merge_targets": [kept_id]}
+
+    service.put_volunteer(kept_id, name=kept, revision=2, merged_ids=[duplicate_id])
+    service.put_volunteer(duplicate_id, name=duplicate, revision=2, status="left", **merge)
+
+    people, _ = rota.copy()
+    assert people == [{kept if name == duplicate else name for name in names} for names in USUAL]
+
+    merge |= {"merged_into": None, "merge_chain": []}
+    service.put_volunteer(kept_id, name=kept, revision=3, merged_ids=[])
+    service.put_volunteer(duplicate_id, name=duplicate, revision=3, **merge)
+
+    assert rota.copy() == before
+
+
+def test_the_cover_of_an_erased_volunteer_is_not_copied_and_is_not_told_her_id(service, rota):
+    rota.replace(9, "王兰", "赵芳")
+    rota.confirm()
+    database = service.store.database
+
+    service.put_volunteer(rota.ids["王兰"], name=ERASED_NAME, revision=2, status="left")
+
+    people, left_out = rota.copy()
+    assert people[1] == {"李梅"}
+    assert left_out == {("赵芳", "cover", "王兰"), (ERASED_NAME, "not_member", None)}
+    download = str(collect("activities", database, INVENTORY, [rota.ids["赵芳"]]))
+    assert "赵芳" in download
+    assert rota.ids["王兰"] not in download
+
+
+def test_each_usual_person_who_is_not_copied_is_named_with_the_reason(service, rota):
+    duty = rota.duty
+    duty.assign(30, rota.ids["赵芳"])
+    duty.act("removals", duty.seat(2, rota.ids["朱红"]))
+    rota.confirm()
+    duty.ok("POST", "/leave", {"volunteer_id": rota.ids["李梅"], "first_day": "2027-01-13"})
+    duty.ok("DELETE", f"/people/{rota.ids['张菊']}")
+
+    assert rota.copy()[1] == {
+        ("赵芳", "no_shift", None),
+        ("朱红", "withdrawn", None),
+        ("李梅", "on_leave", None),
+        ("张菊", "not_member", None),
+    }
+
+
+def test_the_page_lists_whom_the_copy_left_out(service, rota):
+    rota.replace(9, "王兰", "赵芳")
+    rota.confirm()
+    page = organiser_browser(service).get(f"/office{rota.duty.path}?month={JANUARY}")
+    [form] = [form for form in {*page.forms.values()} if "沿用上月" in form.text]
+
+    page = form.submit().follow()
+
+    [line] = page.html.select("#left-out li")
+    assert line.text == "赵芳（12月9日）：只是替王兰值班。"
