@@ -12,7 +12,8 @@ from shared.storage.outbox import FIELD
 from shared.storage.rows import NEWEST_FIRST
 
 MAX_LISTED = 200
-ACTIVE_PROJECTS = {"status": {"$in": ["open", "midway"]}}
+ACTIVE_STATUSES = ["open", "midway"]
+ACTIVE_PROJECTS = {"status": {"$in": ACTIVE_STATUSES}}
 
 
 def valid_calls(organisation_ids: Iterable[str]) -> Document:

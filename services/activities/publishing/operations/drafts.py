@@ -126,6 +126,8 @@ def build_draft(message: DraftActivity, context: Context) -> Activity:
     copied = message.copied
     path = organisation_path(fields["organisation_id"], by, context.store)
     by.must_reach("organiser", path)
+    if copied:
+        fields = _without_closed_projects(fields, context.store)
     check_references(fields, by, context.store, before=copied)
     activity = validation.normalise_activity(fields, new_id)
     validation.validate_activity(
@@ -213,6 +215,18 @@ def organisation_path(organisation_id: str, by: Identity, store: Store) -> str:
         raise UnknownOrganisation(field="organisation_id")
     path: str = organisation["path"]
     return path
+
+
+def _without_closed_projects(fields: Mapping[str, Any], store: Store) -> Mapping[str, Any]:
+    """Drop the links that would add a copy or a repeat of an activity to a closed project."""
+    if not (case_ids := fields.get("belongs_to")):
+        return fields
+    closed_ids = {
+        key
+        for key, case in store.copies.cases(case_ids).items()
+        if case["kind"] == case_links.PROJECT and case["status"] != "open"
+    }
+    return {**fields, "belongs_to": [key for key in case_ids if key not in closed_ids]}
 
 
 def check_references(

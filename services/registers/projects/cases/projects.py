@@ -22,10 +22,15 @@ from services.registers.projects.domain.budgets import (
     line_labels,
     must_have_line,
 )
-from services.registers.projects.domain.rules import validate_expense_date, validate_project_dates
-from services.registers.projects.store import ACTIVE_PROJECTS, MAX_LISTED
+from services.registers.projects.domain.rules import (
+    ProjectClosed,
+    validate_expense_date,
+    validate_project_dates,
+)
+from services.registers.projects.store import ACTIVE_PROJECTS, ACTIVE_STATUSES, MAX_LISTED
 from services.registers.projects.views import project_activities
 from shared.cases import (
+    SYSTEM,
     CaseChange,
     CaseField,
     CaseRepository,
@@ -47,8 +52,14 @@ from shared.security.auth import Identity
 from shared.web import current
 
 
+def _lock_project(project_id: str, change: CaseChange) -> None:
+    """Make changes to a project and to its expenses run one after the other."""
+    change.context.store.indicators.lock(f"project-{project_id}", change.session)
+
+
 def _on_save(change: CaseChange) -> None:
     """Validate dates and budget, then publish the change. Raises DaysTurned and budget errors."""
+    _lock_project(change.record["_id"], change)
     validate_project_dates(change.record)
     if "budget" in change.values:  # a transition must not fail on a budget stored earlier
         change.record["yuan"] = budget_total(change.record)
@@ -88,7 +99,7 @@ def _detail_actions(record: Record, context: Context) -> list[PageAction]:
     key = record["_id"]
     label = t("结项报告（Word）", "Closing report (Word)")
     report = PageAction(label, f"/desk/projects/{key}/closing.docx", "download", is_primary=True)
-    if record["status"] not in ("open", "midway"):
+    if record["status"] not in ACTIVE_STATUSES:
         return [report]
     spend = f"/desk/expenses/new?project_id={key}"
     return [
@@ -224,6 +235,16 @@ def _validate_new(change: CaseChange) -> None:
     change.record |= {name: project[name] for name in ("organisation_id", "organisation_path")}
 
 
+def _on_expense_saved(change: CaseChange) -> None:
+    """Count a new, voided or restored expense. Raises ProjectClosed."""
+    project_id = change.record["project_id"]
+    _lock_project(project_id, change)
+    project = CaseRepository.joining(change, PROJECTS).get(project_id, by=SYSTEM)
+    if project["status"] not in ACTIVE_STATUSES:
+        raise ProjectClosed(title=project["title"])
+    replace_fact_rows(change, expense_rows(change.record))
+
+
 def _active_projects(by: Identity, context: Context) -> Iterable[Record]:
     """List the active projects of the caller's organisations."""
     return CaseRepository(PROJECTS, context).find(ACTIVE_PROJECTS, by=by, limit=MAX_LISTED)
@@ -304,7 +325,7 @@ EXPENSES: CaseType = CaseType(
     ),
     detail_rows=_project_link,
     on_create=_validate_new,
-    on_save=lambda change: replace_fact_rows(change, expense_rows(change.record)),
+    on_save=_on_expense_saved,
     policy=ORGANISERS,
     load_form_settings=load_form,
     description=("记录项目经费的每笔支出。", "Record each payment from a project's funds."),

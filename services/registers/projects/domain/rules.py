@@ -50,6 +50,14 @@ class NotSpentYet(Invalid):
     en = "The date must be today or in the past."
 
 
+class ProjectClosed(Conflict):
+    zh = "项目“{title}”已结项或已取消，不能再登记、作废或恢复支出。如需更正，请先恢复项目。"
+    en = (
+        "The project “{title}” is closed or cancelled, so its expenses cannot change. "
+        "Restore the project first."
+    )
+
+
 def validate_project_dates(project: Mapping[str, Any]) -> None:
     """Require the project's dates to be in order. Raises DaysTurned."""
     days = [project[name] for name in ("starts", "check_on", "ends") if project[name]]

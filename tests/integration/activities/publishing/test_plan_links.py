@@ -225,3 +225,16 @@ def test_each_week_of_a_series_is_linked_to_the_plan_item_of_its_year(seeded, ha
     weeks = list(seeded.store.activities.rows.find().sort("starts_at"))
     assert weeks[1]["belongs_to"] == [TASK, PROJECT]
     assert weeks[-1]["belongs_to"] == [PROJECT, *following]
+
+
+def test_a_copy_or_repeat_is_not_added_to_a_closed_project(service):
+    service.put_case(PROJECT, "project")
+    activity = service.publish_activity(belongs_to=[PROJECT])
+    service.put_case(PROJECT, "project", status="done", revision=2)
+
+    service.post_action(activity, "copy")
+    service.post_action(activity, "repeat", {"times": 1})
+
+    activities = service.store.database["activities"]
+    assert activities.count_documents({}) == 3
+    assert activities.distinct("_id", {"belongs_to": PROJECT}) == [activity["activity_id"]]

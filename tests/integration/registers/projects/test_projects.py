@@ -7,12 +7,15 @@ signed out. ``visitor`` opens a browser with such grants. 100 fen are one yuan, 
 """
 
 import io
+from concurrent.futures import ThreadPoolExecutor
+from threading import Event
 from typing import Any
 
 import pytest
 from docx import Document
 from flask import Flask
 
+from services.registers.projects.cases import projects
 from services.registers.store import Store
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.office_records import PROJECT, USER_ID, Api, api, organisation_tree
@@ -168,3 +171,47 @@ def test_expenses_with_fen_add_up_exactly(app: Flask, visitor: Any, api: Api, pr
             form[name] = str(value)
         form.submit().follow()
     assert "1,428.87" in browser.get(f"/desk/projects/{project}").text
+
+
+@pytest.mark.parametrize("ending", ["close", "drop"])
+def test_the_expenses_of_a_closed_project_do_not_change(
+    api: Api, store: Store, project: str, ending: str
+) -> None:
+    body = {**EXPENSE, "project_id": project}
+    [valid] = store.database["expenses"].distinct("_id")
+    voided = api("POST", "expenses", body).json["expense_id"]
+    api("POST", f"expenses/{voided}/take_back")
+    writes = [
+        ("expenses", body),
+        (f"expenses/{valid}/take_back", None),
+        (f"expenses/{voided}/reopen", None),
+    ]
+
+    api("POST", f"projects/{project}/{ending}")
+
+    problems = {api("POST", *write).json.get("type") for write in writes}
+    assert problems == {"/problems/project-closed"}
+    api("POST", f"projects/{project}/reopen")
+    assert [api("POST", *write).status_code for write in writes] == [201, 200, 200]
+
+
+def test_an_expense_that_is_overtaken_by_the_closing_is_refused(
+    api: Api, project: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The project is closed after the expense's transaction has read it as open."""
+    validate = projects.validate_expense_date
+    closed = Event()
+
+    def close_meanwhile(*arguments: Any) -> None:
+        validate(*arguments)
+        if not closed.is_set():
+            with ThreadPoolExecutor(1) as pool:
+                closing = pool.submit(api, "POST", f"projects/{project}/close")
+            assert closing.result().status_code == 200
+            closed.set()
+
+    monkeypatch.setattr(projects, "validate_expense_date", close_meanwhile)
+
+    response = api("POST", "expenses", {**EXPENSE, "project_id": project})
+
+    assert response.json.get("type") == "/problems/project-closed"
