@@ -16,7 +16,7 @@ from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.inheritance import LISTS, get_holdings
 from services.volunteers.people.domain.volunteers import MAX_TAGS, SEXES, AlreadyMerged
 from services.volunteers.records.domain.types import Volunteer, VolunteerChanges
-from services.volunteers.teams.domain import MAX_TEAMS
+from services.volunteers.teams.domain import MAX_TEAMS, FindDissolved, exceeds_limit
 from shared.refusal import Conflict, Forbidden, Invalid
 from shared.time.births import is_full_date
 
@@ -174,12 +174,14 @@ def chain_changes(person: Volunteer, chain: Sequence[str]) -> VolunteerChanges:
     }
 
 
-def check_size(survivor: Volunteer) -> None:
+def check_size(survivor: Volunteer, find_dissolved: FindDissolved) -> None:
     """Raise MergeTooLarge if the survivor would have too many entries after the merge."""
     counts = Counter(field for field, _ in get_holdings(survivor))
-    for field in LISTS:
-        if counts[field] > (limit := MAX_TEAMS if field == "team_ids" else MAX_TAGS):
-            raise MergeTooLarge(most=limit)
+    team_ids = [value for field, value in get_holdings(survivor) if field == "team_ids"]
+    if exceeds_limit(team_ids, find_dissolved):
+        raise MergeTooLarge(most=MAX_TEAMS)
+    if any(counts[field] > MAX_TAGS for field in LISTS if field != "team_ids"):
+        raise MergeTooLarge(most=MAX_TAGS)
 
 
 def duplicate_reasons(first: Volunteer, second: Volunteer) -> list[str]:

@@ -53,7 +53,8 @@ def check_merge(
     Only a claim may leave a team without its leader, and only if the actor could appoint another.
     """
     waiver = _authorise(duplicate, survivor, actor, context, session)
-    teams = context.store.teams.led_by(duplicate["_id"], session)
+    led = context.store.teams.led_by(duplicate["_id"], session)
+    teams = [team for team in led if team["status"] == "active"]
     duplicates_domain.check_merge(duplicate, survivor, leads_team=bool(teams) and not is_claim)
     for team in teams:
         actor.must_reach("coordinator", team["organisation_path"])
@@ -120,7 +121,7 @@ def apply_merge(
     step = MergeStep(step="absorbed", other_id=duplicate_id, by=by or into, reason=reason, at=at)
     changes = inheritance.inherit(survivor, duplicate)
     changes |= _note_merge(duplicate, survivor, by, context, session)
-    duplicates_domain.check_size({**survivor, **changes})
+    duplicates_domain.check_size({**survivor, **changes}, store.teams.find_dissolved_ids)
     changes |= duplicates_domain.chain_changes(survivor, [])
     changes["merged_ids"] = [*survivor.get("merged_ids", ()), duplicate_id, *absorbed]
     _save(survivor, changes, step, ProfilesMerged, store, session)

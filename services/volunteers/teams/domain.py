@@ -1,6 +1,6 @@
 """Rules for team membership and leadership."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from typing import Any, Final
 
 from services.volunteers.records.domain.types import Team, Volunteer
@@ -8,6 +8,8 @@ from shared.refusal import Conflict, Invalid
 
 MAX_LEADERS = 10
 MAX_TEAMS = 20
+FindDissolved = Callable[[Iterable[str]], Collection[str]]
+"""A query for those of some team ids whose teams are dissolved."""
 
 
 class TeamDissolved(Conflict):
@@ -48,6 +50,24 @@ class TooManyTeams(Conflict):
     en = "A volunteer can join up to {most} teams."
 
 
+class MemberInTooManyTeams(Conflict):
+    zh = "队员{number}已加入另外{most}支服务队，本队暂不能恢复。请先让她退出其中一支。"
+    en = (
+        "Member {number} is in {most} other teams, the most allowed. She must leave one before "
+        "this team can be restored."
+    )
+
+
+def exceeds_limit(team_ids: Collection[str], find_dissolved: FindDissolved) -> bool:
+    """Return whether these are too many teams for one volunteer.
+
+    A dissolved team stays in her record, so that it can be restored, but does not count.
+    """
+    if len(team_ids) <= MAX_TEAMS:
+        return False
+    return len(team_ids) - len(find_dissolved(team_ids)) > MAX_TEAMS
+
+
 def check_leaders(leader_ids: Sequence[str]) -> list[str]:
     """Return the leader IDs in order, without duplicates. Raises TooManyLeaders."""
     unique = list(dict.fromkeys(leader_ids))
@@ -65,14 +85,14 @@ def check_belongs(team: Team, person: Volunteer, in_charge: bool) -> None:
         raise Outsider()
 
 
-def join(team: Team, person: Volunteer) -> list[str]:
+def join(team: Team, person: Volunteer, find_dissolved: FindDissolved) -> list[str]:
     """Return the team IDs after joining. Raises TeamDissolved, NotActive, TooManyTeams."""
     if team["status"] != "active":
         raise TeamDissolved()
     if person["status"] != "active":
         raise NotActive(name=person["name"])
     teams: list[str] = [*dict.fromkeys([*person["team_ids"], team["_id"]])]
-    if len(teams) > MAX_TEAMS:
+    if exceeds_limit(teams, find_dissolved):
         raise TooManyTeams(most=MAX_TEAMS)
     return teams
 

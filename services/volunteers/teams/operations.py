@@ -26,7 +26,7 @@ from services.volunteers.records.domain.stated_dates import check_stated
 from services.volunteers.records.domain.types import Team, TeamChanges, Volunteer, VolunteerChanges
 from services.volunteers.store import Store
 from services.volunteers.teams import domain as teams_domain
-from services.volunteers.teams.domain import MAX_LEADERS
+from services.volunteers.teams.domain import MAX_LEADERS, MAX_TEAMS
 from shared.contracts.volunteers import TeamMemberAdded
 from shared.ids import command_id
 from shared.refusal import Invalid
@@ -86,7 +86,7 @@ def change_team(team_id: str, patch: TeamChanges, *, actor: Identity, context: C
     """Apply a partial update of name, leader_ids, founded_on or status and return the team.
 
     New leaders become members. A dissolved team stays in its members' records. Raises OutOfScope,
-    TeamDissolved, TeamExists, NoSuchLeader, NotActive, Outsider.
+    TeamDissolved, TeamExists, NoSuchLeader, NotActive, Outsider, MemberInTooManyTeams.
     """
 
     def work(session: ClientSession) -> Team:
@@ -100,6 +100,7 @@ def change_team(team_id: str, patch: TeamChanges, *, actor: Identity, context: C
                 raise teams_domain.TeamDissolved()
             # A team can only be restored in an active organisation.
             context.store.organisations.get_active(team["organisation_id"], session, field="status")
+            _check_members_have_room(team_id, context.store)
         updates = patch.copy()
         if "founded_on" in patch:
             updates["founded_on"] = check_stated(patch["founded_on"], context.today)
@@ -112,6 +113,17 @@ def change_team(team_id: str, patch: TeamChanges, *, actor: Identity, context: C
         return context.store.teams.change(team, changes, at=at, session=session)
 
     return context.store.transaction(work)
+
+
+def _check_members_have_room(team_id: str, store: Store) -> None:
+    """Raise MemberInTooManyTeams if restoring the team would put a member over the limit."""
+
+    def find_still_dissolved(team_ids: Iterable[str]) -> set[str]:
+        return {*store.teams.find_dissolved_ids(team_ids)} - {team_id}
+
+    for member in store.people.list_members_of_many(team_id, MAX_TEAMS):
+        if teams_domain.exceeds_limit(member["team_ids"], find_still_dissolved):
+            raise teams_domain.MemberInTooManyTeams(number=member["number"], most=MAX_TEAMS)
 
 
 def _add_leaders_as_members(
@@ -127,7 +139,7 @@ def _add_leaders_as_members(
             person = store.people.get(leader_id, session)
         except UnknownVolunteer:
             raise NoSuchLeader(field="leader_ids") from None
-        team_ids = _check_joining(team, person, actor)
+        team_ids = _check_joining(team, person, actor, store)
         if team_ids != person["team_ids"]:
             changes: VolunteerChanges = {"team_ids": team_ids}
             events = build_added_events(team, [person], actor.volunteer_id, store, at)
@@ -167,7 +179,7 @@ def join_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Cont
         team = context.store.teams.get(team_id)
         _check_actor(team, actor)
         person = context.store.people.get(volunteer_id)
-        team_ids = _check_joining(team, person, actor)
+        team_ids = _check_joining(team, person, actor, context.store)
         # An inherited membership becomes the person's own, so that it outlasts an undo.
         if adopted := adopt(person, [("team_ids", team_id)]):
             return context.store.people.change_silently(person, adopted)
@@ -188,7 +200,7 @@ def join_team_as_duplicate(
         _check_actor(team, actor)
         duplicate = context.store.people.get(duplicate_id, session)
         holder = get_holder(duplicate, context.store, session)
-        _check_joining(team, holder, actor)
+        _check_joining(team, holder, actor, context.store)
         if team_id not in holder["team_ids"]:
             at = context.clock()
             events = build_added_events(team, [duplicate], actor.volunteer_id, context.store, at)
@@ -238,11 +250,11 @@ def step_down_and_leave(
     return context.store.transaction(work)
 
 
-def _check_joining(team: Team, person: Volunteer, actor: Identity) -> list[str]:
+def _check_joining(team: Team, person: Volunteer, actor: Identity, store: Store) -> list[str]:
     """Return the person's team ids after joining. Raises Outsider and the errors of ``join``."""
     in_charge = actor.reaches("organiser", person["organisation_path"])
     teams_domain.check_belongs(team, person, in_charge)
-    return teams_domain.join(team, person)
+    return teams_domain.join(team, person, store.teams.find_dissolved_ids)
 
 
 def _check_actor(team: Team, actor: Identity) -> None:
@@ -277,7 +289,7 @@ def restore_leadership(
     teams = context.store.teams
     for team in (teams.get(team_id, session) for team_id in team_ids):
         ids = team["leader_ids"]
-        if team["status"] == "active" and volunteer_id not in ids and len(ids) < MAX_LEADERS:
+        if volunteer_id not in ids and len(ids) < MAX_LEADERS:
             changes: TeamChanges = {"leader_ids": [*ids, volunteer_id]}
             teams.change(team, changes, at=context.clock(), session=session)
 

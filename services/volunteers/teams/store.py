@@ -72,6 +72,10 @@ class Teams:
         query = {"_id": {"$in": list(ids)}, "status": "active"}
         return list(self.collection.find(query, WITHOUT_OUTBOX).sort("name"))
 
+    def find_dissolved_ids(self, ids: Iterable[str]) -> list[str]:
+        """Return the ids of those of the teams that are dissolved."""
+        return self.collection.distinct("_id", {"_id": {"$in": list(ids)}, "status": "dissolved"})
+
     def led_by(self, volunteer_id: str, session: ClientSession | None = None) -> list[Team]:
         """Return the teams that a volunteer leads."""
         return list(

@@ -30,8 +30,8 @@ class AlreadyClosedThen(Conflict):
 
 
 class TooManyClosures(Conflict):
-    zh = "一项值班最多登记{limit}次暂停。"
-    en = "A duty can have at most {limit} closures."
+    zh = "一项值班最多登记{limit}次尚未结束的暂停。"
+    en = "A duty can have at most {limit} closures that are not over."
 
 
 class NoSuchClosure(NotFound):
@@ -82,5 +82,7 @@ def check_closure(duty: Duty, first_day: date, last_day: date, today: date) -> N
     closure = find_closure(duty, first_day)
     if closure and last_day.isoformat() <= closure["last_day"]:
         raise AlreadyClosedThen(field="first_day")
-    if len(duty.get("closures", ())) >= MAX_CLOSURES:
+    # A closure that is over cannot be removed, so it does not count.
+    coming = [row for row in duty.get("closures", ()) if row["last_day"] >= today.isoformat()]
+    if len(coming) >= MAX_CLOSURES:
         raise TooManyClosures(limit=MAX_CLOSURES)

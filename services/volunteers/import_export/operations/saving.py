@@ -205,7 +205,10 @@ class ListWriter:
         holders = {named["_id"]: get_holder(named, store, session) for named in people}
         leaders = (holders[key]["_id"] for key in leader_ids)
         all_leader_ids = teams_domain.check_leaders([*team["leader_ids"], *leaders])
-        joined = {key: teams_domain.join(team, holder) for key, holder in holders.items()}
+        find_dissolved = store.teams.find_dissolved_ids
+        joined = {
+            key: teams_domain.join(team, holder, find_dissolved) for key, holder in holders.items()
+        }
         for named in people:
             leads = named["_id"] in leader_ids
             self._recorder.note_member(named, team, leads=leads)

@@ -194,7 +194,9 @@ class TeamImporter(BaseImporter):
         joined = {}
         for person in holders.values():
             team_ids = self._memberships.get(person["_id"], person["team_ids"])
-            joined[person["_id"]] = teams_domain.join(team, {**person, "team_ids": team_ids})
+            joined[person["_id"]] = teams_domain.join(
+                team, {**person, "team_ids": team_ids}, self._store.teams.find_dissolved_ids
+            )
         leader_ids = [holders[key]["_id"] for key in row.leader_ids]
         team["leader_ids"] = teams_domain.check_leaders([*team["leader_ids"], *leader_ids])
         self._memberships |= joined

@@ -527,7 +527,9 @@ class VolunteerImporter(Importer):
         places = []
         is_leader = role in _LEADER_ROLES and len(self._teams.split(row.values["team"])) == 1
         for team, is_new in memberships:
-            person["team_ids"] = teams_domain.join(team, person)
+            person["team_ids"] = teams_domain.join(
+                team, person, self._store.teams.find_dissolved_ids
+            )
             if leads := is_leader and is_new:
                 team["leader_ids"] = teams_domain.check_leaders(
                     [*team["leader_ids"], person["_id"]]

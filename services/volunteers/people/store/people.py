@@ -189,6 +189,11 @@ class People:
         """Count the matching volunteers on all pages, stopping at ``limit``."""
         return plan_search(self._documents, filters).count(limit)
 
+    def list_members_of_many(self, team_id: str, more_than: int) -> list[Volunteer]:
+        """Return the team's members whose records have more than this many teams."""
+        query = {"team_ids": team_id, f"team_ids.{more_than}": {"$exists": True}}
+        return list(self.collection.find(query, WITHOUT_OUTBOX))
+
     def totals_by_team(
         self, team_ids: Sequence[str], paths: Sequence[str]
     ) -> dict[str, MemberTotals]:

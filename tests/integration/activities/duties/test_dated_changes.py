@@ -4,6 +4,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
+from services.activities.duties.domain.days_off import MAX_CLOSURES
 from services.activities.duties.operations.following import follow_calendar
 from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.contracts.hours_people import CalendarChanged
@@ -270,3 +271,11 @@ def test_a_venue_that_becomes_a_shelter_is_erased_from_earlier_settings(service)
     service.put_case(VENUE, "place", address=WITHHELD_ADDRESS, revision=2)
 
     assert "村委会二楼" not in str(service.store.duties.get(duty.id))
+
+
+def test_closures_that_are_over_do_not_count_towards_the_limit(service, duty):
+    past = {"first_day": "2025-01-06", "last_day": "2025-01-06", "reason": ""}
+    closures = [past | {"closure_id": f"{number:024}"} for number in range(MAX_CLOSURES)]
+    service.store.database["duties"].update_one({"_id": duty.id}, {"$set": {"closures": closures}})
+
+    assert duty.call("POST", "/closures", CLOSURE).status_code == 201

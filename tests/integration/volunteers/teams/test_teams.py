@@ -10,7 +10,9 @@ of the whole city 试点市), "coordinator" (of the county 东区), "organiser" 
 county). The third argument of ``call`` is the account that sends the request.
 """
 
+from services.volunteers.teams.domain import MAX_TEAMS
 from tests.integration.volunteers.conftest import VolunteersService
+from tests.integration.volunteers.duplicates.merges_helpers import merge, undo, walk_in
 from tests.integration.volunteers.teams.teams_helpers import added_events, create_team
 
 
@@ -129,3 +131,43 @@ def test_only_the_leader_herself_steps_down_and_leaves(service: VolunteersServic
         assert service.call("DELETE", path, "volunteer").status_code == 204
     assert service.store.teams.get(team)["leader_ids"] == []
     assert service.person("volunteer")["team_ids"] == []
+
+
+def set_status(service: VolunteersService, team: str, status: str):
+    return service.call("PATCH", f"/teams/{team}", "coordinator", json={"status": status})
+
+
+def join_most_teams(service: VolunteersService) -> list[str]:
+    names = [f"服务{number}队" for number in range(MAX_TEAMS)]
+    teams = [create_team(service, name=name).get_json()["team_id"] for name in names]
+    for team in teams:
+        assert change_membership(service, "PUT", team, "volunteer", "organiser") == 204
+    return teams
+
+
+def test_a_dissolved_team_does_not_count_until_it_is_restored(service: VolunteersService) -> None:
+    first, second, *_ = join_most_teams(service)
+    new = create_team(service).get_json()["team_id"]
+    assert change_membership(service, "PUT", new, "volunteer", "organiser") == 409
+
+    set_status(service, first, "dissolved")
+
+    assert change_membership(service, "PUT", new, "volunteer", "organiser") == 204
+    refusal = set_status(service, first, "active").get_json()
+    assert refusal["type"] == "/problems/member-in-too-many-teams"
+    assert service.person("volunteer")["number"] in refusal["detail"]
+    change_membership(service, "DELETE", second, "volunteer", "organiser")
+    assert set_status(service, first, "active").status_code == 200
+
+
+def test_a_dissolved_team_and_its_leadership_stop_no_merge(service: VolunteersService) -> None:
+    join_most_teams(service)
+    duplicate = walk_in(service, "王小芳")
+    team = create_team(service, leader_ids=[duplicate]).get_json()["team_id"]
+    set_status(service, team, "dissolved")
+
+    merged = merge(service, duplicate, service.person("volunteer")["_id"])
+
+    assert merged.status_code == 200, merged.get_json()
+    assert undo(service, duplicate).status_code == 200
+    assert set_status(service, team, "active").get_json()["leader_ids"] == [duplicate]

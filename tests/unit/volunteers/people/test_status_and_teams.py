@@ -6,6 +6,7 @@ a person's status, and ``StandingUnfit`` refuses a step that the current status 
 """
 
 from datetime import UTC, datetime
+from functools import partial
 from typing import Any
 
 import pytest
@@ -36,15 +37,16 @@ def test_status_changes_are_recorded_and_invalid_ones_refused() -> None:
 
 def test_team_membership_rules_are_enforced() -> None:
     team = {"_id": "t", "status": "active", "leader_ids": ["p"], "organisation_path": "/a/"}
-    assert teams_domain.join(team, person(team_ids=["t"])) == ["t"]
+    join = partial(teams_domain.join, find_dissolved=lambda _: [])
+    assert join(team, person(team_ids=["t"])) == ["t"]
     with pytest.raises(teams_domain.LeaderStays):
         teams_domain.leave(team, person(team_ids=["t"]))
     with pytest.raises(teams_domain.NotActive):
-        teams_domain.join(team, person(status="suspended"))
+        join(team, person(status="suspended"))
     with pytest.raises(teams_domain.TooManyTeams):
-        teams_domain.join(team, person(team_ids=[str(n) for n in range(20)]))
+        join(team, person(team_ids=[str(n) for n in range(20)]))
     with pytest.raises(teams_domain.TeamDissolved):
-        teams_domain.join({**team, "status": "dissolved"}, person())
+        join({**team, "status": "dissolved"}, person())
     with pytest.raises(teams_domain.Outsider):
         teams_domain.check_belongs(team, person(organisation_path="/b/"), in_charge=False)
     assert teams_domain.check_leaders(["a", "b", "a"]) == ["a", "b"]
