@@ -212,6 +212,16 @@ class NoShowMarked(SignUpFact):
     same_place = fields.Boolean(metadata={"description": "sign_up_changed has stated it already."})
 
 
+class NoShowWithdrawn(SignUpFact):
+    """A recorded absence was taken back, although the volunteer has no attendance.
+
+    Its batch was reversed, a stand-in was recorded for her, or the activity was voided.
+    """
+
+    type = "activities.no_show_withdrawn"
+    reason = fields.String(required=True, allow_none=True)
+
+
 STATED_STATUSES = {
     SignUpReceived.type: "applied",
     SignUpAccepted.type: "accepted",

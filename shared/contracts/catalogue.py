@@ -53,6 +53,7 @@ _SIGN_UP_EVENTS: tuple[type[Contract], ...] = (
     activities_sign_ups.SignUpCancelled,
     activities_sign_ups.SignUpReminded,
     activities_sign_ups.NoShowMarked,
+    activities_sign_ups.NoShowWithdrawn,
     activities_sign_ups.AgreementRevised,
     activities_sign_ups.DutyRosterChanged,
     activities_sign_ups.PlaceOffered,

@@ -22,4 +22,5 @@ class BackEntryBatchChanged(Contract):
     batch_id = text()
     status = fields.String(required=True, validate=validate.OneOf(BATCH_STATUSES))
     lines = fields.List(fields.Nested(DecidedLine()), required=True)
+    reason = fields.String(metadata={"description": "Why the batch was reversed, if it was."})
     revision = integer()

@@ -179,6 +179,7 @@ ACTIVITY_EXAMPLES: dict[str, dict[str, Any]] = {
     "activities.sign_up_cancelled": {**_SIGN_UP, "reason": "台风"},
     "activities.sign_up_reminded": {**_SIGN_UP, "bring": "雨衣"},
     "activities.no_show_marked": _SIGN_UP,
+    "activities.no_show_withdrawn": {**_SIGN_UP, "status": "accepted", "reason": "月份选错了"},
     "activities.place_offered": {
         **_OFFER,
         "sign_up_id": "s1",

@@ -67,8 +67,10 @@ class BackEntries:
         )
         return result.matched_count == 1
 
-    def list_marks(self, shift_ids: Collection[str]) -> list[Mark]:
-        return self._find_marks({"shift_id": {"$in": [*shift_ids]}})
+    def list_marks(
+        self, shift_ids: Collection[str], session: ClientSession | None = None
+    ) -> list[Mark]:
+        return self._find_marks({"shift_id": {"$in": [*shift_ids]}}, session)
 
     def list_marks_of_batch(self, batch_id: str, session: ClientSession) -> list[Mark]:
         return self._find_marks({"batch_id": batch_id}, session)

@@ -9,6 +9,7 @@ from datetime import datetime
 
 from services.activities.sign_ups.domain.intervals import first_check_in_time, record_back_entry
 from services.activities.sign_ups.domain.records import BACK_ENTRY, Interval, SignUp, SignUpChanges
+from services.activities.voiding.domain import as_restored, defer_status
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,13 +52,17 @@ def back_entry_changes(row: SignUp, credit: Credit) -> SignUpChanges | None:
     intervals[credit.attendance_id] = back_entry_interval(credit)
     marks = [mark for mark in row["marks"] if mark != BACK_ENTRY]
     changes: SignUpChanges = {"intervals": list(intervals.values()), "marks": [*marks, BACK_ENTRY]}
-    if row.get("voided"):
-        return changes
+    return changes | defer_status(row, _follow_credit(as_restored(row | changes), credit))
+
+
+def _follow_credit(row: SignUp, credit: Credit) -> SignUpChanges:
+    """Return the status of a sign-up whose intervals already include the credit."""
+    changes: SignUpChanges = {}
     if credit.stands:
         if row["status"] != "accepted":
             changes["status_before_back_entry"] = row.get("status_before_back_entry", row["status"])
         changes["status"] = "accepted"
-    elif row["status"] == "accepted" and not first_check_in_time(row, intervals.values()):
+    elif row["status"] == "accepted" and not first_check_in_time(row, row["intervals"]):
         # A reversal says that the record was wrong, and not that the volunteer was absent.
         # "waiting" asks the office to confirm the attendance, instead of marking a no-show.
         changes["status"] = row.get("status_before_back_entry", "accepted")

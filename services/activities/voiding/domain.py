@@ -154,7 +154,37 @@ def restore_sign_up(row: SignUp, activity: Activity, now: datetime) -> SignUpUpd
     }
     if any(not item["void"] and item["checked_in_by"] == BACK_ENTRY for item in intervals):
         fields["status"] = "accepted"  # a back-entry was credited again before this restore
-    return SignUpUpdate(fields, first_check_in_time(row, intervals) or previous["first_in_at"])
+    first_in_at = first_check_in_time(row, intervals)
+    # A back-entry sets the time when it is credited again, which a reversed batch's never is.
+    if not any(item["checked_in_by"] == BACK_ENTRY for item in intervals):
+        first_in_at = first_in_at or previous["first_in_at"]
+    return SignUpUpdate(fields, first_in_at)
+
+
+def as_restored(row: SignUp) -> SignUp:
+    """Return the sign-up with the status and attendance that restoring its activity would give.
+
+    Work out a change that arrives during a voiding from this, and store it with ``defer_status``.
+    """
+    if not (previous := row.get("voided")):
+        return row
+    intervals: list[Interval] = [
+        {**interval, "void": False}
+        if interval["attendance_id"] in previous["attendance_ids"]
+        else interval
+        for interval in row["intervals"]
+    ]
+    return {**row, "status": previous["status"], "intervals": intervals}
+
+
+def defer_status(row: SignUp, fields: SignUpChanges) -> SignUpChanges:
+    """Return the fields, with a voided sign-up's new status kept for the restoring."""
+    previous = row.get("voided")
+    if not previous or "status" not in fields:
+        return fields
+    deferred = fields.copy()
+    deferred["voided"] = {**previous, "status": deferred.pop("status")}
+    return deferred
 
 
 def _with_void(

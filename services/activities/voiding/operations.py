@@ -20,8 +20,10 @@ from services.activities.programme.domain.records import Activity
 from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.programme.operations.retries import retry_on_conflict
 from services.activities.programme.store.writer import Announcement
+from services.activities.sign_ups.domain.records import BACK_ENTRY
 from services.activities.sign_ups.domain.roster_rows import minutes_credited
 from services.activities.sign_ups.operations.rescheduling import BATCH_SIZE, recount
+from services.activities.sign_ups.store.absences import absence_notice
 from services.activities.sign_ups.store.changes import (
     Change,
 )
@@ -114,5 +116,11 @@ def _apply_batch(activity_id: str, context: Context, session: ClientSession) -> 
     changes = []
     for row in store.voiding.list_outdated(activity, BATCH_SIZE, session):
         update = transition(row, activity, now)
-        changes.append(Change(row, update.fields, now).with_first_check_in(update.first_in_at))
+        status = update.fields.get("status", row["status"])
+        notice = absence_notice(row, status, activity["void_log"][-1]["reason"])
+        # A restored back-entry is credited a moment later, so its volunteer is not absent.
+        if any(interval["checked_in_by"] == BACK_ENTRY for interval in row["intervals"]):
+            notice = None
+        change = Change(row, update.fields, now, notice)
+        changes.append(change.with_first_check_in(update.first_in_at))
     return store.sign_ups.save_many(changes, session)

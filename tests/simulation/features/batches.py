@@ -181,6 +181,38 @@ def approve_and_reverse(county, turn):
         county.report(Violation("Undo restores", kind, f"{before} became {after}."))
 
 
+def _read_statuses(county, shift_ids):
+    """Return the status of everybody who has a place at these shifts."""
+    query = {"shift_id": {"$in": shift_ids}, "status": {"$in": ["accepted", "no_show"]}}
+    return {row["_id"]: row["status"] for row in county.db.activities["sign_ups"].find(query)}
+
+
+@feature.action(weight=2)
+def reverse_while_voided(county, turn):
+    batch = turn.pick("batch", labelled(county, _BATCHES, status="filed", **_IS_WAITING))
+    actor = turn.pick("actor", _list_deciders(county, batch))
+    turn.say(f"{actor} approves {batch}, and reverses it while its activity is voided")
+    route = f"back-entries/batches/{batch['_id']}"
+    county.bus.settle(all_jobs=True)
+    lines = county.call(actor, f"GET {route}")["lines"]
+    shift_ids = county.db.activities["attendance_marks"].distinct(
+        "shift_id", {"batch_id": batch["_id"]}
+    )
+    before = _read_balances(county, lines), _read_statuses(county, shift_ids)
+    _approve(county, actor, route, has_struck_line=False)
+    activity = county.db.activities["activities"].find_one({"shifts.shift_id": shift_ids[0]})
+    county.call(actor, f"POST activities/{activity['_id']}/void", reason="重复登记")
+    county.bus.settle()
+    county.call(actor, f"POST {route}/reverse", reason="月份选错了")
+    county.bus.settle()
+    county.call(actor, f"POST activities/{activity['_id']}/restore", reason="并未重复")
+    county.bus.settle()
+    after = _read_balances(county, lines), _read_statuses(county, shift_ids)
+    if after != before:
+        kind = "reversing a batch during a voiding does not restore its shift"
+        county.report(Violation("Undo restores", kind, f"{before} became {after}."))
+
+
 @feature.check
 def services_agree_about_batches(county):
     statuses = {row["_id"]: row["status"] for row in county.db.hours[_BATCHES].find({}, ["status"])}

@@ -235,6 +235,7 @@ class PreparedBatch:
             "revision": 0,
         }
         new_marks = [mark for _, mark in marks]
+        _keep_first_status(new_marks, earlier)
         events = []
         if present:
             data = self._build_event(batch, present, checker)
@@ -334,19 +335,30 @@ def _find_common_path(shifts: Mapping[str, PastShift], by: Identity) -> str:
     return common
 
 
+def _keep_first_status(marks: Sequence[Mark], earlier: Sequence[Mark]) -> None:
+    """Make each mark return to the status from before any batch, not to an earlier batch's."""
+    first_statuses = {
+        (mark["shift_id"], mark["volunteer_id"]): mark["was"]
+        for mark in earlier
+        if mark["state"] == "approved" and "was" in mark
+    }
+    for mark in marks:
+        if "was" in mark:
+            mark["was"] = first_statuses.get((mark["shift_id"], mark["volunteer_id"]), mark["was"])
+
+
 def _list_superseded(earlier: Sequence[Mark], marks: Sequence[Mark]) -> list[str]:
     """Return the ids of the marks that these replace.
 
-    Those are an earlier absence of the same person, and whatever a returned batch left in the form
-    for the same shifts.
+    Those are the same person's marks that were not approved, and whatever a returned batch left in
+    the form for the same shifts. An approved mark stays, because its batch can still be reversed.
     """
     seats = {(mark["shift_id"], mark["volunteer_id"]) for mark in marks}
     shift_ids = {mark["shift_id"] for mark in marks}
     ids = []
     for mark in earlier:
         is_same_seat = (mark["shift_id"], mark["volunteer_id"]) in seats
-        is_credited = mark["kind"] == "present" and mark["state"] == "approved"
         is_leftover = mark["state"] == "returned" and mark["shift_id"] in shift_ids
-        if (is_same_seat and not is_credited) or is_leftover:
+        if (is_same_seat and mark["state"] != "approved") or is_leftover:
             ids.append(mark["_id"])
     return ids

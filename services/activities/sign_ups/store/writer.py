@@ -62,12 +62,13 @@ def build_update(change: Change) -> Document:
 def unchanged_filter(change: Change) -> Document:
     """Build the optimistic-locking filter.
 
-    It also compares what changes without a new ``revision``: attendance, who ended the sign-up, and
-    the contested fields that the change overwrites.
+    It also compares what changes without a new ``revision``: attendance, who ended the sign-up, the
+    status that a voiding keeps, and the contested fields that the change overwrites.
     """
     row = change.row
     opened = row["open"]
     ended = row.get("ended")
+    voided = row.get("voided")
     intervals = row["intervals"]
     return {
         "_id": row["_id"],
@@ -81,7 +82,7 @@ def unchanged_filter(change: Change) -> Document:
             for name in ("revision", "void")
         },
         **{name: row.get(name) for name in _CONTESTED_FIELDS.intersection(change.fields)},
-        "voided": {"$ne": None} if row.get("voided") else None,
+        **({"voided.status": voided["status"]} if voided else {"voided": None}),
     }
 
 

@@ -36,6 +36,8 @@ def refresh_batch(
         ],
         "revision": state["revision"],
     }
+    if reversal := (batch | state)["reversal"]:
+        data["reason"] = reversal["reason"]
     event = outbox_entry(BackEntryBatchChanged, batch_id, data, at=context.clock())
     store.batches.save(batch_id, state, event, session)
     # While the batch is a task, it stands for its submitter's own lines too.

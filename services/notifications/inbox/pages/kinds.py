@@ -74,6 +74,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
             "cover_changed": _kind("临时缺人", "Late vacancies", _PEOPLE),
             "agreement_revised": _kind("服务协议待确认", "Agreements to accept", _AGREEMENT),
             "no_show_marked": _kind("未签到", "Marked as a no-show", _SHIFT),
+            "no_show_withdrawn": _kind("缺席记录已撤销", "No-show withdrawn", _SHIFT),
         },
     ),
     "courses": (

@@ -447,6 +447,16 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "no-show. If this is wrong, ask the organiser to correct it.",
         ),
     },
+    "no_show_withdrawn": {
+        "zh": MessageTemplate(
+            "缺席记录已撤销：{activity}",
+            "您在「{activity}」（{when}）的缺席记录已撤销。{because}",
+        ),
+        "en": MessageTemplate(
+            "No-show withdrawn: {activity}",
+            "You are no longer marked as a no-show for “{activity}” ({when}).{because}",
+        ),
+    },
 }
 
 
