@@ -7,10 +7,17 @@ from shared.contracts.volunteer_fields import ERASED_NAME
 
 MERGED = "重复的志愿者资料已合并 / duplicate volunteer profiles were merged"
 UNMERGED = "资料合并已撤销 / the merge of volunteer profiles was undone"
+RELEASED = "暂缓的时长已计入 / the hours on hold were credited"
 CLAIMED = "本人认领了以往记录 / the volunteer claimed the earlier record"
 OVERLAP_REASON = (
     "与另一次服务重叠的时间重新计算 / time shared with another service was counted anew"
 )
+DAILY_LIMIT_REASON = "按每日时长上限重新计算 / the day was counted anew against the daily limit"
+MINIMUM_REASON = (
+    "按本场次最短在场时间重新计算 / the shift was counted anew against its minimum attendance"
+)
+TRAVEL_REASON = "本场次的路途时间重新计算 / the shift's travel time was counted anew"
+REVERSED_REASON = "记录已冲销 / the entry was reversed"
 CORRECTED_REASON = "考勤已更正 / the attendance was corrected"
 ACTIVITY_ENDED = "负责人结束了活动 / the organiser ended the activity"
 CHECKED_AT_ENDING = "结束活动时核对 / checked when the activity was ended"
@@ -40,8 +47,13 @@ _SEPARATOR = re.compile(" [/·] ")
 _BILINGUAL = (
     MERGED,
     UNMERGED,
+    RELEASED,
     CLAIMED,
     OVERLAP_REASON,
+    DAILY_LIMIT_REASON,
+    MINIMUM_REASON,
+    TRAVEL_REASON,
+    REVERSED_REASON,
     CORRECTED_REASON,
     ACTIVITY_ENDED,
     CHECKED_AT_ENDING,

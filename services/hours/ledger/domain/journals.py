@@ -26,7 +26,7 @@ from services.hours.ledger.domain.journal_types import (
 from services.hours.ledger.domain.time_claims import BACK_ENTRY, Session, TimeClaim
 from services.hours.ledger.domain.times import to_epoch_minute
 from shared.hour_counting import Count, Terms
-from shared.language.stored_texts import CORRECTED_REASON, OVERLAP_REASON
+from shared.language import stored_texts
 
 _JOURNAL_ONLY_FIELDS = Journal.__annotations__.keys() - AttendanceSnapshot.__annotations__.keys()
 # Minutes deducted for breaks, added for travel and held over the daily limit, and that limit.
@@ -108,13 +108,29 @@ def journals_for_posting(
 
 
 def reversal_reason(posting: Posting) -> str:
-    """Return the default reason for a posting's reversal.
+    """Return the reason for a posting's reversal, for when nobody has given one."""
+    before = posting.reversed
+    after = posting.credited
+    if after is None:
+        return stored_texts.REVERSED_REASON
+    if before and before.record == after.record:
+        return _recount_reason(before.count, posting.counted)
+    return after.record["reason"] or stored_texts.CORRECTED_REASON
 
-    A posting that was not ``requested`` is a side effect of a change to another attendance.
+
+def _recount_reason(before: Count, after: Count) -> str:
+    """Return why an unchanged attendance counts differently.
+
+    The rules are tried in the order in which they apply, because each can change the later ones.
+    For example, an attendance that gains an hour of overlap may also fall below the daily limit.
     """
-    if not posting.requested or posting.credited is None:
-        return OVERLAP_REASON
-    return posting.credited.record["reason"] or CORRECTED_REASON
+    if before.short != after.short:
+        return stored_texts.MINIMUM_REASON
+    if before.overlap != after.overlap:
+        return stored_texts.OVERLAP_REASON
+    if before.travel != after.travel:
+        return stored_texts.TRAVEL_REASON
+    return stored_texts.DAILY_LIMIT_REASON
 
 
 def unreversed_claims(journals: Iterable[Journal]) -> list[TimeClaim]:

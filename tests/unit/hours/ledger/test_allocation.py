@@ -20,6 +20,7 @@ from services.hours.ledger.domain.journals import (
 from services.hours.ledger.domain.time_claims import Count, Impossible, TimeClaim, build_claim
 from services.hours.rules.domain.book import RuleBook, Source
 from services.hours.rules.domain.values import Rules
+from shared.language import stored_texts
 from tests.unit.hours.attendances import ZONE, at, attendance
 from tests.unit.hours.strategies import APPROVED, Data, attendances, rule_books
 
@@ -183,3 +184,38 @@ def test_revision_cannot_change_the_volunteer() -> None:
     ledger.credit(attendance())
     with pytest.raises(Impossible, match="another volunteer's"):
         ledger.credit(attendance(volunteer_id="somebody else", revision=2))
+
+
+@pytest.mark.parametrize(
+    ("rules", "first", "second", "reason"),
+    [
+        (Rules(), ("07:00", "10:00"), ("09:00", "11:00"), stored_texts.OVERLAP_REASON),
+        (Rules(), ("07:00", "13:00"), ("14:00", "19:00"), stored_texts.DAILY_LIMIT_REASON),
+        (
+            Rules(minimum_share=50),
+            ("07:00", "11:00"),
+            ("12:00", "15:00"),
+            stored_texts.MINIMUM_REASON,
+        ),
+        (
+            Rules(travel_minutes=30),
+            ("07:00", "08:00"),
+            ("09:00", "10:00"),
+            stored_texts.TRAVEL_REASON,
+        ),
+    ],
+)
+def test_a_recount_names_the_rule_that_caused_it(
+    rules: Rules, first: tuple[str, str], second: tuple[str, str], reason: str
+) -> None:
+    shift = ("07:00", "19:00")
+    earlier = attendance(*first, shift, name="earlier", shift_id="shift")
+    later = attendance(*second, shift, name="later", shift_id="shift")
+    ledger = Ledger(rules)
+    ledger.credit(earlier, later)
+    ledger.reverse(earlier["attendance_id"])
+    reversals = [journal for journal in ledger.journals if journal["kind"] == "reversal"]
+    assert {journal["attendance_id"]: journal["reason"] for journal in reversals} == {
+        earlier["attendance_id"]: stored_texts.REVERSED_REASON,
+        later["attendance_id"]: reason,
+    }

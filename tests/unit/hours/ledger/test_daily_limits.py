@@ -174,3 +174,10 @@ def test_more_than_twelve_hours_go_to_the_second_level():
 
 def test_day_changes_at_local_midnight():
     assert [LIMITS.day_at(at(time)) for time in ("23:59", "24:00")] == [MAY_3, MAY_4]
+
+
+def test_a_limit_above_the_parents_ceiling_sends_the_excess_to_the_level_above():
+    limits = DailyLimits(Rules(day_limit=780), ZONE)
+    request = approval_request(claim("06:00", "20:00", limits=limits), limits=limits)
+    assert (request["minutes"], request["held"]) == (780, 60)
+    assert (request["stage"], request["ceiling"], request["path"]) == (2, 24 * 60, "/city/")
