@@ -59,7 +59,8 @@ def check_imports_counted_once(databases: Databases) -> Iterator[str]:
 @check("I3")
 def check_imports_approved(databases: Databases) -> Iterator[str]:
     """Check that each journal matches a row that a second person approved, if there was one."""
-    for _, group, chains in merge_join(_groups(databases), _chains(databases)):
+    confirmed = _list_confirmed(databases)
+    for group_id, group, chains in merge_join(_groups(databases), _chains(databases)):
         rows = {row["key"]: row for row in group["rows"]} if group else {}
         for key, chain in (chains or {}).items():
             if fault := find_sequence_fault(
@@ -67,11 +68,22 @@ def check_imports_approved(databases: Databases) -> Iterator[str]:
             ):
                 yield fault
             for credit in chain[::2]:
-                if fault := _find_fault(credit, rows.get(key), group):
+                if fault := _find_fault(credit, rows.get(key), group, group_id in confirmed):
                     yield f"journal {credit['_id']} {fault}"
 
 
-def _find_fault(credit: Document, row: Document | None, group: Document | None) -> str | None:
+def _list_confirmed(databases: Databases) -> set[str]:
+    """Return the ids of the groups that a merge withheld as self-approved, and were confirmed."""
+    # ";" follows ":" in ASCII. A base is "own_approval:<volunteer id>:<import id>".
+    query = {"base": {"$gt": "own_approval:", "$lt": "own_approval;"}, "status": "dismissed"}
+    findings = databases.hours["findings"].find(query, ["base"], session=databases.session)
+    parts = (finding["base"].split(":") for finding in findings)
+    return {f"{import_id}:{volunteer_id}" for _, volunteer_id, import_id in parts}
+
+
+def _find_fault(
+    credit: Document, row: Document | None, group: Document | None, is_confirmed: bool
+) -> str | None:
     if row is None or group is None:
         return "belongs to no approved import"
     is_withheld = "merged_from" in credit and not minutes_of(credit)
@@ -80,10 +92,10 @@ def _find_fault(credit: Document, row: Document | None, group: Document | None) 
         return "differs from the approved row"
     # Neither the submitter nor the holder may approve, except in an office of one
     # (``decided_alone``). A withheld credit gives its new holder nothing, so she may be the
-    # approver.
+    # approver. So may she be once a colleague has confirmed the hours.
     interested = {
         credit["submitted_by"],
-        group["volunteer_id"] if is_withheld else credit["volunteer_id"],
+        group["volunteer_id"] if is_withheld or is_confirmed else credit["volunteer_id"],
     }
     is_involved = credit["approved_by"] in interested and not group.get("decided_alone")
     if credit["approved_by"] != group["approved_by"] or is_involved:

@@ -25,6 +25,11 @@ HOLD_LABELS: dict[HoldReason, Bilingual] = {
         "The volunteer recorded this attendance herself. "
         "The hours are credited once another organiser confirms it.",
     ),
+    "own_approval": Bilingual(
+        "这些时长由志愿者本人审核通过，另一位妇联干部核实后计入。",
+        "The volunteer approved these hours herself. "
+        "They are credited once another coordinator confirms them.",
+    ),
 }
 
 

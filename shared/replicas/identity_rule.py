@@ -13,7 +13,7 @@ from shared.storage.mongo import Db
 COLLECTION = "identity_rule"
 RULE_ID = "identity_required"
 
-HoldReason = Literal["unconfirmed", "identity_required", "own_witness"]
+HoldReason = Literal["unconfirmed", "identity_required", "own_witness", "own_approval"]
 
 
 class RuleState(TypedDict):

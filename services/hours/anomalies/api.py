@@ -3,14 +3,13 @@
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
-from services.hours.anomalies.cases import FINDINGS
+from services.hours.anomalies.cases import FINDINGS, decide_finding
 from services.hours.anomalies.domain.explanations import KINDS
 from services.hours.anomalies.operations import request_scan
 from services.hours.anomalies.schemas import FindingArgs
 from services.hours.anomalies.store import FindingFilter
 from services.hours.anomalies.views import findings_in_scope, read_finding, serialise_finding
 from services.hours.context import Context
-from shared.cases import CaseRepository
 from shared.cases.schemas import transition_schema
 from shared.json_types import JsonDict
 from shared.web import allow, current
@@ -37,7 +36,7 @@ class Explanation(Schema):
 
 
 class Finding(Schema):
-    """An anomaly flagged for review. It has no automatic consequences."""
+    """An anomaly flagged for review. Only the kind ``own_approval`` holds hours back."""
 
     finding_id = fields.String()
     kind = fields.String(validate=validate.OneOf(KINDS))
@@ -56,7 +55,7 @@ class Finding(Schema):
     )
     size = fields.Integer()
     found_at = Instant()
-    status = fields.String(metadata={"description": "open, dismissed or frozen"})
+    status = fields.String(metadata={"description": "open, dismissed, frozen or declined"})
     again_after = fields.String(
         allow_none=True,
         metadata={
@@ -128,7 +127,7 @@ def blueprint(context: Context) -> Blueprint:
         return read_finding(finding_id, by=current(), context=context)
 
     def resolve_finding(name: str, key: str, body: JsonDict) -> JsonDict:
-        finding = CaseRepository(FINDINGS, context).apply(key, name, body, by=current())
+        finding = decide_finding(key, name, body, by=current(), context=context)
         return serialise_finding(finding, store=context.store)
 
     @routes.post("/look")
@@ -143,8 +142,19 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(transition_schema(FINDINGS, [FINDINGS.transition("dismiss")]))
     @routes.response(200, Finding())
     def post_dismissal(body: JsonDict, finding_id: str) -> JsonDict:
-        """Dismiss an anomaly. It is raised again only if the evidence doubles."""
+        """Dismiss an anomaly. It is raised again only if the evidence doubles.
+
+        For the kind ``own_approval``, this confirms the held hours and credits them.
+        """
         return resolve_finding("dismiss", finding_id, body)
+
+    @routes.post("/<string:finding_id>/decline")
+    @allow("coordinator")
+    @routes.arguments(transition_schema(FINDINGS, [FINDINGS.transition("decline")]))
+    @routes.response(200, Finding())
+    def post_rejection(body: JsonDict, finding_id: str) -> JsonDict:
+        """Reject the hours that an anomaly of the kind ``own_approval`` holds back."""
+        return resolve_finding("decline", finding_id, body)
 
     @routes.post("/<string:finding_id>/freeze")
     @allow("coordinator")

@@ -3,15 +3,23 @@
 A coordinator dismisses a finding, or freezes wallets of time credits during an investigation. She
 must be neither one of its ``people`` (the credited volunteers) nor one of its ``recorders`` (the
 staff who recorded or approved the hours).
+
+A finding of the kind ``own_approval`` has hours on hold. Dismissing it confirms them, and instead
+of freezing wallets she can reject them.
 """
 
 from services.hours.anomalies.domain.evidence import MAX_PEOPLE
 from services.hours.anomalies.domain.refusals import (
+    FindingHoldsHours,
+    FindingHoldsNothing,
     FindingSettled,
     NoSuchFinding,
     NotInFinding,
     ReviewerInvolved,
 )
+from services.hours.context import Context
+from services.hours.held_hours.domain import OWN_APPROVAL
+from services.hours.profile_merges.operations import follow_merges
 from services.hours.time_credits.cases import FREEZES
 from shared.cases import (
     SYSTEM,
@@ -23,9 +31,23 @@ from shared.cases import (
     Transition,
 )
 from shared.ids import id_from
+from shared.json_types import JsonDict
+from shared.security.auth import Identity
+from shared.storage.mongo import Document
 
 
 def _dismiss(change: CaseChange) -> None:
+    change.record["decision"] |= {"number": change.by.number, "frozen": []}
+    if change.record["kind"] == OWN_APPROVAL:
+        # If the process stops before it has credited the hours, a job finds this mark.
+        copies = change.context.store.copies
+        profile_ids = copies.profile_ids(change.record["people"][0])
+        copies.set_merges_checked(profile_ids, is_checked=False, session=change.session)
+
+
+def _decline(change: CaseChange) -> None:
+    if change.record["kind"] != OWN_APPROVAL:
+        raise FindingHoldsNothing
     change.record["decision"] |= {"number": change.by.number, "frozen": []}
 
 
@@ -36,6 +58,8 @@ def _freeze(change: CaseChange) -> None:
     for a person in another organisation.
     """
     row = change.record
+    if row["kind"] == OWN_APPROVAL:
+        raise FindingHoldsHours
     copies = change.context.store.copies
     selected_ids = row["decision"].pop("volunteer_ids")
     volunteer_ids = list(dict.fromkeys(selected_ids)) or row["people"]
@@ -78,6 +102,7 @@ FINDINGS = CaseType(
         "open": ("待处理", "Pending"),
         "dismissed": ("已排除", "Dismissed"),
         "frozen": ("已冻结", "Frozen"),
+        "declined": ("已驳回", "Rejected"),
     },
     transitions=(
         Transition(
@@ -100,6 +125,16 @@ FINDINGS = CaseType(
             on_apply=_freeze,
             stored_as="decision",
         ),
+        Transition(
+            "decline",
+            "驳回时长",
+            "Reject hours",
+            target="declined",
+            barred=_CONFLICTS_OF_INTEREST,
+            inputs=(_REASON,),
+            on_apply=_decline,
+            stored_as="decision",
+        ),
     ),
     policy=RolePolicy(),
     not_found_error=NoSuchFinding,
@@ -109,3 +144,13 @@ FINDINGS = CaseType(
         "Unusual records of hours that a coordinator should check.",
     ),
 )
+
+
+def decide_finding(
+    key: str, transition: str, values: JsonDict, *, by: Identity, context: Context
+) -> Document:
+    """Apply a decision and return the finding. Held hours that it confirms are credited."""
+    finding = CaseRepository(FINDINGS, context).apply(key, transition, values, by=by)
+    if finding["kind"] == OWN_APPROVAL:
+        follow_merges(finding["people"], context=context)
+    return finding

@@ -5,7 +5,7 @@ from typing import Any
 
 from flask import Response
 
-from services.hours.anomalies.cases import FINDINGS
+from services.hours.anomalies.cases import FINDINGS, decide_finding
 from services.hours.anomalies.domain.refusals import ReviewerInvolved
 from services.hours.anomalies.operations import request_scan
 from services.hours.anomalies.schemas import FindingArgs
@@ -16,7 +16,6 @@ from services.hours.page_components.pages.statuses import (
     BADGES,
     status_options,
 )
-from shared.cases import CaseRepository
 from shared.cases.schemas import transition_schema
 from shared.language.english import agree
 from shared.pages import Bilingual, Form, Pages, done, show, t
@@ -36,10 +35,11 @@ ANOMALY_LABELS = {
     "too_far_apart": Bilingual("两地相距过远", "Locations too far apart"),
     "outside_place": Bilingual("签到在活动范围之外", "Off-site check-ins"),
     "often_outside": Bilingual("同一人多次在活动范围外签到", "Repeated off-site check-ins"),
+    "own_approval": Bilingual("本人审核的时长", "Self-approved hours"),
 }
 
 HREF = "/office/findings"
-_STATES = ("open", "dismissed", "frozen")
+_STATES = ("open", "dismissed", "frozen", "declined")
 
 
 def pages(context: OfficeContext) -> Pages:
@@ -80,7 +80,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("coordinator")
     def review_anomaly(key: str) -> Response:
-        """Show an anomaly, and dismiss it or freeze the wallets involved."""
+        """Show an anomaly, and dismiss it, freeze the wallets or reject the held hours."""
         by = current()
         finding = read_finding(key, by=by, context=context)
         names = Namesakes(finding["people"])
@@ -88,7 +88,11 @@ def pages(context: OfficeContext) -> Pages:
             (person["volunteer_id"], names.label(person) or "?") for person in finding["people"]
         ]
         initial = {"volunteer_ids": [volunteer_id for volunteer_id, _ in people]}
-        forms = {"dismiss": Form(name="dismiss"), "freeze": Form(initial, name="freeze")}
+        forms = {
+            "dismiss": Form(name="dismiss"),
+            "freeze": Form(initial, name="freeze"),
+            "decline": Form(name="decline"),
+        }
         if _submit_decision(forms, key, context):
             query = FindingFilter((), None, "open")
             remaining = findings_in_scope(None, query, None, 2, by=by, store=context.store)["items"]
@@ -129,7 +133,7 @@ def _apply_decision(form: Form, key: str, context: OfficeContext) -> Any:
         # An empty list means "everyone" in the API, but here it means nothing was ticked.
         form.wrong("volunteer_ids", t("请至少选择一人。", "Choose at least one person."))
         return None
-    return CaseRepository(FINDINGS, context).apply(key, form.name, values, by=current())
+    return decide_finding(key, form.name, values, by=current(), context=context)
 
 
 def _denial_reason(finding: Any, by: Identity, context: OfficeContext) -> str | None:

@@ -14,5 +14,5 @@ class FindingArgs(CursorArgs):
     organisation_id = Id(load_default=None)
     kind = fields.String(load_default=None, validate=validate.OneOf(KINDS))
     status = fields.String(
-        load_default=None, validate=validate.OneOf(("open", "dismissed", "frozen"))
+        load_default=None, validate=validate.OneOf(("open", "dismissed", "frozen", "declined"))
     )

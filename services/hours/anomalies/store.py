@@ -9,7 +9,7 @@ people, recorders                    the volunteers, and staff who recorded or a
 api_keys         {recorder id: the names of the API keys that acted for them}; may be absent
 evidence, size   the first journal ids, and their total number
 latest, found_at the latest check-in, and the time of detection
-status           open | dismissed | frozen
+status           open | dismissed | frozen | declined
 decision         None | {by, number, reason, at, frozen: [volunteer ids]}
 commands         idempotency keys
 
@@ -24,7 +24,7 @@ at         the check-in time
 
 A *finding* is a stored anomaly. Its *subject* is its kind with what it is about, such as one device
 on one day, so every scan arrives at the same ``base`` for it. ``asked_at`` is when somebody last
-requested a scan.
+requested a scan. The findings of the kind ``own_approval`` are written by held_hours/store.py.
 """
 
 from collections.abc import Iterable, Iterator, Sequence

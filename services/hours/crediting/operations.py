@@ -40,7 +40,12 @@ from services.hours.held_hours.operations import (
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import entry_number, unreversed_claims
-from services.hours.ledger.domain.merges import last_journals, origin_of, with_current_holders
+from services.hours.ledger.domain.merges import (
+    is_withheld,
+    last_journals,
+    origin_of,
+    with_current_holders,
+)
 from services.hours.ledger.domain.time_claims import Impossible, TimeClaim, build_claim
 from services.hours.ledger.domain.visits import visit_attendance
 from services.hours.ledger.domain.witnesses import witness_ids
@@ -296,9 +301,21 @@ def apply_voiding(events: Sequence[Event], *, context: Context) -> None:
     """Match the stored state of each voided or restored activity. Safe to rerun in any order."""
     store = context.store
     for key in {event["data"]["activity_id"] for event in events if "voided" in event["data"]}:
-        for entry_id in store.back_entries.approved_ids(key):
+        entry_ids = store.back_entries.approved_ids(key)
+        for entry_id in entry_ids:
             store.transaction(partial(_update_back_entry, entry_id, context))
+        if entry_ids:
+            _place_back_entries(entry_ids, context)
         store.transaction(partial(_update_evaluations, key, context))
+
+
+def _place_back_entries(entry_ids: Sequence[str], context: Context) -> None:
+    """Apply the merges of profiles to back-entries that were just voided or restored."""
+    lasts = last_journals(context.store.journals.chains(entry_ids)).values()
+    # A withheld entry counts again if its merge was undone while the activity was voided.
+    place_credits({origin_of(last) for last in lasts if is_withheld(last)}, context=context)
+    # A restored one may be her own approval, and nobody need confirm a voided one.
+    follow_merges(set(map(origin_of, lasts)), context=context)
 
 
 def _update_back_entry(entry_id: str, context: Context, session: ClientSession) -> None:

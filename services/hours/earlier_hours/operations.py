@@ -20,12 +20,14 @@ from typing import Any, NamedTuple
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
+from services.hours.held_hours.operations import find_own_approvals
 from services.hours.ledger.domain.imported import (
     IMPORT,
     ImportedJournal,
     build_import,
     build_import_reversal,
     find_supplementary_keys,
+    import_approvers,
     imported_attendances,
     imported_minutes,
     plan_import_moves,
@@ -86,7 +88,8 @@ def move_imported_hours(
     # For each profile that rows were imported for: those that it is merged into, the kept one last.
     chains = {key: people.get(key, {}).get("merge_chain", ()) for key in origins}
     groups: defaultdict[tuple[str, ...], list[ImportedJournal]] = defaultdict(list)
-    for journal in plan_import_moves(active, chains, at):
+    own_approvals = find_own_approvals(import_approvers(active), store, session)
+    for journal in plan_import_moves(active, chains, own_approvals, at):
         key = (journal["kind"], journal["import_id"], origin_of(journal), journal["volunteer_id"])
         groups[key].append(journal)
     if groups:

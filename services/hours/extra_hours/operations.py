@@ -8,6 +8,7 @@ above it to 13 (stage 2).
 A *waiver* lets a coordinator who has no colleague decide where a second person is required.
 """
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import cast
@@ -27,12 +28,14 @@ from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journals import unreversed_claims
 from services.hours.ledger.domain.refusals import OwnHours
 from services.hours.ledger.domain.time_claims import TimeClaim
+from services.hours.ledger.domain.witnesses import Approver, People, is_own_approval
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
 from services.hours.ledger.store.approvals import approver_paths, day_key
 from services.hours.rules.domain.refusals import SamePersonTwice
 from shared.conditions import hours_conditions, require
 from shared.context import request_id
 from shared.decisions import with_decision
+from shared.language.stored_texts import MERGED, UNMERGED
 from shared.replicas.conditions import kept_profile
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import Waiver, decide_alone, waive
@@ -71,6 +74,7 @@ def decide_long_day(
         row = context.store.approvals.find(key, session)
         if row is None:
             raise NoSuchLongDay
+        context.store.copies.lock_people([volunteer_id], session)
         waiver = authorise_decision(row, by, context)
         if is_retry(row):
             return row
@@ -108,6 +112,44 @@ def decide_long_day(
     return context.store.transaction(write)
 
 
+def review_approved_limits(
+    profile_ids: Sequence[str], context: Context, session: ClientSession
+) -> None:
+    """Hold the extra hours that a merge shows her to have approved herself, or restore them.
+
+    Such a day goes back on the list of days to approve. Safe to rerun.
+    """
+    store = context.store
+    days = store.approvals.list_decided_among(profile_ids, session)
+    if not days:
+        return
+    store.copies.lock_people(profile_ids, session)
+    people = store.copies.people(profile_ids, session)
+    for row in days:
+        limit = _find_valid_limit(row, people)
+        if limit == row["limit"]:
+            continue
+        store.approvals.set_limit(row["_id"], limit, session)
+        day = date.fromisoformat(row["date"])
+        reason = MERGED if limit < row["limit"] else UNMERGED
+        # The day's credits may be with any of the profiles by now.
+        entries = [
+            _recount_day(key, day, reason, context, session, with_credited=True)
+            for key in profile_ids
+        ]
+        post_journals(entries, context=context, session=session, at=context.clock())
+
+
+def _find_valid_limit(row: Approval, people: People) -> int:
+    """Return the limit of the day's last approval that is not the volunteer's own, or 0."""
+    for decision in reversed(row["decisions"]):
+        approver = Approver(decision["by"], decision.get("decided_alone", False))
+        is_own = is_own_approval(row["volunteer_id"], [approver], people)
+        if decision["decision"] == APPROVED and not is_own:
+            return decision["minutes"]
+    return 0
+
+
 def _must_be_undecided(row: Approval, decision: Decision, context: Context) -> None:
     """Raise NothingWaits if no minutes are held, or a colleague has decided in the meantime."""
     if row["held"] and decision.decisions_seen in (None, len(row["decisions"])):
@@ -125,7 +167,7 @@ def authorise_decision(row: Approval, by: Identity, context: Context) -> Waiver 
     copies = context.store.copies
     [path] = approver_paths([row], copies)
     by.must_reach("coordinator", path)
-    if by.volunteer_id == row["volunteer_id"]:
+    if by.volunteer_id == kept_profile(copies, row["volunteer_id"])["_id"]:
         return waive(OwnHours(), by, path, context)
     if any(kept_profile(copies, key)["_id"] == by.volunteer_id for key in row["recorded_by"]):
         return waive(OwnRecord(), by, path, context, excluding=[row["volunteer_id"]])
@@ -159,9 +201,15 @@ def _approved_limit(row: Approval, decision: Decision) -> int:
 
 
 def _recount_day(
-    volunteer_id: str, day: date, reason: str, context: Context, session: ClientSession
+    volunteer_id: str,
+    day: date,
+    reason: str,
+    context: Context,
+    session: ClientSession,
+    *,
+    with_credited: bool = False,
 ) -> Entry:
-    """Reallocate the day's held claims under the newly approved limit.
+    """Reallocate the day's held claims under a new limit, or all of them if it may be lower.
 
     A *claim* is an attendance's time. It can affect others up to REACH minutes away, which depend
     on their own neighbours, so twice that margin is loaded. No claim is added or removed, so the
@@ -177,7 +225,9 @@ def _recount_day(
         claim.attendance_id: claim for claim in unreversed_claims(journals)
     }
     recount_ids = {
-        key for key, claim in claims.items() if claim.count.held and days.day_of(claim) == day
+        key
+        for key, claim in claims.items()
+        if (with_credited or claim.count.held) and days.day_of(claim) == day
     }
     allocations = allocate_all(
         {volunteer_id: {}},

@@ -4,13 +4,28 @@
 staff (she is her *own witness*). It also happens if she has no ID number, and either is not on the
 office's list yet or served where the rule requires one. A *host* is the organisation that held the
 activity.
+
+Approved hours are held if a merge shows that only she approved them. Each such record gets an
+anomaly (a *finding*), and a colleague who dismisses it counts as a further approver.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
+
+from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.ledger.domain.witnesses import involved_ids, is_own_witness
+from services.hours.held_hours.domain import own_approval_base
+from services.hours.ledger.domain.journal_types import Journal
+from services.hours.ledger.domain.merges import is_withheld, origin_of
+from services.hours.ledger.domain.witnesses import (
+    ApprovedRecord,
+    Approver,
+    involved_ids,
+    is_own_approval,
+    is_own_witness,
+)
+from services.hours.store import Store
 from shared.replicas.identity_rule import HoldReason, hold_reason
 from shared.storage.mongo import Document
 
@@ -77,11 +92,82 @@ def list_profile_ids(volunteer_id: str, context: Context) -> list[str]:
 
 def sum_held_minutes(volunteer_id: str, context: Context) -> dict[HoldReason, int]:
     """Return a volunteer's held minutes by their reason."""
-    held = context.store.unidentified.list_for_volunteers(list_profile_ids(volunteer_id, context))
+    profile_ids = list_profile_ids(volunteer_id, context)
+    held = context.store.unidentified.list_for_volunteers(profile_ids)
     rows = [row for row in held if row["minutes"]]
     reasons = explain_held_rows(rows, context)
     totals: dict[HoldReason, int] = {}
     for row, reason in zip(rows, reasons, strict=True):
         if reason:
             totals[reason] = totals.get(reason, 0) + row["minutes"]
+    if unconfirmed := sum_unconfirmed_minutes(profile_ids, context.store):
+        totals["own_approval"] = unconfirmed
     return totals
+
+
+def find_own_approvals(
+    approvers: Mapping[ApprovedRecord, Approver], store: Store, session: ClientSession
+) -> set[ApprovedRecord]:
+    """Return the records that nobody but their own volunteer has approved or confirmed."""
+    if not approvers:
+        return set()
+    volunteer_ids = {record.origin_id for record in approvers}
+    approver_ids = {approver.volunteer_id for approver in approvers.values()}
+    people = store.copies.people(volunteer_ids | approver_ids, session)
+    own_approvals = set()
+    for record, approver in approvers.items():
+        if not is_own_approval(record.origin_id, [approver], people):
+            continue
+        confirmers = store.own_approvals.list_confirmers(record, session)
+        people |= store.copies.people([row.volunteer_id for row in confirmers], session)
+        if is_own_approval(record.origin_id, [approver, *confirmers], people):
+            own_approvals.add(record)
+    return own_approvals
+
+
+class UncountedBackEntries(NamedTuple):
+    """The ids of the back-entries that no profile may have."""
+
+    own: set[str]  # only the volunteer approved them
+    cancelled: set[str]  # reversed, replaced or voided while a merge withheld them
+
+
+def back_entry_record(journal: Journal) -> ApprovedRecord:
+    return ApprovedRecord(origin_of(journal), journal["attendance_id"])
+
+
+def find_uncounted_back_entries(
+    lasts: Iterable[Journal], store: Store, session: ClientSession
+) -> UncountedBackEntries:
+    """Check the back-entries among the last journals of credited or withheld attendances."""
+    journals = {last["attendance_id"]: last for last in lasts if "evidence" in last}
+    entries = store.own_approvals.list_back_entries(journals, session)
+    approvers = {}
+    cancelled = set()
+    for entry in entries:
+        last = journals[entry["_id"]]
+        # A withheld entry has no credit to reverse, so the ledger does not show what ended it.
+        if is_withheld(last):
+            is_voided = store.copies.lock_void_reason(entry["activity_id"], session) is not None
+            if is_voided or entry.get("is_reversed") or entry.get("is_replaced"):
+                cancelled.add(entry["_id"])
+                continue
+        decision = entry["decision"]
+        approver = Approver(decision["by"], decision.get("decided_alone", False))
+        approvers[back_entry_record(last)] = approver
+    own = {record.record_id for record in find_own_approvals(approvers, store, session)}
+    return UncountedBackEntries(own, cancelled)
+
+
+def close_findings(withheld: Iterable[Journal], store: Store, session: ClientSession) -> None:
+    """Take withheld back-entries off the list to confirm, as they are reversed or replaced."""
+    bases = [own_approval_base(back_entry_record(last)) for last in withheld]
+    store.own_approvals.delete_open(bases, session)
+
+
+def sum_unconfirmed_minutes(profile_ids: Sequence[str], store: Store) -> int:
+    """Return the self-approved minutes that await a colleague, given all of a woman's profiles."""
+    if len(profile_ids) == 1:  # only a merge holds such hours
+        return 0
+    findings = store.own_approvals.list_for_profiles(profile_ids)
+    return sum(row["facts"]["minutes"] for row in findings if row["status"] == "open")

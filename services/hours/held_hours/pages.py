@@ -10,6 +10,7 @@ _RELEASE_URLS = {
     "unconfirmed": CONFIRM_URL,
     "identity_required": ID_NUMBERS_URL,
     "own_witness": "/office/hours?kind=own_witness",
+    "own_approval": "/office/findings?kind=own_approval",
 }
 
 

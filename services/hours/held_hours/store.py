@@ -11,14 +11,16 @@ office's list, or ``is_own_witness``. ``volunteer_id`` is the profile that the a
 recorded for, even after a merge.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import cast
 
 from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
+from services.hours.held_hours.domain import OWN_APPROVAL, HeldRecord, own_approval_base
 from services.hours.ledger.domain.merges import origin_of
+from services.hours.ledger.domain.witnesses import ApprovedRecord, Approver
 from shared.contracts.envelope import Event
 from shared.contracts.hours_people import IdentityRuleChanged
 from shared.replicas.identity_rule import RULE_ID, HoldReason, IdentityRule, RuleState
@@ -137,3 +139,79 @@ def _minutes(event: Event) -> int:
     )
     first, last = (moment.replace(second=0, microsecond=0) for moment in times)
     return int((last - first).total_seconds() // 60)
+
+
+class OwnApprovalFindings:
+    """The findings about hours that their own volunteer approved, which a merge raises.
+
+    They are stored with the other anomalies, as anomalies/store.py describes.
+    """
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database["findings"]
+        self._back_entries = database["back_entries"]
+
+    def list_back_entries(self, keys: Collection[str], session: ClientSession) -> list[Document]:
+        """Return who approved these back-entries, and whether they were taken back."""
+        if not keys:
+            return []
+        fields = ["activity_id", "decision", "is_reversed", "is_replaced"]
+        return list(self._back_entries.find({"_id": {"$in": [*keys]}}, fields, session=session))
+
+    def list_for_profiles(
+        self, volunteer_ids: Iterable[str], session: ClientSession | None = None
+    ) -> list[Document]:
+        """Return the findings about what was approved for these profiles, in any state."""
+        # ";" follows ":" in ASCII, so each range matches one prefix.
+        ranges = [
+            {"base": {"$gt": f"{OWN_APPROVAL}:{key}:", "$lt": f"{OWN_APPROVAL}:{key};"}}
+            for key in volunteer_ids
+        ]
+        return list(self._rows.find({"$or": ranges}, session=session))
+
+    def list_confirmers(self, record: ApprovedRecord, session: ClientSession) -> list[Approver]:
+        """Return those who confirmed the record by dismissing a finding about it."""
+        query = {"base": own_approval_base(record), "status": "dismissed"}
+        decisions = (row["decision"] for row in self._rows.find(query, session=session))
+        return [Approver(row["by"], row.get("decided_alone", False)) for row in decisions]
+
+    def save_open(
+        self,
+        key: str,
+        record: ApprovedRecord,
+        details: HeldRecord,
+        *,
+        holder_id: str,
+        path: str,
+        now: datetime,
+        session: ClientSession,
+    ) -> None:
+        """Insert a finding, or update whom it names and what it says."""
+        evidence = [details.journal_id] if details.journal_id else []
+        facts = {
+            "source": details.source,
+            "title": details.title,
+            "minutes": details.minutes,
+            "balance": details.balance,
+        }
+        changing = {"people": [holder_id], "recorders": [holder_id], "facts": facts}
+        fixed = {
+            "base": own_approval_base(record),
+            "again_after": None,
+            "kind": OWN_APPROVAL,
+            "organisation_id": details.organisation_id,
+            "organisation_path": path,
+            "evidence": evidence,
+            "size": len(evidence),
+            "latest": now,
+            "found_at": now,
+            "status": "open",
+            "decision": None,
+        }
+        write = {"$set": changing, "$setOnInsert": fixed}
+        self._rows.update_one({"_id": key}, write, upsert=True, session=session)
+
+    def delete_open(self, bases: Sequence[str], session: ClientSession) -> None:
+        """Delete the undecided findings about records that wait no longer."""
+        if bases:
+            self._rows.delete_many({"base": {"$in": bases}, "status": "open"}, session=session)

@@ -5,31 +5,51 @@ should have its data now: the kept one, or after an undo the duplicate again. Ea
 stored state and is safe to rerun.
 
 If A is merged into B and B into C, A's *chain* is [B, C] and its holder is C. After an undo the
-chain is empty. A *witness* is a member of staff who recorded an attendance. If a merge shows that
-she is its volunteer, the credit is *withheld*: reversed, and given to no profile.
+chain is empty. If a merge shows that she recorded or approved her own hours, the credit is
+*withheld*: reversed, and given to no profile until a colleague confirms it. The rule is in
+ledger/domain/witnesses.py. It can take hours from the kept profile as well as from the duplicate.
 
 ``merge.holders``, in the plural, lists every profile that may still have some of the origin's data,
 including the origin. A *journal* is a ledger entry, and a *claim* is an attendance's time. *Time
 credits* are a currency that hours earn, kept in *wallets*.
 """
 
-from collections import defaultdict
-from collections.abc import Callable, Container, Iterable, Mapping
+from collections import Counter, defaultdict
+from collections.abc import Container, Iterable, Iterator, Sequence
 from functools import partial
-from typing import Any
 
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.earlier_hours.operations import move_imported_hours
-from services.hours.held_hours.operations import find_requiring_hosts
+from services.hours.extra_hours.operations import review_approved_limits
+from services.hours.held_hours.domain import HeldRecord, own_approval_base
+from services.hours.held_hours.operations import (
+    back_entry_record,
+    find_own_approvals,
+    find_requiring_hosts,
+    find_uncounted_back_entries,
+)
 from services.hours.ledger.domain import merges
 from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.imported import (
+    ImportedJournal,
+    import_approvers,
+    import_record,
+    imported_minutes,
+)
 from services.hours.ledger.domain.journal_types import Journal
-from services.hours.ledger.domain.journals import claim_from_journal, unreversed_claims
+from services.hours.ledger.domain.journals import claim_from_journal, minutes_of, unreversed_claims
 from services.hours.ledger.domain.time_claims import TimeClaim, group_claims
-from services.hours.ledger.domain.witnesses import is_own_witness, witness_ids
+from services.hours.ledger.domain.witnesses import (
+    ApprovedRecord,
+    People,
+    is_own_witness,
+    witness_ids,
+)
 from services.hours.ledger.operations.posting import Changes, Entry, allocate_all, post_journals
+from services.hours.store import Store
+from services.hours.time_credits.domain import carried
 from services.hours.time_credits.domain.journals import (
     MERGE,
     build_time_credit_journal,
@@ -37,13 +57,15 @@ from services.hours.time_credits.domain.journals import (
 )
 from services.hours.time_credits.operations import follow_merged_balances, post_time_credits
 from shared.context import request_id
-from shared.ids import new_id
-from shared.language.stored_texts import MERGED, UNMERGED
+from shared.ids import id_from, new_id
+from shared.language.stored_texts import MERGED, RELEASED, UNMERGED
 from shared.people.profiles import merged_profile_ids
+from shared.replicas.conditions import kept_profile
 from shared.replicas.identity_rule import hold_reason
 from shared.replicas.merges import Merge
 
 BATCH_SIZE = 200
+_MERGES_CHECKED_PER_RUN = 500
 
 Moves = Iterable[tuple[Journal, str | None]]
 """Each attendance's last journal with the id of its new holder, or None to withhold the credit."""
@@ -51,13 +73,22 @@ Moves = Iterable[tuple[Journal, str | None]]
 
 def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> None:
     """Move the data of any merges, or undone merges, that involve these profiles."""
-    for merge in context.store.merges.involving(volunteer_ids):
-        _follow(merge, context)
+    followed = context.store.merges.involving(volunteer_ids)
+    # Several duplicates of one woman connect the same profiles, which are placed once.
+    for profile_ids in sorted({_list_connected_ids(merge, context) for merge in followed}):
+        _place_hours(profile_ids, context)
+    for merge in followed:
+        context.store.transaction(partial(_move_wallet, merge.origin, context))
+        context.store.merges.move_rows(merge)
+    if followed:
+        origins = [merge.origin for merge in followed]
+        context.store.copies.set_merges_checked(origins, is_checked=True)
 
 
 def move_leftovers(*, context: Context) -> int:
     """Move what duplicates still have: late records, and balances that were frozen.
 
+    Also follow the merges of earlier releases once more, which missed some of her own hours.
     Return the number of such profiles.
     """
     store = context.store
@@ -66,25 +97,30 @@ def move_leftovers(*, context: Context) -> int:
     wallets = store.wallets.get_many(map(volunteer_wallet, merged))
     funded = {key for key in merged if wallets.get(volunteer_wallet(key), {}).get("minutes")}
     leftovers = funded | store.merges.with_rows(merged)
+    leftovers.update(store.copies.list_unchecked_merges(_MERGES_CHECKED_PER_RUN))
     follow_merges(leftovers, context=context)
     return len(leftovers)
 
 
-def _follow(merge: Merge, context: Context) -> None:
-    """Move one duplicate's attendance hours, imported hours, wallet balance and other records."""
-    store = context.store
-    place_credits({merge.origin, *_list_witnessed_origins(merge, context)}, context=context)
-    store.transaction(partial(_move_imported, merge.origin, context))
-    store.transaction(partial(_move_wallet, merge.origin, context))
-    store.merges.move_rows(merge)
+def _list_connected_ids(merge: Merge, context: Context) -> tuple[str, ...]:
+    """Return the profiles whose hours a merge or its undo may change, and any that may have them.
+
+    If A and B are both merged into C, then A's merge can show that she approved B's hours.
+    """
+    copies = context.store.copies
+    ids = set(merge.holders)
+    for person in copies.people(merge.holders).values():
+        ids |= merged_profile_ids(person)
+    for person in copies.people(ids).values():
+        ids.update(person.get("merge_targets", ()))
+    return tuple(sorted(ids))
 
 
-def _list_witnessed_origins(merge: Merge, context: Context) -> set[str]:
-    """Return those of the holders' profiles whose hours the duplicate recorded or approved."""
-    holders = context.store.copies.people(merge.holders).values()
-    profile_ids = {key for person in holders for key in merged_profile_ids(person)}
-    journals = context.store.journals.list_witnessed_by(merge.origin, profile_ids)
-    return set(map(merges.origin_of, journals))
+def _place_hours(profile_ids: Sequence[str], context: Context) -> None:
+    """Give every kind of hours to its holder, or hold it where a colleague will see it."""
+    place_credits(profile_ids, context=context)
+    for step in (_move_imported, review_approved_limits, _update_findings):
+        context.store.transaction(partial(step, profile_ids, context))
 
 
 def place_credits(origins: Iterable[str], *, context: Context) -> None:
@@ -119,12 +155,20 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
         is_id_required = last["organisation_id"] in hosts_requiring_id and not has_credit
         return hold_reason(kept, is_id_required=is_id_required) is not None
 
-    moves = merges.plan_moves(journals, origin, merge.chain, is_held=is_held, people=people)
-    moves = moves[:BATCH_SIZE]
+    lasts = [last for last in merges.list_movable(journals) if merges.origin_of(last) == origin]
+    back_entries = find_uncounted_back_entries(lasts, store, session)
+
+    def must_withhold(last: Journal) -> bool:
+        if "evidence" in last:  # a back-entry waits for no confirmation or ID number
+            key = last["attendance_id"]
+            return key in back_entries.own or key in back_entries.cancelled
+        return is_own_witness(last, people) or is_held(last)
+
+    moves = merges.plan_moves(lasts, merge.holder, must_withhold=must_withhold)[:BATCH_SIZE]
     if not moves:
         return False
 
-    _hold_withheld(moves, people, is_held, context, session)
+    _hold_withheld(moves, people, context, session)
     changes = _build_changes(moves)
     credited = group_claims(unreversed_claims(journals))
     days = DailyLimits(store.rules.book(), context.zone)
@@ -139,9 +183,14 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
         {key: [key, *people.get(key, {}).get("merge_chain", ())] for key in origins},
     )
     next_entries = {key: merges.next_credit_entry(journal) for key, journal in last.items()}
-    # The kept profile, which has no chain, loses what her duplicate recorded for her.
-    is_merging = merge.chain or any(is_own_witness(journal, people) for journal, _ in moves)
-    reason = MERGED if is_merging else UNMERGED
+    # The kept profile, which has no chain, loses what her duplicate recorded or approved for her.
+    is_own_withheld = back_entries.own or any(is_own_witness(row, people) for row, _ in moves)
+    if all(merges.is_withheld(journal) for journal, _ in moves):
+        reason = RELEASED
+    elif merge.chain or is_own_withheld:
+        reason = MERGED
+    else:
+        reason = UNMERGED
     entries = [
         Entry(person, allocation, next_entries, request_id.get(), reason, fields)
         for person, allocation in allocations.items()
@@ -150,23 +199,14 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
     return True
 
 
-def _hold_withheld(
-    moves: Moves,
-    people: Mapping[str, Mapping[str, Any]],
-    is_held: Callable[[Journal], bool],
-    context: Context,
-    session: ClientSession,
-) -> None:
+def _hold_withheld(moves: Moves, people: People, context: Context, session: ClientSession) -> None:
     """Return attendances that get no holder to the held hours, to be credited again later."""
-    held_hours = context.store.unidentified
     for journal, holder in moves:
-        if holder:
-            continue
-        is_back_entry = "evidence" in journal
-        if not is_back_entry and is_own_witness(journal, people):
-            held_hours.hold_again(merges.attendance_data(journal), session, is_own_witness=True)
-        elif is_held(journal):
-            held_hours.hold_again(merges.attendance_data(journal), session)
+        # A back-entry gets a finding instead, in ``_update_findings``.
+        if holder is None and "evidence" not in journal:
+            is_own = is_own_witness(journal, people)
+            attendance = merges.attendance_data(journal)
+            context.store.unidentified.hold_again(attendance, session, is_own_witness=is_own)
 
 
 def _build_changes(moves: Moves) -> Changes:
@@ -181,10 +221,10 @@ def _build_changes(moves: Moves) -> Changes:
     return changes
 
 
-def _move_imported(origin: str, context: Context, session: ClientSession) -> None:
-    holders = context.store.merges.lock(origin, session).holders
-    move_imported_hours(holders, context, session)
-    follow_merged_balances(holders, context, session)
+def _move_imported(profile_ids: Sequence[str], context: Context, session: ClientSession) -> None:
+    context.store.copies.lock_people(profile_ids, session)
+    move_imported_hours(profile_ids, context, session)
+    follow_merged_balances(profile_ids, context, session)
 
 
 def _move_wallet(origin: str, context: Context, session: ClientSession) -> None:
@@ -221,3 +261,95 @@ def _move_wallet(origin: str, context: Context, session: ClientSession) -> None:
     if any(lines.values()):
         journal = build_time_credit_journal(f"{MERGE}:{new_id()}", MERGE, lines, at=at, refers=name)
         post_time_credits([journal], store=store, session=session, at=at)
+
+
+def _update_findings(profile_ids: Sequence[str], context: Context, session: ClientSession) -> None:
+    """Give each self-approved record of these profiles one finding. Safe to rerun.
+
+    The open findings follow from the ledger: one is deleted if the merge is undone or the import is
+    reversed.
+    """
+    store = context.store
+    store.copies.lock_people(profile_ids, session)
+    held = dict(_find_back_entries(profile_ids, store, session))
+    held |= _find_imported_hours(profile_ids, store, session)
+    for record, balance in _find_balances(profile_ids, store, session):
+        held.setdefault(record, balance).balance = balance.balance
+
+    findings = store.own_approvals.list_for_profiles(profile_ids, session)
+    declined = {row["base"] for row in findings if row["status"] == "declined"}
+    dismissals = Counter(row["base"] for row in findings if row["status"] == "dismissed")
+    unneeded = {row["base"] for row in findings if row["status"] == "open"}
+    for record, details in held.items():
+        base = own_approval_base(record)
+        unneeded.discard(base)
+        if base not in declined:
+            # A dismissed finding is followed by another if its reviewer turns out to be her too.
+            key = id_from(base, str(dismissals[base]))
+            store.own_approvals.save_open(
+                key,
+                record,
+                details,
+                holder_id=kept_profile(store.copies, record.origin_id, session)["_id"],
+                path=store.copies.known_organisation(details.organisation_id)["path"],
+                now=context.clock(),
+                session=session,
+            )
+    store.own_approvals.delete_open(sorted(unneeded), session)
+
+
+def _find_back_entries(
+    profile_ids: Sequence[str], store: Store, session: ClientSession
+) -> Iterator[tuple[ApprovedRecord, HeldRecord]]:
+    journals = store.journals.list_for_volunteers(profile_ids, session)
+    lasts = [
+        last for last in merges.list_movable(journals) if merges.origin_of(last) in profile_ids
+    ]
+    own_ids = find_uncounted_back_entries(lasts, store, session).own
+    for last in lasts:
+        if last["attendance_id"] in own_ids:
+            details = HeldRecord(
+                last["organisation_id"],
+                last["activity_title"],
+                minutes=abs(minutes_of(last)),
+                journal_id=last["_id"],
+            )
+            yield back_entry_record(last), details
+
+
+def _find_imported_hours(
+    profile_ids: Sequence[str], store: Store, session: ClientSession
+) -> dict[ApprovedRecord, HeldRecord]:
+    """Sum the self-approved rows, except those that a colleague approved in another import."""
+    rows = store.imported.unreversed(profile_ids, session)
+    own_approvals = find_own_approvals(import_approvers(rows), store, session)
+    counted = {(row["volunteer_id"], row["key"]) for row in rows if imported_minutes(row)}
+    waiting: defaultdict[ApprovedRecord, list[ImportedJournal]] = defaultdict(list)
+    for row in rows:
+        if import_record(row) in own_approvals and (row["volunteer_id"], row["key"]) not in counted:
+            waiting[import_record(row)].append(row)
+    return {
+        record: HeldRecord(
+            own_rows[0]["organisation_id"],
+            own_rows[0]["source"],
+            minutes=sum(row["row_minutes"] for row in own_rows),
+        )
+        for record, own_rows in waiting.items()
+    }
+
+
+def _find_balances(
+    profile_ids: Sequence[str], store: Store, session: ClientSession
+) -> Iterator[tuple[ApprovedRecord, HeldRecord]]:
+    journals = store.time_credit_journals.carried_for(profile_ids, session)
+    lasts = carried.last_carries(journals).values()
+    unreversed = [last for last in lasts if not last["carried"].get("is_final")]
+    own_approvals = find_own_approvals(carried.carry_approvers(unreversed), store, session)
+    for last in unreversed:
+        if (record := carried.carry_record(last)) in own_approvals:
+            details = HeldRecord(
+                carried.importing_organisation_id(last),
+                last["carried"]["source"],
+                balance=carried.carried_minutes(last),
+            )
+            yield record, details

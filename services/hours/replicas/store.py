@@ -27,6 +27,7 @@ from shared.sole_decisions.staff import STAFF_FIELDS
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
+_CHECKED = "is_merge_checked"  # absent for the merges that release 0.6 or earlier followed
 _PERSON = (
     "number",
     "number_from",
@@ -147,6 +148,27 @@ class Replicas(volunteers.Replicas):
     def profile_ids(self, volunteer_id: str) -> list[str]:
         """Return the volunteer's id and those of the duplicates that are merged into it now."""
         return [volunteer_id, *(self.person(volunteer_id) or {}).get("merged_ids", ())]
+
+    def lock_people(self, volunteer_ids: Iterable[str], session: ClientSession) -> None:
+        """Keep a merge of these profiles from being stored until the transaction commits."""
+        query = {"_id": {"$in": [*volunteer_ids]}}
+        self.kept["people"].rows.update_many(query, {"$inc": {"merge_locks": 1}}, session=session)
+
+    def list_unchecked_merges(self, limit: int) -> list[str]:
+        """Return the ids of duplicates whose hours are still to be checked for her own word."""
+        query = {"status": "left", "merged_into": {"$type": "string"}, _CHECKED: {"$ne": True}}
+        return [row["_id"] for row in self.kept["people"].rows.find(query, ["_id"], limit=limit)]
+
+    def set_merges_checked(
+        self,
+        volunteer_ids: Iterable[str],
+        *,
+        is_checked: bool,
+        session: ClientSession | None = None,
+    ) -> None:
+        query = {"_id": {"$in": [*volunteer_ids]}}
+        change = {"$set": {_CHECKED: is_checked}}
+        self.kept["people"].rows.update_many(query, change, session=session)
 
     def organisations_named(self, prefix: str, limit: int) -> list[Document]:
         """Return active organisations whose names start with ``prefix``, sorted by name."""

@@ -8,7 +8,7 @@ from marshmallow import Schema, fields
 from services.hours.access.views import authorise_read
 from services.hours.context import Context
 from services.hours.earlier_hours.api import ImportedEntry
-from services.hours.held_hours.operations import list_profile_ids
+from services.hours.held_hours.operations import list_profile_ids, sum_unconfirmed_minutes
 from services.hours.ledger.api import Line
 from services.hours.ledger.views.balance import get_balance
 from services.hours.statements.views import StatementPage, read_statement
@@ -81,9 +81,9 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, Balance())
     def get_hours(volunteer_id: str) -> dict[str, Any]:
         """Get a volunteer's hours (the volunteer or their coordinators)."""
-        pending_minutes = context.store.unidentified.minutes(
-            *list_profile_ids(volunteer_id, context)
-        )
+        profile_ids = list_profile_ids(volunteer_id, context)
+        pending_minutes = context.store.unidentified.minutes(*profile_ids)
+        pending_minutes += sum_unconfirmed_minutes(profile_ids, context.store)
         return balance(volunteer_id) | (
             {"waiting_minutes": pending_minutes} if pending_minutes else {}
         )

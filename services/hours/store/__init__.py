@@ -21,7 +21,7 @@ from services.hours.deadlines.store import PendingTasks
 from services.hours.earlier_hours.store import ImportedJournals
 from services.hours.handovers.store import Handovers, Templates
 from services.hours.health import store as health_store
-from services.hours.held_hours.store import PublishedIdentityRule, Unidentified
+from services.hours.held_hours.store import OwnApprovalFindings, PublishedIdentityRule, Unidentified
 from services.hours.ledger.store import journals
 from services.hours.ledger.store.accounts import Accounts
 from services.hours.ledger.store.approvals import Approvals
@@ -134,6 +134,7 @@ class Store:
         self.calendar = Calendar(database)
         self.notices = Notices(database)
         self.findings = Findings(database)
+        self.own_approvals = OwnApprovalFindings(database)
         self.detector_queries = DetectorQueries(database)
         self.traces = Traces(database)
         self.unidentified = Unidentified(database)

@@ -19,12 +19,14 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
+from services.hours.held_hours.operations import find_own_approvals
 from services.hours.ledger.domain.imported import ImportedJournal
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.operations.events import build_event
 from services.hours.store import Store
 from services.hours.time_credits.domain.balances import forwarding_journals, validated_deltas
 from services.hours.time_credits.domain.carried import (
+    carry_approvers,
     chain_id,
     last_carries,
     plan_decision,
@@ -185,9 +187,7 @@ def follow_merged_balances(
     lasts = last_carries(store.time_credit_journals.carried_for(profile_ids, session)).values()
     if not lasts:
         return
-    # A balance is also withheld if a merge shows that its owner approved the import herself.
-    approvers = {last["carried"]["approved_by"] for last in lasts}
-    people = store.copies.people(profile_ids | approvers, session)
+    people = store.copies.people(profile_ids, session)
     # The last id in ``merge_chain`` is the profile that remains after all merges.
     holders = {
         key: person["merge_chain"][-1]
@@ -195,7 +195,8 @@ def follow_merged_balances(
         if person.get("merge_chain")
     }
     at = context.clock()
-    journals = list(plan_merge_moves(lasts, holders, at))
+    own_approvals = find_own_approvals(carry_approvers(lasts), store, session)
+    journals = list(plan_merge_moves(lasts, holders, own_approvals, at))
     post_time_credits(journals, store=store, session=session, at=at)
 
 

@@ -3,13 +3,18 @@
 ``wallets(services)`` gives Shen's and Li's balance and spending, in hours.
 """
 
+import pytest
+
+from services.hours.anomalies.cases import decide_finding
 from services.hours.profile_merges.operations import follow_merges
 from services.hours.time_credits.domain.journals import DONATE, build_time_credit_journal
 from services.hours.time_credits.operations import post_time_credits
 from services.hours.time_credits.views import wallet_statement
+from shared.security.auth import Grant, Identity
+from tests.integration.hours.merges import set_merged
 from tests.integration.imports import import_hours_helpers as earlier
 from tests.integration.imports.import_hours_helpers import LI, SHEN, browse
-from tests.integration.imports.lists import counts
+from tests.integration.imports.lists import TOWN, counts
 from tests.integration.imports.time_bank_helpers import (
     SUMMARY,
     answered,
@@ -139,3 +144,46 @@ def test_hours_that_have_earned_time_credits_are_not_paid_again(services):
     approve(services, services.upload(f"姓名,手机号,累计时长\n{SHEN},100"), time_credits=True)
     services.apply(services.upload(f"{SUMMARY}{SHEN},100,30,70"))
     assert (services.balances()[0], wallets(services)[0]) == (6_000, (70, 30))
+
+
+def list_held(services):
+    """Return the open findings about self-approved hours."""
+    return list(services.hours.database["findings"].find({"status": "open"}))
+
+
+@pytest.mark.parametrize("is_approver_kept", [True, False])
+def test_a_merge_holds_what_she_approved_until_a_colleague_confirms_it(services, is_approver_kept):
+    shen, li = (person["_id"] for person in services.people[:2])
+    duplicate, kept = (li, shen) if is_approver_kept else (shen, li)
+    service = services.hours
+    services.apply(services.upload(f"{SUMMARY}{LI},100,30,70"), by=shen)
+
+    def hours_and_credits():
+        assert faults(services) == set()
+        return sum(services.balances()) / 60, sum(balance for balance, _ in wallets(services))
+
+    set_merged(service, duplicate, kept, path=f"/{TOWN}/")
+    assert hours_and_credits() == (0, 0)
+    set_merged(service, duplicate, kept, is_merged=False, path=f"/{TOWN}/")
+    assert (hours_and_credits(), list_held(services)) == ((100, 70), [])
+
+    set_merged(service, duplicate, kept, path=f"/{TOWN}/")
+    [finding] = list_held(services)
+    assert (finding["facts"]["minutes"], finding["facts"]["balance"]) == (6_000, 4_200)
+    colleague = Identity("d" * 24, "V9", (Grant("coordinator", f"/{TOWN}/"),))
+    values = {"reason": "已核对台账"}
+    decide_finding(finding["_id"], "dismiss", values, by=colleague, context=service.context)
+    assert hours_and_credits() == (100, 70)
+    assert service.minutes(kept) == 6_000
+
+
+def test_reversing_an_import_ends_the_review_of_its_held_hours(services):
+    shen, li = (person["_id"] for person in services.people[:2])
+    job = services.upload(f"{SUMMARY}{LI},100,30,70")
+    services.apply(job, by=shen)
+    set_merged(services.hours, shen, li, path=f"/{TOWN}/")
+    assert len(list_held(services)) == 1
+    services.apply(job, "reverse")
+    assert list_held(services) == []
+    set_merged(services.hours, shen, li, is_merged=False, path=f"/{TOWN}/")
+    assert (services.balances(), faults(services)) == ([0, 0], set())

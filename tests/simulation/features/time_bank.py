@@ -2,7 +2,7 @@
 
 The actions of earlier_hours.py decide and reverse these imports, and its checks see that the 40
 hours count in full. This feature checks that the balance is in a person's wallet at most once, and
-only while an import that somebody else approved gives it to her.
+only while an approved import gives it to her. own_approvals.py checks who approved it.
 
 Coordinators also upload *statements* that build on each other: summaries that grow, months that
 follow each other, and a year's total beside its days. The law about the order of decisions checks
@@ -121,5 +121,3 @@ def balances_count_once(county):
         for import_id in filter(held.get, held):
             if import_id not in live:
                 yield Violation("Reversible", "a balance outlasts its import", str(person))
-            elif live[import_id].facts.get("approver") in ids:
-                yield Violation("No gain", "somebody approved her own balance", str(person))

@@ -3,6 +3,8 @@
 from collections.abc import Mapping
 from typing import Any
 
+from services.hours.held_hours.domain import OWN_APPROVAL
+
 _TEXTS = {
     "many_back_entries": (
         "{day}，同一人补录了{people}人的时长，共{minutes}分钟。请核对证明材料。",
@@ -65,10 +67,33 @@ _TEXTS = {
         ),
     ),
 }
-KINDS = tuple(_TEXTS)
+KINDS = (*_TEXTS, OWN_APPROVAL)
+_OWN_APPROVAL_SOURCES = {
+    "back_entry": (
+        "活动“{title}”补录的{minutes}分钟",
+        "{minutes} minutes back-entered for “{title}”",
+    ),
+    "import": ("从“{title}”导入的{minutes}分钟", "{minutes} minutes imported from “{title}”"),
+    "balance": (
+        "从“{title}”结转的时间币{balance}分钟",
+        "{balance} minutes of time credits carried over from “{title}”",
+    ),
+    "import_and_balance": (
+        "从“{title}”导入的{minutes}分钟及结转的时间币{balance}分钟",
+        "{minutes} minutes, and {balance} minutes of time credits, imported from “{title}”",
+    ),
+}
 
 
 def describe_anomaly(kind: str, facts: Mapping[str, Any]) -> dict[str, str]:
     """Return {zh, en}: the figures and what to check, worded without accusation."""
-    zh, en = _TEXTS[kind]
+    if kind == OWN_APPROVAL:
+        zh, en = _OWN_APPROVAL_SOURCES[facts["source"]]
+        zh = f"档案合并后发现，{zh}由志愿者本人审核通过，须经另一位妇联干部核实才能计入。"
+        en = (
+            f"A merge of profiles shows that the volunteer herself approved {en}. "
+            "They count only if another coordinator confirms them."
+        )
+    else:
+        zh, en = _TEXTS[kind]
     return {"zh": zh.format_map(facts), "en": en.format_map(facts)}

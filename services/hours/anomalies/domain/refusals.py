@@ -9,7 +9,7 @@ class NoSuchFinding(NotFound):
 
 
 class FindingSettled(Conflict):
-    """Raised when the finding has already been dismissed or has led to frozen wallets."""
+    """Raised when the finding has already been decided."""
 
     zh = "该异常线索已有处理结果。"
     en = "This anomaly has already been resolved."
@@ -24,3 +24,13 @@ class ReviewerInvolved(Forbidden):
 class NotInFinding(Invalid):
     zh = "该异常线索不涉及此人，请从涉及的志愿者中选择。"
     en = "This anomaly does not involve that person. Choose from the volunteers listed."
+
+
+class FindingHoldsHours(Conflict):
+    zh = "这条线索涉及暂未计入的时长，请确认计入或驳回。"
+    en = "This anomaly is about hours that are on hold. Confirm or reject them."
+
+
+class FindingHoldsNothing(Conflict):
+    zh = "这条线索没有暂未计入的时长，请排除线索或冻结时间币。"
+    en = "This anomaly has no hours on hold. Dismiss it, or freeze wallets."

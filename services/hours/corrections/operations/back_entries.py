@@ -172,6 +172,8 @@ def credit_back_entries(
     for activity_id in {entry["activity_id"] for entry in entries}:
         if store.copies.lock_void_reason(activity_id, session) is not None:
             raise NotTakenPlace
+    # A merge that arrives now must either fail the caller's checks or find these credits.
+    store.copies.lock_people({entry["volunteer_id"] for entry in entries}, session)
     days = DailyLimits(store.rules.book(), context.zone)
     claims = [build_back_entry_claim(entry, days.source, context.zone) for entry in entries]
     credited = group_claims(unreversed_claims(store.journals.near(claims, session)))

@@ -44,7 +44,8 @@ from services.hours.corrections.operations.requests import (
     record_check,
     record_decision,
 )
-from services.hours.ledger.domain.merges import last_journals
+from services.hours.held_hours.operations import close_findings
+from services.hours.ledger.domain.merges import is_withheld, last_journals
 from services.hours.ledger.domain.refusals import OwnHours
 from services.hours.ledger.operations.reversal import reverse_credits
 from shared.conditions import require
@@ -319,6 +320,7 @@ def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
         last = last_journals(store.journals.chains(attendance_ids, session))
         active = [journal for journal in last.values() if journal["kind"] == "credit"]
         reverse_credits(session, active, reason, context=context, at=now)
+        close_findings(filter(is_withheld, last.values()), store, session)
         # Clear ``voided``, or restoring a voided activity would credit these lines again.
         changes = {"is_reversed": True, "voided": False}
         store.back_entries.update_many(attendance_ids, changes, session, allow_resubmission=True)

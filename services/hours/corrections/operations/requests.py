@@ -57,8 +57,10 @@ from services.hours.corrections.operations.conditions import (
     rules_for_shift,
     volunteer_conditions,
 )
+from services.hours.held_hours.operations import close_findings
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import entry_number, unreversed_claims
+from services.hours.ledger.domain.merges import is_withheld
 from services.hours.ledger.domain.refusals import NoSuchJournal
 from services.hours.ledger.domain.visits import CorrectTheVisit, is_visit
 from services.hours.ledger.operations.reversal import reverse_in_transaction
@@ -354,6 +356,11 @@ def _apply_correction(request: Document, transaction: DecisionTransaction) -> Do
             context=context,
             at=transaction.at,
         )
+    elif last and is_withheld(last):
+        # Undoing the merge must not bring the old times back beside the corrected ones.
+        replaced_ids = [last["attendance_id"]]
+        context.store.back_entries.update_many(replaced_ids, {"is_replaced": True}, session)
+        close_findings([last], context.store, session)
     must_not_exceed_shift(request)
     return enter_correction(
         request,

@@ -13,7 +13,8 @@ decision         None | {by, number, reason, at}
 batch_id, position   of a batch's line; ``is_reversed`` once the batch's reversal has reached it
 commands, outbox idempotency keys and unpublished events
 
-back_entries     ``reason``; ``correction_id`` if created from a correction request
+back_entries     ``reason``; ``correction_id`` if created from a correction request;
+                 ``is_replaced`` if one replaced it while a merge withheld its hours
 corrections      ``text``, ``journal_id`` (None for a missing entry), ``check``: None |
                  {by, number, finding, at}, ``back_entry_id`` if it created one; ``is_folded`` while
                  its batch stands for it in the lists of tasks

@@ -8,15 +8,16 @@ A journal has two ``lines`` that sum to 0: first the volunteer's account, then t
 *Time credits* are a currency that hours can earn, kept in a separate ledger.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime
 from typing import Any, Final, Literal, NotRequired, TypedDict
 
 from services.hours.ledger.domain.journal_types import JournalLine
 from services.hours.ledger.domain.journals import journal_id, volunteer_account
 from services.hours.ledger.domain.merges import origin_of
+from services.hours.ledger.domain.witnesses import ApprovedRecord, Approver
 from shared.hour_counting import is_full_date, is_imported_attendance
-from shared.language.stored_texts import MERGED, UNMERGED
+from shared.language.stored_texts import MERGED, RELEASED, UNMERGED
 from shared.time.periods import first_day, last_day
 
 IMPORT: Final = "import"
@@ -120,8 +121,23 @@ def build_import_reversal(credit: ImportedJournal, reason: str, at: datetime) ->
     return reversal
 
 
+def import_record(credit: ImportedJournal) -> ApprovedRecord:
+    return ApprovedRecord(origin_of(credit), credit["import_id"])
+
+
+def import_approvers(rows: Iterable[ImportedJournal]) -> dict[ApprovedRecord, Approver]:
+    """Return who approved each volunteer's rows in each import."""
+    return {
+        import_record(credit): Approver(credit["approved_by"], credit.get("decided_alone", False))
+        for credit in rows
+    }
+
+
 def plan_import_moves(
-    active: Iterable[ImportedJournal], chains: Mapping[str, Sequence[str]], at: datetime
+    active: Iterable[ImportedJournal],
+    chains: Mapping[str, Sequence[str]],
+    own_approvals: Container[ApprovedRecord],
+    at: datetime,
 ) -> Iterator[ImportedJournal]:
     """Yield the reversals and new credits that move hours between merged volunteer profiles.
 
@@ -129,8 +145,8 @@ def plan_import_moves(
     profiles that it is merged into, of which the last is the *holder*: {"a": ["b", "c"]} moves a's
     hours to c, and {"a": []} moves them back.
 
-    A row counts 0 minutes if the holder already has the same row, or if the merge shows that its
-    approver approved her own hours without being entitled to decide alone.
+    A row counts 0 minutes if the holder already has the same row, or if it is in ``own_approvals``
+    because only she approved it.
     """
     # The (holder, row fingerprint) pairs that already count.
     held: set[tuple[str, str]] = set()
@@ -139,14 +155,19 @@ def plan_import_moves(
         origin = origin_of(credit)
         ids = [origin, *chains[origin]]
         holder = ids[-1]
-        is_own = credit["approved_by"] in ids and not credit.get("decided_alone")
+        is_own = import_record(credit) in own_approvals
         is_duplicate = holder != origin and (holder, credit["key"]) in held
         minutes = 0 if is_own or is_duplicate else credit["row_minutes"]
         if minutes:
             held.add((holder, credit["key"]))
         if (holder, minutes) == (credit["volunteer_id"], imported_minutes(credit)):
             continue
-        reason = UNMERGED if holder == origin else MERGED
+        if minutes and holder == credit["volunteer_id"]:
+            reason = RELEASED
+        elif is_own or holder != origin:
+            reason = MERGED
+        else:
+            reason = UNMERGED
         reversal = build_import_reversal(credit, reason, at)
         # An empty list invalidates every certificate that has these self-approved hours.
         yield {**reversal, "merged_ids": [] if is_own else ids}

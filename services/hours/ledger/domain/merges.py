@@ -16,14 +16,12 @@ marks a merge even if its list is empty.
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
-from types import MappingProxyType
 from typing import Any
 
 from services.hours.ledger.domain.allocation import Posting
 from services.hours.ledger.domain.journal_types import AttendanceSnapshot, Journal, OptionalFields
 from services.hours.ledger.domain.journals import entry_number, journal_id, minutes_of
 from services.hours.ledger.domain.time_claims import ZERO_COUNT, TimeClaim
-from services.hours.ledger.domain.witnesses import is_own_witness
 
 
 def origin_of(record: Mapping[str, Any]) -> str:
@@ -70,37 +68,27 @@ def with_current_holders(
     ]
 
 
+def is_withheld(last: Journal) -> bool:
+    """Return whether an attendance's last journal is a merge's reversal, which can be undone."""
+    return last["kind"] == "reversal" and "merged_ids" in last
+
+
+def list_movable(journals: Iterable[Journal]) -> list[Journal]:
+    """Return the last journal of each attendance that is credited or withheld."""
+    lasts = last_journals(journals).values()
+    return [last for last in lasts if last["kind"] == "credit" or is_withheld(last)]
+
+
 def plan_moves(
-    journals: Iterable[Journal],
-    origin: str,
-    chain: Sequence[str],
-    *,
-    is_held: Callable[[Journal], bool],
-    people: Mapping[str, Mapping[str, Any]] = MappingProxyType({}),
+    lasts: Iterable[Journal], holder_id: str, *, must_withhold: Callable[[Journal], bool]
 ) -> list[tuple[Journal, str | None]]:
-    """Return the last journal and the new holder (None to withhold) of each misplaced credit.
-
-    ``chain`` lists the records that ``origin`` is merged into. Nobody gains hours that they
-    recorded or approved themselves, under any of the profiles in ``people``, and the holder gets
-    none that ``is_held`` for her.
-
-    With the origin A and the chain [B, C], the holder is C; with an empty chain it is A again.
-    ``is_held`` says whether a credit must wait for the holder's confirmation or ID number.
-    """
+    """Return the last journal and the new holder (None to withhold) of each misplaced credit."""
     moves = []
-    for last in last_journals(journals).values():
-        is_active = last["kind"] == "credit"
-        # A reversal with ``merged_ids`` only withheld the credit. Any other reversal is left alone.
-        if origin_of(last) != origin or not (is_active or "merged_ids" in last):
-            continue
-        approver = last["evidence"]["approved_by"] if "evidence" in last else None
-        is_own_entry = last["recorded_by"] in chain or approver in chain
-        is_own_entry = is_own_entry or is_own_witness(last, people)
-        # Only a back-entry has an approver, and a back-entry is not held.
-        is_allowed = (approver or not is_held(last)) and not is_own_entry
-        holder = [origin, *chain][-1] if is_allowed else None
-        if holder != (last["volunteer_id"] if is_active else None):
-            moves.append((last, holder))
+    for last in lasts:
+        present_holder = None if is_withheld(last) else last["volunteer_id"]
+        new_holder = None if must_withhold(last) else holder_id
+        if new_holder != present_holder:
+            moves.append((last, new_holder))
     return sorted(moves, key=lambda move: (move[0]["check_in_at"], move[0]["_id"]))
 
 

@@ -122,6 +122,16 @@ class Approvals:
     def find(self, key: str, session: ClientSession | None = None) -> Approval | None:
         return self._rows.find_one({"_id": key}, session=session)
 
+    def list_decided_among(
+        self, volunteer_ids: Sequence[str], session: ClientSession
+    ) -> list[Approval]:
+        """Return the days of these profiles on which one of these profiles decided."""
+        query = {"volunteer_id": {"$in": volunteer_ids}, "decisions.by": {"$in": volunteer_ids}}
+        return self._rows.find(query, session=session).to_list()
+
+    def set_limit(self, key: str, limit: int, session: ClientSession) -> None:
+        self._rows.update_one({"_id": key}, {"$set": {"limit": limit}}, session=session)
+
     def decide(
         self, key: str, decision: ApprovalDecision, changes: LimitChange, session: ClientSession
     ) -> None:

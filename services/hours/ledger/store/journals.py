@@ -137,16 +137,6 @@ class Journals:
         }
         return list(self._rows.find(query, batch_size=_BATCH_SIZE, session=session))
 
-    def list_witnessed_by(self, witness_id: str, volunteer_ids: Iterable[str]) -> list[Journal]:
-        """Return those of the volunteers' journals that this person recorded or approved."""
-        roles = ("recorded_by", "also_recorded_by", "evidence.approved_by")
-        query = {
-            "volume": {"$gt": 0},
-            "volunteer_id": {"$in": list(volunteer_ids)},
-            "$or": [{role: witness_id} for role in roles],
-        }
-        return self._find(query, {"volunteer_id": 1, "merged_from": 1}, None)
-
     def at_shift(self, record: Mapping[str, Any], session: ClientSession | None) -> list[Journal]:
         """Return the journals for the volunteer and shift in ``record``."""
         first = to_epoch_minute(record["shift_start"]) - DAY

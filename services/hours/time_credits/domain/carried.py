@@ -12,10 +12,11 @@ A journal's ``lines`` each add minutes to the wallet named in ``purse``, and sum
 ``carried["key"]`` is a fingerprint of the old account, the same for any profile and any file.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from datetime import datetime
 from typing import Any
 
+from services.hours.ledger.domain.witnesses import ApprovedRecord, Approver
 from services.hours.time_credits.domain.journals import (
     CARRY,
     CARRY_REVERSAL,
@@ -72,15 +73,44 @@ def plan_decision(
     return [*journals, reversal]
 
 
+def carry_record(journal: TimeCreditJournal) -> ApprovedRecord:
+    return ApprovedRecord(journal["carried"]["volunteer_id"], str(journal["refers"]))
+
+
+def carry_approvers(journals: Iterable[TimeCreditJournal]) -> dict[ApprovedRecord, Approver]:
+    """Return who approved each volunteer's balance in each import."""
+    approvers = {}
+    for journal in journals:
+        carried = journal["carried"]
+        approver = Approver(carried["approved_by"], carried["decided_alone"])
+        approvers[carry_record(journal)] = approver
+    return approvers
+
+
+def carried_minutes(journal: TimeCreditJournal) -> int:
+    """Return the balance that a journal's chain brings, also while it is withheld."""
+    wallet = volunteer_wallet(journal["carried"]["volunteer_id"])
+    minutes = sum(line["minutes"] for line in journal["lines"] if line["purse"] == wallet)
+    return minutes if journal["kind"] == CARRY else -minutes
+
+
+def importing_organisation_id(journal: TimeCreditJournal) -> str:
+    """Return the organisation in the id of the issuing wallet, "minted:<id>:carried"."""
+    return journal["lines"][1]["purse"].split(":")[1]
+
+
 def plan_merge_moves(
-    lasts: Iterable[TimeCreditJournal], holders: Mapping[str, str], at: datetime
+    lasts: Iterable[TimeCreditJournal],
+    holders: Mapping[str, str],
+    own_approvals: Container[ApprovedRecord],
+    at: datetime,
 ) -> Iterator[TimeCreditJournal]:
     """Yield the journals that withhold a balance after a merge, or give it back after an undo.
 
     ``lasts`` has the last journal of each chain, and ``holders`` maps profiles to those that they
     are merged into. If the same account of 70 hours was imported for two merged profiles, they keep
-    70, not 140. A balance is also withheld if the merge shows that its owner approved the import,
-    unless she was entitled to decide alone.
+    70, not 140. A balance is also withheld if it is in ``own_approvals``, because only its owner
+    approved it.
     """
 
     def holder_of(volunteer_id: str) -> str:
@@ -99,7 +129,7 @@ def plan_merge_moves(
             continue
         origin = carried["volunteer_id"]
         holder = holder_of(origin)
-        is_own = holder_of(carried["approved_by"]) == holder and not carried["decided_alone"]
+        is_own = carry_record(last) in own_approvals
         counts = not is_own and counted_for.setdefault((holder, carried["key"]), origin) == origin
         # A chain that ends in a carry counts at present. Add a journal only if that must change.
         # MERGED and UNMERGED are the reasons that the wallet's statement shows.

@@ -35,11 +35,17 @@ ROUTES = {
         [401, 403, 403, 403, 403, 200, 403, 200, 403],
         {"reason": "正在核实"},
     ),
+    "rejecting self-approved hours": Route(
+        "POST",
+        "/api/v1/findings/{own_approval}/decline",
+        [401, 403, 403, 403, 403, 200, 403, 200, 403],
+        {"reason": "查无此事"},
+    ),
 }
 
 
 def prepare(service: HoursService) -> dict[str, str]:
-    """Reset the data and create a finding about a night shift."""
+    """Reset the data and create findings about a night shift and about self-approved hours."""
     for name in ("findings", "looks", "freezes", "journals", "accounts", "purses"):
         service.database[name].delete_many({})
     service.clock.now = at("30:00")
@@ -52,4 +58,7 @@ def prepare(service: HoursService) -> dict[str, str]:
     service.credit(attendance("21:00", "25:00", ("21:00", "25:00"), name="late", **own))
     assert detect(context=service.context, limits=Thresholds()) == 1
     [finding] = service.database["findings"].find()
-    return {"finding": finding["_id"]}
+    facts = {"source": "import", "title": "台账", "minutes": 120, "balance": 0}
+    own_approval = finding | {"_id": "f" * 24, "kind": "own_approval", "facts": facts}
+    service.database["findings"].insert_one(own_approval)
+    return {"finding": finding["_id"], "own_approval": own_approval["_id"]}

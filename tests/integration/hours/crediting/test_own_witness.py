@@ -8,6 +8,7 @@ import pytest
 
 from shared.contracts.volunteers import VolunteerRegistered
 from tests.integration.hours.access_matrix.callers import OTHER, PATH, TOWN, VOLUNTEER
+from tests.integration.hours.merges import set_merged
 from tests.integration.hours.service import person
 from tests.integration.hours.volunteer_site import COORDINATOR
 from tests.unit.hours.attendances import attendance
@@ -20,19 +21,6 @@ def ticked(volunteer_id, **fields):
     place = {"organisation_id": TOWN, "organisation_path": PATH}
     methods = {"checked_in_by": "roll_call", "checked_out_by": "roll_call"}
     return attendance("09:00", "11:00", volunteer_id=volunteer_id, **place, **methods, **fields)
-
-
-def set_merged(service, duplicate, kept, *, is_merged, revision):
-    of_duplicate = {"merged_into": None, "merge_chain": [], "merge_targets": [kept]}
-    of_kept = {"merged_ids": []}
-    if is_merged:
-        of_duplicate |= {"merged_into": kept, "merge_chain": [kept], "status": "left"}
-        of_kept = {"merged_ids": [duplicate]}
-    service.replicate(
-        VolunteerRegistered,
-        person(duplicate, PATH, revision=revision, **of_duplicate),
-        person(kept, PATH, revision=revision, **of_kept),
-    )
 
 
 def list_tasks(site, who=OTHER):
@@ -70,12 +58,12 @@ def test_merge_holds_what_she_recorded_and_its_undo_credits_it(
         service.replicate(VolunteerRegistered, person(DOUBLE, PATH))
         service.credit(hours)
         assert service.minutes(DOUBLE) == 120
-    set_merged(service, duplicate, kept, is_merged=True, revision=5)
+    set_merged(service, duplicate, kept)
     service.credit(hours)
     assert (service.minutes(DOUBLE), service.minutes(VOLUNTEER)) == (0, 0)
     assert len(list_tasks(site)) == 1
 
-    set_merged(service, duplicate, kept, is_merged=False, revision=6)
+    set_merged(service, duplicate, kept, is_merged=False)
     assert (service.minutes(DOUBLE), service.minutes(VOLUNTEER)) == (120, 0)
     assert list_tasks(site) == []
     service.verify_ledger()

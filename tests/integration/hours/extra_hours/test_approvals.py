@@ -19,6 +19,7 @@ from flask.testing import FlaskClient
 from werkzeug.test import TestResponse
 
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
+from tests.integration.hours.merges import set_merged
 from tests.integration.hours.service import HoursService, organisation, person
 from tests.unit.hours.attendances import attendance
 
@@ -227,3 +228,28 @@ def test_night_shift_belongs_to_its_check_in_day(approvals: ApprovalClient) -> N
     approvals.credit_attendance("33:00", "40:00", name="day")
     assert approvals.minutes() == 480 + 420  # the night's 600 are capped; the next day's are not
     assert [day["date"] for day in approvals.waiting("b", COUNTY)] == ["2026-05-03"]
+
+
+@pytest.mark.parametrize(("duplicate", "kept"), [(VOLUNTEER, "b" * 24), ("b" * 24, VOLUNTEER)])
+def test_a_merge_holds_the_extra_hours_that_she_approved(
+    approvals: ApprovalClient, duplicate: str, kept: str
+) -> None:
+    service = approvals.service
+    approvals.credit_attendance("08:00", "18:00")
+    assert approvals.decide("b", COUNTY).status_code == 200
+    set_merged(service, duplicate, kept, path=PATHS[TOWN])
+    assert service.minutes(kept) == 480
+    [day] = approvals.waiting("c", COUNTY)
+    assert day["volunteer_id"] == kept
+
+    set_merged(service, duplicate, kept, is_merged=False, path=PATHS[TOWN])
+    assert (approvals.minutes(), approvals.waiting("c", COUNTY)) == (600, [])
+
+
+def test_a_colleagues_new_approval_outlasts_the_merge(approvals: ApprovalClient) -> None:
+    approvals.credit_attendance("08:00", "18:00")
+    approvals.decide("b", COUNTY)
+    set_merged(approvals.service, "b" * 24, VOLUNTEER, path=PATHS[TOWN])
+    assert approvals.decide("c", COUNTY).status_code == 200
+    set_merged(approvals.service, "b" * 24, VOLUNTEER, path=PATHS[TOWN])
+    assert approvals.minutes() == 600

@@ -17,6 +17,11 @@ def freeze(service: HoursService) -> Call:
     return Call(f"/findings/{prepare(service)['finding']}/freeze", {"reason": "正在核实"}, SCOPE)
 
 
+def decline(service: HoursService) -> Call:
+    key = prepare(service)["own_approval"]
+    return Call(f"/findings/{key}/decline", {"reason": "查无此事"}, SCOPE)
+
+
 def request_scan(service: HoursService) -> Call:
     return Call("/findings/look", None, "/", "administrator")
 
@@ -25,4 +30,5 @@ COMMANDS: Commands = {
     "POST /findings/look": ("mark", [request_scan]),
     "POST /findings/<finding_id>/dismiss": ("mark", [dismiss]),
     "POST /findings/<finding_id>/freeze": ("mark", [freeze]),
+    "POST /findings/<finding_id>/decline": ("mark", [decline]),
 }
