@@ -1,7 +1,23 @@
-"""The words that follow a group message, in the directory and on an activity."""
+"""What follows a group message, in the directory and on an activity: a notice, and its copy."""
+
+from collections.abc import Mapping
+from typing import Any, NamedTuple
 
 from shared.language.english import agree
 from shared.pages import Bilingual
+from shared.parsing.text import clean_text
+
+
+class CopiedMessage(NamedTuple):
+    """A sent message, its text as typed, and what *Copy text* offers for WeChat instead."""
+
+    message: Mapping[str, Any]
+    typed_text: str
+    copied_text: str
+
+    @property
+    def has_hidden_parts(self) -> bool:
+        return self.copied_text != clean_text(self.typed_text)
 
 
 def describe_sent_message(recipients: int, unreachable: int) -> Bilingual:

@@ -17,7 +17,7 @@ from services.activities.applicants.views import build_person_rows, build_shift_
 from services.activities.context import Context
 from services.activities.messages.operations import SendMessage, send_message
 from services.activities.messages.schemas import MessageInput
-from services.activities.messages.views import list_sent_messages
+from services.activities.messages.views import list_copied_messages
 from services.activities.programme.domain.lifecycle import undo_deadline
 from services.activities.programme.domain.records import Activity, ActivityView
 from services.activities.programme.pages import show_activity_tab
@@ -129,7 +129,7 @@ def pages(context: Context) -> Pages:
             can_send=activity["status"] not in ("draft", "cancelled"),
             shifts=[(shift["shift_id"], when(shift["start"])) for shift in shifts],
             roles=[(name, name) for name in roles],
-            sent=list_sent_messages(activity_id, caller, store=store),
+            sent=list_copied_messages(activity, context),
             daily_limit=settings.messages_a_day,
         )
 

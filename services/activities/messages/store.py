@@ -5,7 +5,7 @@ activity_id   str
 shift_id      str | None, the recipients' shift; None for the whole activity
 role          str | None, the recipients' role; absent in older records
 statuses      [str], the recipients' statuses: accepted, waitlisted, applied
-text          str, as entered
+text          str, as entered, except that an erasure replaces a name
 sent_by, sender   str, the sender's volunteer id and name
 sent_at       datetime
 day, turn     str "2026-11-22" and int, the sequence number for that activity and day, from 0;

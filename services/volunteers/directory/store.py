@@ -1,6 +1,7 @@
 """The ``office_messages`` collection: messages from coordinators to directory results."""
 
-from collections.abc import Sequence
+import re
+from collections.abc import Iterable, Sequence
 from datetime import date, datetime
 from typing import NotRequired, TypedDict, cast
 
@@ -13,8 +14,10 @@ from services.volunteers.people.store import people
 from services.volunteers.people.store.date_ranges import plan_search
 from services.volunteers.people.store.search import UNLISTED, Search
 from services.volunteers.records.domain.types import Volunteer
+from shared.people.shared_text import batch_possible_names
 from shared.storage.mongo import Db
 from shared.storage.outbox import OutboxEntry, outbox_index
+from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "office_messages"
 INDEXES = [IndexModel(["sent_by", "sent_at"]), outbox_index()]
@@ -49,6 +52,24 @@ class OfficeMessages:
         """Return the sender's latest messages, newest first."""
         rows = self._rows.find({"sent_by": volunteer_id}, WITHOUT_OUTBOX, limit=_HISTORY_LENGTH)
         return cast(list[OfficeMessage], list(rows.sort("sent_at", -1)))
+
+    def list_matching(self, name: re.Pattern[str]) -> list[OfficeMessage]:
+        """Return the messages that have a name. Only an erasure may read them all like this."""
+        messages = cast(Iterable[OfficeMessage], self._rows.find({}, WITHOUT_OUTBOX))
+        return [row for row in messages if name.search(row["title"]) or name.search(row["text"])]
+
+    def rewrite(self, message_id: str, title: str, text: str) -> None:
+        self._rows.update_one({"_id": message_id}, {"$set": {"title": title, "text": text}})
+
+    def list_named_in(self, texts: Iterable[str], paths: Sequence[str]) -> list[Volunteer]:
+        """Return the people under ``paths`` whose Chinese names occur in the texts."""
+        found: list[Volunteer] = []
+        for names in batch_possible_names(texts):
+            # Only ``name_pieces`` is indexed, and one of the pieces is the whole name.
+            query = {"name_pieces": {"$in": names}, "name": {"$in": names}}
+            scope = in_subtrees("organisation_path", paths)
+            found += cast(Iterable[Volunteer], self._people.find(query | scope, WITHOUT_OUTBOX))
+        return found
 
     def list_candidates(
         self, filters: Search, limit: int, session: ClientSession | None

@@ -1,19 +1,25 @@
-"""Turn the directory's query parameters into a search."""
+"""Turn the directory's query parameters into a search, and its sent messages into copies."""
 
 import unicodedata
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime, time
 from typing import Any
 
 from services.volunteers.context import Context
 from services.volunteers.organisations.domain.tree import final_successor
 from services.volunteers.people.domain.search import RangeReversed, resolve_period
+from services.volunteers.people.domain.volunteers import is_unclaimed
 from services.volunteers.people.store.search import QualificationFilter, Search
 from services.volunteers.people.views import list_with_closed_powers
 from services.volunteers.records.domain.formats import is_volunteer_number
+from services.volunteers.records.domain.types import Volunteer
+from shared.office.group_messages import CopiedMessage
 from shared.pages.example_texts import stored_phrases
 from shared.parsing.cells import split_list
 from shared.parsing.text import clean_code
+from shared.people.profiles import merged_profile_ids
+from shared.people.shared_names import find_minors_names, may_be_named
+from shared.people.shared_text import Censor
 from shared.security.auth import Identity
 from shared.time.dates import add_months
 
@@ -35,6 +41,11 @@ _VERBATIM_FILTERS = (
     "available",
     "last_service_from",
     "last_service_before",
+)
+# The fields of a profile that decide whether a copied message may name her.
+_NAMING_FIELDS = (
+    *("birth_date", "stated_age", "adult", "merged_ids", "service.minutes"),
+    *("password_hash", "created_by", "imported", "from_list", "closed"),
 )
 _RANGES = (
     ("min_age", "max_age"),
@@ -100,3 +111,46 @@ def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> 
         max_minutes=0 if given.get("served") is False else given.get("max_hours"),
         **filters,
     )
+
+
+def list_copied_messages(sender: Identity, context: Context) -> list[CopiedMessage]:
+    """Return the sender's latest messages with their copies for WeChat."""
+    messages = context.store.office_messages.list_sent_by(sender.volunteer_id)
+    if not messages:
+        return []
+    typed = [f"{message['title']}\n{message['text']}" for message in messages]
+    censor = _build_censor(typed, sender, context)
+    return list(map(CopiedMessage, messages, typed, map(censor.clean, typed)))
+
+
+def _build_censor(texts: Sequence[str], sender: Identity, context: Context) -> Censor:
+    """Hide the sender's recipients who may not be named, and the minors whom the office knows.
+
+    This service does not know whose names are left off shared lists, so only age decides.
+    """
+    store = context.store
+    today = context.today
+    named = _list_named_people(texts, sender, context)
+    unnameable = [person for person in named if not may_be_named(person, frozenset(), today)]
+    profile_ids = {key for person in unnameable for key in merged_profile_ids(person)}
+    recipient_ids = store.accesses.find_messaged(sender.volunteer_id, profile_ids)
+    hidden = {person["name"] for person in unnameable if recipient_ids & merged_profile_ids(person)}
+    hidden |= find_minors_names(named, today, _is_known_to_office)
+    return Censor(hidden, allowed={person["name"] for person in named})
+
+
+def _list_named_people(texts: Sequence[str], sender: Identity, context: Context) -> list[Volunteer]:
+    """Return the people in the texts. A merged duplicate is the kept profile under its own name."""
+    store = context.store
+    named = store.office_messages.list_named_in(texts, sender.paths("coordinator"))
+    kept_ids = {key for person in named if (key := person.get("merged_into"))}
+    kept = {person["_id"]: person for person in store.people.find_many(kept_ids, *_NAMING_FIELDS)}
+    return [
+        {**kept[key], "name": person["name"]} if (key := person.get("merged_into")) else person
+        for person in named
+    ]
+
+
+def _is_known_to_office(person: Volunteer) -> bool:
+    service = person.get("service")
+    return is_unclaimed(person) or bool(service and service["minutes"])

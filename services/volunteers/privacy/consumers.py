@@ -5,6 +5,7 @@ from typing import cast
 
 from services.volunteers.context import Context
 from services.volunteers.people.domain.erasure import archive_document
+from services.volunteers.privacy.operations import erase_from_messages
 from services.volunteers.privacy.store import DataRequest, Reply
 from services.volunteers.store import OUTBOXES, Store
 from services.volunteers.store.inventory import INVENTORY
@@ -26,7 +27,7 @@ def collect_replies(events: Sequence[Event], *, context: Context, amqp_uri: str)
         request = store.data_requests.add_reply(request_id, service, cast(Reply, reply))
         if request and request["replies"].keys() >= REPLIES.keys():
             is_download = request["kind"] == "download"
-            own = _collect(request, store) if is_download else _erase(request, store, amqp_uri)
+            own = _collect(request, store) if is_download else _erase(request, context, amqp_uri)
             store.data_requests.complete(request_id, own, context.clock())
 
 
@@ -35,12 +36,15 @@ def _collect(request: DataRequest, store: Store) -> Reply:
     return {"content": download.encrypt(sections, download.public_key_of(request["private_key"]))}
 
 
-def _erase(request: DataRequest, store: Store, amqp_uri: str) -> Reply:
+def _erase(request: DataRequest, context: Context, amqp_uri: str) -> Reply:
     """Erase this service's data. It goes last, because its history holds the request itself."""
+    store = context.store
+    served_elsewhere = any(reply["retained"] for reply in request["replies"].values())
+    erase_from_messages(request, served_elsewhere, context)
     data = ServiceData("volunteers", store.database, INVENTORY, OUTBOXES, amqp_uri)
     retained = erase(data, Redactor.for_request(request))
     records = [store.people.get(key) for key in request["record_ids"]]
-    has_served = retained or any(reply["retained"] for reply in request["replies"].values())
+    has_served = retained or served_elsewhere
     if not has_served and not any(record.get("role_history") for record in records):
         for record in records:
             anonymous = store.vault.seal(archive_document(record, None), record["_id"])

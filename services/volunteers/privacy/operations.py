@@ -12,6 +12,7 @@ encrypted with the request's public key; the private key stays in the stored ``D
 ``with_duplicates`` lists the person's own profile first, then those merged into it.
 """
 
+import re
 from contextlib import suppress
 from datetime import timedelta
 
@@ -31,6 +32,7 @@ from services.volunteers.records.domain.types import StatusChange, Volunteer, Vo
 from shared.contracts.catalogue import SERVICES
 from shared.contracts.volunteers_privacy import DownloadRequested, ErasureRequested
 from shared.ids import command_id
+from shared.people.shared_text import Censor, name_pattern
 from shared.privacy import download
 from shared.privacy.download import Section
 from shared.refusal import Invalid
@@ -38,7 +40,9 @@ from shared.replicas.volunteers import number_variants
 from shared.security.auth import Identity, NotVouched
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
+from shared.time.births import age_of
 from shared.time.clock import system_clock
+from shared.time.dates import ADULT_AGE
 
 RETENTION = timedelta(days=7)
 
@@ -205,6 +209,33 @@ def _erase_record(
         "erased_at": at,
     }
     return privacy_store.erase_profile(context.store.people, person, blank, at, session)
+
+
+def erase_from_messages(request: DataRequest, has_served: bool, context: Context) -> None:
+    """Replace an erased person's names in the group messages whose copies may have hidden them.
+
+    These are the messages of whoever wrote to her and, if she is a minor, everybody's.
+    """
+    if not (names := request.get("names")):  # a request of release 0.5
+        return
+    store = context.store
+    person = store.people.get(request["record_ids"][0])
+    # Anybody can register under any name and delete the account. That must not edit messages.
+    is_known = has_served or not request.get("own_records_only")
+    is_known_minor = is_known and age_of(person, context.today).is_under(ADULT_AGE)
+    name = re.compile("|".join(map(name_pattern, names)), re.IGNORECASE)
+    for message in store.office_messages.list_matching(name):
+        if is_known_minor or store.accesses.find_messaged(
+            message["sent_by"], request["record_ids"]
+        ):
+            texts = (message["title"], message["text"])
+            others = store.office_messages.list_named_in(texts, [_top_path(person)])
+            censor = Censor(names, allowed={other["name"] for other in others})
+            store.office_messages.rewrite(message["_id"], *map(censor.hide_names, texts))
+
+
+def _top_path(person: Volunteer) -> str:
+    return f"/{person['organisation_path'].split('/')[1]}/"
 
 
 def record_death(

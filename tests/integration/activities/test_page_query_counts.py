@@ -218,3 +218,21 @@ def test_small_counts_are_not_cached(service: ActivitiesService, take_reads: Any
         take_reads()
         assert service.store.on_site.counts(scenario.shift_id)["expected"] == len(scenario.people)
         assert len(take_reads()) == 1
+
+
+@pytest.mark.parametrize("tab", ["message", "archive"])
+def test_copies_of_five_messages_need_no_more_reads_than_one(
+    service: ActivitiesService, take_reads: Any, tab: str
+) -> None:
+    scenario, browser = ShiftScenario(service), organiser_browser(service)
+    messages_path = f"/activities/{scenario.activity_id}/messages"
+    counts = []
+    for text in ("王芳带队", "李娟签到", "张敏拍照", "刘洋送水", "赵静收尾"):
+        service.request("POST", messages_path, {"text": text}, by=service.organiser_headers())
+        browser.get(f"/organise/{scenario.activity_id}/{tab}")
+        take_reads()
+        page = browser.get(f"/organise/{scenario.activity_id}/{tab}")
+        reads = take_reads()
+        counts.append(len([read for read in reads if read["ns"].endswith(_SCHEDULE_DATA)]))
+    assert len(page.html.select("#sent [data-copy]")) == 5
+    assert counts == [counts[0]] * 5

@@ -15,6 +15,7 @@ from services.activities.closing.pages import summary
 from services.activities.closing.schemas import PhotoForm
 from services.activities.closing.views import archive as closing_views
 from services.activities.context import Context
+from services.activities.messages.views import list_copied_messages
 from services.activities.programme.domain.lifecycle import is_archive_editable
 from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity, serialise_activity
@@ -49,6 +50,7 @@ def _add_read_routes(routes: Pages, context: Context) -> None:
             context,
             activity=serialise_activity(record, store),
             archive=closing_views.load_archive(record, store=store, now=context.clock()),
+            sent=list_copied_messages(record, context),
             is_editable=record["status"] == "closed"
             and is_archive_editable(record, context.clock()),
             can_reopen=record["status"] == "closed"

@@ -10,8 +10,6 @@ from services.activities.store import Store
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
-_MAX_MESSAGES = 100
-
 
 def list_archive_photos(activity_id: str, identity: Identity, *, store: Store) -> list[Document]:
     """List an activity's photos without image data. Raises NoSuchActivity, OutOfScope."""
@@ -32,7 +30,7 @@ def get_archive_photo(
 
 
 def load_archive(activity: Activity, *, store: Store, now: datetime) -> dict[str, Any]:
-    """Return the photos, messages, summary and attendance totals (``numbers``).
+    """Return the photos, summary and attendance totals (``numbers``).
 
     The caller must check access first.
     """
@@ -40,7 +38,6 @@ def load_archive(activity: Activity, *, store: Store, now: datetime) -> dict[str
     return {
         "photos": store.photos.list_for_activity(activity_id),
         "numbers": store.organiser_queries.attendance_totals(activity_id, now),
-        "messages": store.messages.list_for_activity(activity_id, _MAX_MESSAGES),
         "head_count": sum(session["count"] for session in activity.get("head_counts", ())),
         "summary": activity.get("summary", ""),
     }

@@ -1,19 +1,14 @@
 """Queries for the people whom a text about some activities may mention."""
 
-import re
 from collections.abc import Collection, Iterable, Sequence
-from itertools import islice
 from typing import NamedTuple, cast
 
 from services.activities.programme.domain.records import Activity
 from services.activities.replicas.domain import VolunteerReplica
-from shared.parsing.text import HAN
+from shared.people.shared_text import batch_possible_names
 from shared.storage.mongo import Db
 from shared.storage.subtrees import in_subtrees
 
-_CHINESE_WORDS = re.compile(f"[{HAN}]+")
-_NAME_LENGTHS = (2, 3, 4)
-_NAMES_PER_QUERY = 10_000
 _LINK_FIELDS = ["person_in_charge_id", "duty_id", "shifts.shift_id"]
 
 
@@ -72,21 +67,9 @@ class Mentions:
         return [Link(day_id, key) for day_id, duty_id in days.items() for key in planned[duty_id]]
 
     def list_named_in(self, texts: Iterable[str], path: str) -> list[VolunteerReplica]:
-        """Return the people under ``path`` whose Chinese names occur in the texts.
-
-        Every run of two to four characters is looked up in the index of names.
-        """
-        words = [word for text in texts for word in _CHINESE_WORDS.findall(text)]
-        candidates = iter(
-            {
-                word[start : start + length]
-                for word in words
-                for length in _NAME_LENGTHS
-                for start in range(len(word) - length + 1)
-            }
-        )
+        """Return the people under ``path`` whose Chinese names occur in the texts."""
         people: list[VolunteerReplica] = []
-        while names := [*islice(candidates, _NAMES_PER_QUERY)]:
+        for names in batch_possible_names(texts):
             query = {**in_subtrees("organisation_path", [path]), "name": {"$in": names}}
             rows = self._database["people"].find(query, {"outbox": 0})
             people += cast(Iterable[VolunteerReplica], rows)

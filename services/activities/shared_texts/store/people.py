@@ -15,12 +15,10 @@ from datetime import date
 from services.activities.replicas.domain import VolunteerReplica, names_of
 from services.activities.replicas.store.people import People
 from services.activities.shared_texts.store.mentions import Mentions
-from shared.people.shared_names import may_be_named
+from shared.people.shared_names import find_minors_names, may_be_named
 from shared.people.shared_text import Censor
 from shared.replicas.left_off_names import LeftOffNames
 from shared.storage.mongo import Db
-from shared.time.births import age_of
-from shared.time.dates import ADULT_AGE
 
 
 class MentionedPeople:
@@ -83,14 +81,12 @@ class MentionedPeople:
                 names = allowed if self.may_name(key) else hidden
                 names.update(names_of(profile))
         named = self._mentions.list_named_in(texts, self._path)
-        minors = [person for person in named if age_of(person, self._today).is_under(ADULT_AGE)]
-        allowed |= {person["name"] for person in named if person not in minors}
-        for minor in minors:
-            # Anybody can register as a child called 妇联, so only the office's own records count.
-            is_known = minor.get("unclaimed") or self._mentions.has_attended([minor["_id"]])
-            if is_known and minor["name"] not in allowed:
-                hidden.add(minor["name"])
+        hidden |= find_minors_names(named, self._today, self._is_known) - allowed
+        allowed |= {person["name"] for person in named}
         return Censor(hidden, allowed)
+
+    def _is_known(self, person: VolunteerReplica) -> bool:
+        return person.get("unclaimed") or self._mentions.has_attended([person["_id"]])
 
 
 def clean_texts(

@@ -34,6 +34,7 @@ from services.volunteers.directory.schemas import (
     SavedSearchInput,
 )
 from services.volunteers.directory.store import OfficeMessage
+from services.volunteers.directory.views import list_copied_messages
 from services.volunteers.organisations.domain.tree import final_successor
 from services.volunteers.organisations.pages import picker
 from services.volunteers.people import views as people_views
@@ -229,7 +230,7 @@ def action_pages(context: Context) -> Pages:
             audience=find_audience(filters, context),
             reasons=_SKIP_REASONS,
             max_title=MAX_TITLE_LENGTH,
-            sent=context.store.office_messages.list_sent_by(current().volunteer_id),
+            sent=list_copied_messages(current(), context),
         )
 
     @routes.get("/print-certificates")

@@ -4,7 +4,7 @@ Each entry records who acted (``by``), the volunteers concerned (``about``), the
 and the time (``at``), and the name of the ``api_key`` if a program acted.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import datetime
 from typing import Literal
 
@@ -76,6 +76,11 @@ class AccessLog(AuditLog):
         if since:
             query["at"] = {"$gte": since}
         return {row["what"] for row in self.collection.find(query, ["what"], session=session)}
+
+    def find_messaged(self, by: str, volunteer_ids: Collection[str]) -> set[str]:
+        """Return those of the volunteers who have received a group message from ``by``."""
+        query = {"about": {"$in": list(volunteer_ids)}, "by": by, "what": "message"}
+        return set(self.collection.distinct("about", query)).intersection(volunteer_ids)
 
     def has_viewed(self, by: str, volunteer_id: str, since: datetime) -> bool:
         """Return whether the volunteer's latest entries include a recent profile view by ``by``."""
