@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
 
+from services.activities.sign_ups.domain.intervals import is_reversed
 from tests.simulation.cast import Person
 from tests.simulation.county import County, Reply
 from tests.simulation.features.duties import responsible
@@ -56,6 +57,13 @@ def _read_activity(county: County, request: Request) -> Snapshot:
     return snapshots.read_activity(county, activity_id) | {"activity_id": activity_id}
 
 
+def _read_voiding(county: County, request: Request) -> Snapshot:
+    """Also note whether a credit is reversed: restoring leaves that attendance void, by design."""
+    rows = county.db.activities["sign_ups"].find({"activity_id": request.ids["activity_id"]})
+    intervals = [item for row in rows for item in row["intervals"] if not item["void"]]
+    return _read_activity(county, request) | {"has_reversal": any(map(is_reversed, intervals))}
+
+
 def _is_published(_request: Request, before: Snapshot) -> bool:
     return before["activity"].get("status") == "published"
 
@@ -83,8 +91,9 @@ _ACTIVITIES = {
     "PATCH activities/{activity_id}": replace(_TAKE_BACK, applies=_is_plain_edit),
     "POST activities/{activity_id}/void": Inverse(
         "POST activities/{activity_id}/restore",
-        _read_activity,
+        _read_voiding,
         _with_reason,
+        applies=lambda _, before: not before["has_reversal"],
         ignored=["take_back_until"],
     ),
     "POST activities/{activity_id}/end": Inverse(
