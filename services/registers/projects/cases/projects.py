@@ -1,7 +1,10 @@
 """Projects and campaigns, and their expenses, recorded for statistics rather than accounting."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from datetime import date
+
+from pymongo.client_session import ClientSession
 
 from services.registers.case_forms.cases.form_settings import load_form
 from services.registers.case_forms.cases.options import (
@@ -46,6 +49,7 @@ from shared.cases import (
     Transition,
 )
 from shared.cases.tables import link_labels
+from shared.conditions import Unmet, require
 from shared.pages import t
 from shared.pages.words import amount
 from shared.security.auth import Identity
@@ -235,13 +239,19 @@ def _validate_new(change: CaseChange) -> None:
     change.record |= {name: project[name] for name in ("organisation_id", "organisation_path")}
 
 
+def _expense_conditions(
+    expense: Record, context: Context, session: ClientSession | None
+) -> Iterator[Unmet]:
+    """Yield the reason why the expense cannot change, if its project is closed or cancelled."""
+    project = CaseRepository(PROJECTS, context, session).get(expense["project_id"], by=SYSTEM)
+    if project["status"] not in ACTIVE_STATUSES:
+        yield Unmet(ProjectClosed(title=project["title"]))
+
+
 def _on_expense_saved(change: CaseChange) -> None:
     """Count a new, voided or restored expense. Raises ProjectClosed."""
-    project_id = change.record["project_id"]
-    _lock_project(project_id, change)
-    project = CaseRepository.joining(change, PROJECTS).get(project_id, by=SYSTEM)
-    if project["status"] not in ACTIVE_STATUSES:
-        raise ProjectClosed(title=project["title"])
+    _lock_project(change.record["project_id"], change)
+    require(_expense_conditions(change.record, change.context, change.session))
     replace_fact_rows(change, expense_rows(change.record))
 
 
@@ -320,8 +330,15 @@ EXPENSES: CaseType = CaseType(
         lead=("yuan",),
     ),
     transitions=(
-        Transition("take_back", "作废", "Void expense", target="void", role="organiser"),
-        reopen_transition(sources=("void",)),
+        Transition(
+            "take_back",
+            "作废",
+            "Void expense",
+            target="void",
+            role="organiser",
+            conditions=_expense_conditions,
+        ),
+        replace(reopen_transition(sources=("void",)), conditions=_expense_conditions),
     ),
     detail_rows=_project_link,
     on_create=_validate_new,

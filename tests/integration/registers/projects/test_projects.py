@@ -195,6 +195,28 @@ def test_the_expenses_of_a_closed_project_do_not_change(
     assert [api("POST", *write).status_code for write in writes] == [201, 200, 200]
 
 
+@pytest.mark.parametrize("ending", ["close", "drop"])
+@pytest.mark.parametrize("is_voided", [False, True])
+def test_an_expense_page_offers_no_change_until_its_project_is_restored(
+    app: Flask, visitor: Any, api: Api, project: str, ending: str, is_voided: bool
+) -> None:
+    key = api("POST", "expenses", {**EXPENSE, "project_id": project}).json["expense_id"]
+    if is_voided:
+        api("POST", f"expenses/{key}/take_back")
+    browser = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)])
+    decision = "form input[name=verdict]"
+
+    api("POST", f"projects/{project}/{ending}")
+    page = browser.get(f"/desk/expenses/{key}")
+    assert not page.html.select(decision)
+    assert "请先恢复项目" in page.text
+
+    api("POST", f"projects/{project}/reopen")
+    page = browser.get(f"/desk/expenses/{key}")
+    assert page.html.select(decision)
+    assert "请先恢复项目" not in page.text
+
+
 def test_an_expense_that_is_overtaken_by_the_closing_is_refused(
     api: Api, project: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
