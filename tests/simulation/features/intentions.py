@@ -106,8 +106,12 @@ def track(
         else:
             _begin(county, row, people[0].id if deed == "signs up" else row["volunteer_id"], texts)
     for row in ended:
-        if deed == "gives up" or not any(new["shift_id"] == row["shift_id"] for new in begun):
-            _set_state(county, row, copies, "gave up" if deed == "gives up" else "removed")
+        newcomer_ids = {new["volunteer_id"] for new in begun if new["shift_id"] == row["shift_id"]}
+        is_replaced = deed == "admits" and row["volunteer_id"] not in newcomer_ids
+        if deed == "gives up":
+            _set_state(county, row, copies, "gave up")
+        elif is_replaced or not newcomer_ids:
+            _set_state(county, row, copies, "removed")
     for row in granted:
         if deed == "admits" and row["volunteer_id"] in named:
             intention = own_intention(county, row)
