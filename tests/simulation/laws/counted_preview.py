@@ -4,7 +4,13 @@ from collections import Counter
 
 from shared.storage.mongo import Document
 from tests.simulation.county import County, Reply
-from tests.simulation.laws.preview import State, list_affected, read_state, report_mismatch
+from tests.simulation.laws.preview import (
+    State,
+    list_affected,
+    read_state,
+    report_mismatch,
+    require_told,
+)
 from tests.simulation.laws.requests import Request, Send
 
 _EDIT = "PATCH activities/{activity_id}"
@@ -29,14 +35,17 @@ def check(county: County, request: Request, send: Send) -> Reply:
     if not (preview.ok and reply.ok):
         return reply
     county.bus.settle()
-    affected = _list_outcomes(before, read_state(county, request))
-    people = len({row["volunteer_id"] for _, row in affected})
+    after = read_state(county, request)
+    affected = _list_outcomes(before, after)
+    people = {row["volunteer_id"] for _, row in affected}
     if is_edit:
-        actual = {"people": people}
+        with_less_time = _find_people_with_earlier_deadline(before, after)
+        require_told(county, request, with_less_time, before)
+        actual = {"people": len(people | with_less_time)}
     else:
         outcomes = Counter(outcome for outcome, _ in affected)
         actual = {name: outcomes[name] for name in ("cancelled", "restored", "flagged")}
-        actual["notified"] = people
+        actual["notified"] = len(people)
     for name, count in actual.items():
         if preview.data[name] != count:
             report_mismatch(county, request, name, f"It counted {preview.data[name]} of {count}.")
@@ -67,3 +76,14 @@ def _list_outcomes(before: State, after: State) -> list[tuple[str, Document]]:
         if key in before.sign_ups and row.get("unmet", []) != before.sign_ups[key].get("unmet", [])
     ]
     return [*list_affected(before, after), *flagged]
+
+
+def _find_people_with_earlier_deadline(before: State, after: State) -> set[str]:
+    """Return the ids of those who hold a place and must now cancel it earlier."""
+    return {
+        row["volunteer_id"]
+        for key, row in after.sign_ups.items()
+        if (old := before.sign_ups.get(key))
+        and old["status"] == "accepted"
+        and row["withdrawal_minutes"] > old["withdrawal_minutes"]
+    }

@@ -84,17 +84,26 @@ def _compare(county: County, request: Request, preview: dict, before: State) -> 
     if request.operation == _VOID:  # its shifts are over, so only those who lose hours matter
         names = ["reversed_minutes"]
         people = {row["volunteer_id"] for _, row in affected if _has_credit(row)}
-    messages = county.db.notifications["messages"]
-    told = messages.distinct("volunteer_id", {"_id": {"$nin": before.message_ids}})
     if request.operation == _REVERSE:  # it changes no sign-up, and is counted by its messages
-        actual["notified"] = len(told)
+        actual["notified"] = len(_list_told(county, before))
     for name in names:
         if preview[name] != actual[name]:
             report_mismatch(county, request, name, f"It counted {preview[name]} of {actual[name]}.")
     if people - {row["volunteer_id"] for row in preview["people"]}:
         report_mismatch(county, request, "people", "Somebody who is affected was not listed.")
+    require_told(county, request, people, before)
+
+
+def _list_told(county: County, before: State) -> list[str]:
+    messages = county.db.notifications["messages"]
+    return messages.distinct("volunteer_id", {"_id": {"$nin": before.message_ids}})
+
+
+def require_told(county: County, request: Request, person_ids: set[str], before: State) -> None:
+    """Require each of these people to have received a message since ``before``."""
+    told = _list_told(county, before)
     for person in county.people:
-        if person.id in people and person.id not in told:
+        if person.id in person_ids and person.id not in told:
             report_mismatch(county, request, "who is told", f"{person} has no message.")
 
 
