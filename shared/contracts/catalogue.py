@@ -182,6 +182,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         registers_powers.RegistersPowersChanged,
     ),
     "volunteers.keep_sending": (notifications.SendingChanged,),
+    "volunteers.keep_left_off_names": (activities_names.LeftOffNamesChanged,),
     "volunteers.replicate_service": (
         volunteers.ProfilesMerged,
         volunteers.ProfilesSeparated,
@@ -355,6 +356,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
 # history to each one that has not run yet.
 REPLAY_HANDLERS = (
     "volunteers.replicate_service",
+    "volunteers.keep_left_off_names",
     "activities.keep_calendar",
     "activities.keep_credit",
     "hours.keep_volunteer",

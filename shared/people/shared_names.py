@@ -4,9 +4,9 @@ Such a list tells whoever sees it where a person is, and when. It therefore name
 nobody whose name an organiser has left off. Someone of unknown age counts as a minor.
 """
 
-from collections.abc import Callable, Mapping, Sequence, Set
+from collections.abc import Mapping, Set
 from datetime import date
-from typing import Any, TypeVar
+from typing import Any
 
 from shared.people.profiles import merged_profile_ids
 from shared.time.births import age_of
@@ -14,8 +14,6 @@ from shared.time.dates import ADULT_AGE
 
 ANONYMOUS_NAME = "志愿者"
 """The name in an API response, which must not be empty, of someone who may not be named."""
-
-Person = TypeVar("Person", bound=Mapping[str, Any])
 
 
 def may_be_named(person: Mapping[str, Any] | None, left_off_ids: Set[str], today: date) -> bool:
@@ -28,16 +26,3 @@ def may_be_named(person: Mapping[str, Any] | None, left_off_ids: Set[str], today
 def is_left_off(person: Mapping[str, Any], left_off_ids: Set[str]) -> bool:
     """Return whether the choice was made for her, under any of her merged profiles."""
     return not left_off_ids.isdisjoint(merged_profile_ids(person))
-
-
-def find_minors_names(
-    people: Sequence[Person], today: date, is_known: Callable[[Person], bool]
-) -> set[str]:
-    """Return the names to hide among people who only happen to be named in a text.
-
-    These are the minors' names that no other of the people has. Anybody can register as a child
-    called 妇联, so only a minor who ``is_known`` to the office counts.
-    """
-    minors = [person for person in people if age_of(person, today).is_under(ADULT_AGE)]
-    other_names = {person["name"] for person in people if person not in minors}
-    return {minor["name"] for minor in minors if is_known(minor)} - other_names

@@ -56,6 +56,7 @@ PURE = {
     "shared.parsing.numbers",
     "shared.parsing.personal_numbers",
     "shared.parsing.text",
+    "shared.people.known_people",
     "shared.people.shared_text",
     "shared.refusal",
     "shared.replicas.records",

@@ -7,8 +7,8 @@ from typing import Any
 
 from services.volunteers.context import Context
 from services.volunteers.organisations.domain.tree import final_successor
+from services.volunteers.people.domain.known import KNOWN_PEOPLE
 from services.volunteers.people.domain.search import RangeReversed, resolve_period
-from services.volunteers.people.domain.volunteers import is_unclaimed
 from services.volunteers.people.store.search import QualificationFilter, Search
 from services.volunteers.people.views import list_with_closed_powers
 from services.volunteers.records.domain.formats import is_volunteer_number
@@ -18,7 +18,7 @@ from shared.pages.example_texts import stored_phrases
 from shared.parsing.cells import split_list
 from shared.parsing.text import clean_code
 from shared.people.profiles import merged_profile_ids
-from shared.people.shared_names import find_minors_names, may_be_named
+from shared.people.shared_names import is_left_off, may_be_named
 from shared.people.shared_text import Censor
 from shared.security.auth import Identity
 from shared.time.dates import add_months
@@ -45,7 +45,7 @@ _VERBATIM_FILTERS = (
 # The fields of a profile that decide whether a copied message may name her.
 _NAMING_FIELDS = (
     *("birth_date", "stated_age", "adult", "merged_ids", "service.minutes"),
-    *("password_hash", "created_by", "imported", "from_list", "closed"),
+    *("created_by", "imported", "from_list", "grants"),
 )
 _RANGES = (
     ("min_age", "max_age"),
@@ -124,19 +124,18 @@ def list_copied_messages(sender: Identity, context: Context) -> list[CopiedMessa
 
 
 def _build_censor(texts: Sequence[str], sender: Identity, context: Context) -> Censor:
-    """Hide the sender's recipients who may not be named, and the minors whom the office knows.
-
-    This service does not know whose names are left off shared lists, so only age decides.
-    """
+    """Hide the recipients who may not be named, the names that are left off, and known minors."""
     store = context.store
     today = context.today
     named = _list_named_people(texts, sender, context)
-    unnameable = [person for person in named if not may_be_named(person, frozenset(), today)]
+    left_off_ids = store.left_off_names.ids()
+    unnameable = [person for person in named if not may_be_named(person, left_off_ids, today)]
     profile_ids = {key for person in unnameable for key in merged_profile_ids(person)}
     recipient_ids = store.accesses.find_messaged(sender.volunteer_id, profile_ids)
     hidden = {person["name"] for person in unnameable if recipient_ids & merged_profile_ids(person)}
-    hidden |= find_minors_names(named, today, _is_known_to_office)
-    return Censor(hidden, allowed={person["name"] for person in named})
+    hidden |= {person["name"] for person in named if is_left_off(person, left_off_ids)}
+    hidden |= KNOWN_PEOPLE.find_minors_names(named, today)
+    return KNOWN_PEOPLE.build_censor(hidden, named)
 
 
 def _list_named_people(texts: Sequence[str], sender: Identity, context: Context) -> list[Volunteer]:
@@ -149,8 +148,3 @@ def _list_named_people(texts: Sequence[str], sender: Identity, context: Context)
         {**kept[key], "name": person["name"]} if (key := person.get("merged_into")) else person
         for person in named
     ]
-
-
-def _is_known_to_office(person: Volunteer) -> bool:
-    service = person.get("service")
-    return is_unclaimed(person) or bool(service and service["minutes"])

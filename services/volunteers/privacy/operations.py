@@ -23,6 +23,7 @@ from services.volunteers.accounts.operations.phone_owners import require_owner
 from services.volunteers.context import Context
 from services.volunteers.people.domain import documents, erasure, roles
 from services.volunteers.people.domain.erasure import AccountDeleted, read_archive
+from services.volunteers.people.domain.known import KNOWN_PEOPLE
 from services.volunteers.people.domain.numbers import get_own_number
 from services.volunteers.people.operations import prepare_leaving
 from services.volunteers.people.store.former_identities import link_accounts
@@ -32,7 +33,8 @@ from services.volunteers.records.domain.types import StatusChange, Volunteer, Vo
 from shared.contracts.catalogue import SERVICES
 from shared.contracts.volunteers_privacy import DownloadRequested, ErasureRequested
 from shared.ids import command_id
-from shared.people.shared_text import Censor, name_pattern
+from shared.people.shared_names import is_left_off
+from shared.people.shared_text import name_pattern
 from shared.privacy import download
 from shared.privacy.download import Section
 from shared.refusal import Invalid
@@ -170,6 +172,8 @@ def _delete(
         "received": received,
         "contacts": privacy_store.unshared_contacts(store.people, records, session),
         "names": sorted({record["name"] for record in records}),
+        # The activities service erases this choice before ``erase_from_messages`` needs it.
+        "was_left_off": is_left_off(person, store.left_off_names.ids()),
         # Anyone can register with any number, so only staff may erase it from others' text.
         "own_records_only": actor.volunteer_id == volunteer_id and not roles.history(person),
         "replies": {},
@@ -214,7 +218,8 @@ def _erase_record(
 def erase_from_messages(request: DataRequest, has_served: bool, context: Context) -> None:
     """Replace an erased person's names in the group messages whose copies may have hidden them.
 
-    These are the messages of whoever wrote to her and, if she is a minor, everybody's.
+    These are the messages of whoever wrote to her. If she is a minor, or her name was left off
+    shared lists, they are everybody's.
     """
     if not (names := request.get("names")):  # a request of release 0.5
         return
@@ -223,14 +228,15 @@ def erase_from_messages(request: DataRequest, has_served: bool, context: Context
     # Anybody can register under any name and delete the account. That must not edit messages.
     is_known = has_served or not request.get("own_records_only")
     is_known_minor = is_known and age_of(person, context.today).is_under(ADULT_AGE)
+    was_hidden_anywhere = is_known_minor or request.get("was_left_off")
     name = re.compile("|".join(map(name_pattern, names)), re.IGNORECASE)
     for message in store.office_messages.list_matching(name):
-        if is_known_minor or store.accesses.find_messaged(
+        if was_hidden_anywhere or store.accesses.find_messaged(
             message["sent_by"], request["record_ids"]
         ):
             texts = (message["title"], message["text"])
             others = store.office_messages.list_named_in(texts, [_top_path(person)])
-            censor = Censor(names, allowed={other["name"] for other in others})
+            censor = KNOWN_PEOPLE.build_censor(names, others)
             store.office_messages.rewrite(message["_id"], *map(censor.hide_names, texts))
 
 

@@ -37,6 +37,7 @@ class DataRequest(TypedDict):
     completed_at: datetime | None
     contacts: NotRequired[list[str]]  # to erase; removed on completion
     names: NotRequired[list[str]]  # likewise
+    was_left_off: NotRequired[bool]  # her name, off shared lists; also removed on completion
     own_records_only: NotRequired[bool]  # see ErasureRequested
     received: NotRequired[str]  # how the request to erase reached the office
     private_key: NotRequired[bytes]  # of a download
@@ -74,7 +75,7 @@ class DataRequests:
 
     def complete(self, request_id: str, own_reply: Reply, at: datetime) -> None:
         changes = {"replies.volunteers": own_reply, "completed_at": at}
-        erased = {"contacts": "", "names": ""}
+        erased = {"contacts": "", "names": "", "was_left_off": ""}
         self._rows.update_one({"_id": request_id}, {"$set": changes, "$unset": erased})
 
 

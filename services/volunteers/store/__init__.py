@@ -40,6 +40,7 @@ from services.volunteers.store.inventory import INVENTORY
 from services.volunteers.teams import store as teams_store
 from services.volunteers.teams.store import Teams
 from shared.replicas import site
+from shared.replicas.left_off_names import LeftOffNames
 from shared.replicas.merges import Merges
 from shared.security.keyring import KeyRing
 from shared.storage.data_keys import DataKeys
@@ -83,6 +84,7 @@ class Store:
         self.organisations = Organisations(database)
         self.service_records = ServiceRecords(database)
         self.office_messages = directory_store.OfficeMessages(database)
+        self.left_off_names = LeftOffNames(database)
         self.saved_searches = SavedViews(database, "saved_searches", "search")
         self.teams = Teams(database)
         self.site = SiteSettings(database)

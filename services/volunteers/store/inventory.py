@@ -59,7 +59,7 @@ INVENTORY = Inventory(
     powers=_POWERS,
     not_powers=(
         *("accesses.about", "claims.account_id", "claims.record_id"),
-        *("own_codes.volunteer_ids", "saved_searches.owner"),
+        *("left_off_names.volunteer_ids", "own_codes.volunteer_ids", "saved_searches.owner"),
     ),
     personal=(
         Personal(
@@ -107,6 +107,7 @@ INVENTORY = Inventory(
         derived("credits"),
         derived("held_powers"),
         derived("course_passes"),
+        derived("left_off_names", "volunteer_ids"),
         Personal(
             "saved_searches",
             "常用查询",
@@ -159,7 +160,7 @@ INVENTORY = Inventory(
     ),
     unlocated=(
         *("course_passes", "credits", "data_requests", "own_codes", "sending", "sessions"),
-        *("setup", "sign_ins", "throttles", "trees"),
+        *("left_off_names", "setup", "sign_ins", "throttles", "trees"),
         *("api_key_uses", "generation_checks", "pending_sign_ins", "wechat_links"),
     ),
     moved_out=("people", "teams"),
@@ -169,6 +170,6 @@ INVENTORY = Inventory(
         *("data_requests", "earlier_hours", "hour_imports", "office_messages", "own_codes"),
         *("pending_sign_ins", "saved_searches", "sending", "sessions", "setup", "sign_ins"),
         *("sole_decisions", "staff_invitations", "throttles", "trees", "wechat_links"),
-        "held_powers",
+        *("held_powers", "left_off_names"),
     ),
 )

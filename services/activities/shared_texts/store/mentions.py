@@ -5,6 +5,8 @@ from typing import NamedTuple, cast
 
 from services.activities.programme.domain.records import Activity
 from services.activities.replicas.domain import VolunteerReplica
+from shared.people.known_people import KnownPeople
+from shared.people.profiles import merged_profile_ids
 from shared.people.shared_text import batch_possible_names
 from shared.storage.mongo import Db
 from shared.storage.subtrees import in_subtrees
@@ -25,6 +27,12 @@ class Mentions:
 
     def __init__(self, database: Db) -> None:
         self._database = database
+        self.known_people = KnownPeople[VolunteerReplica](
+            # The field is False once she has an account, and absent if she registered herself.
+            was_entered=lambda person: "unclaimed" in person or bool(person.get("listed")),
+            has_role=lambda person: bool(person.get("roles")),
+            has_attended=lambda person: self.has_attended(merged_profile_ids(person)),
+        )
 
     def list_links(self, activity_ids: Collection[str]) -> list[Link]:
         """Return everyone who is connected with these activities.

@@ -4,7 +4,7 @@
 |---|---|
 | Connected with the activities | She may not be named, or has deleted her account |
 | Under the organisation that shares the text | Her name is left off shared lists |
-| Likewise | She is a minor whom the office knows, and nobody there shares her name |
+| Likewise | She is a minor whom the office knows, and no known adult there has her name |
 
 A person is hidden under every name that she has had, also in profiles merged with hers.
 """
@@ -15,7 +15,7 @@ from datetime import date
 from services.activities.replicas.domain import VolunteerReplica, names_of
 from services.activities.replicas.store.people import People
 from services.activities.shared_texts.store.mentions import Mentions
-from shared.people.shared_names import find_minors_names, may_be_named
+from shared.people.shared_names import may_be_named
 from shared.people.shared_text import Censor
 from shared.replicas.left_off_names import LeftOffNames
 from shared.storage.mongo import Db
@@ -75,18 +75,17 @@ class MentionedPeople:
             if profile["organisation_path"].startswith(self._path)
         }
         hidden: set[str] = set()
-        allowed: set[str] = set()
+        nameable: list[VolunteerReplica] = []
         for key, profile in self.profiles.items():
             if self._kept_id(key) in self._connected_ids or self._kept_id(key) in nearby_ids:
-                names = allowed if self.may_name(key) else hidden
-                names.update(names_of(profile))
-        named = self._mentions.list_named_in(texts, self._path)
-        hidden |= find_minors_names(named, self._today, self._is_known) - allowed
-        allowed |= {person["name"] for person in named}
-        return Censor(hidden, allowed)
-
-    def _is_known(self, person: VolunteerReplica) -> bool:
-        return person.get("unclaimed") or self._mentions.has_attended([person["_id"]])
+                if self.may_name(key):
+                    nameable.append(profile)
+                else:
+                    hidden.update(names_of(profile))
+        others = nameable + self._mentions.list_named_in(texts, self._path)
+        known_people = self._mentions.known_people
+        hidden |= known_people.find_minors_names(others, self._today)
+        return known_people.build_censor(hidden, others)
 
 
 def clean_texts(
