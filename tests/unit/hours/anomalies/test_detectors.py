@@ -21,6 +21,7 @@ from services.hours.anomalies.domain.evidence import (
     common_path,
 )
 from services.hours.anomalies.domain.explanations import KINDS, describe_anomaly
+from services.hours.held_hours.domain import OWN_APPROVAL
 from tests.unit.hours.anomalies.honest_month import credit_row, honest_month
 from tests.unit.hours.attendances import ZONE, at
 
@@ -119,7 +120,10 @@ def test_honest_month_has_no_anomalies(seed: int) -> None:
     assert detect_in(honest_month(seed)) == []
 
 
-@pytest.mark.parametrize("kind", KINDS)
+DETECTED_KINDS = [kind for kind in KINDS if kind != OWN_APPROVAL]  # a merge raises that one
+
+
+@pytest.mark.parametrize("kind", DETECTED_KINDS)
 def test_each_fraud_is_detected_without_false_positives(kind: str) -> None:
     fraud = FRAUDS[kind]()
     [anomaly] = detect_in(honest_month(0) + fraud)
@@ -130,7 +134,7 @@ def test_each_fraud_is_detected_without_false_positives(kind: str) -> None:
         assert "{" not in text
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", DETECTED_KINDS)
 def test_result_does_not_depend_on_row_order(kind: str) -> None:
     rows = honest_month(1) + FRAUDS[kind]()
     assert detect_in(rows) == detect_in(rows[::-1])
