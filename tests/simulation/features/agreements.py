@@ -159,8 +159,11 @@ def _signers_are_asked(county, row, weeks, people):
     ]
     messages = county.db.notifications["messages"]
     asked = messages.distinct("volunteer_id", {"event_id": {"$in": requests}})
-    for key in _signers_for(county, people[row["volunteer_id"]], people):
-        if key not in asked and people[key]["status"] == "active":
+    person = people[row["volunteer_id"]]
+    # A merge does not move a guardian link, so the kept profile cannot accept until it is linked.
+    linked_ids = {person["_id"], *person.get("guardian_ids", ())}
+    for key in _signers_for(county, person, people):
+        if key in linked_ids and key not in asked and people[key]["status"] == "active":
             who = "a volunteer" if key == row["volunteer_id"] else "a guardian"
             kind = f"{who} has to accept an agreement, and is not asked"
             yield Violation("Everyone notified", kind, f"{county.label_of(key)}, for {row}.")

@@ -137,7 +137,7 @@ def _check_restored(county: County, person: Person, trail: _Trail) -> None:
 def messages_follow_their_owner(county: County) -> Iterator[Violation]:
     """Check that a message from before a merge is with its owner, or the profile that holds her.
 
-    One that she received because of a power stays behind.
+    One that she received because of a power, or as a child's guardian, stays behind.
     """
     owners = county.notes(_Trails).message_owners
     if not owners:
@@ -145,7 +145,7 @@ def messages_follow_their_owner(county: County) -> Iterator[Violation]:
     holders = {key: county.holder(county.person(key)) for key in set(owners.values())}
     for row in county.db.notifications["messages"].find({"_id": {"$in": list(owners)}}):
         owner_id = owners[row["_id"]]
-        if row["kind"] in POWER_KINDS:
+        if row["kind"] in POWER_KINDS or row.get("is_about_child"):
             if row["volunteer_id"] != owner_id:
                 yield Violation("No gain", "a power's message follows a merge", row["kind"])
             continue
