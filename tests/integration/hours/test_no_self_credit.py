@@ -36,6 +36,7 @@ REFUSED = {
     "reversal": "own-hours",
     "dismissing a finding": "concerned-herself",
     "freezing for a finding": "concerned-herself",
+    "rejecting self-approved hours": "concerned-herself",
     "filing a back-entry": "own-hours",
     "withdrawing a back-entry": "not-hers-to-withdraw",
     "approving a back-entry": "own-hours",
