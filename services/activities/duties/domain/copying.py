@@ -5,7 +5,7 @@ without a counterpart, such as a fifth Monday, gets those who had every Monday.
 """
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import date, datetime
 from enum import StrEnum
 from typing import NamedTuple
@@ -73,6 +73,12 @@ def list_left_out(earlier: Month, month: Month) -> list[LeftOut]:
                 LeftOut(source.volunteer_id, source.cell, cell, reason, source.covered_for_id)
             )
     return left_out
+
+
+def find_matching_day(earlier_day: date, days: Iterable[date]) -> date | None:
+    """Return the day that has the same place in its month, such as the second Monday."""
+    place = (earlier_day.weekday(), _week(earlier_day))
+    return next((day for day in days if (day.weekday(), _week(day)) == place), None)
 
 
 def _find_reason(source: _Source, cell: Cell | None, month: Month) -> Omission | Obstacle | None:

@@ -1,14 +1,24 @@
 """Word the list of people whom copying a month has left out."""
 
+from collections.abc import Iterable
 from datetime import date
+from typing import NamedTuple
 
-from services.activities.duties.domain.copying import LeftOut, Omission
+from services.activities.duties.domain.copying import LeftOut, Omission, find_matching_day
 from services.activities.duties.domain.filling import Obstacle
+from services.activities.duties.domain.month import Month
 from services.activities.duties.operations.copying import LeftOutList
-from services.activities.duties.pages.labels import distinct_names
+from services.activities.duties.pages.labels import distinct_names, local_text
 from shared.pages import t
 from shared.pages.words import short_date
 
+# In these sentences, ``days`` are days of the month that was copied into.
+_COVERED = ("只是替{name}值班", "only covered for {name}")
+_GIVEN_BACK = (
+    "只是替{name}值班，{days}已排回{name}",
+    "only covered for {name}, who has her usual shift back on {days}",
+)
+_CLOSED = ("对应的{days}不值班（{name}）", "there is no duty on {days} ({name})")
 _REASONS: dict[Omission | Obstacle, tuple[str, str]] = {
     Omission.COVER: ("只是临时替班或调班", "had this shift only once, as cover or after a move"),
     Omission.UNRECORDED_SWAP: (
@@ -20,34 +30,55 @@ _REASONS: dict[Omission | Obstacle, tuple[str, str]] = {
     Omission.STANDING_ENDED: ("固定班已结束", "her standing assignment has ended"),
     Omission.NO_SHIFT: ("本月没有可排的对应班次", "this month has no matching shift to fill"),
     Omission.NOT_MEMBER: ("不在值班人员中", "is not one of the duty's people"),
-    Omission.FULL: ("本月这一班已排满", "this month's shift is full"),
+    Omission.FULL: ("对应的{days}已排满", "the shift on {days} is full"),
     Obstacle.UNQUALIFIED: ("不符合条件", "is not eligible"),
     Obstacle.UNAVAILABLE: (
-        "本月该时段无空闲，或已退出这一班",
-        "is not available for this month's shift, or has left it",
+        "对应的{days}该时段无空闲，或已退出这一班",
+        "is not available for the shift on {days}, or has left it",
     ),
-    Obstacle.ON_LEAVE: ("本月这一天已请假", "is on leave for this month's shift"),
-    Obstacle.BUSY: ("本月这个时间已有安排", "is not free for this month's shift"),
+    Obstacle.ON_LEAVE: ("对应的{days}已请假", "is on leave on {days}"),
+    Obstacle.BUSY: ("对应的{days}该时段已有安排", "is not free for the shift on {days}"),
     Obstacle.AT_LIMIT: ("已达到每月次数上限", "is at her monthly limit"),
 }
 
 
-def describe_left_out(left_out: LeftOutList, today: date) -> list[str]:
+class _Reason(NamedTuple):
+    """A sentence in the user's language, and the name of the person or holiday that it mentions."""
+
+    template: str
+    name: str = ""
+
+
+def describe_left_out(left_out: LeftOutList, month: Month, today: date) -> list[str]:
     """Return one line for each person and reason, with her days in the earlier month."""
     names = distinct_names(left_out.people.values())
-    days: dict[tuple[str, str], list[str]] = {}
+    groups: dict[tuple[str, _Reason], list[LeftOut]] = {}
     for row in left_out.rows:
-        key = (row.volunteer_id, _describe_reason(row, names))
-        days.setdefault(key, []).append(short_date(row.earlier.day, today))
-    return [
-        t("{}（{}）：{}。", "{} ({}): {}.").format(
-            names[volunteer_id], t("、", ", ").join(dict.fromkeys(dates)), reason
-        )
-        for (volunteer_id, reason), dates in days.items()
-    ]
+        groups.setdefault((row.volunteer_id, _choose_reason(row, month, names)), []).append(row)
+    lines = []
+    for (volunteer_id, reason), rows in groups.items():
+        earlier_days = _join_days((row.earlier.day for row in rows), today)
+        days = _join_days((_find_day(row, month) for row in rows), today)
+        explanation = reason.template.format(days=days, name=reason.name)
+        line = t("{}（{}）：{}。", "{} ({}): {}.")
+        lines.append(line.format(names[volunteer_id], earlier_days, explanation))
+    return lines
 
 
-def _describe_reason(row: LeftOut, names: dict[str, str]) -> str:
-    if name := names.get(row.covered_for_id or ""):
-        return t("只是替{}值班", "only covered for {}").format(name)
-    return t(*_REASONS[row.reason])
+def _choose_reason(row: LeftOut, month: Month, names: dict[str, str]) -> _Reason:
+    if row.covered_for_id and (name := names.get(row.covered_for_id)):
+        usual_seat = row.cell.find_seat(row.covered_for_id) if row.cell else None
+        words = _GIVEN_BACK if usual_seat and usual_seat.takes_place else _COVERED
+        return _Reason(t(*words), name)
+    if row.reason is Omission.NO_SHIFT and (day := _find_day(row, month)):
+        return _Reason(t(*_CLOSED), local_text(month.closed_days[day]))
+    return _Reason(t(*_REASONS[row.reason]))
+
+
+def _find_day(row: LeftOut, month: Month) -> date | None:
+    """Return the day of this month's matching shift, or the closed day on which it would fall."""
+    return row.cell.day if row.cell else find_matching_day(row.earlier.day, month.closed_days)
+
+
+def _join_days(days: Iterable[date | None], today: date) -> str:
+    return t("、", ", ").join(dict.fromkeys(short_date(day, today) for day in days if day))

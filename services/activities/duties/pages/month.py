@@ -125,7 +125,8 @@ def _show(duty_id: str, form: Form, context: Context) -> Response:
     imports = list_rotas(month, context) if month.can_edit else []
     left_out = []
     if month.can_edit and "copied" in request.args:
-        left_out = describe_left_out(copying.read_left_out(month, caller, context), context.today)
+        omitted = copying.read_left_out(month, caller, context)
+        left_out = describe_left_out(omitted, month, context.today)
     is_coordinator = caller.reaches("coordinator", month.duty["organisation_path"])
     return show(
         "duties/month.html",

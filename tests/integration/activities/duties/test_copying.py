@@ -201,13 +201,50 @@ def test_each_usual_person_who_is_not_copied_is_named_with_the_reason(service, r
     }
 
 
-def test_the_page_lists_whom_the_copy_left_out(service, rota):
+def read_left_out(service, duty, language="zh"):
+    """Copy into January on its page, and return the lines about those who were left out."""
+    url = f"/office{duty.path}?month={JANUARY}"
+    page = organiser_browser(service, language).get(url)
+    label = {"zh": "沿用上月", "en": "Copy last month"}[language]
+    [form] = [form for form in {*page.forms.values()} if label in form.text]
+    return [line.text for line in form.submit().follow().html.select("#left-out li")]
+
+
+def test_the_page_says_that_each_side_of_a_swap_has_her_usual_day_back(service, rota):
+    rota.swap(9, "王兰", 16, "朱红")
+    rota.confirm()
+
+    assert read_left_out(service, rota.duty) == [
+        "朱红（12月9日）：只是替王兰值班，2027年1月13日已排回王兰。",
+        "王兰（12月16日）：只是替朱红值班，2027年1月20日已排回朱红。",
+    ]
+    assert read_left_out(service, rota.duty, "en")[0] == (
+        "朱红 (9 Dec): only covered for 王兰, who has her usual shift back on 13 Jan 2027."
+    )
+
+
+def test_the_page_names_the_day_of_leave_and_does_not_call_that_shift_given_back(service, rota):
     rota.replace(9, "王兰", "赵芳")
     rota.confirm()
-    page = organiser_browser(service).get(f"/office{rota.duty.path}?month={JANUARY}")
-    [form] = [form for form in {*page.forms.values()} if "沿用上月" in form.text]
+    rota.duty.ok("POST", "/leave", {"volunteer_id": rota.ids["王兰"], "first_day": "2027-01-13"})
 
-    page = form.submit().follow()
+    assert set(read_left_out(service, rota.duty)) == {
+        "赵芳（12月9日）：只是替王兰值班。",
+        "王兰（12月9日）：对应的2027年1月13日已请假。",
+    }
+    assert "王兰 (9 Dec): is on leave on 13 Jan 2027." in read_left_out(service, rota.duty, "en")
 
-    [line] = page.html.select("#left-out li")
-    assert line.text == "赵芳（12月9日）：只是替王兰值班。"
+
+def test_the_page_tells_a_holiday_from_a_week_that_the_month_lacks(service):
+    duty = DutyOffice(service, weekdays=["wed", "fri"])
+    duty.assign(4, service.put_volunteer(name="李梅"))  # the first Friday
+    duty.assign(30, service.put_volunteer(name="赵芳"))  # the fifth Wednesday
+    duty.act("confirm", {})
+
+    assert read_left_out(service, duty) == [
+        "李梅（12月4日）：对应的2027年1月1日不值班（元旦）。",
+        "赵芳（12月30日）：本月没有可排的对应班次。",
+    ]
+    assert read_left_out(service, duty, "en")[0] == (
+        "李梅 (4 Dec): there is no duty on 1 Jan 2027 (New Year's Day)."
+    )
