@@ -205,9 +205,11 @@ def _own_organisation_name() -> str:
 
 
 def _url_with_query(**changes: str) -> str:
-    """Return the current URL with some query parameters replaced."""
-    unchanged = {key: value for key, value in request.args.items() if key not in changes}
-    return f"{_path_for_links()}?{urlencode({**unchanged, **changes})}"
+    """Return the current URL with some query parameters replaced. The others keep every value."""
+    unchanged = [
+        (key, value) for key, value in request.args.items(multi=True) if key not in changes
+    ]
+    return f"{_path_for_links()}?{urlencode([*unchanged, *changes.items()])}"
 
 
 def _path_for_links() -> str:
