@@ -214,20 +214,20 @@ class ImportNotCredited(Conflict):
 
 
 class ComparedImportWaits(Conflict):
-    zh = "本表接在另一次尚未审核完的导入（{source}）之后，重复的部分已略去。请先审核那次导入。"
+    zh = "本表接在另一次尚未审核完的导入（{other}）之后，重复的部分已略去。请先审核那次导入。"
     en = (
-        "This file leaves out what another import ({source}) has, and that one is still waiting. "
+        "This file leaves out what another import ({other}) has, and that one is still waiting. "
         "Decide that import first."
     )
 
 
 class ComparedImportGone(Conflict):
     zh = (
-        "本表上传时与另一次导入（{source}）核对并略去了重复的部分，而那次导入已被驳回或撤销。"
+        "本表上传时与另一次导入（{other}）核对并略去了重复的部分，而那次导入已被驳回或撤销。"
         "请驳回本次导入，再重新上传本表。"
     )
     en = (
-        "The upload left out what another import ({source}) had, which has since been rejected or "
+        "The upload left out what another import ({other}) had, which has since been rejected or "
         "reversed. Reject this import, and upload its file again."
     )
 

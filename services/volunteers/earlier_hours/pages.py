@@ -14,6 +14,10 @@ from services.volunteers.context import Context
 from services.volunteers.earlier_hours.domain import HoursImport, can_reverse
 from services.volunteers.earlier_hours.operations import decisions
 from services.volunteers.earlier_hours.operations.columns import MAX_SOURCE_LENGTH
+from services.volunteers.earlier_hours.operations.totals import (
+    forecast_totals,
+    read_credited_totals,
+)
 from services.volunteers.earlier_hours.schemas import (
     HoursImportReason,
     HoursImportReversal,
@@ -27,6 +31,7 @@ from services.volunteers.earlier_hours.views import (
     rows_as_csv,
 )
 from services.volunteers.people.pages.badges import Badge
+from shared.conditions import is_blocked
 from shared.impacts.domain import Consent, Impact
 from shared.impacts.pages import Confirmable, Summary, describe_impact, serve_confirmation
 from shared.imports.jobs import list_edits
@@ -122,8 +127,10 @@ def pages(context: Context) -> Pages:
             decision_labels=_DECISIONS,
             organisation=context.store.organisations.get(record["organisation_id"])["name"],
             names=context.store.people.names(staff),
-            offer=decisions.offer_approval(record, by, context),
-            unmet_conditions=decisions.import_conditions(record, context),
+            **_describe_approval(record, context),
+            credited=read_credited_totals(record, context)
+            if record["status"] == "approved"
+            else None,
             can_reverse=can_reverse(record),
             undo_url=can_undo(context.store.database, import_id, context.clock())
             and f"{UPLOAD_URL}/{import_id}/undo",
@@ -143,6 +150,16 @@ def pages(context: Context) -> Pages:
         )
 
     return routes
+
+
+def _describe_approval(record: HoursImport, context: Context) -> Document:
+    """Return the template's values on approving now, with a ``forecast`` unless it is blocked."""
+    offer = decisions.offer_approval(record, current(), context)
+    conditions = decisions.import_conditions(record, context)
+    forecast = None
+    if record["status"] == "pending" and not is_blocked(conditions):
+        forecast = forecast_totals(record, current(), context, is_alone=offer.is_alone)
+    return {"offer": offer, "unmet_conditions": conditions, "forecast": forecast}
 
 
 def _confirm_reversal(record: HoursImport, context: Context) -> Response:
@@ -196,21 +213,22 @@ def _describe_carried(record: HoursImport) -> list[str]:
 
 
 def result_pages(context: Context) -> Pages:
-    """Build the fragment that ends an import's result page: the form to approve it alone."""
+    """Build the fragment that ends an import's result page: its withdrawal, or its approval."""
     routes = Pages("earlier_hours_result", __name__, url_prefix="/volunteers/parts/earlier-hours")
 
     @routes.get("/<string:import_id>")
     @allow("coordinator")
     def offer_approving_alone(import_id: str) -> Response:
         record = decisions.get_import(import_id, current(), context=context)
+        if record["status"] in ("rejected", "reversed"):
+            return fragment(f"{TEMPLATES}/withdrawn.html", record=record)
         if not decisions.offer_approval(record, current(), context).is_alone:
             return empty_fragment()
         return fragment(
             f"{TEMPLATES}/approve_alone.html",
             form=Form(),
             href=f"{_URL}/{import_id}",
-            totals=record["summary"],
-            unmet_conditions=decisions.import_conditions(record, context),
+            **_describe_approval(record, context),
         )
 
     return routes

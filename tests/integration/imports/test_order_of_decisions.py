@@ -4,6 +4,7 @@ Shen has all the files, except where Li is merged into her. ``state`` gives her 
 hours in her wallet.
 """
 
+import re
 from itertools import permutations
 
 import pytest
@@ -112,6 +113,8 @@ def test_a_month_waits_for_the_one_whose_balance_it_continues(services):
     page = approver.get(f"/office/people/import-hours/records/{march['id']}")
     assert "请先审核那次导入" in page.text
     assert "通过并计入" not in page.text
+    assert re.search(rf"志愿汇 · {february['file_name']} · [\d-]+ \d\d:\d\d", page.text)
+    assert page.click("查看那次导入").request.path.endswith(february["id"])
     assert services.decide(february).status_code == 202
     services.apply(march)  # before the worker has credited February
     assert state(services) == (17, 11)
@@ -192,6 +195,55 @@ def test_an_undone_merge_gives_back_what_was_left_out_for_it(services):
     assert refusal(services, days) == "compared-profiles-separated"
     services.apply(summary)
     assert state(services) == (120, 80)
+
+
+# The pages
+
+
+def read_page(services, path):
+    """Return a page's text as a second coordinator sees it, without tags or spaces."""
+    approver = browse(services.imports.client.application, services.coordinator())
+    return re.sub(r"<[^>]*>|\s", "", approver.get(path).text)
+
+
+@pytest.mark.parametrize(
+    ("later", "action", "hours", "credits_added"),
+    [(NEW, "reject", 120, 80), (SAME_BALANCE, "reject", 110, 70), (NEW, "approve", 20, 10)],
+    ids=["rejected", "same balance", "approved"],
+)
+def test_the_page_states_what_the_approval_credits(services, later, action, hours, credits_added):
+    old = upload(services, OLD)
+    new = upload(services, later)
+    services.apply(old, action)
+    path = f"/office/people/import-hours/records/{new['id']}"
+    before = read_page(services, path)
+    assert f"将计入服务时长{hours}小时" in before
+    assert f"余额共{credits_added}小时" in before
+    assert services.apply(new)["credited_minutes"] == hours * 60
+    for page in (before, read_page(services, path)):
+        assert f"人数1时长{hours}小时" in page
+        assert re.search(f"(?<!已)转入时间币{credits_added}小时", page)
+        assert f"沈桂香1{hours}小时" in page
+    listed = read_page(services, "/office/people/import-hours/records")
+    assert f"志愿汇1{hours}小时" in listed
+
+
+def test_the_page_leaves_out_rows_that_another_import_has_credited(services):
+    first = upload(services, DAYS)
+    second = upload(services, f"{DAYS}\n{SHEN},2024-07-01,,2")
+    services.apply(first)
+    path = f"/office/people/import-hours/records/{second['id']}?lang=en"
+    assert "Approvingnowcredits2hofservice" in read_page(services, path)
+
+
+def test_the_pages_of_a_rejected_import_say_that_nothing_counts(services):
+    job = upload(services, OLD)
+    services.apply(job, "reject")
+    assert "已驳回，时长没有计入" in read_page(
+        services, f"/volunteers/parts/earlier-hours/{job['id']}"
+    )
+    for path in (job["id"], f"records/{job['id']}"):
+        assert "上传时的合计" in read_page(services, f"/office/people/import-hours/{path}")
 
 
 # Data as release 0.6 stored it

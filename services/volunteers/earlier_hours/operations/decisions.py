@@ -14,7 +14,8 @@ background job checks that again for each batch, and returns the import to "pend
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from copy import deepcopy
 from functools import partial
 from typing import NamedTuple
 
@@ -48,7 +49,7 @@ from services.volunteers.earlier_hours.operations.dependencies import (
 )
 from services.volunteers.earlier_hours.operations.importer import HoursImporter
 from services.volunteers.earlier_hours.operations.settlement import settle_account, settle_rows
-from services.volunteers.earlier_hours.store import EarlierHours
+from services.volunteers.earlier_hours.store import EarlierGroup, EarlierHours
 from shared.conditions import Unmet, lifetime_conditions, require
 from shared.contracts.volunteers_imports import EarlierHoursDecided
 from shared.decisions import with_decision
@@ -150,16 +151,19 @@ def import_conditions(record: HoursImport, context: Context) -> list[Unmet]:
     repository = context.store.earlier_hours
     groups = repository.with_status(record["_id"], "pending", [], 0)
     return [
-        *_compare_with_other_imports(record, groups, repository),
+        *_compare_with_other_imports(record, groups, context),
         *_warn_about_people(groups, repository),
     ]
 
 
 def _compare_with_other_imports(
-    record: HoursImport, groups: Sequence[VolunteerRows], repository: EarlierHours
+    record: HoursImport, groups: Sequence[VolunteerRows], context: Context
 ) -> Iterator[Unmet]:
     """Yield what outdates the rows. An import that is being credited counts as approved."""
-    if obstacle := find_unmet_dependency(record, repository, waiting_statuses=["pending"]):
+    repository = context.store.earlier_hours
+    if obstacle := find_unmet_dependency(
+        record, repository, waiting_statuses=["pending"], zone=context.zone
+    ):
         yield Unmet(obstacle)
         return
     records = repository.record_ids([group["volunteer_id"] for group in groups])
@@ -358,8 +362,10 @@ def _publish_batch(context: Context, session: ClientSession) -> None:
     repository = context.store.earlier_hours
     if not (record := repository.lock_running(session)):
         return
-    step = _approve_batch if record["status"] == "approving" else _reverse_batch
-    groups = step(record, repository, session)
+    if record["status"] == "approving":
+        groups = _approve_batch(record, context, session)
+    else:
+        groups = _reverse_batch(record, repository, session)
     common = {
         "import_id": record["_id"],
         "organisation_id": record["organisation_id"],
@@ -401,7 +407,7 @@ def _describe_bank(group: VolunteerRows) -> JsonDict:
 
 
 def _approve_batch(
-    record: HoursImport, repository: EarlierHours, session: ClientSession
+    record: HoursImport, context: Context, session: ClientSession
 ) -> list[VolunteerRows]:
     """Approve the next volunteers' rows, except those that are repeated or impossible by now.
 
@@ -409,6 +415,7 @@ def _approve_batch(
     no groups ends the approval. Saving deletes a group that is left empty, and publishes nothing
     for it.
     """
+    repository = context.store.earlier_hours
     key = record["_id"]
     approver = record["decisions"][-1]["by"]
     was_alone = record["decisions"][-1].get("decided_alone", False)
@@ -421,24 +428,66 @@ def _approve_batch(
         record["status"] = "pending" if has_own_rows else "approved"
         return []
     records = repository.record_ids([group["volunteer_id"] for group in groups])
-    approved = {
-        volunteer_id: [other for other in others if other.is_approved]
-        for volunteer_id, others in repository.earlier_groups(records, key, session).items()
-    }
+    approved = _read_approved(records, key, repository, session)
     undecided = ("pending", "approving")
-    is_outdated = find_unmet_dependency(record, repository, session, waiting_statuses=undecided)
+    is_outdated = find_unmet_dependency(
+        record, repository, session, waiting_statuses=undecided, zone=context.zone
+    )
     if is_outdated or any(
         may_count_twice(group, approved.get(group["volunteer_id"], ())) for group in groups
     ):
         record["status"] = "pending"
         return []
     with_balances = not record["decisions"][-1].get("without_balances")
-    imported = repository.stored_rows(records, key, session)
-    people = repository.kept_profiles([*records], session)
     for group in groups:
         group["status"] = "approved"
         group["approved_by"] = approver
         group["decided_alone"] = was_alone
+    _settle_groups(
+        record, groups, records, approved, repository, session, with_balances=with_balances
+    )
+    return groups
+
+
+def forecast_approval(record: HoursImport, context: Context) -> list[VolunteerRows]:
+    """Return the pending groups as approving them now, with balances, would leave them."""
+    repository = context.store.earlier_hours
+    groups = repository.with_status(record["_id"], "pending", [], 0)
+    records = repository.record_ids([group["volunteer_id"] for group in groups])
+    approved = _read_approved(records, record["_id"], repository, None)
+    _settle_groups(
+        deepcopy(record), groups, records, approved, repository, None, with_balances=True
+    )
+    return groups
+
+
+def _read_approved(
+    records: Mapping[str, Sequence[str]],
+    import_id: str,
+    repository: EarlierHours,
+    session: ClientSession | None,
+) -> dict[str, list[EarlierGroup]]:
+    """Return what other imports have credited to each volunteer."""
+    return {
+        volunteer_id: [other for other in others if other.is_approved]
+        for volunteer_id, others in repository.earlier_groups(records, import_id, session).items()
+    }
+
+
+def _settle_groups(
+    record: HoursImport,
+    groups: Sequence[VolunteerRows],
+    records: Mapping[str, Sequence[str]],
+    approved: Mapping[str, Sequence[EarlierGroup]],
+    repository: EarlierHours,
+    session: ClientSession | None,
+    *,
+    with_balances: bool,
+) -> None:
+    """Change the groups to what they add now, and add that to ``record``. Nothing is saved."""
+    imported = repository.stored_rows(records, record["_id"], session)
+    people = repository.kept_profiles([*records], session)
+    for group in groups:
         if (stored := imported.get(group["volunteer_id"])) is None:  # erased since the upload
             group["rows"] = []
             group.pop("bank", None)
@@ -460,7 +509,6 @@ def _approve_batch(
         record["repeated_minutes"] += _drop_rows(group, credited)
         record["credited_people"] += not is_empty(group)
         record["credited_minutes"] += _minutes(group)
-    return groups
 
 
 def _drop_rows(group: VolunteerRows, keys: set[str]) -> int:

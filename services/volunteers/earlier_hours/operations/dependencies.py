@@ -14,6 +14,7 @@ need no such upload: see settlement.py.
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from datetime import tzinfo
 from typing import NamedTuple
 
 from pymongo.client_session import ClientSession
@@ -82,6 +83,7 @@ def find_unmet_dependency(
     session: ClientSession | None = None,
     *,
     waiting_statuses: Collection[str],
+    zone: tzinfo,
 ) -> Refusal | None:
     """Return the reason why hours that the upload left out may be missing, if there is one."""
     if (dependencies := record.get("depends_on")) is None:
@@ -93,7 +95,7 @@ def find_unmet_dependency(
         actions = {decision["action"] for decision in other["decisions"]}
         # A rejection discards only pending rows, so it leaves those that were approved before.
         if "reverse" in actions or ("reject" in actions and dependency["was_pending"]):
-            return ComparedImportGone(source=other["source"])
+            return _name_import(ComparedImportGone, other, record, zone)
     merges = [item["merged_ids"] for item in dependencies if item["merged_ids"]]
     holders = repository.kept_profiles([key for ids in merges for key in ids], session)
     if any(holders[first]["_id"] != holders[second]["_id"] for first, second in merges):
@@ -101,8 +103,23 @@ def find_unmet_dependency(
     for dependency in dependencies:
         other = others[dependency["import_id"]]
         if dependency["was_pending"] and other["status"] in waiting_statuses:
-            return ComparedImportWaits(source=other["source"])
+            return _name_import(ComparedImportWaits, other, record, zone)
     return None
+
+
+def _name_import(
+    reason: type[Refusal], other: HoursImport, record: HoursImport, zone: tzinfo
+) -> Refusal:
+    """Word a refusal that tells ``other`` from the other imports of its source.
+
+    Only an import of the same organisation is sure to be open to the reader, so only its file and
+    its id are given.
+    """
+    submitted = f"{other['submitted_at'].astimezone(zone):%Y-%m-%d %H:%M}"
+    if other["organisation_id"] != record["organisation_id"]:
+        return reason(other=f"{other['source']} · {submitted}")
+    name = f"{other['source']} · {other['file_name']} · {submitted}"
+    return reason(other=name, other_import_id=other["_id"])
 
 
 def _list_possible_dependencies(
