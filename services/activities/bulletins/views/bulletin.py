@@ -116,7 +116,12 @@ def load_bulletin(
     proposed = writer.propose()
     values: Choices = {"captions": {}, **with_changes(proposed, bulletin["choices"])}
     values["photo_ids"] = [key for key in values["photo_ids"] if key in proposed["captions"]]
-    doubtful = [subject for subject in subjects if writer.people.may_name_erased_person(subject)]
+    doubtful = [
+        subject
+        for subject in subjects
+        if writer.people.may_name_erased_person(subject)
+        or (writer.people.has_erased_person(subject) and _has_own_text(subject, values, proposed))
+    ]
     unchecked = [] if values["names_checked"] else doubtful
     printed = _without_texts_of(unchecked, values, proposed)
     censor = writer.people.build_censor(_list_typed_texts(printed, subjects))
@@ -132,6 +137,20 @@ def load_bulletin(
             notes.append(Note(code, subject.occasion.title, subject.activity_ids[-1]))
     return BulletinView(
         bulletin, subjects, proposed, values, paper, notes, asks_for_name_check=bool(doubtful)
+    )
+
+
+def _has_own_text(subject: Subject, values: Choices, proposed: Choices) -> bool:
+    """Return whether the office typed a text that may be about the subject into the bulletin.
+
+    Nothing records when it was typed, so one that an erasure has already cleaned counts too.
+    """
+    photo_ids = [photo.photo_id for photo in subject.photos]
+    return (
+        values["headline"] != proposed["headline"]
+        or values["contributor"] != proposed["contributor"]
+        or values["summaries"][subject.section_id] != proposed["summaries"][subject.section_id]
+        or any(values["captions"][key] != proposed["captions"][key] for key in photo_ids)
     )
 
 
