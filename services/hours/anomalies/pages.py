@@ -11,11 +11,9 @@ from services.hours.anomalies.operations import request_scan
 from services.hours.anomalies.schemas import FindingArgs
 from services.hours.anomalies.store import FindingFilter
 from services.hours.anomalies.views import findings_in_scope, read_finding
+from services.hours.held_hours.domain import OWN_APPROVAL
 from services.hours.page_components.pages.office import OfficeContext, redirect_to_next
-from services.hours.page_components.pages.statuses import (
-    BADGES,
-    status_options,
-)
+from services.hours.page_components.pages.statuses import BADGES, Badge
 from shared.cases.schemas import transition_schema
 from shared.language.english import agree
 from shared.pages import Bilingual, Form, Pages, done, show, t
@@ -40,6 +38,7 @@ ANOMALY_LABELS = {
 
 HREF = "/office/findings"
 _STATES = ("open", "dismissed", "frozen", "declined")
+_CONFIRMED = Badge(Bilingual("已确认", "Confirmed"), "success")
 
 
 def pages(context: OfficeContext) -> Pages:
@@ -60,8 +59,8 @@ def pages(context: OfficeContext) -> Pages:
             form=Form({**args, "status": query.status}),
             units=context.organisation_choices(by, "coordinator"),
             kinds=ANOMALY_LABELS,
-            badges=BADGES,
-            states=status_options(_STATES),
+            badge_of=_status_badge,
+            states=[(status, _status_badge(args["kind"], status).text) for status in _STATES],
             can_scan=by.has("administrator"),
             **page,
         )
@@ -106,7 +105,7 @@ def pages(context: OfficeContext) -> Pages:
             status=max(form.status for form in forms.values()),
             forms=forms,
             people=people,
-            badge=BADGES[finding["status"]],
+            badge=_status_badge(finding["kind"], finding["status"]),
             evidence_note=_count_evidence(finding["size"], len(finding["journals"])),
             denial_reason=_denial_reason(finding, by, context),
             back=(HREF, t("异常线索", "Anomalies")),
@@ -118,6 +117,13 @@ def pages(context: OfficeContext) -> Pages:
 def href(row: Any) -> str:
     """Return the URL of an anomaly's page."""
     return f"{HREF}/{row['finding_id']}"
+
+
+def _status_badge(kind: str | None, status: str) -> Badge:
+    """Return the badge of a status. Dismissing self-approved hours confirms them."""
+    if kind == OWN_APPROVAL and status == "dismissed":
+        return _CONFIRMED
+    return BADGES[status]
 
 
 def _submit_decision(forms: dict[str, Form], key: str, context: OfficeContext) -> bool:

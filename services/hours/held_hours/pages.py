@@ -5,12 +5,25 @@ from typing import NamedTuple
 from services.hours.context import Context
 from services.hours.held_hours.operations import sum_held_minutes
 from shared.office.listed_people import CONFIRM_URL, HOLD_LABELS, ID_NUMBERS_URL
+from shared.pages import Bilingual
 
 _RELEASE_URLS = {
     "unconfirmed": CONFIRM_URL,
     "identity_required": ID_NUMBERS_URL,
     "own_witness": "/office/hours?kind=own_witness",
     "own_approval": "/office/findings?kind=own_approval",
+}
+_OWN_LABELS = HOLD_LABELS | {
+    "own_witness": Bilingual(
+        "这次考勤由您本人登记，须经另一位负责人核实后才计入时长。",
+        "You recorded this attendance yourself. "
+        "Another organiser must confirm it before the hours are credited.",
+    ),
+    "own_approval": Bilingual(
+        "这些时长由您本人审核通过，须经另一位妇联干部核实后才计入。",
+        "You approved these hours yourself. "
+        "A colleague must confirm them before they are credited.",
+    ),
 }
 
 
@@ -20,11 +33,15 @@ class HoldNotice(NamedTuple):
     href: str  # where a coordinator releases the hours
 
 
-def list_hold_notices(volunteer_id: str, context: Context) -> list[HoldNotice]:
+def list_hold_notices(
+    volunteer_id: str, context: Context, *, is_own: bool = False
+) -> list[HoldNotice]:
+    """Return a notice for each reason. With ``is_own``, they address the volunteer."""
+    labels = _OWN_LABELS if is_own else HOLD_LABELS
     return [
         HoldNotice(
             minutes,
-            str(HOLD_LABELS[reason]),
+            str(labels[reason]),
             _RELEASE_URLS[reason],
         )
         for reason, minutes in sum_held_minutes(volunteer_id, context).items()

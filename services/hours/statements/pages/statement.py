@@ -90,7 +90,7 @@ def volunteer_pages(context: Context) -> Pages:
             next_href=next_page_url("/hours", lines["next_cursor"]),
             first_href="/hours" if cursor() else "",
             summary=summary,
-            holds=list_hold_notices(volunteer_id, context),
+            holds=list_hold_notices(volunteer_id, context, is_own=True),
             can_release=False,
         )
 

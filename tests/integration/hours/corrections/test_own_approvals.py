@@ -57,7 +57,8 @@ def test_what_she_approved_is_held_for_review_until_the_merge_is_undone(office, 
     assert (service.minutes(duplicate), service.minutes(kept)) == (0, 0)
     assert len(list_held(office)) == 1
     assert "Self-approved hours" in office.open(SECOND).get("/office/hours").text
-    assert "approved these hours herself" in office.open(kept).get("/hours").text
+    assert "You approved these hours yourself" in office.open(kept).get("/hours").text
+    assert "approved these hours herself" in office.open(SECOND).get(f"/hours/people/{kept}").text
     balance = office.request("GET", f"hours/volunteers/{kept}", by=office.headers_for(kept))
     assert balance.json["waiting_minutes"] == 90
 
@@ -80,6 +81,19 @@ def test_only_a_colleague_confirms_the_hours(office, duplicate, kept):
     assert office.service.minutes(kept) == 90
     set_merged(office.service, duplicate, kept)
     assert (office.service.minutes(kept), list_held(office)) == (90, [])
+
+
+def test_confirmed_hours_are_shown_as_confirmed(office):
+    set_merged(office.service, APPROVER, VOLUNTEER)
+    finding = decide(office, "dismiss").json
+    assert finding["status"] == "dismissed"
+    browser = office.open(SECOND)
+    page = browser.get(f"/office/findings/{finding['finding_id']}")
+    assert "Confirmed" in page.text
+    assert "Dismissed" not in page.text
+    listed = browser.get("/office/findings?status=dismissed")
+    assert "Confirmed" in listed.html.select_one("main table").text
+    assert "Dismissed" not in browser.get("/office/findings?kind=own_approval").text
 
 
 def test_rejected_hours_stay_out_and_are_not_raised_again(office):
