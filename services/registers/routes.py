@@ -42,7 +42,12 @@ from services.registers.plans.pages import items as plan_item_pages
 from services.registers.plans.pages import review as plan_review_pages
 from services.registers.plans.pages import tables as plan_table_pages
 from services.registers.projects.pages import closing_report
-from services.registers.projects.pages.records import CallPages, ProjectPages, ProposalPages
+from services.registers.projects.pages.records import (
+    CallPages,
+    ExpensePages,
+    ProjectPages,
+    ProposalPages,
+)
 from services.registers.retention import pages as retention_pages
 from services.registers.rights_desk import api as rights_desk_api
 from services.registers.rights_desk.pages import desks, help_requests, incidents, public_help
@@ -67,6 +72,7 @@ from shared.pages import Bilingual, Pages
 
 _PAGE_CLASSES: dict[str, type[CasePages]] = {
     "projects": ProjectPages,
+    "expenses": ExpensePages,
     "calls": CallPages,
     "applications": ProposalPages,
     "places": venues_pages.VenuePages,

@@ -1,4 +1,4 @@
-"""The pages of a project, which leads with its results and budget, a call and a proposal."""
+"""The pages of a project with its results and budget, an expense, a call and a proposal."""
 
 from typing import Any
 
@@ -42,6 +42,10 @@ class ProjectPages(CasePages):
             "budget_error": error.text(language()) if error else "",
             "amount": amount,
         }
+
+
+class ExpensePages(CasePages):
+    detail_template = "projects/expense.html"
 
 
 class CallPages(CasePages):

@@ -195,6 +195,17 @@ def test_the_expenses_of_a_closed_project_do_not_change(
     assert [api("POST", *write).status_code for write in writes] == [201, 200, 200]
 
 
+def test_expense_of_a_closed_project_opens_with_a_neutral_note(
+    api: Api, app: Flask, visitor: Any, store: Store, project: str
+) -> None:
+    [expense] = store.database["expenses"].distinct("_id")
+    api("POST", f"projects/{project}/close")
+    browser = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)], language="en")
+    page = browser.get(f"/desk/expenses/{expense}").html
+    assert "its expenses cannot change" in page.select_one("main .alert-info").text
+    assert not page.select("main .alert-danger")
+
+
 @pytest.mark.parametrize("ending", ["close", "drop"])
 @pytest.mark.parametrize("is_voided", [False, True])
 def test_an_expense_page_offers_no_change_until_its_project_is_restored(
