@@ -279,6 +279,7 @@ def _read_report(county: County, request: Request) -> Snapshot:
 
 
 def _read_trainings(county: County, request: Request) -> Snapshot:
+    county.bus.settle(all_jobs=True)  # a job moves a training that a merged duplicate got late
     row = county.db.hours["trainings"].find_one({"_id": request.ids["key"]}) or {}
     return {
         "trainings": snapshots.read(county, f"trainings?volunteer_id={row.get('volunteer_id')}")
