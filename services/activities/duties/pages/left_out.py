@@ -81,4 +81,5 @@ def _find_day(row: LeftOut, month: Month) -> date | None:
 
 
 def _join_days(days: Iterable[date | None], today: date) -> str:
-    return t("、", ", ").join(dict.fromkeys(short_date(day, today) for day in days if day))
+    in_order = sorted({day for day in days if day})
+    return t("、", ", ").join(short_date(day, today) for day in in_order)
