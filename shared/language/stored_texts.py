@@ -12,11 +12,11 @@ CLAIMED = "本人认领了以往记录 / the volunteer claimed the earlier recor
 OVERLAP_REASON = (
     "与另一次服务重叠的时间重新计算 / time shared with another service was counted anew"
 )
-DAILY_LIMIT_REASON = "按每日时长上限重新计算 / the day was counted anew against the daily limit"
+DAILY_LIMIT_REASON = "按每日时长上限重新计算 / the day was recounted against the daily limit"
 MINIMUM_REASON = (
-    "按本场次最短在场时间重新计算 / the shift was counted anew against its minimum attendance"
+    "按本场次最短在场时间重新计算 / the shift was recounted against its minimum attendance"
 )
-TRAVEL_REASON = "本场次的路途时间重新计算 / the shift's travel time was counted anew"
+TRAVEL_REASON = "本场次的路途时间重新计算 / the shift's travel time was recounted"
 REVERSED_REASON = "记录已冲销 / the entry was reversed"
 CORRECTED_REASON = "考勤已更正 / the attendance was corrected"
 ACTIVITY_ENDED = "负责人结束了活动 / the organiser ended the activity"

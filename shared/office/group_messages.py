@@ -1,4 +1,4 @@
-"""What follows a group message, in the directory and on an activity: a notice, and its copy."""
+"""The notice after a group message is sent, and the copy of its text for WeChat."""
 
 from collections.abc import Mapping
 from typing import Any, NamedTuple

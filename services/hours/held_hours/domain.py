@@ -15,7 +15,7 @@ def own_approval_base(record: ApprovedRecord) -> str:
 
 @dataclass(slots=True)
 class HeldRecord:
-    """What a colleague is asked to confirm."""
+    """The self-approved hours that a colleague is asked to confirm."""
 
     organisation_id: str
     title: str  # the activity's, or the import's source

@@ -15,7 +15,7 @@ from shared.security.auth import Identity
 
 
 class Forecast(NamedTuple):
-    """What approving a pending import would credit now."""
+    """The totals that approving a pending import would credit now."""
 
     groups: Mapping[str, VolunteerRows]
     """The pending groups as they would be credited, by volunteer id."""
