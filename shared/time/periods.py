@@ -1,7 +1,9 @@
-"""Dates that are known only to a precision: "2019-03-08", "2019-03" or "2019"."""
+"""Periods written as "2019-03-08", "2019-03" or "2019", and the period being reported."""
 
 from calendar import monthrange
-from datetime import date
+from datetime import date, timedelta
+
+_LAST_DAY_FOR_LAST_MONTH = 15
 
 
 def is_day(period: str) -> bool:
@@ -24,3 +26,29 @@ def last_day(period: str) -> date:
 def overlaps(period: str, other: str) -> bool:
     """Return whether one period contains the other, so that both may date the same event."""
     return period.startswith(other) or other.startswith(period)
+
+
+def likely_months(today: date) -> tuple[str, str]:
+    """Return the two months that an office may be reporting on, the likelier first.
+
+    >>> likely_months(date(2027, 1, 3))
+    ('2026-12', '2027-01')
+    >>> likely_months(date(2027, 1, 16))
+    ('2027-01', '2026-12')
+    """
+    this_month = f"{today:%Y-%m}"
+    last_month = f"{today.replace(day=1) - timedelta(days=1):%Y-%m}"
+    if today.day <= _LAST_DAY_FOR_LAST_MONTH:
+        return last_month, this_month
+    return this_month, last_month
+
+
+def reported_month(today: date) -> date:
+    """Return the first day of the month that pages show by default: last month until the 15th.
+
+    Its year is the year that they show, so that no page opens on the zeros of a new period.
+
+    >>> reported_month(date(2027, 1, 2))
+    datetime.date(2026, 12, 1)
+    """
+    return first_day(likely_months(today)[0])

@@ -6,20 +6,34 @@
     return Array.prototype.slice.call((root || document).querySelectorAll(selector));
   }
 
-  /* A filter chip applies itself. Arrow keys only browse its options; Enter or leaving applies. */
-  all("select.chip").forEach(function (chip) {
-    var initial = chip.value, isBrowsing = false;
-    function apply() {
-      if (chip.value !== initial) { chip.form.submit(); }
+  /* Every filter applies itself. While keys browse a list or type a date, Enter or leaving applies.
+     The next page reopens the folded filters where the user was. A period's two days have a button. */
+  var LAST_FILTER = "last-filter";
+  all("select.chip, .filters .all-filters:not(.period-picker) :is(input, select)").forEach(function (control) {
+    var initial = state(), isTyping = false;
+    function state() { return control.value + " " + control.checked; }
+    function apply(next) {
+      if (state() === initial) { return; }
+      initial = state();
+      if (control.closest(".all-filters")) { window.sessionStorage.setItem(LAST_FILTER, (next || control).id); }
+      control.form.submit();
     }
-    chip.addEventListener("pointerdown", function () { isBrowsing = false; });
-    chip.addEventListener("keydown", function (event) {
-      isBrowsing = event.key !== "Enter";
-      if (!isBrowsing) { apply(); }
+    control.addEventListener("pointerdown", function () { isTyping = false; });
+    control.addEventListener("keydown", function (event) {
+      isTyping = event.key !== "Enter" && event.key !== " ";
+      if (event.key === "Enter" && !event.isComposing) { apply(); }
     });
-    chip.addEventListener("change", function () { if (!isBrowsing) { apply(); } });
-    chip.addEventListener("blur", apply);
+    control.addEventListener("change", function () { if (!isTyping) { apply(); } });
+    control.addEventListener("blur", function (event) { apply(event.relatedTarget); });
   });
+  if (document.querySelector(".all-filters")) {
+    var lastFilter = document.getElementById(window.sessionStorage.getItem(LAST_FILTER));
+    window.sessionStorage.removeItem(LAST_FILTER);
+    if (lastFilter && lastFilter.closest(".all-filters")) {
+      lastFilter.closest(".all-filters").open = true;
+      lastFilter.focus();
+    }
+  }
   all(".filters [data-apply]").forEach(function (button) { button.hidden = true; });
 
   /* Show a table's bulk actions while rows are selected. */
@@ -199,9 +213,9 @@
     }
   });
 
-  /* A More menu closes on Escape, on a click elsewhere, and when the focus moves on. */
+  /* A More menu or period picker closes on Escape, on a click elsewhere, and when the focus moves on. */
   function closeOtherMenus(event) {
-    all(".more[open]").forEach(function (menu) {
+    all(".more[open], .period-picker[open]").forEach(function (menu) {
       var floats = window.getComputedStyle(menu.lastElementChild).position === "absolute";
       if (floats && !menu.contains(event.target)) { menu.open = false; }
     });
@@ -211,7 +225,7 @@
 
   document.addEventListener("keydown", function (event) {
     if (event.isComposing || !event.target.closest) { return; }
-    var menu = event.key === "Escape" && event.target.closest(".more[open]");
+    var menu = event.key === "Escape" && event.target.closest(".more[open], .period-picker[open]");
     if (menu && !event.target.closest(".ask-once[open]")) {
       menu.open = false;
       menu.querySelector("summary").focus();

@@ -36,6 +36,7 @@ from services.activities.store import Store
 from shared.language.english import agree
 from shared.pages import Bilingual, Form, Pages, Undo, done, show, t
 from shared.pages.navigation import Link
+from shared.pages.periods import list_periods
 from shared.pages.words import day, on_day, when
 from shared.refusal import Invalid
 from shared.security.auth import Identity
@@ -241,22 +242,13 @@ class _Chips(NamedTuple):
 def _build_chips(
     filters: dict[str, Any], form: Form, options: dict[str, Options], today: date
 ) -> _Chips:
-    no_period = {"from": "", "to": ""}
-    periods = {
-        t("本周", "This week"): _week_filters(today),
-        t("今天", "Today"): {"from": str(today), "to": str(today)},
-        t("下周", "Next week"): _week_filters(today + timedelta(days=7)),
-    }
-    chosen = {name: filters.get(name, "") for name in no_period}
-    links = []
-    for label, days in periods.items():
-        is_chosen = days == chosen
-        target = no_period if is_chosen else days  # a click on the chosen period clears it
-        links.append(Link(_roster_url(filters | target), label, is_chosen))
+    periods = list_periods(
+        today,
+        filters.get("from", ""),
+        filters.get("to", ""),
+        lambda first, last: _roster_url(filters | {"from": first, "to": last}),
+    )
     removable = []
-    if chosen != no_period and chosen not in periods.values() and form.status == 200:
-        label = " – ".join(on_day(text) if text else "…" for text in chosen.values())
-        removable.append(Link(_roster_url(filters | no_period), label))
     labels = {
         "activity_id": dict(options["activities"]).get(filters.get("activity_id", "")),
         "shift_id": dict(options["shifts"]).get(filters.get("shift_id", "")),
@@ -268,8 +260,8 @@ def _build_chips(
             # Removing the activity also removes its shift.
             dependent = {"shift_id": ""} if name == "activity_id" else {}
             removable.append(Link(_roster_url(filters | dependent | {name: ""}), text))
-    hidden_fields = {*labels, *no_period, "sort"}
-    return _Chips(links, removable, has_hidden_error=bool(form.errors.keys() & hidden_fields))
+    hidden_fields = {*labels, "sort"}
+    return _Chips(periods, removable, has_hidden_error=bool(form.errors.keys() & hidden_fields))
 
 
 def _schedule_queries(filters: dict[str, Any], form: Form) -> dict[str, str]:

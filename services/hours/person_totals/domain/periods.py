@@ -13,7 +13,6 @@ from shared.time.dates import add_months
 MAX_YEARS = 10
 EARLIEST = date(1950, 1, 1)
 LATEST = date(2099, 12, 31)
-_LAST_DAY_FOR_LAST_MONTH = 15
 _MONTHS_IN = {"": 1, "Q": 3, "H": 6}
 # The groups are the year, the unit ("" for a month, "Q" or "H") and its number within the year.
 _KEY = re.compile(r"(\d{4})(?:-([QH]?)(\d\d?))?", re.ASCII)
@@ -67,18 +66,6 @@ def period_key(days: DateRange) -> str:
         str(year),
     )
     return next((key for key in keys if parse_period(key) == days), f"{days.first}_{days.last}")
-
-
-def likely_months(today: date) -> tuple[str, str]:
-    """Return the two months that an office may be reporting on, the likelier first.
-
-    On 3 January that is December, and on 25 January it is January.
-    """
-    this_month = f"{today:%Y-%m}"
-    last_month = f"{add_months(today, -1):%Y-%m}"
-    if today.day <= _LAST_DAY_FOR_LAST_MONTH:
-        return last_month, this_month
-    return this_month, last_month
 
 
 def bounds(days: DateRange, zone: tzinfo) -> tuple[datetime, datetime]:

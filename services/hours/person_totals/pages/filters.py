@@ -21,6 +21,7 @@ from services.hours.person_totals.views.labels import period_label
 from services.hours.person_totals.views.tables import TableDeferred, Tables, read_tables
 from shared.pages import Form, t
 from shared.pages.form_data import load_query
+from shared.pages.navigation import Link
 from shared.time.dates import add_months
 from shared.web import current
 from shared.web.problems import language
@@ -61,6 +62,14 @@ class Filters:
     def url(self, path: str, **changes: object) -> str:
         query = {name: value for name, value in (self.query | changes).items() if value}
         return f"{path}?{urlencode(query)}"
+
+    def period_links(self, path: str, keep: dict[str, object]) -> list[Link]:
+        """Return the period picker's links, which keep the other filters and ``keep``."""
+        chosen = self.form.value("period")
+        return [
+            Link(self.url(path, **keep, period=key), label, key == chosen)
+            for key, label in self.periods
+        ]
 
     @property
     def scopes(self) -> Options:

@@ -21,7 +21,6 @@ from services.hours.context import Context
 from services.hours.ledger.domain.account_types import IssuedTotal
 from services.hours.person_totals.domain.entries import EntrySums
 from services.hours.person_totals.domain.periods import (
-    likely_months,
     parse_period,
     split_by_year,
     year_so_far,
@@ -46,6 +45,7 @@ from shared.security.auth import Identity
 from shared.storage.mongo import Document, one_snapshot
 from shared.time.births import age_of
 from shared.time.dates import ADULT_AGE
+from shared.time.periods import likely_months
 
 Organisation = Mapping[str, Any]
 MAX_UNREQUESTED_ATTENDANCES = 50_000

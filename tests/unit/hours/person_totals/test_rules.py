@@ -1,12 +1,9 @@
 """Periods, rounding and page breaks."""
 
-from datetime import date
-
 import pytest
 
 from services.hours.person_totals.domain.periods import (
     TablePeriodInvalid,
-    likely_months,
     parse_period,
     period_key,
     split_imprecise_dates,
@@ -42,11 +39,6 @@ def test_a_key_names_its_days_and_the_days_their_key(key, first, last):
 def test_an_impossible_or_overlong_period_is_refused(key):
     with pytest.raises(TablePeriodInvalid):
         parse_period(key)
-
-
-def test_the_first_half_of_a_month_reports_on_the_month_before():
-    assert likely_months(date(2027, 1, 3)) == ("2026-12", "2027-01")
-    assert likely_months(date(2027, 1, 16)) == ("2027-01", "2026-12")
 
 
 def test_a_month_or_year_counts_only_if_it_is_wholly_in_the_period():
