@@ -47,6 +47,7 @@ Afterwards:
 
 - ``closing``: ends and closes an activity, and stores its summary, results and photos.
 - ``back_entries``: submits attendance that nobody recorded on the day, for approval.
+- ``outstanding``: finds the past shifts whose attendance nobody has confirmed.
 - ``past_activities``: logs an activity that was held without being published.
 - ``voiding``: voids an activity that was recorded twice or never held.
 - ``bulletins``: writes a bulletin (简报) from the records of one or more activities.

@@ -55,6 +55,7 @@ from services.activities.news import pages as news_pages
 from services.activities.office_fragments import api as office_api
 from services.activities.office_fragments import pages as office_pages
 from services.activities.offline_roll_call import pages as offline_roll_call_pages
+from services.activities.outstanding.views import build_reader
 from services.activities.past_activities import api as past_activities_api
 from services.activities.past_activities.pages import record as past_activities_pages
 from services.activities.posters import api as posters_api
@@ -102,6 +103,8 @@ from shared.exports import routes as exports
 from shared.exports.pages import pages as export_pages
 from shared.health.pages import pages as health_pages
 from shared.office import search_routes
+from shared.office.outstanding import api as outstanding_api
+from shared.office.outstanding import pages as outstanding_pages
 from shared.office.task_pages import task_pages
 from shared.office.task_routes import task_api
 from shared.pages import Bilingual, Pages
@@ -111,6 +114,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
     """Return the service's API blueprints."""
     return [
         search_routes.blueprint("activities", partial(search_views.find, context=context)),
+        outstanding_api.blueprint("activities", build_reader(context)),
         task_api("activities", partial(list_tasks, context=context)),
         import_export_api.blueprint(context),
         exports.blueprint(build_exporter(context)),
@@ -164,6 +168,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
 def page_blueprints(context: Context) -> list[Pages]:
     """Return the service's page blueprints."""
     return [
+        outstanding_pages.pages("activities", build_reader(context)),
         search_routes.pages("activities", partial(search_views.find, context=context)),
         task_pages(
             "activities",

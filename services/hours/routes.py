@@ -29,6 +29,7 @@ from services.hours.import_export import pages as moving_pages
 from services.hours.organisation_transfers import api as transfers_api
 from services.hours.organisation_transfers import pages as transfers_pages
 from services.hours.organisation_transfers.cases import MERGERS
+from services.hours.outstanding.views import build_reader
 from services.hours.page_components.pages.office import OfficeContext
 from services.hours.person_totals import api as person_totals_api
 from services.hours.person_totals.pages import paper as person_totals_paper
@@ -63,6 +64,8 @@ from services.hours.year_review import pages as year_review_pages
 from shared.cases.pages import pages
 from shared.cases.routes import routes
 from shared.office import search_routes, sole_decision_pages, sole_decision_routes, tour_events
+from shared.office.outstanding import api as outstanding_api
+from shared.office.outstanding import pages as outstanding_pages
 from shared.office.task_pages import task_pages
 from shared.office.task_routes import task_api
 from shared.pages import Pages
@@ -82,6 +85,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
     return [
         search_routes.blueprint("hours", partial(search_views.find, context=context)),
         sole_decision_routes.blueprint("hours", context.store.database),
+        outstanding_api.blueprint("hours", build_reader(context)),
         task_api("hours", partial(list_tasks, context=context)),
         statements_api.blueprint(context),
         person_totals_api.blueprint(context),
@@ -121,6 +125,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
 def page_blueprints(context: Context) -> list[Pages]:
     """Return all page blueprints of this service."""
     return [
+        outstanding_pages.pages("hours", build_reader(context)),
         search_routes.pages("hours", partial(search_views.find, context=context)),
         sole_decision_pages.pages("hours", context.store.database),
         task_pages("hours", partial(list_tasks, context=context)),

@@ -4,6 +4,7 @@ from flask import Blueprint
 
 from shared.office import checklist, search_page, sole_decision_pages, today, tour_events
 from shared.office.guide import pages as guide_pages
+from shared.office.outstanding import pages as outstanding_pages
 from shared.office.overview import pages as overview_pages
 
 
@@ -15,6 +16,7 @@ def shared_blueprints() -> list[Blueprint]:
         checklist.pages(),
         search_page.pages(),
         sole_decision_pages.gathered_pages(),
+        outstanding_pages.gathered_pages(),
         tour_events.gathered_pages(),
         guide_pages.pages(),
         guide_pages.pictures(),

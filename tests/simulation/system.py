@@ -168,6 +168,8 @@ def _routing_table() -> list[tuple[re.Pattern[str], str]]:
 
 def service_of_path(path: str) -> str:
     """Return the service to which nginx sends a path."""
+    if path.startswith("/parts/gathered/"):
+        return "hours"  # nginx sends these to any service
     for pattern, service in _routing_table():
         if match := pattern.search(path):
             return match["named"] if service == "$named" else service

@@ -4,12 +4,11 @@ A subtree is an organisation with all those below it, identified by its path.
 """
 
 from collections.abc import Iterable
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import NamedTuple, cast
 
-from services.activities.back_entries.domain.lines import MAX_AGE_DAYS
+from services.activities.outstanding.store import match_unconfirmed
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.domain.role_credits import SERVICE
 from services.activities.programme.store.activities import COLLECTION
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.stand_ins import is_offered
@@ -26,7 +25,6 @@ _UNRECORDED_FIELDS = (
     *("activity_title", "organisation_id", "organisation_path"),
     *("shift_id", "start", "end"),
 )
-_RECORDABLE = timedelta(days=MAX_AGE_DAYS)
 
 
 class Awaiting(NamedTuple):
@@ -45,14 +43,6 @@ class Overview:
     def list_awaiting(self, paths: Iterable[str], now: datetime, limit: int) -> Awaiting:
         """Return the sign-ups that await an organiser, the earliest shift first."""
         paths = [*paths]
-        waiting = {
-            "unrecorded": "waiting",
-            "status": "accepted",
-            "first_in_at": None,
-            "gives": {"$in": [None, SERVICE]},
-            "end": {"$gt": now - _RECORDABLE},
-            **in_subtrees("organisation_path", paths),
-        }
         coming = {"start": {"$gt": now}, **in_subtrees("organisation_path", paths)}
 
         def earliest(query: Document, projection: Document) -> joint_reads.Read:
@@ -65,7 +55,7 @@ class Overview:
             earliest({"status": "accepted", **sign_ups.HAS_OFFER}, {"outbox": 0}),
             joint_reads.find(
                 sign_ups.COLLECTION,
-                waiting,
+                match_unconfirmed(paths, now),
                 dict.fromkeys(_UNRECORDED_FIELDS, 1),
                 sort=[("end", 1)],
                 limit=limit,

@@ -137,6 +137,7 @@ TABLE = {
     "GET /activities/bulletins/{bulletin}/bulletin.docx": "-xxxooo",
     "PUT /activities/bulletins/{bulletin}/news": "-xxxxoo",
     "DELETE /activities/bulletins/{bulletin}": "-xxxooo",
+    "GET /outstanding/activities": "-xxxooo",
     "GET /today/activities": "-xxoooo",
     "GET /search/activities": "-xxoooo",
     "GET /schedule": "-xxxooo",
@@ -167,6 +168,7 @@ TABLE = {
 }
 QUERIES = {
     "/activities/bulletins": f"?organisation_id={TOWN}",
+    "/outstanding/activities": f"?from=2026-11-01&to=2026-11-30&organisation_id={TOWN}",
     "/overview/turnout": f"?organisation_id={TOWN}",
     "/schedule": f"?from=2026-11-01T00:00:00Z&to=2026-12-01T00:00:00Z&organisation_id={TOWN}",
     "/search/activities": "?word=a",

@@ -63,6 +63,11 @@ OTHER_ROUTES = {
         f"/api/v1/hours/totals?organisation_id={TOWN}&{MONTHS}",
         [401, 403, 403, 200, 403, 200, 403, 200, 200],
     ),
+    "the town's waiting batches": Route(
+        "GET",
+        f"/api/v1/outstanding/hours?organisation_id={TOWN}&from=2026-05-01&to=2026-05-31",
+        [401, 403, 403, 200, 403, 200, 403, 200, 200],
+    ),
     "one's own totals": Route(
         "GET",
         f"/api/v1/hours/totals?{MONTHS}&by=organisation",

@@ -1,0 +1,1 @@
+"""Past shifts whose attendance nobody has confirmed; see shared/office/outstanding."""

@@ -1,0 +1,1 @@
+"""Batches of back-entries that await approval; see shared/office/outstanding."""

@@ -1,0 +1,64 @@
+"""Sum a service's outstanding shifts or batches for each organisation directly below one."""
+
+from collections.abc import Callable, Sequence
+from datetime import date, datetime, time, timedelta, tzinfo
+from typing import NamedTuple
+
+from shared.replicas.volunteers import Replicas
+from shared.security.auth import Identity
+
+
+class Pending(NamedTuple):
+    """An unconfirmed shift or a waiting batch. It can add at most ``minutes`` to the figures."""
+
+    organisation_path: str
+    minutes: int
+    href: str
+    """The page on which it is settled."""
+    can_settle: bool
+
+
+class Backlog(NamedTuple):
+    """The pending records of an organisation. ``href`` leads to the first one to settle."""
+
+    organisation_id: str
+    name: str
+    total: int
+    minutes: int
+    href: str
+    can_settle: bool
+
+
+PendingSource = Callable[[Identity, str, datetime, datetime], Sequence[Pending]]
+"""Lists, oldest first, what is pending in the subtree at a path between two instants."""
+
+
+class BacklogReader(NamedTuple):
+    """One service's share of what is outstanding."""
+
+    list_pending: PendingSource
+    replicas: Replicas
+    zone: tzinfo
+
+    def read(self, organisation_id: str, first: date, last: date, by: Identity) -> list[Backlog]:
+        """Return the organisation's own backlog, and that of each child with all below it.
+
+        Those with nothing pending are left out. Raises NotFound, OutOfScope.
+        """
+        path = self.replicas.known_organisation(organisation_id)["path"]
+        by.must_reach("organiser", path)
+        start = datetime.combine(first, time(), self.zone)
+        end = datetime.combine(last + timedelta(days=1), time(), self.zone)
+        groups: dict[str, list[Pending]] = {}
+        for pending in self.list_pending(by, path, start, end):
+            child_id = pending.organisation_path.removeprefix(path).partition("/")[0]
+            groups.setdefault(child_id or organisation_id, []).append(pending)
+        names = {key: row["name"] for key, row in self.replicas.organisations(groups).items()}
+        backlogs = [_sum(key, names.get(key, ""), group) for key, group in groups.items()]
+        return sorted(backlogs, key=lambda backlog: -backlog.minutes)
+
+
+def _sum(organisation_id: str, name: str, group: Sequence[Pending]) -> Backlog:
+    first = next((pending for pending in group if pending.can_settle), group[0])
+    minutes = sum(pending.minutes for pending in group)
+    return Backlog(organisation_id, name, len(group), minutes, first.href, first.can_settle)

@@ -1,0 +1,76 @@
+"""Word the warning that a period's figures are incomplete."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+from typing import NamedTuple
+
+from shared.language.english import agree
+from shared.office.outstanding.backlogs import Backlog
+from shared.pages import t
+from shared.time.periods import last_day
+
+_MAX_NAMED = 3
+
+
+class Clause(NamedTuple):
+    """A part of the warning, such as "柳岸镇妇联有13个班次未确认", and the page that settles it."""
+
+    text: str
+    href: str
+
+
+def format_hours(minutes: int) -> str:
+    """Format minutes as hours with at most one decimal: 150 is "2.5", and 120 is "2"."""
+    return f"{minutes / 60:,.1f}".removesuffix(".0")
+
+
+def describe_shifts(count: int) -> str:
+    return t(f"{count}个班次未确认", agree(f"{count} unconfirmed shift[s]", count))
+
+
+def build_headline(first: date, last: date) -> str:
+    is_month = first.day == 1 and last == last_day(f"{first:%Y-%m}")
+    if is_month:
+        return t(f"{first.month}月的数据还不完整。", f"The figures for {first:%B} are incomplete.")
+    return t("这段时间的数据还不完整。", "The figures for this period are incomplete.")
+
+
+def list_clauses(
+    organisation_id: str, shifts: Sequence[Backlog], batches: Sequence[Backlog]
+) -> Iterator[Clause]:
+    """Yield a clause for each of the largest backlogs, and one for the rest of each kind.
+
+    The organisation's own backlog needs no name, unless others are listed beside it.
+    """
+    names_all = any(row.organisation_id != organisation_id for row in (*shifts, *batches))
+
+    def clause(backlog: Backlog, amount: str) -> Clause:
+        name = backlog.name if names_all else ""
+        if name and backlog.organisation_id == organisation_id:
+            name = t(f"{name}（本级）", f"{name} itself")
+        english = f"{name} has {amount}" if name else amount
+        return Clause(t(f"{name}有{amount}", english), backlog.href)
+
+    for backlog in shifts[:_MAX_NAMED]:
+        hours = format_hours(backlog.minutes)
+        worth = t(f"（最多{hours}小时）", f" (up to {hours} h)")
+        yield clause(backlog, describe_shifts(backlog.total) + worth)
+    if rest := shifts[_MAX_NAMED:]:
+        yield _sum_rest(len(rest), describe_shifts(sum(row.total for row in rest)))
+    for backlog in batches[:_MAX_NAMED]:
+        yield clause(backlog, _describe_batches(backlog.total, can_settle=backlog.can_settle))
+    if rest := batches[_MAX_NAMED:]:
+        count = sum(row.total for row in rest)
+        yield _sum_rest(len(rest), _describe_batches(count, can_settle=False))
+
+
+def _describe_batches(count: int, *, can_settle: bool) -> str:
+    batches = agree(f"{count} [batch|batches] of back-entries", count)
+    if can_settle and count == 1:  # of several, the caller may have submitted some herself
+        return t(f"{count}批补录等您审核", f"{batches} awaiting your approval")
+    return t(f"{count}批补录待审核", f"{batches} awaiting approval")
+
+
+def _sum_rest(count: int, amount: str) -> Clause:
+    others = agree(f"{count} more [organisation has|organisations have]", count)
+    return Clause(t(f"另有{count}个单位共{amount}", f"{others} {amount}"), "")

@@ -1,0 +1,74 @@
+"""A figure warns of the shifts and batches that it still lacks."""
+
+import pytest
+
+from shared.pages.gathering import decode
+from tests.integration.activities.back_entries.town import DUTY_DAYS, MONTH, SHIFT_MINUTES
+from tests.support.gathering import gather
+
+MARCH = "from=2026-03-01&to=2026-03-31"
+
+
+def list_backlogs(town, service, period=MARCH):
+    root_id = town.county.organisations[0].id
+    rows = town.call(f"GET outstanding/{service}?organisation_id={root_id}&{period}")["items"]
+    return [(row["organisation_id"], row["total"], row["minutes"]) for row in rows]
+
+
+def read_warning(town, url, by=None, **options):
+    browser = town.browser(by)
+    return " ".join(gather(browser, browser.get(url), "outstanding", **options).text.split())
+
+
+def paper_url(town):
+    east_id = town.county.organisation("East Town").id
+    return f"/office/reports/paper?organisation_id={east_id}&period={MONTH}"
+
+
+def test_a_shift_is_outstanding_until_its_batch_is_approved(town):
+    east_id = town.county.organisation("East Town").id
+    colleague = town.appoint(town.lan)
+    assert list_backlogs(town, "activities") == [(east_id, 8, 16 * SHIFT_MINUTES)]
+    assert read_warning(town, paper_url(town)) == (
+        "The figures for March are incomplete. 8 unconfirmed shifts (up to 40 h)."
+    )
+
+    lines = [town.line(day, person) for day in DUTY_DAYS[1:] for person in (town.mei, town.fang)]
+    batch = town.submit(*lines)
+    assert list_backlogs(town, "activities") == []
+    assert list_backlogs(town, "hours") == [(east_id, 1, 16 * SHIFT_MINUTES)]
+    assert "1 batch of back-entries awaiting approval." in read_warning(town, paper_url(town))
+    assert "awaiting your approval." in read_warning(town, paper_url(town), colleague)
+
+    town.approve(batch, colleague)
+    assert read_warning(town, paper_url(town)) == ""
+
+
+def test_a_withdrawn_batch_leaves_its_shifts_unconfirmed_again(town):
+    town.appoint(town.lan)
+    batch = town.submit(town.line(13, town.mei), town.line(13, town.fang))
+    assert list_backlogs(town, "activities")[0][1] == 7
+    assert list_backlogs(town, "hours", "from=2026-03-14&to=2026-03-31") == []
+
+    town.call(f"POST {batch}/withdraw")
+    assert list_backlogs(town, "activities")[0][1] == 8
+    assert list_backlogs(town, "hours") == []
+
+
+def test_only_the_shifts_of_the_period_count(town):
+    [(_, shifts, _)] = list_backlogs(town, "activities", "from=2026-03-13&to=2026-03-16")
+    assert shifts == 2
+    assert list_backlogs(town, "activities", "from=2026-02-01&to=2026-02-28") == []
+
+
+def test_a_stopped_service_is_not_taken_for_a_complete_month(town):
+    warning = read_warning(town, paper_url(town), stopped=["activities"])
+    assert warning.startswith("Could not check whether these figures are complete.")
+
+
+@pytest.mark.parametrize(
+    "period", ["", "from=x&to=y", "from=2026-03-31&to=2026-03-01", "from=0001-01-01&to=9999-12-31"]
+)
+def test_an_invalid_period_contributes_nothing(town, period):
+    query = f"organisation_id={town.county.organisations[0].id}&{period}"
+    assert decode(town.browser().get(f"/activities/parts/outstanding?{query}").text) == []
