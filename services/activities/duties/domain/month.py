@@ -14,7 +14,8 @@ A standing assignment has a ``month`` (YYYY-MM) only while it is part of that mo
 ``stops`` are drafted ends: {"2026-05": "2026-05-10"} ends it on 10 May once May is confirmed.
 
 A *bar* is an unmet requirement, such as age. A *refusal* is a bar, leave or a clash, and stops
-staff too. An *obstacle* also covers availability and the monthly limit, which stop only proposals.
+staff too. An *obstacle* also covers availability, the monthly limit and being under 18, which stop
+only proposals.
 """
 
 from collections import defaultdict
@@ -37,6 +38,8 @@ from services.activities.sign_ups.domain.roster_rows import get_unrecorded
 from services.activities.sign_ups.domain.stand_ins import is_offered
 from services.activities.sign_ups.domain.terminations import ending_cause
 from shared.refusal import Conflict, Refusal
+from shared.time.births import age_of
+from shared.time.dates import ADULT_AGE
 
 SeatState = Literal["confirmed", "drafted", "removing"]
 _HOLDING = ("accepted", "no_show")
@@ -366,9 +369,30 @@ class Month:
         availability = self.people[volunteer_id].get("availability")
         return not availability or cell.day_parts <= set(availability)
 
+    def may_be_minor(self, volunteer_id: str, cell: Cell) -> bool:
+        return age_of(self.people[volunteer_id], cell.day).may_be_under(ADULT_AGE)
+
+    def may_be_proposed(self, volunteer_id: str, cell: Cell) -> bool:
+        """Return whether the person is an adult who meets the shift's requirements.
+
+        A girl's school hours and who looks after her are not recorded, so only staff place her.
+        """
+        return not (self.find_bar(volunteer_id, cell) or self.may_be_minor(volunteer_id, cell))
+
+    def has_only_minors(self, cell: Cell) -> bool:
+        """Return whether a coming shift has people, but no adult in any of its roles."""
+        are_minors = [
+            self.may_be_minor(seat.volunteer_id, other)
+            for other in self.cells
+            if other.shift_id == cell.shift_id
+            for seat in other.seats
+            if seat.takes_place and seat.volunteer_id in self.people
+        ]
+        return cell.is_open and bool(are_minors) and all(are_minors)
+
     def find_obstacle(self, volunteer_id: str, cell: Cell) -> Obstacle | None:
         """Return the first reason not to propose the person for the cell."""
-        if self.find_bar(volunteer_id, cell):
+        if not self.may_be_proposed(volunteer_id, cell):
             return Obstacle.UNQUALIFIED
         if not self.is_available(volunteer_id, cell):
             return Obstacle.UNAVAILABLE

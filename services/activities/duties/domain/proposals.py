@@ -25,7 +25,7 @@ def _describe_person(key: str, month: Month) -> filling.Person:
         key,
         unavailable=frozenset(cell.id for cell in cells if not month.is_available(key, cell)),
         on_leave=frozenset(cell.id for cell in cells if month.find_leave(key, cell)),
-        unqualified=frozenset(cell.id for cell in cells if month.find_bar(key, cell)),
+        unqualified=frozenset(cell.id for cell in cells if not month.may_be_proposed(key, cell)),
         commitments=tuple(month.commitments(key)),
         limit=month.limit(key),
     )

@@ -76,23 +76,35 @@ def confirm_month(
     """
 
     def change(month: Month, session: ClientSession) -> Confirmed:
-        if version not in (None, draft_version(month)):
-            raise DraftChanged()
-        transaction = TransactionContext(context.store, context.settings, context.clock(), session)
-        changes = month.changes()
-        notices = Notices(month.duty)
-        leaving = [(cell, seat) for cell, seat in changes if seat.state == "removing"]
-        joining = [pair for pair in changes if pair[1].state == "drafted" and not pair[1].problem]
-        _remove(leaving, by, notices, transaction)
-        _add(joining, by, notices, context, session)
-        for cell_id in dict.fromkeys(cell.id for cell, _ in leaving):
-            while promote_next(cell_id, transaction):
-                continue
-        notices.publish(context, session)
-        _clear_draft(month, context, session)
-        return Confirmed(len(notices), len(changes) - len(leaving) - len(joining))
+        require_version(month, version)
+        return confirm_draft(month, by, context, session)
 
     return change_month(duty_id, first, by, change, context)
+
+
+def require_version(month: Month, version: str | None) -> None:
+    """Raise DraftChanged unless ``version`` is None or that of the month's draft."""
+    if version not in (None, draft_version(month)):
+        raise DraftChanged()
+
+
+def confirm_draft(
+    month: Month, by: Identity, context: Context, session: ClientSession
+) -> Confirmed:
+    """Confirm a month that ``change_month`` has loaded under the lock. Raises SeatRefused."""
+    transaction = TransactionContext(context.store, context.settings, context.clock(), session)
+    changes = month.changes()
+    notices = Notices(month.duty)
+    leaving = [(cell, seat) for cell, seat in changes if seat.state == "removing"]
+    joining = [pair for pair in changes if pair[1].state == "drafted" and not pair[1].problem]
+    _remove(leaving, by, notices, transaction)
+    _add(joining, by, notices, context, session)
+    for cell_id in dict.fromkeys(cell.id for cell, _ in leaving):
+        while promote_next(cell_id, transaction):
+            continue
+    notices.publish(context, session)
+    _clear_draft(month, context, session)
+    return Confirmed(len(notices), len(changes) - len(leaving) - len(joining))
 
 
 def _remove(

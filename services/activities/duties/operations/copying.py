@@ -27,18 +27,18 @@ class LeftOutList:
 def copy_last_month(duty_id: str, first: date, by: Identity, *, context: Context) -> int:
     """Draft the usual people of the month before, where they can come. Return how many."""
     month = load_editable(duty_id, first, by, context)
-    proposed = copying.propose_copy(_load_earlier(month, by, context), month)
+    proposed = copying.propose_copy(load_earlier(month, by, context), month)
     return propose(month, proposed, by, context).added
 
 
 def read_left_out(month: Month, by: Identity, context: Context) -> LeftOutList:
     """Compare a month with the one before, and log that the caller learns who is not free."""
-    earlier = _load_earlier(month, by, context)
+    earlier = load_earlier(month, by, context)
     rows = copying.list_left_out(earlier, month)
     if rows:
         log_availability({row.volunteer_id for row in rows}, month, by, context)
     return LeftOutList(rows, dict(earlier.people))
 
 
-def _load_earlier(month: Month, by: Identity, context: Context) -> Month:
+def load_earlier(month: Month, by: Identity, context: Context) -> Month:
     return load_month(month.duty, pattern.add_months(month.first, -1), by, context)

@@ -287,16 +287,7 @@ def propose(
     def change(month: Month, session: ClientSession) -> Drafted:
         if is_filling:
             context.store.duty_entries.delete(month.drop_proposals(), session)
-        entries: list[Entry] = []
-        for cell_id, key in proposed:
-            cell = month.cells_by_id.get(cell_id)
-            if not (cell and cell.missing and key in month.members) or cell.find_seat(key):
-                continue
-            if month.find_obstacle(key, cell) is None:
-                covering = cover_for_free_place(month, key, cell) if is_filling else None
-                month.draft(key, cell, covering=covering)
-                entry = build_change("addition", month, key, cell, context)
-                entries.append(entry | {"is_proposed": is_filling, "covering": covering})
+        entries = seat_proposals(month, proposed, context, is_filling=is_filling)
         context.store.duty_entries.put(entries, session)
         return Drafted(len(entries), sum(cell.missing for cell in month.cells))
 
@@ -304,3 +295,21 @@ def propose(
     if drafted is not None:
         log_availability(seen.members, seen, by, context)
     return drafted or Drafted(0, 0)
+
+
+def seat_proposals(
+    month: Month, proposed: proposals.Proposed, context: Context, *, is_filling: bool
+) -> list[Entry]:
+    """Seat the proposals that fit, in memory, and return their entries for the caller to store."""
+    entries: list[Entry] = []
+    for cell_id, key in proposed:
+        cell = month.cells_by_id.get(cell_id)
+        if not (cell and cell.missing and key in month.members) or cell.find_seat(key):
+            continue
+        if month.find_obstacle(key, cell) is None:
+            covering = cover_for_free_place(month, key, cell) if is_filling else None
+            month.draft(key, cell, covering=covering)
+            entry = build_change("addition", month, key, cell, context)
+            entries.append(entry | {"is_proposed": is_filling, "covering": covering})
+    month.reseat([*month.entries, *entries])
+    return entries

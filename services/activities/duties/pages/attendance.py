@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from flask import Response, make_response, redirect, request
 
-from services.activities.back_entries.operations.sheets import Sheet, ShiftSheet
+from services.activities.back_entries.operations.sheets import Sheet
 from services.activities.back_entries.pages.sheet_form import (
     SheetForm,
     describe_result,
@@ -23,18 +23,14 @@ from services.activities.duties.domain.month import Month
 from services.activities.duties.operations.attendance import open_attendance
 from services.activities.duties.operations.rota_attendance import settle_listed
 from services.activities.duties.pages import labels
+from services.activities.duties.pages.wall_sheet import build_wall_sheet
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.not_found import NoSuchShift
-from services.activities.sign_in_sheets.operations import NUMBER_DIGITS
-from services.activities.sign_in_sheets.views import printed_name, signature_note
 from shared.office.back_entry_links import PHOTOS_URL, RECORD_URL
 from shared.pages import Pages, done, show, t
-from shared.pages.words import end_time, short_date, weekday_name
+from shared.pages.words import short_date, weekday_name
 from shared.sole_decisions.waivers import is_alone
 from shared.web import allow, current
-from shared.web.problems import language
-
-_MAX_BLANK_ROWS = 10  # for the free places of one shift
 
 
 class Day(NamedTuple):
@@ -50,14 +46,6 @@ class Week(NamedTuple):
     days: list[Day | None]
     has_open_shifts: bool
     is_included: bool
-
-
-class PrintedShift(NamedTuple):
-    """A shift's rows on the wall: each has a name and a note, or is blank for a free place."""
-
-    day: str
-    times: str
-    rows: list[tuple[str, str]]  # (name, note in the signature cell)
 
 
 def pages(context: Context) -> Pages:
@@ -77,17 +65,14 @@ def pages(context: Context) -> Pages:
     def print_month(duty_id: str) -> Response:
         first = labels.chosen_month(context)
         month, sheet = open_attendance(duty_id, first, current(), context=context)
-        shifts = [_build_printed_shift(row, sheet, context) for row in sheet.shifts]
         return show(
             "duties/sign_in_sheet.html",
             title=t("月签到表", "Sign-in sheet for the month"),
             back=(labels.attendance_url(duty_id, first), month.title),
             month=month,
-            month_name=labels.month_name(first),
             previous_url=labels.sign_in_sheet_url(duty_id, pattern.add_months(first, -1)),
             next_url=labels.sign_in_sheet_url(duty_id, pattern.add_months(first, 1)),
-            host=context.store.copies.known_organisation(month.duty["organisation_id"])["name"],
-            shifts=shifts,
+            wall=build_wall_sheet(month, sheet, context),
         )
 
     @routes.get("/attendance")
@@ -195,29 +180,3 @@ def _build_weeks(shifts: list[ShiftView], form: SheetForm) -> tuple[dict[int, st
             )
         )
     return weekdays, weeks
-
-
-def _build_printed_shift(row: ShiftSheet, sheet: Sheet, context: Context) -> PrintedShift:
-    """List the planned people in the order of the page, then blank rows for the free places.
-
-    ``sheet.shared_names`` has the names that may be shown outside the office. Anybody else is
-    identified by the end of her volunteer number, which also tells namesakes apart.
-    """
-    start = row.shift["start"].astimezone(context.zone)
-    end = row.shift["end"].astimezone(context.zone)
-    namesakes = labels.distinct_names(sheet.people[key] for key in sheet.shared_names)
-    rows = []
-    for place in row.places:
-        # A stand-in's place names the planned person in ``replaces_id``, who is printed instead.
-        if place.is_planned or place.replaces_id:
-            key = place.replaces_id or place.volunteer_id
-            ending = sheet.people[key]["number"][-NUMBER_DIGITS:]
-            name = sheet.shared_names.get(key)
-            if name and namesakes[key] != name:
-                name = f"{name} …{ending}"
-            person = {"name": name, "number_ending": ending}
-            rows.append((printed_name(person, language()), signature_note(person, language())))
-    free = sum(role["places"] for role in row.shift["roles"]) - len(rows)
-    rows += [("", "")] * min(max(free, not rows), _MAX_BLANK_ROWS)  # at least one row per shift
-    day = f"{short_date(start.date(), start.date())} {weekday_name(start.date())}"
-    return PrintedShift(day, f"{start:%H:%M}–{end_time(start, end)}", rows)

@@ -31,7 +31,10 @@ _GAP_REASONS = {
         "符合条件的{}人该时段均无空闲。",
         "Nobody eligible is available then ({}).",
     ),
-    Obstacle.UNQUALIFIED: ("其余{}人都不符合条件。", "None of the others is eligible ({})."),
+    Obstacle.UNQUALIFIED: (
+        "其余{}人都不符合条件或未成年。",
+        "None of the others is an eligible adult ({}).",
+    ),
 }
 
 
@@ -46,6 +49,10 @@ def month_url(duty_id: str, first: date) -> str:
 
 def attendance_url(duty_id: str, day: date) -> str:
     return f"{PREFIX}/{duty_id}/attendance?month={month_key(day)}"
+
+
+def sheet_url(duty_id: str, day: date) -> str:
+    return f"{PREFIX}/{duty_id}/sheet?month={month_key(day)}"
 
 
 def sign_in_sheet_url(duty_id: str, day: date) -> str:

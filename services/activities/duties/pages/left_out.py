@@ -19,6 +19,7 @@ _GIVEN_BACK = (
     "only covered for {name}, who has her usual shift back on {days}",
 )
 _CLOSED = ("对应的{days}不值班（{name}）", "there is no duty on {days} ({name})")
+_MINOR = ("未成年，不自动排班，请手动安排", "is under 18, and so is placed only by hand")
 _REASONS: dict[Omission | Obstacle, tuple[str, str]] = {
     Omission.COVER: ("只是临时替班或调班", "had this shift only once, as cover or after a move"),
     Omission.UNRECORDED_SWAP: (
@@ -72,6 +73,9 @@ def _choose_reason(row: LeftOut, month: Month, names: dict[str, str]) -> _Reason
         return _Reason(t(*words), name)
     if row.reason is Omission.NO_SHIFT and (day := _find_day(row, month)):
         return _Reason(t(*_CLOSED), local_text(month.closed_days[day]))
+    is_unqualified = row.reason is Obstacle.UNQUALIFIED
+    if is_unqualified and row.cell and not month.find_bar(row.volunteer_id, row.cell):
+        return _Reason(t(*_MINOR))
     return _Reason(t(*_REASONS[row.reason]))
 
 

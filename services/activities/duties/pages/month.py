@@ -11,7 +11,7 @@ volunteer, because a person in charge needs no role: ``open_month`` checks her a
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date
-from urllib.parse import quote
+from urllib.parse import quote, urlencode
 
 from flask import Response, abort, make_response, redirect, request
 
@@ -27,6 +27,7 @@ from services.activities.duties.operations import (
     exchanges,
     members,
     months,
+    offer,
 )
 from services.activities.duties.operations.discarding import discard_draft
 from services.activities.duties.pages import labels, rotas
@@ -106,6 +107,11 @@ def _find_later_start(month: Month) -> date | None:
     return first_day if first_day.replace(day=1) > month.first else None
 
 
+def _wants_offer() -> bool:
+    """Return False once she works on the month herself. ``blank`` declines the offer."""
+    return not any(name in request.args for name in ("blank", "cell", "copied", "rota"))
+
+
 def _show(duty_id: str, form: Form, context: Context) -> Response:
     caller = current()
     args = load_query(EditorArgs())
@@ -117,14 +123,20 @@ def _show(duty_id: str, form: Form, context: Context) -> Response:
     # The page's script sends ``part`` to fetch only the editor of the selected place.
     if args["part"] and editor:
         return fragment("duties/editor.html", month=month, editor=editor, url=url)
+    imports = list_rotas(month, context) if month.can_edit else []
+    has_open_import = any(row.is_open for row in imports)
+    offered = None
+    if month.can_edit and _wants_offer() and not has_open_import:
+        offered = offer.preview_offer(month, caller, context)
     view = build_view(month, months.read_gaps(month, caller, context), context.today)
     # The number of people that "add everyone" would add. With 0, the page does not offer it.
     everyone = 0
     if month.can_edit and not month.members:
         everyone = len(members.list_everyone(month.duty, caller, context))
-    imports = list_rotas(month, context) if month.can_edit else []
     left_out = []
-    if month.can_edit and "copied" in request.args:
+    if offered:
+        left_out = describe_left_out(offered.left_out, month, context.today)
+    elif month.can_edit and "copied" in request.args:
         omitted = copying.read_left_out(month, caller, context)
         left_out = describe_left_out(omitted, month, context.today)
     is_coordinator = caller.reaches("coordinator", month.duty["organisation_path"])
@@ -138,6 +150,7 @@ def _show(duty_id: str, form: Form, context: Context) -> Response:
         view=view,
         url=url,
         editor=editor,
+        offer=offered,
         left_out=left_out,
         rotas=[row for row in imports if row.is_open or row.rota_id == request.args.get("rota")],
         # By cell id, the names that an import adds to past shifts and that await confirmation.
@@ -252,7 +265,27 @@ def _fill(edit: _Edit) -> Response:
 
 def _discard(edit: _Edit) -> Response:
     discard_draft(edit.duty_id, edit.first, current(), context=edit.context)
-    return edit.done("已放弃未确认的改动。", "The draft has been discarded.")
+    url = f"{labels.month_url(edit.duty_id, edit.first)}&blank=1"
+    return done(url, "已放弃未确认的改动。", "The draft has been discarded.")
+
+
+def _draft_offer(edit: _Edit) -> Response:
+    """Keep the offer as a draft, and open the editor of the selected place.
+
+    The field ``place`` is "<cell id> <volunteer id>", without the last for a free place.
+    """
+    version = edit.form.load(schemas.DutyConfirmationInput())["version"]
+    offer.draft_offer(edit.duty_id, edit.first, version, current(), context=edit.context)
+    cell_id, _, volunteer_id = edit.form.value("place").partition(" ")
+    place = {"cell": cell_id, "person": volunteer_id} if volunteer_id else {"cell": cell_id}
+    url = f"{labels.month_url(edit.duty_id, edit.first)}&{urlencode(place)}#editor"
+    return make_response(redirect(url, 303))
+
+
+def _confirm_offer(edit: _Edit) -> Response:
+    version = edit.form.load(schemas.DutyConfirmationInput())["version"]
+    result = offer.confirm_offer(edit.duty_id, edit.first, version, current(), context=edit.context)
+    return _report_confirmation(edit, result)
 
 
 def _confirm(edit: _Edit) -> Response:
@@ -260,10 +293,15 @@ def _confirm(edit: _Edit) -> Response:
     result = confirmation.confirm_month(
         edit.duty_id, edit.first, version, current(), context=edit.context
     )
+    return _report_confirmation(edit, result)
+
+
+def _report_confirmation(edit: _Edit, result: confirmation.Confirmed | None) -> Response:
+    """Lead to the sheets that are to be shared, unless some places still need her."""
     zh = "排班已确认。"
     en = "The rota is confirmed."
     if result and result.people:
-        zh = f"已确认{result.people}人的安排。没有账号的人可能收不到通知，请把“值班表”发到群里。"
+        zh = f"已确认{result.people}人的安排。没有账号的人可能收不到通知，请把值班表发到微信群。"
         en = (
             f"People whose shifts are confirmed: {result.people}. The message may not reach "
             "those without an account, so share the duty sheet."
@@ -271,7 +309,8 @@ def _confirm(edit: _Edit) -> Response:
     if result and result.left:
         zh += f"另有{result.left}人次无法排入，未予确认，请在月历中调整。"
         en += f" Not confirmed because of a problem: {result.left}. Change them in the calendar."
-    return edit.done(zh, en, is_refusal=bool(result and result.left))
+        return edit.done(zh, en, is_refusal=True)
+    return done(labels.sheet_url(edit.duty_id, edit.first), zh, en)
 
 
 def _add_everyone(edit: _Edit) -> Response:
@@ -295,5 +334,7 @@ _ACTIONS: dict[str, Callable[[_Edit], Response]] = {
     "fill": _fill,
     "discard": _discard,
     "confirm": _confirm,
+    "draft_offer": _draft_offer,
+    "confirm_offer": _confirm_offer,
     "everyone": _add_everyone,
 }

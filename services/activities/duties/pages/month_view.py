@@ -154,6 +154,8 @@ def _list_members(
         notes = _describe_member(month, key, today)
         if bar := bars.get(key):
             notes.append(_describe_bar(bar))
+        elif month.cells and month.may_be_minor(key, month.cells[0]):
+            notes.append(t("未成年，不自动排班", "Under 18: placed only by hand"))
         members.append(Member(key, names[key], notes, shifts))
     return members
 
@@ -214,6 +216,7 @@ def _note(month: Month, choice: CellCandidate) -> str:
     if key not in month.members:
         return t("将加入值班人员", "Will be added to this duty")
     warnings = {
+        Obstacle.UNQUALIFIED: t("未成年 · ", "Under 18 · "),  # any other bar is a refusal
         Obstacle.UNAVAILABLE: t("该时段可能无空闲 · ", "May not be available · "),
         Obstacle.AT_LIMIT: t("已达上限 · ", "At her limit · "),
     }

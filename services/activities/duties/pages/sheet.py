@@ -1,11 +1,13 @@
-"""The duty sheet of a month: a picture to share, which prints as a table."""
+"""A month's papers: the duty sheet as a picture and a table, and the sign-in sheet for the wall."""
 
 from flask import Response
 
 from services.activities.context import Context
 from services.activities.duties.domain.month import Month
-from services.activities.duties.operations.sheets import open_sheet, set_named
+from services.activities.duties.operations.attendance import open_attendance
+from services.activities.duties.operations.sheets import set_named
 from services.activities.duties.pages import labels
+from services.activities.duties.pages.wall_sheet import build_wall_sheet
 from services.activities.duties.schemas import DutySheetNameInput
 from services.activities.duties.views.sheet import build_sheet
 from services.activities.duties.views.sheet_picture import SheetTooLongToDraw, check_length
@@ -37,7 +39,7 @@ def pages(context: Context) -> Pages:
         if not form.attempt(save):
             return _show(duty_id, form, context)
         return done(
-            f"{labels.PREFIX}/{duty_id}/sheet?month={first:%Y-%m}",
+            labels.sheet_url(duty_id, first),
             "值班表已更新。已经发出的图片不会改变。",
             "The sheet is updated. Pictures that were already shared do not change.",
         )
@@ -51,7 +53,8 @@ def pages(context: Context) -> Pages:
 
 
 def _show(duty_id: str, form: Form, context: Context) -> Response:
-    month = open_sheet(duty_id, labels.chosen_month(context), current(), context=context)
+    first = labels.chosen_month(context)
+    month, attendance = open_attendance(duty_id, first, current(), context=context)
     sheet = build_sheet(month, context)
     url = f"{labels.PREFIX}/{duty_id}/sheet"
     picture = f"{url}.png?month={month.key}&lang={language()}"
@@ -78,6 +81,8 @@ def _show(duty_id: str, form: Form, context: Context) -> Response:
         back=(labels.month_url(duty_id, month.first), month.duty["title"]),
         form=form,
         sheet=sheet,
+        wall=build_wall_sheet(month, attendance, context),
+        wall_url=labels.sign_in_sheet_url(duty_id, first),
         picture=picture if sheet.days else "",
         file_name=t(f"值班表-{month.key}.png", f"duty-sheet-{month.key}.png"),
         warnings=warnings,

@@ -203,7 +203,7 @@ def test_each_usual_person_who_is_not_copied_is_named_with_the_reason(service, r
 
 def read_left_out(service, duty, language="zh"):
     """Copy into January on its page, and return the lines about those who were left out."""
-    url = f"/office{duty.path}?month={JANUARY}"
+    url = f"/office{duty.path}?month={JANUARY}&blank=1"
     page = organiser_browser(service, language).get(url)
     label = {"zh": "沿用上月", "en": "Copy last month"}[language]
     [form] = [form for form in {*page.forms.values()} if label in form.text]

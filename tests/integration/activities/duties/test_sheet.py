@@ -18,7 +18,7 @@ def open_sheet(office: DutyOffice, month: str = DECEMBER) -> Any:
 
 
 def rows_of(page: Any) -> dict[str, str]:
-    rows = page.html.select(".sheet-paper tbody tr")
+    rows = page.html.select(".sheet-paper:not(.wall-sheet) tbody tr")
     return {row.th.text.split()[0]: " ".join(row.td.text.split()) for row in rows}
 
 
