@@ -2,7 +2,8 @@
 
 A back-entry records hours afterwards for a volunteer who did not check in. An office of one may
 do without the other person: ``decided_alone`` on the entry lets the volunteer submit it herself,
-and on its ``decision`` lets the submitter or the volunteer approve it.
+and on its ``decision`` lets the submitter or the volunteer approve it. The submitter of a batch
+may have a line of her own in it, which rests on its approver.
 
 A ``chain`` is the ledger transactions (journals) of one back-entry, in order. The first has
 ``evidence``, a copy of who submitted and approved which proof. ORIGIN is the volunteer for whom a
@@ -74,7 +75,8 @@ def find_back_entry_fault(
     evidence = chain[0].get("evidence") or {}
     filer = entry["filed_by"]
     approver = (entry["decision"] or {}).get("by")
-    is_own_entry = filer == entry["volunteer_id"] and not entry.get("decided_alone")
+    may_be_own = entry.get("decided_alone") or "batch_id" in entry
+    is_own_entry = filer == entry["volunteer_id"] and not may_be_own
     is_own_approval = approver in (filer, entry["volunteer_id"]) and not (
         entry["decision"] or {}
     ).get("decided_alone")

@@ -29,7 +29,7 @@ from shared.cases.transitions import Transition
 from shared.refusal import Refusal
 from shared.security.auth import Identity, RoleMissing
 from shared.sole_decisions.kinds import KINDS
-from shared.sole_decisions.waivers import Waiver, waive
+from shared.sole_decisions.waivers import Waiver, strictest, waive
 from shared.storage.mongo import Document
 
 
@@ -182,7 +182,9 @@ class Authoriser:
             self._policy.check_transition(self.caller, record, transition.name, transition.role)
         elif not self.caller.is_person(record.get(self._policy.owner_field or "")):
             raise self._type.not_found_error
-        return (self._check_person(transition, record, identity) if identity else None) or waiver
+        if identity is None:
+            return waiver
+        return strictest(self._check_person(transition, record, identity), waiver)
 
     def _check_person(
         self, transition: Transition, record: Record, identity: Identity
@@ -198,7 +200,7 @@ class Authoriser:
             if {*self.caller.person_ids} & {*(barred if isinstance(barred, list) else [barred])}:
                 waiver = self._waive(error(), record, identity)
         if transition.guard:
-            return transition.guard(record, identity, self._context) or waiver
+            return strictest(transition.guard(record, identity, self._context), waiver)
         return waiver
 
     def _waive(self, refusal: Refusal, record: Record, identity: Identity) -> Waiver:
@@ -207,7 +209,11 @@ class Authoriser:
             raise refusal
         path = self._type.organisation.current_path(record, self._context)
         subjects = [record["volunteer_id"]] if record.get("volunteer_id") else []
-        return waive(refusal, identity, path, self._context, excluding=subjects)
+        # A case that names no volunteer, such as a project proposal, benefits whoever made it.
+        for_others = bool(subjects) and subjects[0] not in self.caller.person_ids
+        return waive(
+            refusal, identity, path, self._context, for_others=for_others, excluding=subjects
+        )
 
     def _rules(self, *, single: bool) -> AccessRules:
         if self.is_system:

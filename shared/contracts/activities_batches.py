@@ -43,7 +43,7 @@ class BackEntriesSubmitted(Contract):
         required=True,
         metadata={
             "description": "The submitter is a coordinator who asks to approve the batch herself, "
-            "with `reason`. That happens only if nobody else could decide."
+            "with `reason` if it has her own hours. That happens only if nobody else could decide."
         },
     )
     absent = integer(metadata={"description": "The number of planned people who did not come."})

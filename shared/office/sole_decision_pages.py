@@ -1,7 +1,7 @@
 """The office's list of sole decisions, and each service's contribution to it.
 
-A *sole decision* normally needs a second person, but was taken alone, with a stated reason, because
-the office had nobody else. shared/pages/gathering.py explains how the services' lists are joined.
+A *sole decision* normally needs a second person, but was taken alone because the office had nobody
+else. shared/pages/gathering.py explains how the services' lists are joined.
 """
 
 from flask import Response
@@ -30,7 +30,7 @@ def pages(service: str, database: Db) -> Pages:
             {
                 "title": t(kind.zh, kind.en),
                 "href": kind.page.format(row["record_id"]),
-                "details": [row["name"], when(row["at"]), row["reason"]],
+                "details": [*filter(None, (row["name"], when(row["at"]), row["reason"]))],
                 "at": row["at"].timestamp(),
             }
             for row in page["items"]

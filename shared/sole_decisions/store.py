@@ -22,7 +22,7 @@ class SoleDecision(TypedDict):
     kind: str
     record_id: str
     organisation_id: str
-    reason: str
+    reason: str  # may be empty, unless the decision benefited the decider
     by: str
     name: str  # of the decider
     at: datetime

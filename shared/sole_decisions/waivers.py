@@ -3,7 +3,8 @@
 For example, a coordinator may not approve her own hours. The operation passes that error to
 ``waive``, which raises it if a colleague could decide, and otherwise returns a ``Waiver``.
 ``decide_alone`` then logs the request's ``alone_reason``. If the request has none, it raises the
-same error with an offer to give one.
+same error with an offer to give one. A decision ``for_others``, such as approving a volunteer's
+hours that the coordinator entered, is logged without a reason.
 """
 
 from collections.abc import Collection
@@ -25,7 +26,8 @@ from shared.time.clock import Clock
 
 WAITING_PERIOD = timedelta(days=7)
 """How long a colleague still counts after a suspension or the loss of the role."""
-_REASON_LENGTHS = range(2, 501)
+_MAX_REASON_LENGTH = 500
+_REASON_LENGTHS = range(2, _MAX_REASON_LENGTH + 1)
 _OFFER = (
     f"目前没有其他人可以办理，您可以填写理由（{ALONE_REASON}）后单独办理。",
     f" As nobody else can at present, you may decide alone by giving a reason ({ALONE_REASON}).",
@@ -66,6 +68,7 @@ class Waiver(NamedTuple):
     by: Identity
     organisation_id: str
     office: Office
+    needs_reason: bool = True
 
 
 class AloneMark(TypedDict, total=False):
@@ -80,6 +83,7 @@ def waive(
     path: str,
     office: Office,
     *,
+    for_others: bool = False,
     role: str = "coordinator",
     excluding: Collection[str] = (),
     counting_below: bool = False,
@@ -92,6 +96,9 @@ def waive(
     hours these are; if the caller is among them, everybody counts. With ``up_to``, the id of an
     organisation on the path, colleagues above that one do not count. With ``counting_below``,
     those in the organisations below ``path`` count too.
+
+    Pass ``for_others`` if neither the hours nor the benefit are the caller's own. She is then not
+    asked for a reason.
     """
     if by.key or not by.reaches("coordinator", path):
         raise refusal
@@ -123,7 +130,12 @@ def waive(
             f" A colleague was just suspended or lost the role. You can decide alone from {time}.",
         )
         raise refusal
-    return Waiver(refusal, by, organisation_id, office)
+    return Waiver(refusal, by, organisation_id, office, needs_reason=not for_others)
+
+
+def strictest(*waivers: Waiver | None) -> Waiver | None:
+    """Return one waiver for a decision that has several: one that needs a reason, if any does."""
+    return max(filter(None, waivers), key=lambda waiver: waiver.needs_reason, default=None)
 
 
 def is_alone(by: Identity, path: str, office: Office, excluding: Collection[str] = ()) -> bool:
@@ -135,15 +147,26 @@ def is_alone(by: Identity, path: str, office: Office, excluding: Collection[str]
     return True
 
 
+def is_valid_reason(text: str) -> bool:
+    """Return whether the text is enough for a decision that needs a reason."""
+    return len(_clean_reason(text)) in _REASON_LENGTHS
+
+
+def _clean_reason(text: str) -> str:
+    return redact(" ".join(clean_text(text).split()))
+
+
 def read_reason(waiver: Waiver) -> str:
     """Return the request's reason. Raises the safeguard's refusal, AloneReasonInvalid."""
     refusal = waiver.refusal
     by = waiver.by
+    reason = _clean_reason(by.alone_reason or "")
+    if not waiver.needs_reason:
+        return reason[:_MAX_REASON_LENGTH]
     if by.alone_reason is None:
         refusal.note = _OFFER
         refusal.can_decide_alone = True
         raise refusal
-    reason = redact(" ".join(clean_text(by.alone_reason).split()))
     if len(reason) not in _REASON_LENGTHS:
         raise AloneReasonInvalid(field=ALONE_REASON)
     return reason
@@ -158,10 +181,10 @@ def decide_alone(
     """
     if waiver is None:
         return {}
-    _, by, organisation_id, office = waiver
+    office = waiver.office
     reason = read_reason(waiver)
-    details = {"kind": kind, "record_id": record_id, "organisation_id": organisation_id}
+    details = {"kind": kind, "record_id": record_id, "organisation_id": waiver.organisation_id}
     SoleDecisions(office.store.database).append(
-        by.volunteer_id, office.clock(), details | {"reason": reason}, session
+        waiver.by.volunteer_id, office.clock(), details | {"reason": reason}, session
     )
     return {"decided_alone": True}

@@ -54,6 +54,7 @@ class AttendanceBatchInput(Input):
     """Past attendance, with photos of the sheet or a `reason` in their place.
 
     An office of one that adds `alone_reason` also approves the batch. It then needs no `reason`.
+    With a photo, `alone_reason` may be empty, unless the batch has the caller's own hours.
     """
 
     lines = fields.List(

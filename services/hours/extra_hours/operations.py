@@ -38,7 +38,7 @@ from shared.decisions import with_decision
 from shared.language.stored_texts import MERGED, UNMERGED
 from shared.replicas.conditions import kept_profile
 from shared.security.auth import Identity
-from shared.sole_decisions.waivers import Waiver, decide_alone, waive
+from shared.sole_decisions.waivers import Waiver, decide_alone, strictest, waive
 from shared.storage.repeats import is_retry
 
 APPROVED = "approved"
@@ -80,7 +80,7 @@ def decide_long_day(
             return row
         _must_be_undecided(row, decision, context)
         if decision.approve:
-            waiver = must_not_have_approved(row, by, context) or waiver
+            waiver = strictest(must_not_have_approved(row, by, context), waiver)
         limit = _approved_limit(row, decision)
         at = context.clock()
         decision_record: ApprovalDecision = {
@@ -170,7 +170,9 @@ def authorise_decision(row: Approval, by: Identity, context: Context) -> Waiver 
     if by.volunteer_id == kept_profile(copies, row["volunteer_id"])["_id"]:
         return waive(OwnHours(), by, path, context)
     if any(kept_profile(copies, key)["_id"] == by.volunteer_id for key in row["recorded_by"]):
-        return waive(OwnRecord(), by, path, context, excluding=[row["volunteer_id"]])
+        return waive(
+            OwnRecord(), by, path, context, for_others=True, excluding=[row["volunteer_id"]]
+        )
     return None
 
 
@@ -180,7 +182,9 @@ def must_not_have_approved(row: Approval, by: Identity, context: Context) -> Wai
         is_other_stage = decision["decision"] == APPROVED and decision["stage"] != row["stage"]
         if is_other_stage and decision["by"] == by.volunteer_id:
             [path] = approver_paths([row], context.store.copies)
-            return waive(SamePersonTwice(), by, path, context, excluding=[row["volunteer_id"]])
+            # If the hours are the caller's own, ``authorise_decision`` asks for the reason.
+            subjects = [row["volunteer_id"]]
+            return waive(SamePersonTwice(), by, path, context, for_others=True, excluding=subjects)
     return None
 
 

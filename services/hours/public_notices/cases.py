@@ -85,8 +85,7 @@ def _open_objection(change: CaseChange) -> Record | None:
 def _must_not_have_recorded(record: Record, by: Identity, context: Any) -> Waiver | None:
     """Raise NeedsAnotherPerson if the caller recorded or approved the disputed entry.
 
-    If no colleague could decide instead, return a waiver, with which she may decide by giving a
-    reason.
+    If no colleague could decide instead, return a waiver, with which she may decide alone.
     """
     journal: Journal | None = context.store.journals.find(record["journal_id"])
     if journal is None:
@@ -99,7 +98,7 @@ def _must_not_have_recorded(record: Record, by: Identity, context: Any) -> Waive
     ):
         path = context.store.copies.path_of(record)
         subjects = [record["volunteer_id"]]
-        return waive(NeedsAnotherPerson(), by, path, context, excluding=subjects)
+        return waive(NeedsAnotherPerson(), by, path, context, for_others=True, excluding=subjects)
     return None
 
 

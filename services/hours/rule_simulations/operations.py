@@ -160,12 +160,12 @@ def authorise_apply(trial: Document, by: Identity, context: Context) -> Waiver |
     Raises SamePersonTwice, TrialNotCounted, ApproverWouldGain.
 
     A coordinator with no colleague gets a *waiver* in place of the first and last of these errors.
-    She may then apply it by giving a reason, which ``decide_alone`` logs.
+    She may then apply it, and gives a reason if she would gain by it.
     """
     path = (context.store.copies.organisation(trial["organisation_id"]) or trial)["path"]
     waiver = None
     if by.volunteer_id == trial["by"]:
-        waiver = waive(SamePersonTwice(), by, path, context)
+        waiver = waive(SamePersonTwice(), by, path, context, for_others=True)
     if trial["state"] == COUNTING:
         raise TrialNotCounted
     # Her stored result may be days old, and applying recounts the hours that she has now.

@@ -74,7 +74,9 @@ def confirm_rules(row_id: str, *, by: Identity, context: Context) -> Document:
     path = (organisation or row)["path"]
     by.must_reach("coordinator", path)
     # ``waive`` raises the error unless the author has no colleague who could confirm.
-    waiver = waive(SamePersonTwice(), by, path, context) if row["by"] == by.volunteer_id else None
+    waiver = None
+    if row["by"] == by.volunteer_id:
+        waiver = waive(SamePersonTwice(), by, path, context, for_others=True)
     # None means pending. A row without the key, as from a simulation, needs no confirmation.
     if row.get("confirmed") or "confirmed" not in row:
         return row

@@ -133,11 +133,15 @@ class Awards:
         query = {"status": "open", "starts": {"$lte": today}, "nominate_by": {"$gte": today}}
         return list(self._database[ROUNDS].find(query, {FIELD: 0}).sort("nominate_by"))
 
-    def nominations_involving(self, person_ids: Sequence[str]) -> list[str]:
+    def nominations_involving(
+        self, person_ids: Sequence[str], *, as_nominator: bool = True
+    ) -> list[str]:
         """Return the nominations of or by these people, and unlinked ones in their name."""
         names = self._database["people"].distinct("name", {"_id": {"$in": person_ids}})
         keys = [comparable(name) + suffix for name in names for suffix in ("", FAMILY_SUFFIX)]
-        matches: list[Document] = [{field: {"$in": person_ids}} for field in ("nominee_ids", "by")]
+        matches: list[Document] = [{"nominee_ids": {"$in": person_ids}}]
+        if as_nominator:
+            matches.append({"by": {"$in": person_ids}})
         matches.append({"name_key": {"$in": keys}, "volunteer_id": None})
         return self._database[NOMINATIONS].distinct("_id", {"$or": matches})
 

@@ -357,6 +357,14 @@ class EarlierHours:
         query = {"import_id": import_id, "status": status, "volunteer_id": {"$nin": excluding}}
         return list(self._rows.find(query, {FIELD: 0}, limit=limit, session=session))
 
+    def has_pending_rows(self, import_id: str, volunteer_ids: Sequence[str]) -> bool:
+        query = {
+            "import_id": import_id,
+            "status": "pending",
+            "volunteer_id": {"$in": volunteer_ids},
+        }
+        return self._rows.find_one(query, ["_id"]) is not None
+
     def decide(
         self, import_id: str, status: Status, decision: Decision, session: ClientSession
     ) -> None:

@@ -1,4 +1,6 @@
-"""A coordinator with no colleague at or above the organisation decides alone, with a reason.
+"""A coordinator with no colleague at or above the organisation decides alone.
+
+She gives a reason only if the decision benefits her.
 
 APPROVER coordinates the county. ``appoint`` publishes that a person has that role.
 """
@@ -19,8 +21,11 @@ def test_she_files_and_approves_a_back_entry_that_verify_accepts(office_api, vol
     service, her = office_api.service, office_api.approver
     key = office_api.file(by=her, volunteer_id=volunteer_id, **REASON).json["back_entry_id"]
     office_api.upload_proof(key, by=her)
-    assert office_api.approve(key).status_code == 403
-    assert office_api.approve(key, **REASON).status_code == 200
+    if volunteer_id == APPROVER:
+        assert office_api.approve(key).status_code == 403
+        assert office_api.approve(key, **REASON).status_code == 200
+    else:
+        assert office_api.approve(key).status_code == 200
     assert service.minutes(volunteer_id) == 90
     entry = service.database["back_entries"].find_one()
     files = back_entries.proofs(Databases(None, None, service.database, None, None))
@@ -56,9 +61,12 @@ def test_she_decides_her_own_matter_only_without_a_colleague(office_api, feature
     appoint(office_api, APPROVER)
     assert (decide(**REASON), log.count_documents({})) == (403, 0)
     service.database["people"].delete_one({"_id": APPROVER})  # as if never appointed
-    assert (decide(), log.count_documents({})) == (403, 0)
-    assert decide(**REASON) in (200, 201, 202)
-    assert [(row["kind"], row["reason"]) for row in log.find()] == [(kind, *REASON.values())]
+    is_own_benefit = kind not in ("rule_change", "rule_simulation")
+    if is_own_benefit:
+        assert (decide(), log.count_documents({})) == (403, 0)
+    reason = REASON if is_own_benefit else {"alone_reason": ""}
+    assert decide(**reason) in (200, 201, 202)
+    assert [(row["kind"], row["reason"]) for row in log.find()] == [(kind, *reason.values())]
 
 
 def test_she_unfreezes_a_wallet_that_she_froze_only_while_she_is_alone(office_api):

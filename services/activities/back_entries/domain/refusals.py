@@ -19,10 +19,10 @@ class ProofNeeded(Invalid):
 
 
 class SoleReasonNeeded(Invalid):
-    zh = "没有其他妇联干部可以审核这次补录，请写一句说明，例如“已对照签到表核对”。"
+    zh = "名单中有您本人的时长，又没有其他人可以审核。请写一句说明，例如“本人带队，全程在场”。"
     en = (
-        "Nobody else can approve these hours, so give a reason, such as “Checked against the "
-        "sheet”."
+        "The list has your own hours, and nobody else can approve them. Give a reason, such as "
+        "“I led the activity and was there throughout”."
     )
 
 

@@ -54,7 +54,8 @@ _MIN_REASON_LENGTH = 2
 class Submission:
     """A request to record lines. ``photo_ids`` are those that the hours service gave the uploads.
 
-    With ``decides_alone`` an office of one also approves the batch, for the same ``reason``.
+    With ``decides_alone`` an office of one also approves the batch. If the batch has her own hours,
+    ``reason`` is also her reason for approving those.
     """
 
     by: Identity
@@ -198,15 +199,15 @@ class PreparedBatch:
         # Every line was dropped as a repeat.
         if not checked.lines:
             raise refusals.AlreadyRecorded
-        if any(not line.is_absent for line in checked.lines):
-            self._require_proof()
+        if present_ids := {line.volunteer_id for line in checked.lines if not line.is_absent}:
+            self._require_proof(present_ids)
         return checker, marks, checked
 
-    def _require_proof(self) -> None:
-        """Require a reason or a photo. Somebody who approves her own batch must give a reason."""
+    def _require_proof(self, present_ids: set[str]) -> None:
+        """Require a reason or a photo. Somebody who approves her own hours must give a reason."""
         if len(self._submission.reason) >= _MIN_REASON_LENGTH:
             return
-        if self._decides_alone():
+        if self._submission.by.volunteer_id in present_ids and self._decides_alone():
             raise refusals.SoleReasonNeeded(field="reason")
         if not self._submission.photo_ids:
             raise refusals.ProofNeeded(field="reason")

@@ -1,7 +1,7 @@
 """A batch: back-entries that are submitted together, share one proof and get one decision.
 
-Each *line* is an ordinary back-entry. The submitter's own line is a correction request instead,
-unless she is an office of one. The batch's status follows from its lines.
+Each *line* is an ordinary back-entry, including the submitter's own. Release 0.6 stored her line as
+a correction request instead (``is_request``). The batch's status follows from its lines.
 """
 
 import hashlib
@@ -72,7 +72,7 @@ class Batch(TypedDict, total=False):
 
 
 def is_request(line: Submission) -> bool:
-    """Return whether the line is the submitter's own, and therefore a correction request."""
+    """Return whether the line is the submitter's own, stored as a correction request."""
     # Only correction requests have this key, even before they are checked.
     return "check" in line
 

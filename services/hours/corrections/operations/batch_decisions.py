@@ -8,10 +8,11 @@ A batch may span several villages. If one of them has since moved to another tow
 coordinator can no longer approve, reject or reverse its lines.
 
 To *strike* a line is to reject it while approving the rest. A *waiver* lets a coordinator who has
-no colleague decide a line that would need a second person, by giving a reason.
+no colleague decide a line that would need a second person. If the hours are her own, she gives one
+reason for the whole batch.
 
-A line is a back-entry, except that the submitter's own hours are a correction request
-(``is_request``), which is first *checked* and then decided. The status "filed" means waiting.
+A line is a back-entry, or a stored correction request (``is_request``), which is first *checked*
+and then decided. The status "filed" means waiting.
 ``OpenLine`` wraps a waiting line with its ``unmet`` conditions, any ``denial`` (the error that says
 why somebody else must decide it) and any ``waiver``.
 
@@ -20,7 +21,7 @@ why somebody else must decide it) and any ``waiver``.
 """
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from pymongo.client_session import ClientSession
 
@@ -52,7 +53,7 @@ from shared.conditions import require
 from shared.language.stored_texts import CHECKED_WITH_BATCH
 from shared.refusal import Changed
 from shared.security.auth import Identity, OutOfScope
-from shared.sole_decisions.waivers import Waiver, decide_alone, waive
+from shared.sole_decisions.waivers import Waiver, decide_alone, strictest, waive
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 
@@ -100,16 +101,16 @@ def approve_in_transaction(
     if not approved and not struck:
         # The caller can decide nothing, so report what blocks the first line.
         _raise_obstacle((kept or waiting)[0])
-    struck, approved = _leave_out_waivers(struck, approved, by)
+    struck, approved = _leave_out_own_lines(struck, approved, by)
 
     transaction = DecisionTransaction(context, context.clock(), session)
     step: Step = {"by": by.volunteer_id, "number": by.number, "reason": None, "at": transaction.at}
     # Deciding alone is recorded once for the batch, however many of its lines need a waiver.
-    waiver = next((row.waiver for row in (*approved, *struck) if row.waiver), None)
+    waiver = strictest(*(row.waiver for row in (*approved, *struck)))
     alone = decide_alone(waiver, SOLE_DECISION, batch["_id"], session)
     _decline_lines(struck, step | {"reason": approval.reason}, by, transaction)
     _approve_lines(approved, step, by, transaction)
-    # The submitter's own lines are correction requests, which need a check before a decision.
+    # A line that is stored as a correction request needs a check before a decision.
     if batch["status"] == "filed":
         still_waiting = [row for row in kept if row not in approved]
         _check_own_lines(still_waiting, by, transaction)
@@ -164,16 +165,24 @@ def _raise_obstacle(row: OpenLine) -> None:
     raise Settled
 
 
-def _leave_out_waivers(
+def _leave_out_own_lines(
     struck: list[OpenLine], approved: list[OpenLine], by: Identity
 ) -> tuple[list[OpenLine], list[OpenLine]]:
-    """Drop the lines that need a waiver, unless the caller gave a reason for deciding alone.
+    """Drop the caller's own lines, unless she gave a reason for deciding them alone.
 
-    If every line needs a waiver, all are kept, so that the caller is asked for that reason.
+    If every line is her own, all are kept, so that the caller is asked for that reason.
     """
-    if by.alone_reason or all(row.waiver for row in (*struck, *approved)):
+    if by.alone_reason or all(row.needs_reason for row in (*struck, *approved)):
         return struck, approved
-    return [row for row in struck if not row.waiver], [row for row in approved if not row.waiver]
+    return (
+        [row for row in struck if not row.needs_reason],
+        [row for row in approved if not row.needs_reason],
+    )
+
+
+def _with_reason(by: Identity, reason: str) -> Identity:
+    """Let the reason for a rejection or reversal also be the reason for deciding it alone."""
+    return replace(by, alone_reason=by.alone_reason or reason)
 
 
 def _approve_lines(
@@ -243,6 +252,7 @@ def decline_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
     Rejecting grants nothing, so the caller's own line and the submitter's go with the others.
     Raises NoSuchBackEntry, OutOfScope, Settled, OwnHours, NeedsSecondPerson.
     """
+    by = _with_reason(by, reason)
 
     def write(session: ClientSession) -> Batch:
         batch = _get_as_coordinator(key, by, context, session)
@@ -259,7 +269,7 @@ def decline_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
             "at": transaction.at,
         }
         if all(row.denial or row.waiver for row in waiting):
-            waiver = next(row.waiver for row in waiting if row.waiver)
+            waiver = strictest(*(row.waiver for row in waiting))
             step = {**step, **decide_alone(waiver, SOLE_DECISION, key, session)}
         # Clear each line's conditions, denial and waiver: once the caller may decide any line, all
         # the waiting ones in her scope are rejected.
@@ -305,6 +315,7 @@ def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
     until a colleague reverses the batch too. Raises NoSuchBackEntry, OutOfScope, NothingToReverse,
     OwnHours.
     """
+    by = _with_reason(by, reason)
     store = context.store
 
     def write(session: ClientSession) -> Batch:

@@ -4,7 +4,7 @@ The batch, its lines and a sole decision are one transaction, so a redelivery fi
 
 A *batch* is a set of back-entries (its *lines*) with one proof, such as a month's paper sheet. An
 *office of one* is a coordinator without a colleague who could approve it; she may approve it
-herself, in a *sole decision*. Any other submitter's own hours become correction requests.
+herself, in a *sole decision*.
 ``standing`` is a line's uniqueness key, which prevents duplicates.
 """
 
@@ -27,10 +27,9 @@ from services.hours.corrections.operations.sheet_photos import proof_of_lines, t
 from shared.contracts.envelope import Event
 from shared.language.stored_texts import FROM_PAPER_SHEET
 from shared.messaging.outcomes import Hold
-from shared.replicas.conditions import kept_profile
 from shared.replicas.moves import with_current_paths
 from shared.security.auth import Grant, Identity
-from shared.sole_decisions.waivers import waive
+from shared.sole_decisions.waivers import is_valid_reason, waive
 from shared.storage.mongo import Document
 
 _MAX_WAIT = timedelta(minutes=10)
@@ -68,27 +67,19 @@ def _store(event: Event, context: Context, session: ClientSession) -> None:
     attendances = with_current_paths(store.database, map(_parse_line, data["lines"]))
     batch = _build_batch(event, attendances, context, session)
     sole_decider = _find_sole_decider(batch, context) if data["decides_alone"] else None
-    # Hours under any of the submitter's merged profiles count as her own.
-    submitter_id = kept_profile(store.copies, batch["filed_by"])["_id"]
-    own_ids = {*store.copies.profile_ids(submitter_id)}
-    entries = []
-    requests = []
-    for position, attendance in enumerate(attendances):
-        line = attendance | _common_fields(batch, position)
-        if line["volunteer_id"] not in own_ids:
-            entries.append(_as_back_entry(line, batch))
-        elif sole_decider:
-            entries.append(_as_back_entry(line, batch) | {"decided_alone": True})
-        else:
-            requests.append(_as_request(line, batch))
+    entries = [
+        _as_back_entry(attendance | _common_fields(batch, position), batch)
+        for position, attendance in enumerate(attendances)
+    ]
     store.batches.add(batch, session)
     store.back_entries.add_many(entries, session)
-    store.corrections.add_many(requests, session)
     # Derive ``status`` and ``waiting`` from the stored lines, and publish them.
     batch = refresh_batch(batch["_id"], context, session)
     if sole_decider:
         waiting = BatchReview(sole_decider, context, session).list_open(entries)
-        if any(row.is_approvable for row in waiting):
+        # A merge since the submission can make a line her own, although she gave no reason.
+        has_reason = bool(sole_decider.alone_reason)
+        if any(row.is_approvable and (has_reason or not row.needs_reason) for row in waiting):
             approve_in_transaction(batch, Approval(), sole_decider, context, session)
 
 
@@ -137,7 +128,8 @@ def _find_sole_decider(batch: Batch, context: Context) -> Identity | None:
     # An event has no signed-in caller, so build one. ``waive`` raises the error that it is given
     # unless she may decide alone.
     grants = (Grant("coordinator", path),)
-    by = Identity(batch["filed_by"], batch["filed_number"], grants, alone_reason=batch["reason"])
+    reason = batch["reason"] if is_valid_reason(batch["reason"]) else None
+    by = Identity(batch["filed_by"], batch["filed_number"], grants, alone_reason=reason)
     try:
         waive(NeedsSecondPerson(), by, path, context)
     except NeedsSecondPerson:
@@ -162,18 +154,3 @@ def _as_back_entry(line: Document, batch: Batch) -> Document:
     times = (line["check_in_at"], line["check_out_at"])
     unique_key = Presence(line["shift_id"], line["volunteer_id"], *times).key
     return line | {"reason": batch["reason"] or FROM_PAPER_SHEET, "standing": unique_key}
-
-
-def _as_request(line: Document, batch: Batch) -> Document:
-    """Build the request with which a member of staff asks for her own hours.
-
-    The two ids are None because there is no ledger entry to correct. The key ``check`` must be
-    present: it is how a request is told from a back-entry.
-    """
-    return line | {
-        "text": batch["reason"] or FROM_PAPER_SHEET,
-        "journal_id": None,
-        "attendance_id": None,
-        "check": None,
-        "standing": f"shift:{line['shift_id']}:{line['volunteer_id']}",
-    }

@@ -4,9 +4,9 @@ A line can have *unmet* conditions, such as a missing proof, which either block 
 warn. It can also need somebody else to decide it, for example because these are the coordinator's
 own hours.
 
-The submitter's own line is a correction request (``is_request``), which one person *checks* and
-another decides. A *waiver* lifts the need for a second person where the coordinator has no
-colleague. The status "filed" means waiting.
+The second person who approves a batch approves the submitter's own line too. A line that is stored
+as a correction request (``is_request``) is checked by one person and decided by another. The status
+"filed" means waiting.
 """
 
 from collections.abc import Iterator, Sequence
@@ -42,8 +42,8 @@ from shared.storage.mongo import Document
 class OpenLine:
     """A line that waits, as one coordinator sees it.
 
-    ``denial`` says why somebody else must decide it. With a ``waiver`` the coordinator may approve
-    it only by giving a reason.
+    ``denial`` says why somebody else must decide it. With a ``waiver`` the coordinator decides
+    it alone.
     """
 
     line: Document
@@ -54,6 +54,11 @@ class OpenLine:
     @property
     def is_approvable(self) -> bool:
         return self.denial is None and not is_blocked(self.unmet)
+
+    @property
+    def needs_reason(self) -> bool:
+        """Whether the hours are the coordinator's own, and she may decide them with a reason."""
+        return self.waiver is not None and self.waiver.needs_reason
 
 
 class BatchReview:

@@ -16,6 +16,7 @@ from datetime import tzinfo
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
+from services.hours.corrections.domain.batches import is_request
 from services.hours.corrections.domain.refusals import (
     BackEntryOff,
     CorrectionOverlaps,
@@ -92,8 +93,10 @@ def must_be_uninvolved(
         actor_id = actor_id and kept_profile(copies, actor_id)["_id"]
     if by.volunteer_id not in (volunteer_id, actor_id):
         return None
-    refusal = OwnHours() if by.volunteer_id == volunteer_id else NeedsSecondPerson()
-    return waive(refusal, by, copies.path_of(record), context, excluding=[volunteer_id])
+    path = copies.path_of(record)
+    if by.volunteer_id == volunteer_id:
+        return waive(OwnHours(), by, path, context)
+    return waive(NeedsSecondPerson(), by, path, context, for_others=True, excluding=[volunteer_id])
 
 
 def volunteer_conditions(
@@ -184,9 +187,11 @@ def attendance_conditions(
     if witness is None:
         return
     if witness["_id"] == person["_id"]:
-        # Witnessing one's own hours is allowed only as a recorded sole decision. A request has that
-        # mark on its check, and a back-entry on the record itself.
-        if not (record.get("check") or record).get("decided_alone"):
+        # The submitter of a batch may list herself, because her line rests on its approver.
+        # Otherwise, witnessing one's own hours is allowed only as a recorded sole decision. A
+        # request has that mark on its check, and a back-entry on the record itself.
+        is_batch_line = "batch_id" in record and not is_request(record)
+        if not is_batch_line and not (record.get("check") or record).get("decided_alone"):
             yield Unmet(WitnessIsVolunteer())
     elif witness.get("status") == "suspended":
         yield Unmet(WitnessSuspended(number=witness["number"]), blocks=False)

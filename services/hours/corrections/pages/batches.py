@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 from flask import Response, abort, make_response, redirect, request
 
 from services.hours.context import Context
-from services.hours.corrections.domain.batches import proof_digest
+from services.hours.corrections.domain.batches import is_request, proof_digest
 from services.hours.corrections.domain.refusals import ProofMissing
 from services.hours.corrections.domain.submissions import Upload
 from services.hours.corrections.operations import batch_decisions, sheet_photos
@@ -150,7 +150,6 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
     batch = view.batch
     by = current()
     reviews = review_lines(view, context)
-    waived_ids = {line_id for line_id, review in reviews.items() if review.waiver}
     approvable = [review for review in reviews.values() if review.is_approvable]
     credited = [line for line in view.lines if line.status == "approved"]
     counted = [line for line in view.lines if line.status in ("filed", "approved")]
@@ -171,8 +170,9 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
         is_submitter=batch["filed_by"] == by.volunteer_id,
         can_decide=any(review.denial is None for review in reviews.values()),
         approvable_count=len(approvable),
-        needs_reason=bool(approvable) and all(review.waiver for review in approvable),
-        staff_lines=[line for line in view.lines if line.back_entry_id in waived_ids],
+        needs_reason=bool(approvable) and all(review.needs_reason for review in approvable),
+        has_own_line=any(review.needs_reason for review in approvable),
+        is_request=is_request,
         reversible=credited if is_coordinator else [],
     )
 

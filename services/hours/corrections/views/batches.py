@@ -16,6 +16,7 @@ from services.hours.corrections.domain.batches import Batch
 from services.hours.corrections.views.submissions import READER
 from services.hours.ledger.domain.journals import minutes_of
 from services.hours.ledger.domain.merges import last_journals
+from services.hours.ledger.domain.witnesses import are_one_person
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
@@ -35,7 +36,7 @@ class LineView(NamedTuple):
     check_out_at: datetime
     minutes: int
     status: str
-    is_own: bool  # the submitter's, and therefore a correction request
+    is_own: bool  # the submitter's
     reason: str | None  # of its rejection
     credited: int | None
     held: int  # minutes over the daily limit
@@ -110,7 +111,7 @@ def read_batch(key: str, *, by: Identity, context: Context) -> BatchView:
                 minutes=batches.minutes_of(line),
                 # A single credit can be reversed in the ledger without its line being updated.
                 status="reversed" if journal and not credit else status,
-                is_own=batches.is_request(line),
+                is_own=are_one_person(line["volunteer_id"], batch["filed_by"], people),
                 reason=line["decision"]["reason"] if status == "declined" else None,
                 credited=minutes_of(credit) if credit else None,
                 held=credit.get("held", 0) if credit else 0,

@@ -83,7 +83,11 @@ class NominationPolicy(Policy):
             return None
         # The responsible level is the lowest pending one, or the host once all have reviewed.
         level = store.copies.known_organisation([*record["pending_levels"], record["host_id"]][0])
-        return waive(InterestedParty(), identity, level["path"], caller.context)
+        own_ids = store.awards.nominations_involving(caller.person_ids, as_nominator=False)
+        for_others = record["_id"] not in own_ids
+        return waive(
+            InterestedParty(), identity, level["path"], caller.context, for_others=for_others
+        )
 
     def check_transition(self, caller: Caller, record: Record, name: str, role: str) -> None:
         own = {*caller.person_ids}

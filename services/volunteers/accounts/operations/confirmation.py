@@ -149,7 +149,16 @@ def _waive(person: Volunteer, actor: Identity, context: Context) -> Waiver:
         path = person["organisation_path"]
         county_id = _find_deciding_county(person, actor, context)
         excluding = [person["_id"]]
-        return waive(refusal, actor, path, context, role=role, excluding=excluding, up_to=county_id)
+        return waive(
+            refusal,
+            actor,
+            path,
+            context,
+            for_others=True,
+            role=role,
+            excluding=excluding,
+            up_to=county_id,
+        )
     except IssuerVouches:
         refusal.note = refusal.note if any(refusal.note) else _COLLEAGUE_FIRST
         raise

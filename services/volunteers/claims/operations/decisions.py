@@ -56,7 +56,9 @@ def check_acceptance(
     # Whoever checked the claimant in person must leave the decision to a colleague. ``waive``
     # raises the error if there is one.
     if domain.get_witness(claim) == actor.volunteer_id:
-        return waive(domain.OwnCheck(), actor, record["organisation_path"], context)
+        return waive(
+            domain.OwnCheck(), actor, record["organisation_path"], context, for_others=True
+        )
     return None
 
 

@@ -113,7 +113,10 @@ def authorise_approval(record: HoursImport, by: Identity, context: Context) -> W
         # A colleague cannot approve if the only rows left are that colleague's.
         pending = repository.with_status(record["_id"], "pending", [], 2)
         subjects = [others[0]["volunteer_id"]] if len(others) == len(pending) == 1 else []
-        waiver = waive(OwnImport(), by, path, context, excluding=subjects)
+        has_own_rows = repository.has_pending_rows(record["_id"], own)
+        waiver = waive(
+            OwnImport(), by, path, context, for_others=not has_own_rows, excluding=subjects
+        )
     if record["status"] != "pending":
         raise _already_decided(record, context)
     # None is an ordinary approval. If only the caller's own rows are left, she needs a waiver too:
@@ -126,13 +129,17 @@ class ApprovalOffer(NamedTuple):
 
     is_alone: bool
     obstacle: Refusal | None
+    needs_reason: bool = False
 
 
 def offer_approval(record: HoursImport, by: Identity, context: Context) -> ApprovalOffer:
     try:
-        return ApprovalOffer(authorise_approval(record, by, context) is not None, None)
+        waiver = authorise_approval(record, by, context)
     except Refusal as obstacle:
         return ApprovalOffer(False, obstacle)
+    if waiver is None:
+        return ApprovalOffer(False, None)
+    return ApprovalOffer(True, None, waiver.needs_reason)
 
 
 def _already_decided(record: HoursImport, context: Context) -> ImportDecided:

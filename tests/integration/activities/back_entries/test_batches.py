@@ -51,27 +51,53 @@ def test_a_second_person_approves_and_strikes_single_lines(town):
     town.verify()
 
 
-def test_own_lines_wait_for_somebody_else_without_holding_up_the_others(town):
+def test_the_second_person_approves_the_submitters_line_but_not_her_own(town):
     colleague = town.appoint(town.sun)
     people = (town.fang, town.cadre, colleague)
     batch = town.submit(*(town.line(13, person) for person in people))
+    assert "登记人本人的时长" in town.browser(colleague, "zh").get(f"/office/{batch}")
 
-    assert statuses(town.approve(batch, colleague)) == ["approved", "filed", "filed"]
+    assert statuses(town.approve(batch, colleague)) == ["approved", "approved", "filed"]
+    assert town.call("GET sole-decisions/hours")["items"] == []
 
-    # Each of the two is now the only one who can decide the other's line, and must say why.
-    assert refusal_of(lambda: town.approve(batch, colleague)).status == 403
-    form = town.browser(colleague).get(f"/office/{batch}").forms["decision-form"]
-    form["alone_reason"] = "只有两名干部"
-    form.submit(status=303)
-    assert statuses(town.call(f"GET {batch}"))[1] == "approved"
-    assert town.minutes(colleague) == 0
-    town.approve(batch, town.cadre, alone_reason="只有两名干部")
+    assert refusal_of(lambda: town.approve(batch, colleague, alone_reason="只有我")).status == 403
+    # Only the submitter is left to decide her colleague's line. She gains nothing by it.
+    town.browser().get(f"/office/{batch}").forms["decision-form"].submit(status=303)
+    town.settle()
+    assert [row["reason"] for row in town.call("GET sole-decisions/hours")["items"]] == [""]
     assert [town.minutes(person) for person in people] == [SHIFT_MINUTES] * 3
     town.verify()
 
     assert statuses(town.call(f"POST {batch}/reverse", reason="登记错了月份"))[1] == "approved"
     town.call(f"POST {batch}/reverse", colleague, reason="登记错了月份")
     assert [town.minutes(person) for person in people] == [0, 0, 0]
+
+
+def test_an_office_of_one_needs_only_a_photo_unless_the_hours_are_her_own(town):
+    photo_id = upload(town.county, town.cadre, "back-entries/photos", "a.jpg", photo())["photo_id"]
+    only_a_photo = {"reason": "", "alone_reason": "", "photo_ids": [photo_id]}
+    own_lines = [town.line(day, town.cadre) for day in (16, 18)]
+
+    town.submit(town.line(13, town.mei), **only_a_photo)
+    refusal = refusal_of(lambda: town.submit(*own_lines, **only_a_photo))
+    town.submit(town.line(16, town.fang), *own_lines, **only_a_photo | {"reason": "本人带队"})
+
+    assert refusal.problem == "sole-reason-needed"
+    assert town.minutes(town.mei) == town.minutes(town.cadre) == 2 * SHIFT_MINUTES
+    reasons = [row["reason"] for row in town.call("GET sole-decisions/hours")["items"]]
+    assert sorted(reasons) == ["", "本人带队"]
+    town.verify()
+
+
+def test_her_own_line_waits_until_she_gives_a_reason(town):
+    batch = town.submit(town.line(13, town.mei), town.line(13, town.cadre))
+
+    assert statuses(town.approve(batch, town.cadre)) == ["approved", "filed"]
+    assert refusal_of(lambda: town.approve(batch, town.cadre)).problem == "own-hours"
+    town.approve(batch, town.cadre, alone_reason="本人带队")
+
+    assert town.minutes(town.cadre) == SHIFT_MINUTES
+    town.verify()
 
 
 def test_a_reason_to_decide_alone_is_void_where_there_is_a_colleague(town):
@@ -93,7 +119,7 @@ def test_a_reversal_takes_back_the_hours_the_session_and_the_absence(town):
     assert town.sessions() == [11, 13]
     assert town.minutes(town.cadre) == SHIFT_MINUTES
 
-    town.call(f"POST {batch}/reverse", reason="登记错了月份", alone_reason="只有我一名干部")
+    town.call(f"POST {batch}/reverse", reason="登记错了月份")
     town.county.wait_until(at(31, 16))
 
     assert town.sessions() == [11]

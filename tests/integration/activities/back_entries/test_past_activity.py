@@ -107,7 +107,8 @@ def test_the_link_to_her_own_hours_leads_to_a_form_that_accepts_them(town, is_al
     town.settle()
 
     assert town.minutes(town.cadre) == (SHIFT_MINUTES if is_alone else 0)
-    assert len(town.call("GET corrections/me")["items"]) == (0 if is_alone else 1)
+    [batch] = town.call("GET back-entries/batches")["items"]
+    assert batch["status"] == ("approved" if is_alone else "filed")
 
 
 def test_a_woman_from_elsewhere_is_offered_only_if_she_has_served_here(town):

@@ -209,13 +209,13 @@ def test_each_level_reviews_and_neither_nominee_nor_nominator_decides(office):
     )
 
 
-def test_the_only_coordinator_reviews_her_own_nomination_with_a_reason(office, store):
+def test_the_only_coordinator_reviews_a_nomination_that_she_made(office, store):
     office.open_round()
-    review, reason = f"{office.nominate(by='deputy')}/review", {"alone_reason": "只有我一人"}
+    review = f"{office.nominate(by='deputy')}/review"
     role = {"role": "coordinator", "organisation_id": COUNTY}
     store.database.people.update_one({"_id": id_from("deputy")}, {"$set": {"roles": [role]}})
-    assert office.problem(review, OPINION, "deputy") == "interested-party"
-    assert office.post(review, OPINION | reason, "deputy")["reviews"]
+    assert office.post(review, OPINION, "deputy")["reviews"]
+    assert store.database.sole_decisions.distinct("reason") == [""]
 
 
 def test_neither_omitting_an_account_nor_nominating_again_evades_a_safeguard(office, clock):

@@ -14,7 +14,7 @@ from deploy.commands import reset_password
 from services.volunteers.accounts.views import describe_confirmation
 from shared.security.auth import Identity
 from tests.integration.volunteers.accounts.second_factor_helpers import enable_second_factor
-from tests.integration.volunteers.browsing import browser_as, form_posting_to, form_with
+from tests.integration.volunteers.browsing import browser_as, form_posting_to
 
 NEW_PASSWORD = "另一把好伞 for sunshine"
 REASON = {"alone_reason": "本单位只有我一人"}
@@ -45,16 +45,12 @@ def log(service, reader="root"):
     return service.call("GET", "/sole-decisions/volunteers", reader).json["items"]
 
 
-def test_page_asks_for_a_reason_and_shows_it_on_the_record(service):
-    path = make_provisional(service, "stranger")
-    assert service.call("POST", path, "root").json["type"] == "/problems/issuer-vouches"
+def test_she_confirms_somebody_elses_account_without_a_reason_and_it_is_logged(service):
+    make_provisional(service, "stranger")
     profile = f"/office/people/{service.person('stranger')['_id']}"
     page = browser_as(service, "root", "en").get(f"{profile}?tab=account")
-    question = form_posting_to(page, f"{profile}/vouch").submit(status=403)
-    form = form_with(form_with(question, "alone_reason").submit(status=422), "alone_reason")
-    assert log(service) == []
-    form["alone_reason"] = "Only me here"
-    assert "Only me here" in form.submit(status=303).follow().text
+    confirmed = form_posting_to(page, f"{profile}/vouch").submit(status=303).follow()
+    assert "Decided alone: Account confirmed" in confirmed.text
     assert service.person("stranger")["provisional_by"] is None
     assert [(row["kind"], row["name"]) for row in log(service)] == [("account", "林月")]
     assert log(service, "coordinator") == []
