@@ -8,6 +8,7 @@ from services.activities.office_fragments.operations import measure_closure, mea
 from services.activities.office_fragments.views import get_team_overview
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.enrolment import valid_passes
+from services.activities.sign_ups.domain.roster_rows import get_unrecorded
 from services.activities.sign_ups.pages.labels import state
 from shared.impacts.pages import describe_impact
 from shared.pages import Pages, fragment
@@ -66,6 +67,7 @@ def person_pages(context: Context) -> Pages:
             rows=rows,
             totals=store.organiser_queries.count_shifts(volunteer_id, context.clock()),
             state=state,
+            get_unrecorded=get_unrecorded,
             earned=_earned_qualifications(volunteer),
             volunteer_id=volunteer_id,
             is_active=volunteer["status"] == "active",

@@ -50,13 +50,20 @@ class CriteriaArgs(Input):
     activity_id = Id()
     shift_id = Id()
     team_id = Id()
+    volunteer_id = Id(
+        metadata={"description": "One person's sign-ups; for her coordinators, with every host."}
+    )
     organisation_id = Id()
     since = Instant(data_key="from")
     until = Instant(data_key="to")
     statuses = Statuses(data_key="status", max=200)
     presence = fields.String(
         validate=validate.OneOf(list(PRESENCE)),
-        metadata={"description": "in: checked in now; came: attended; absent: never checked in."},
+        metadata={
+            "description": "in: checked in now; came: attended; absent: never checked in; "
+            "not_checked_in: had a place and did not check in; "
+            "unconfirmed: had a place, and the attendance awaits confirmation or approval."
+        },
     )
     text = Text(
         data_key="q",

@@ -262,6 +262,9 @@ class RosterLine(Schema):
     name = fields.String(required=True)
     phone = fields.String(required=True, allow_none=True)
     team_ids = fields.List(fields.String(), required=True)
+    town = fields.String(
+        metadata={"description": "The volunteer's town, or her organisation if that is in none."}
+    )
     status = fields.String(required=True, validate=validate.OneOf(list(STATUS_LABELS)))
     marks = fields.List(fields.String(), required=True)
     answers = fields.List(fields.Nested(AnsweredQuestion()), required=True)

@@ -6,12 +6,14 @@ the caller may see, and ``whole_phone(row)``, which says whether that phone is s
 """
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import timedelta
 from typing import NamedTuple
 
 from services.activities.agreements.operations.acceptance import flag_pending
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.rosters.store import find_towns
 from services.activities.sign_ups.domain.roster_rows import (
     COLUMNS,
     RosterRow,
@@ -56,10 +58,13 @@ def read_roster_page(
     guardian_ids = {key for row in rows if (key := row.get("guardian_id"))}
     guardians = context.store.people.get_many(guardian_ids)
     names = {person["_id"]: person["name"] for person in guardians.values()}
+    towns = find_towns(context.store.database, {row["volunteer_id"] for row in rows})
     items = []
     for row in flag_pending(rows, context):  # flags who has yet to accept the service agreement
         guardian_name = names.get(row.get("guardian_id") or "")
-        items.append(serialise_roster_row(row, access.whole_phone(row), guardian_name))
+        item = serialise_roster_row(row, access.whole_phone(row), guardian_name)
+        item["town"] = towns.get(row["volunteer_id"], "")
+        items.append(item)
     by_status = None
     counted_all = None
     if counts and not cursor:  # only the first page has totals
@@ -72,6 +77,14 @@ def read_roster_page(
         "counts": by_status,
         "counted_all": counted_all,
     }
+
+
+def count_unconfirmed(criteria: Criteria, identity: Identity, *, context: Context) -> int:
+    """Count the unconfirmed attendance in a roster's scope, whatever status it filters for."""
+    unconfirmed = replace(criteria, statuses=(), presence="unconfirmed")
+    access = authorise_roster(unconfirmed, identity, context=context)
+    counts, _ = context.store.rosters.count_by_status(access.query)
+    return sum(counts.values())
 
 
 class OwnPeople(NamedTuple):
@@ -116,6 +129,7 @@ def export_roster(
     columns = [labels[0 if language == "zh" else 1] for labels in COLUMNS]
     questions = _question_columns(access, identity, context)
     columns += [f"问：{text}" if language == "zh" else f"Q: {text}" for text in questions]
+    columns.append("所属镇街" if language == "zh" else "town")  # last, so that no column moves
     table_rows = _export_rows(access, sort, questions, language, counts, context)
     if form == "csv":
         table = write_csv(columns, table_rows)
@@ -156,6 +170,7 @@ def _export_rows(
 ) -> Iterator[list[object]]:
     teams = context.store.copies.teams(context.store.rosters.team_ids(access.query))
     names = {team_id: team["name"] for team_id, team in teams.items()}
+    towns = find_towns(context.store.database, context.store.rosters.volunteer_ids(access.query))
     for row in flag_pending(context.store.rosters.all(access.query, sort), context):
         is_unmasked = access.whole_phone(row)
         counts.rows += 1
@@ -168,4 +183,4 @@ def _export_rows(
             for text in questions
         ]
         cells = export_cells(row, is_unmasked, names, language, context.zone)
-        yield [*cells, *answers]
+        yield [*cells, *answers, towns.get(row["volunteer_id"], "")]

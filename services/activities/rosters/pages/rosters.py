@@ -14,12 +14,15 @@ from werkzeug.datastructures import MultiDict
 
 from services.activities.context import Context
 from services.activities.programme.views import describe_start
+from services.activities.replicas.domain import VolunteerReplica
 from services.activities.rosters.operations.rosters import (
     RosterPage,
+    count_unconfirmed,
     export_roster,
     read_own_people,
     read_roster_page,
 )
+from services.activities.rosters.pages.selections import PRESENCES, list_presets, name_export
 from services.activities.rosters.schemas import ExportArgs, LooksArgs, RosterArgs, ViewInput
 from services.activities.rosters.views import (
     Choices,
@@ -28,10 +31,10 @@ from services.activities.rosters.views import (
     roster_choices,
     team_names,
 )
-from services.activities.rosters.web import download_response
+from services.activities.rosters.web import CONTENT_TYPES
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain.roster_rows import EXTRA_FIELDS, FLAG_LABELS, STATUS_LABELS
-from services.activities.sign_ups.operations.roster_access import Criteria
+from services.activities.sign_ups.operations.roster_access import Criteria, find_own_volunteer
 from services.activities.store import Store
 from shared.language.english import agree
 from shared.pages import Bilingual, Form, Pages, Undo, done, show, t
@@ -41,20 +44,16 @@ from shared.pages.words import day, on_day, when
 from shared.refusal import Invalid
 from shared.security.auth import Identity
 from shared.web import allow, current
+from shared.web.files import serve_file
 from shared.web.problems import language
 
 BASE_PATH = "/office/rosters"
 _PAGE_SIZE = 50
 FILTER_NAMES = (
     "organisation_id", "activity_id", "shift_id", "team_id", "from", "to", "status", "presence",
-    "q", "phone_tail", "sort",
+    "q", "phone_tail", "sort", "volunteer_id",
 )  # fmt: skip
 Options = list[tuple[str, str]]
-PRESENCES = {
-    "in": Bilingual("在现场", "On site now"),
-    "came": Bilingual("已到场", "Attended"),
-    "absent": Bilingual("未签到", "Not checked in"),
-}
 SORTS = {
     "name": Bilingual("按姓名", "By name"),
     "start": Bilingual("按场次时间升序", "By shift, earliest first"),
@@ -119,6 +118,8 @@ def to_api_params(filters: dict[str, Any], settings: ActivitySettings) -> dict[s
     Raises NotADay.
     """
     params = _join_statuses(filters)
+    if params.get("presence") == "absent":  # the API's "absent" includes unconfirmed attendance
+        params["presence"] = "not_checked_in"
     for name, offset in (("from", 0), ("to", 1)):
         if name in params:
             params[name] = _midnight(params[name], offset, settings, name)
@@ -148,12 +149,14 @@ def _add_search_route(routes: Pages, context: Context) -> None:
             now=context.clock(),
         )
         # ``show`` marks a search that the user made, even one with every filter cleared.
-        if not filters and "show" not in request.args:
+        if preset := list_presets(context.today).get(request.args.get("preset", "")):
+            filters = (_get_scope(filters) or _default_scope(caller, choices)) | preset.filters
+        elif not filters and "show" not in request.args:
             filters = _default_filters(caller, choices, context.today)
         form = Form(filters)
         options = _filter_options(choices, filters)
 
-        def search() -> RosterPage:
+        def search() -> tuple[RosterPage, int]:
             params = to_api_params(filters, context.settings)
             if cursor:
                 params["cursor"] = cursor
@@ -161,12 +164,22 @@ def _add_search_route(routes: Pages, context: Context) -> None:
             sort = args.pop("sort")
             after = args.pop("cursor")
             limit = args.pop("limit")
-            return read_roster_page(Criteria(**args), sort, after, limit, caller, context=context)
+            criteria = Criteria(**args)
+            page = read_roster_page(criteria, sort, after, limit, caller, context=context)
+            if "no_show" in criteria.statuses or criteria.presence == "not_checked_in":
+                return page, count_unconfirmed(criteria, caller, context=context)
+            return page, 0
 
         page: RosterPage | None = None
+        unconfirmed = 0
         wants_results = bool(filters) or "show" in request.args
         if wants_results and form.attempt(search):
-            page = form.result
+            page, unconfirmed = form.result
+        person = find_own_volunteer(filters.get("volunteer_id"), caller, context.store)
+        totals = None
+        if page and person:
+            totals = context.store.organiser_queries.count_shifts(person["_id"], context.clock())
+        name = _name_person(filters, person, page)
         return show(
             "rosters/rosters.html",
             title=t("花名册", "Roster"),
@@ -174,12 +187,15 @@ def _add_search_route(routes: Pages, context: Context) -> None:
             form=form,
             roster=page,
             summary=_summarise(page) if page else "",
+            unconfirmed=unconfirmed,
+            person_name=name,
+            totals=totals,
             choices=options,
-            chips=_build_chips(filters, form, options, context.today),
+            chips=_build_chips(filters, form, options, name, context.today),
             active_filters=_join_statuses(filters),
             views=_saved_views(context.store),
             teams=_join_team_names(page, context.store) if page else {},
-            quick=_quick_filters(context.today),
+            at=context.clock(),
             query=urlencode(filters, doseq=True),
             tab_queries=_schedule_queries(filters, form),
             # Links keep the filters, also the default ones, which the URL does not state.
@@ -197,15 +213,37 @@ def _add_search_route(routes: Pages, context: Context) -> None:
 
 def _default_filters(caller: Identity, choices: Choices, today: date) -> dict[str, Any]:
     """Return this week in the caller's organisations or first team, if they have either."""
-    week = _week_filters(today) | {"sort": "start"}
-    paths = caller.paths("organiser")
-    if "/" in paths and choices.organisations:  # a site-wide role must name an organisation
-        return week | {"organisation_id": choices.organisations[0]["_id"]}
-    if paths:
-        return week
-    if choices.teams:
-        return week | {"team_id": choices.teams[0]["_id"]}
+    scope = _default_scope(caller, choices)
+    if scope or caller.paths("organiser"):
+        return _week_filters(today) | {"sort": "start"} | scope
     return {}
+
+
+def _default_scope(caller: Identity, choices: Choices) -> dict[str, str]:
+    """Return the filter that a site-wide role or a team's leader needs before she sees any row."""
+    paths = caller.paths("organiser")
+    if "/" in paths and choices.organisations:
+        return {"organisation_id": choices.organisations[0]["_id"]}
+    if not paths and choices.teams:
+        return {"team_id": choices.teams[0]["_id"]}
+    return {}
+
+
+def _get_scope(filters: dict[str, Any]) -> dict[str, str]:
+    return {name: filters[name] for name in ("organisation_id", "team_id") if name in filters}
+
+
+def _name_person(
+    filters: dict[str, Any], person: VolunteerReplica | None, page: RosterPage | None
+) -> str:
+    """Name the volunteer whom the filters choose, from her profile or else from a visible row."""
+    if "volunteer_id" not in filters:
+        return ""
+    if person:
+        return person["name"]
+    if page and page["items"]:
+        return page["items"][0]["name"]
+    return t("所选志愿者", "Chosen volunteer")
 
 
 def _week_filters(day: date) -> dict[str, str]:
@@ -235,12 +273,13 @@ class _Chips(NamedTuple):
     """The small buttons above the roster, each of which sets or removes one filter."""
 
     periods: list[Link]
+    presets: list[Link]
     removable: list[Link]  # the filters in use that have no chip of their own
     has_hidden_error: bool  # a filter in the folded part of the form is invalid
 
 
 def _build_chips(
-    filters: dict[str, Any], form: Form, options: dict[str, Options], today: date
+    filters: dict[str, Any], form: Form, options: dict[str, Options], person_name: str, today: date
 ) -> _Chips:
     periods = list_periods(
         today,
@@ -248,11 +287,21 @@ def _build_chips(
         filters.get("to", ""),
         lambda first, last: _roster_url(filters | {"from": first, "to": last}),
     )
+    scope = _get_scope(filters)
+    presets = [
+        Link(
+            _roster_url(scope | {"preset": name}),
+            str(preset.label),
+            filters == scope | preset.filters,
+        )
+        for name, preset in list_presets(today).items()
+    ]
     removable = []
     labels = {
         "activity_id": dict(options["activities"]).get(filters.get("activity_id", "")),
         "shift_id": dict(options["shifts"]).get(filters.get("shift_id", "")),
         "presence": dict(options["presences"]).get(filters.get("presence", "")),
+        "volunteer_id": person_name,
         "phone_tail": t("电话尾号 ", "Phone ending in ") + filters.get("phone_tail", ""),
     }
     for name, text in labels.items():
@@ -261,14 +310,12 @@ def _build_chips(
             dependent = {"shift_id": ""} if name == "activity_id" else {}
             removable.append(Link(_roster_url(filters | dependent | {name: ""}), text))
     hidden_fields = {*labels, "sort"}
-    return _Chips(periods, removable, has_hidden_error=bool(form.errors.keys() & hidden_fields))
+    return _Chips(periods, presets, removable, bool(form.errors.keys() & hidden_fields))
 
 
 def _schedule_queries(filters: dict[str, Any], form: Form) -> dict[str, str]:
     """Return the query strings with which the schedule's tabs keep the date and the filters."""
-    params = {
-        name: text for name, text in filters.items() if name in ("organisation_id", "team_id")
-    }
+    params = _get_scope(filters)
     if "from" in request.args and "from" in filters:  # chosen by the user, not the default week
         params["date"] = filters["from"]
     schedule = urlencode(params) if form.status == 200 else ""
@@ -338,9 +385,10 @@ def _add_export_route(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def download_roster(kind: str) -> Response:
         form = Form()
+        filters = read_filters(request.args)
 
         def work() -> bytes:
-            params = to_api_params(read_filters(request.args), context.settings)
+            params = to_api_params(filters, context.settings)
             args = ExportArgs().load(params | {"format": kind})
             sort = args.pop("sort")
             file_format = args.pop("format")
@@ -349,11 +397,8 @@ def _add_export_route(routes: Pages, context: Context) -> None:
             )
 
         if form.attempt(work):
-            return download_response(
-                form.result,
-                kind,
-                f"{context.clock().astimezone(context.zone):%Y%m%d-%H%M}",
-            )
+            name = name_export(filters, context.today, kind, context.store)
+            return serve_file(form.result, CONTENT_TYPES[kind], name)
         return show(
             "rosters/not_exported.html",
             title=t("导出失败", "Export failed"),
@@ -436,6 +481,8 @@ def _name_roster(filters: dict[str, Any]) -> str:
         return t("值班表", "Duty sheet")
     if filters.get("list") == "day_schedule":
         return t("每日排班", "Day's schedule")
+    if "volunteer_id" in filters:
+        return t("一位志愿者的报名和考勤", "One volunteer's shifts")
     return t("服务队花名册", "Team roster") if "team_id" in filters else t("花名册", "Roster")
 
 
@@ -469,17 +516,3 @@ def _filter_options(choices: Choices, filters: dict[str, Any]) -> dict[str, Opti
         if name in filters and filters[name] not in dict(options[key]):
             options[key].append((filters[name], label))
     return options
-
-
-def _quick_filters(today: date) -> list[tuple[str, str]]:
-    """Return (label, query string) shortcuts for common searches."""
-    month_start = today.replace(day=1)
-    last_month_end = month_start - timedelta(days=1)
-    return [
-        (t("本月到场", "Attended this month"), f"from={month_start}&to={today}&presence=came"),
-        (
-            t("上月到场", "Attended last month"),
-            f"from={last_month_end.replace(day=1)}&to={last_month_end}&presence=came",
-        ),
-        (t("待审核", "Pending applications"), "status=applied"),
-    ]

@@ -10,7 +10,7 @@ earns: service, training or nothing.
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime, tzinfo
-from typing import TypedDict, cast
+from typing import NotRequired, TypedDict, cast
 
 from services.activities.programme.domain.role_credits import get_credit_type
 from services.activities.sign_ups.domain.eligibility import format_local_time
@@ -146,6 +146,7 @@ class RosterRow(TypedDict):
     minutes_present: int
     minutes_credited: int | None
     attendances: list[RosterAttendance]
+    town: NotRequired[str]  # the volunteer's; only a roster's page adds it
 
 
 def format_phone(phone: str | None, whole: bool) -> str | None:

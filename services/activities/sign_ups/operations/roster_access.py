@@ -15,6 +15,7 @@ from datetime import datetime
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.roster_rows import VISIBLE_PHONE_DIGITS
 from services.activities.sign_ups.operations.whereabouts import limit_to_visible
@@ -49,6 +50,7 @@ class Criteria:
     activity_id: str | None = None
     shift_id: str | None = None
     team_id: str | None = None
+    volunteer_id: str | None = None
     organisation_id: str | None = None
     since: datetime | None = None
     until: datetime | None = None
@@ -90,7 +92,7 @@ def authorise_roster(
     if criteria.organisation_id:
         organisation_ids, scope = _subtree(criteria.organisation_id, identity, store)
     elif activity is None and not criteria.team_id:
-        organisation_ids, scope = _own_subtrees(identity, store)
+        organisation_ids, scope = _default_hosts(criteria.volunteer_id, identity, store)
 
     def whole_phone(row: SignUp) -> bool:
         manages = is_manager or identity.reaches("organiser", row["organisation_path"])
@@ -109,9 +111,31 @@ def authorise_roster(
     if search := query.person_filter():
         # Also find a volunteer by the name, number or phone of a duplicate merged into her.
         query = replace(query, kept_ids=tuple(store.people.find_kept_ids(search)))
-    if not is_manager and organisation_ids is None:  # a team's roster across all organisations
+    if not is_manager and organisation_ids is None:  # a team's or person's, with every host
         query = limit_to_visible(query, identity, context)
     return AuthorisedRoster(query, scope, whole_phone)
+
+
+def find_own_volunteer(
+    volunteer_id: str | None, identity: Identity, store: Store
+) -> VolunteerReplica | None:
+    """Return the volunteer if the caller is a coordinator over her, and not an API key."""
+    person = store.people.get(volunteer_id) if volunteer_id and not identity.key else None
+    if person and identity.reaches("coordinator", person["organisation_path"]):
+        return person
+    return None
+
+
+def _default_hosts(
+    volunteer_id: str | None, identity: Identity, store: Store
+) -> tuple[tuple[str, ...] | None, str]:
+    """Return the hosts and the scope of a roster that names no activity, team or organisation.
+
+    A volunteer's coordinators see her shifts with every host (None), as they do on her profile.
+    """
+    if person := find_own_volunteer(volunteer_id, identity, store):
+        return None, person["organisation_path"]
+    return _own_subtrees(identity, store)
 
 
 def _limit_for_key(criteria: Criteria, identity: Identity) -> Criteria:

@@ -105,6 +105,7 @@ class ShiftTotals(NamedTuple):
     attended: int = 0
     missed: int = 0
     upcoming: int = 0
+    unconfirmed: int = 0  # over, and waiting for the office to confirm or approve who came
 
 
 class OrganiserQueries:
@@ -307,8 +308,11 @@ class OrganiserQueries:
         # In an aggregation, "greater than null" means that the field is present and not null.
         attended = {"$or": [{"$gt": [{"$size": _VALID_INTERVALS}, 0]}, {"$gt": ["$open", None]}]}
         is_upcoming = {"$and": [{"$eq": ["$status", "accepted"]}, {"$gt": ["$end", now]}]}
-        is_expected = {"$or": [is_upcoming, _IS_NO_SHOW]}
-        otherwise = {"$cond": [_IS_NO_SHOW, "missed", "upcoming"]}
+        is_waiting = {"$in": ["$unrecorded", ["waiting", "submitted"]]}
+        is_unconfirmed = {"$and": [{"$eq": ["$status", "accepted"]}, is_waiting]}
+        is_expected = {"$or": [is_upcoming, _IS_NO_SHOW, is_unconfirmed]}
+        accepted = {"$cond": [is_unconfirmed, "unconfirmed", "upcoming"]}
+        otherwise = {"$cond": [_IS_NO_SHOW, "missed", accepted]}
         pipeline: list[Document] = [
             {"$match": {"volunteer_id": volunteer_id, "$expr": {"$or": [attended, is_expected]}}},
             {"$group": {"_id": {"$cond": [attended, "attended", otherwise]}, "rows": {"$sum": 1}}},

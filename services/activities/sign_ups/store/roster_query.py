@@ -15,7 +15,21 @@ PRESENCE: dict[str, Document] = {
     "in": {"open.at": {"$exists": True}},
     "came": {"first_in_at": {"$ne": None}},
     "absent": {"first_in_at": None},
+    # Those who had a place and no check-in are divided by whether anyone took attendance.
+    "not_checked_in": {
+        "first_in_at": None,
+        "$nor": [
+            {"status": {"$nin": ["accepted", "no_show"]}},
+            {"status": "accepted", "unrecorded": {"$ne": None}},
+        ],
+    },
+    "unconfirmed": {
+        "first_in_at": None,
+        "unrecorded": {"$in": ["waiting", "submitted"]},
+        "$nor": [{"status": {"$ne": "accepted"}}],
+    },
 }
+"""The conditions by ``presence``. None has the key ``status``, which the status filter sets."""
 
 
 def finished_condition(now: datetime) -> Document:
@@ -45,6 +59,7 @@ class RosterQuery:
     activity_id: str | None = None
     shift_id: str | None = None
     team_id: str | None = None
+    volunteer_id: str | None = None
     organisation_ids: tuple[str, ...] | None = None
     since: datetime | None = None
     until: datetime | None = None
@@ -60,6 +75,8 @@ class RosterQuery:
 
         None leaves the choice to MongoDB, where it depends on the shift's share of the activity.
         """
+        if self.volunteer_id:
+            return "volunteer_id_1_start_1"
         sort_key = sort.removeprefix("-")
         if sort_key == "name" and len(self.statuses) == 1:
             sort_key = "status"  # within one status, this index is ordered by name
@@ -77,6 +94,7 @@ class RosterQuery:
             "activity_id": self.activity_id,
             "shift_id": self.shift_id,
             "team_ids": self.team_id,
+            "volunteer_id": self.volunteer_id,
         }
         query: Document = {name: value for name, value in scope.items() if value}
         if self.organisation_ids is not None:

@@ -159,6 +159,10 @@ class Rosters:
         """Return the wording of every question that someone on the roster answered."""
         return sorted(self._rows.distinct("answers.question", query.filter()))
 
+    def volunteer_ids(self, query: RosterQuery) -> list[str]:
+        """Return the ids of everyone on the roster."""
+        return list(self._rows.distinct("volunteer_id", query.filter()))
+
     def team_ids(self, query: RosterQuery) -> list[str]:
         """Return the team ids of everyone on the roster."""
         return list(self._rows.distinct("team_ids", query.filter()))

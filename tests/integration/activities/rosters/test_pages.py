@@ -231,7 +231,7 @@ def test_page_is_available_in_english(service: ActivitiesService, full_activity:
         "/office/rosters?status=waitlisted"
     )
     assert "2 sign-ups: waitlisted 2" in main_text(page)
-    assert "not checked in" in main_text(page)
+    assert "not checked in" not in main_text(page), "she has no place to check in for"
 
 
 def test_an_empty_week_offers_publishing_and_next_week(browser: Any) -> None:
