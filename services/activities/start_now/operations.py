@@ -81,7 +81,8 @@ def _decide_start(message: StartActivity, now: datetime, context: Context) -> da
 
 
 def _build(message: StartActivity, now: datetime, context: Context) -> Activity:
-    roles = [{"name": _ROLE, "places": message.places}]
+    # The places are a ceiling. Without a minimum, all of them would count as needed.
+    roles = [{"name": _ROLE, "places": message.places, "minimum": 1}]
     shift = {"start": _decide_start(message, now, context), "end": message.end, "roles": roles}
     draft = DraftActivity({**message.fields, "shifts": [shift]}, message.by)
     try:

@@ -8,7 +8,7 @@ from flask import redirect
 from marshmallow import ValidationError
 
 from services.activities.context import Context
-from services.activities.programme.domain.general_kind import suggest_kind
+from services.activities.programme.domain.general_kind import name_general_kind, suggest_kind
 from services.activities.publishing.pages.form import organisation_options
 from services.activities.publishing.views import list_recent
 from services.activities.start_now.operations import MAX_HOURS_AGO
@@ -37,11 +37,13 @@ def pages(context: Context, propose: Callable[[], JsonDict] = dict) -> Pages:
         organisations = organisation_options(caller, store)
         kinds = store.organiser_queries.kinds(caller.paths("organiser"))
         organisation_ids = [option[0] for option in organisations]
-        form = Form(_default_values(organisation_ids, kinds, context) | propose())
+        form = Form(_default_values(organisation_ids, context) | propose())
         if form.sent and _is_over_or_long_begun(form, context):
             # Status 307 makes the browser post the same input to "Log a past activity".
             return redirect(f"{RECORD_URL}?from=now", 307)
-        if form.sent and form.attempt(lambda: start_from_input(_read_form(form, context), context)):
+        if form.sent and form.attempt(
+            lambda: start_from_input(_read_form(form, kinds, context), context)
+        ):
             url = f"/onsite/{form.result['shifts'][0]['shift_id']}"
             if form.value("people").strip():  # the browser posts the list again, to its preview
                 return redirect(f"{url}/enter?preview", 307)
@@ -75,9 +77,11 @@ def _is_over_or_long_begun(form: Form, context: Context) -> bool:
     return is_long_begun or f"{now:%Y-%m-%d}T{start:%H:%M}" < end <= f"{now:%Y-%m-%dT%H:%M}"
 
 
-def _read_form(form: Form, context: Context) -> JsonDict:
+def _read_form(form: Form, kinds: list[str], context: Context) -> JsonDict:
     """Load the form, whose start is a time of today. Raises ValidationError."""
     body = form.load(StartNowInput(exclude=("start",)))
+    if body["kind"] == name_general_kind(t):  # the office keeps its own spelling of it
+        body["kind"] = suggest_kind(kinds, t)
     if text := form.value("start").strip():
         if (typed := parse_time_of_day(text)) is None:
             message = t("请填写时间，例如 9:30。", "Enter a time, like 9:30.")
@@ -87,14 +91,14 @@ def _read_form(form: Form, context: Context) -> JsonDict:
     return body
 
 
-def _default_values(organisation_ids: list[str], kinds: list[str], context: Context) -> JsonDict:
+def _default_values(organisation_ids: list[str], context: Context) -> JsonDict:
     """Suggest the caller's last used organisation, or else her own, and the general category."""
     recent = [row["organisation_id"] for row in list_recent(current(), store=context.store)]
     own = [path.strip("/").rpartition("/")[2] for path in current().paths("organiser")]
     end = (context.clock() + _USUAL_LENGTH).astimezone(zone())
     return {
         "organisation_id": next((key for key in recent + own if key in organisation_ids), ""),
-        "kind": suggest_kind(kinds, t),
+        "kind": name_general_kind(t),
         "end": f"{end:%Y-%m-%dT%H:00}",
         "places": _USUAL_PLACES,
     }

@@ -148,10 +148,11 @@ def _list_short(by: Identity, context: Context) -> tuple[list[ShiftRow], int]:
             detail=[when(shift.start), names.get(shift.organisation_id, "")],
             href=f"/office/schedule?date={shift.start.astimezone(context.zone):%Y-%m-%d}"
             f"&shift={shift.shift_id}#shift",
-            done=shift.staffing.filled,
-            whole=shift.staffing.needed,
+            done=shift.staffing.accepted,
+            whole=shift.staffing.places,
             tone="danger" if shift.staffing.is_critical else "warning",
-            total=shift.staffing.describe(t),
+            total=shift.staffing.describe(t)
+            + t("，缺{}人", ", {} more needed").format(shift.staffing.missing),
         )
         for shift in listed
     ]

@@ -9,6 +9,11 @@ _CHINESE = "志愿服务"
 _ENGLISH = "Volunteer service"
 
 
+def name_general_kind(t: Callable[[str, str], str]) -> str:
+    """Return the general category in the reader's language, for display only."""
+    return t(_CHINESE, _ENGLISH)
+
+
 def suggest_kind(used: Sequence[str], t: Callable[[str, str], str]) -> str:
     """Return the general category. ``used`` lists the office's categories, the most used first.
 

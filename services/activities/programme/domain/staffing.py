@@ -31,19 +31,13 @@ class Staffing(NamedTuple):
         return self.missing > 0 and self.missing >= self.filled
 
     def describe(self, t: Callable[[str, str], str], shifts: int = 1) -> str:
-        """Word the total of this many shifts. The limit is left out if it equals the need."""
-        unit = "人次" if shifts > 1 else "人"
-        parts = [t(f"已报{self.accepted}{unit}", f"{self.accepted} joined")]
-        if self.needed:
-            parts.append(t(f"需{self.needed}{unit}", f"{self.needed} needed"))
-        if self.places != self.needed:
-            parts.append(t(f"限{self.places}{unit}", f"limit {self.places}"))
-        return t("，", ", ").join(part.replace(" ", "\N{NO-BREAK SPACE}") for part in parts)
+        """Word the places taken in this many shifts: 11/12人. A badge names any people missing."""
+        return f"{self.accepted}/{self.places}" + t("人次" if shifts > 1 else "人", "")
 
     @property
     def goal(self) -> tuple[int, int]:
-        """A progress bar's value and maximum: of the need or, without one, of the places."""
-        return (self.filled, self.needed) if self.needed else (self.accepted, self.places)
+        """A progress bar's value and maximum, which are the numbers of ``describe``."""
+        return self.accepted, self.places
 
 
 def count_needed(role: RoleView) -> int:

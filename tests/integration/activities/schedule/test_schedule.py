@@ -149,7 +149,7 @@ def test_night_shift_appears_on_both_days_and_holidays_are_marked(
     assert texts(page, ".shift :is(b, .shift-hours, .staffing)") == [
         "重阳节敬老",
         "22:00–06:00 next day",
-        "0 joined, 1 needed 1 short",
+        "0/1 1 short",
     ]
     assert axis_and_bar(page) == ("8:00", "24:00", "87.5%", "12.5%")
     page = browser.get(f"/office/schedule/day?date={day + timedelta(days=1)}")

@@ -5,6 +5,7 @@ from typing import Any
 
 import pytest
 
+from services.activities.programme.domain.staffing import count_needed
 from tests.integration.activities.browsers import main_text, organiser_browser
 from tests.integration.activities.harness import ActivitiesService
 
@@ -24,9 +25,10 @@ def test_two_fields_start_one_activity_that_recruits_nobody(service: ActivitiesS
     assert [url.rpartition("/")[2] for url in locations] == [shift["shift_id"]]
     assert (activity["status"], shift["start"]) == ("published", service.clock.now)
     assert activity["kind"] == "志愿服务"
-    for path in ("/organise/now", "/organise/held"):
-        page = organiser_browser(service, "en").get(path)
-        assert page.html.find(id="f-kind")["value"] == "志愿服务"
+    english = organiser_browser(service, "en")
+    assert english.get("/organise/now").html.find(id="f-kind")["value"] == "Volunteer service"
+    assert english.get("/organise/held").html.find(id="f-kind")["value"] == "志愿服务"
+    assert count_needed(shift["roles"][0]) == 1  # its 50 places are a ceiling
     assert [event["type"] for event in service.publish_events()] == ["activities.activity_changed"]
     assert service.sign_up(shift["shift_id"], service.put_volunteer()).status_code == 409
 

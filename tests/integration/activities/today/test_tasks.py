@@ -72,7 +72,7 @@ def test_a_long_queue_ends_in_one_line_for_the_rest(service):
 def test_a_short_shift_offers_to_invite_on_the_schedule(service):
     activity = publish_with_applicants(service, 0)
     card = organiser_browser(service).get("/activities/parts/short-shifts").html
-    assert card.select_one(".meter").text.strip() == "已报0人，需20人"
+    assert card.select_one(".meter").text.strip() == "0/20人，缺20人"
     assert service.store.copies.organisation(activity["organisation_id"])["name"] in card.text
     assert card.select_one("a.btn")["href"].endswith(f"&shift={shift_id_of(activity)}#shift")
 
@@ -166,7 +166,7 @@ def test_a_shift_has_the_same_total_everywhere(service):
     card = "/activities/parts/short-shifts"
     schedule = browser.get(card).html.select_one("a.btn")["href"].partition("&")[0]
     for path in (card, schedule, "/organise", f"/organise/{key}", f"/activities/{key}"):
-        assert "已报1人，需6人，限8人" in browser.get(path).text, path
+        assert "1/8人" in browser.get(path).text, path
 
 
 def test_a_slow_card_does_not_hold_up_the_tasks(service, monkeypatch):
@@ -194,4 +194,4 @@ def test_the_weeks_figure_joins_those_of_the_registers_service(service):
     assert "本周满员率" in page.select_one(".today-figures").text
     assert not page.select(".today-figures .late")
     waiting = open_today(service).select(".today-figures .stat:has(.late) .stat-label")
-    assert [label.text for label in waiting] == ["本月时长", "本月参与志愿者"]
+    assert [label.text for label in waiting] == ["服务时长", "参与志愿者"]
