@@ -1,6 +1,7 @@
 """Periods written as "2019-03-08", "2019-03" or "2019", and the period being reported."""
 
 from calendar import monthrange
+from collections.abc import Container
 from datetime import date, timedelta
 
 _LAST_DAY_FOR_LAST_MONTH = 15
@@ -43,12 +44,15 @@ def likely_months(today: date) -> tuple[str, str]:
     return this_month, last_month
 
 
-def reported_month(today: date) -> date:
-    """Return the first day of the month that pages show by default: last month until the 15th.
+def reported_month(today: date, months_with_hours: Container[str] = ()) -> date:
+    """Return the first day of the month on which a page of figures opens.
 
-    Its year is the year that they show, so that no page opens on the zeros of a new period.
+    It is the likelier of ``likely_months``, unless only the other one has hours.
 
     >>> reported_month(date(2027, 1, 2))
     datetime.date(2026, 12, 1)
+    >>> reported_month(date(2027, 1, 2), {"2027-01"})
+    datetime.date(2027, 1, 1)
     """
-    return first_day(likely_months(today)[0])
+    months = likely_months(today)
+    return first_day(next((month for month in months if month in months_with_hours), months[0]))

@@ -10,6 +10,8 @@ from services.hours.page_components.pages.month_chart import build_month_chart
 from services.hours.statistics.views import public_figures
 from shared.pages import Pages, fragment, show, t
 from shared.time.cache import TtlCache
+from shared.time.dates import add_months
+from shared.time.periods import reported_month
 from shared.web import allow
 
 _CACHE_TTL = timedelta(minutes=1)
@@ -25,7 +27,15 @@ def pages(context: Context) -> Pages:
         statistics: dict[str, Any] = cache.get_or_compute(
             (now.year, now.month), lambda: public_figures(now, store=context.store)
         ).value
-        return statistics
+        by_month = {row["month"]: row for row in statistics["months"]}
+        with_hours = {month for month, row in by_month.items() if row["minutes"]}
+        # A site without any recent hours has no month to report on but this one.
+        first = reported_month(now.date(), with_hours or {f"{now:%Y-%m}"})
+        return statistics | {
+            "reported": by_month[f"{first:%Y-%m}"],
+            "month_before": by_month[f"{add_months(first, -1):%Y-%m}"],
+            "is_last_month": first.month != now.month,
+        }
 
     @routes.get("/public")
     @allow("public")

@@ -15,7 +15,7 @@ from services.registers.overview.views import MonthFigure, OverviewFigures, Plan
 from services.registers.replicas.views import resolve_organisation
 from shared.language.english import agree
 from shared.office.overview.display import Stat, compare, format_headline, month_label
-from shared.office.overview.measures import MEASURES, Overview, YearNotBegun
+from shared.office.overview.measures import MEASURES, Overview, YearNotBegun, amount
 from shared.office.overview.pages import GAPS, HREF
 from shared.office.overview.schemas import OverviewArgs
 from shared.office.overview.workbook import download_overview
@@ -97,29 +97,29 @@ def cards(context: Context) -> CardSources:
 def _render_figures(home: OrganisationReplica, by: Identity, week: Markup, context: Context) -> str:
     """Render the strip, or nothing for an office without recent hours or a plan."""
     numbers = OverviewFigures(context).today(home, by)
-    year = context.today.year
+    first = numbers.month
     if "plans" in current_site().hidden_areas:
-        numbers = numbers._replace(plan=PlanProgress(0, 0, 0))
+        numbers = numbers._replace(plan=numbers.plan._replace(items=0))
     if numbers.is_empty:
         return ""
-    href = f"{HREF}?organisation_id={home['_id']}&year={year}"
-    month = f"period={context.today:%Y-%m}&scope=hosted"
+    hours_label = t("本月时长", "Hours this month")
+    volunteers_label = t("本月参与志愿者", "Active volunteers")
+    if first.month != context.today.month:
+        hours_label = t(f"{first.month}月时长", f"Hours in {first:%B}")
+        volunteers_label = t(f"{first.month}月参与志愿者", f"Active volunteers in {first:%b}")
+    href = f"{HREF}?organisation_id={home['_id']}&year={first.year}"
+    month = f"period={first:%Y-%m}&scope=hosted"
     table_href = f"/office/reports?organisation_id={home['_id']}&{month}"
     return render_template(
         "overview/today_figures.html",
         organisation=home,
         is_whole_scope=all(path.startswith(home["path"]) for path in by.paths("organiser")),
         stats=[
-            _month_stat("hours", t("本月时长", "Hours this month"), numbers.hours, table_href),
-            _month_stat(
-                "volunteers",
-                t("本月参与志愿者", "Active volunteers"),
-                numbers.volunteers,
-                f"{href}#volunteers",
-            ),
+            _month_stat("hours", hours_label, numbers.hours, table_href),
+            _month_stat("volunteers", volunteers_label, numbers.volunteers, f"{href}#volunteers"),
         ],
         week=week,
-        plan=numbers.plan.items and _plan_stat(numbers.plan, home["_id"], year),
+        plan=numbers.plan.items and _plan_stat(numbers.plan, home["_id"], context.today),
     )
 
 
@@ -135,17 +135,25 @@ def _describe_period(year: int, today: date) -> str:
 
 def _month_stat(name: str, label: str, figure: MonthFigure, href: str) -> Stat:
     note, change = compare(name, figure.comparison, t("上年同期", "last year"))
+    if not figure.comparison["previous"]["value"] and figure.trend[-1]:
+        # An office in its first year can still compare with the month before.
+        before = format_headline(name, amount(figure.trend[-1]))
+        note = t(f"前一个月{before}", f"{before} in the month before")
     value = format_headline(name, figure.comparison["current"])
     # The line ends with last month, so beside a zero it would seem to contradict the figure.
     trend = figure.trend if figure.comparison["current"]["value"] else []
     return Stat(label, value, note, href, change, trend)
 
 
-def _plan_stat(plan: PlanProgress, organisation_id: str, year: int) -> Stat:
+def _plan_stat(plan: PlanProgress, organisation_id: str, today: date) -> Stat:
+    label = t("工作计划", "Work plan")
     note = t("没有落后序时进度的事项", "Nothing behind schedule")
-    if plan.behind:
+    if plan.year < today.year:
+        label = t(f"{plan.year}年工作计划", f"Work plan {plan.year}")
+        note = t("全年已完成的事项", "Items done in the year")
+    elif plan.behind:
         english = agree(f"{plan.behind} item[s] behind schedule", plan.behind)
         note = t(f"{plan.behind}项落后序时进度", english)
     value = t(f"{plan.done} / {plan.items}", f"{plan.done} of {plan.items}")
-    href = f"/desk/plan/{year}?organisation_id={organisation_id}"
-    return Stat(t("工作计划", "Work plan"), value, note, href)
+    href = f"/desk/plan/{plan.year}?organisation_id={organisation_id}"
+    return Stat(label, value, note, href)

@@ -17,7 +17,7 @@ from services.registers.context import Context
 from services.registers.figures.domain.figures import Figure, Period, period_of
 from services.registers.figures.domain.series import slots_of
 from services.registers.overview.domain import last_judged_day
-from services.registers.plans.views.progress import current_plan_of
+from services.registers.plans.views.progress import year_plan_of
 from services.registers.replicas.views import resolve_organisation
 from shared.office.overview.measures import (
     TOO_EARLY,
@@ -40,7 +40,8 @@ from shared.office.overview.series import (
 )
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.time.dates import year_in_review
+from shared.time.dates import add_months, year_in_review
+from shared.time.periods import reported_month
 
 # Here these figures only convert values for display, such as minutes to hours.
 HOURS = Figure("sum:minutes", {"what": "presence"})
@@ -48,7 +49,7 @@ VOLUNTEERS = Figure("different:who", {"what": "presence"})
 
 
 class MonthFigure(NamedTuple):
-    """The month so far against the same days of last year, and the twelve months before."""
+    """A month so far against the same days a year earlier, and the twelve months before."""
 
     comparison: Comparison
     trend: list[float]
@@ -60,9 +61,13 @@ class PlanProgress(NamedTuple):
     items: int
     done: int
     behind: int
+    year: int
 
 
 class TodayFigures(NamedTuple):
+    """The figures of the reported month, which ``month`` names by its first day."""
+
+    month: date
     hours: MonthFigure
     volunteers: MonthFigure
     plan: PlanProgress
@@ -91,14 +96,21 @@ class OverviewFigures:
         """Return Today's figures for an organisation that the caller may read."""
         context = self._context
         today = self._context.today
-        years = context.store.series.of_years([today.year, today.year - 1], organisation["_id"])
-        current = years[today.year]
-        previous = years[today.year - 1]
-        last_day = year_before(today)
+        recent_years = [*range(add_months(today, -1).year - 1, today.year + 1)]
+        years = context.store.series.of_years(recent_years, organisation["_id"])
+        with_hours = {
+            f"{day:%Y-%m}"
+            for day in (today, add_months(today, -1))
+            if years[day.year].total("minutes", month_slots(day.month, day.month))
+        }
+        first = reported_month(today, with_hours)
+        current = years[first.year]
+        previous = years[first.year - 1]
+        last_day = year_before(min(today, month_end(first.year, first.month)))
         same_days = slots_of(Period(last_day.replace(day=1).isoformat(), last_day.isoformat()))
-        # Thirteen months, ending with the current one.
-        months = [(previous, month) for month in range(today.month, 13)]
-        months += [(current, month) for month in range(1, today.month + 1)]
+        # Thirteen months, ending with the reported one.
+        months = [(previous, month) for month in range(first.month, 13)]
+        months += [(current, month) for month in range(1, first.month + 1)]
 
         def summarise(figure: Figure, name: str) -> MonthFigure:
             *trend, now = (
@@ -110,10 +122,14 @@ class OverviewFigures:
                 {"current": amount(now or 0), "previous": amount(before or 0)}, trend
             )
 
+        plan = _plan_progress(organisation, first.year, by, context)
+        if not plan.items and first.year < today.year:
+            plan = _plan_progress(organisation, today.year, by, context)
         return TodayFigures(
+            first,
             summarise(HOURS, "minutes"),
             summarise(VOLUNTEERS, "month"),
-            _plan_progress(organisation, by, context),
+            plan,
         )
 
     def _overview(self, organisation: OrganisationReplica, year: int) -> Overview:
@@ -150,16 +166,16 @@ class OverviewFigures:
 
 
 def _plan_progress(
-    organisation: OrganisationReplica, by: Identity, context: Context
+    organisation: OrganisationReplica, year: int, by: Identity, context: Context
 ) -> PlanProgress:
-    plan = current_plan_of(organisation, by=by, context=context)
+    plan = year_plan_of(organisation, year, by=by, context=context)
     done = sum(
         item["status"] == "done" or bool(targets and not any(row.remaining for row in targets))
         for item, targets in plan
     )
     # ``behind`` is a target's shortfall against the part of it that is due by today.
     behind = sum(any(target.behind for target in targets) for _, targets in plan)
-    return PlanProgress(len(plan), done, behind)
+    return PlanProgress(len(plan), done, behind, year)
 
 
 def _amounts(

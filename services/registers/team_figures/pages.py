@@ -10,6 +10,7 @@ from services.registers.projects.domain.rules import FIGURES
 from shared.pages import Bilingual, Pages, fragment
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import OutOfScope
+from shared.time.dates import year_in_review
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -35,13 +36,14 @@ def team_fragment(context: Context) -> Pages:
             raise OutOfScope  # the fragment then renders empty
         # Include other organisations' activities.
         everywhere: OrganisationReplica = {"path": "/", "level": ""}
-        period = period_of(context.today.year).until(context.today.isoformat())
+        year = year_in_review(context.today)
+        period = period_of(year).until(context.today.isoformat())
         scope = FigureScope(everywhere, period, by, context)
         numbers = scope.compute_many({target: target.figure(team_id) for target in _TEAM_FIGURES})
         rows = [
             (str(_TEAM_FIGURES[target]), format_exact(number or 0, "", language()))
             for target, number in numbers.items()
         ]
-        return fragment("team_figures/team_part.html", numbers=rows, year=context.today.year)
+        return fragment("team_figures/team_part.html", numbers=rows, year=year)
 
     return routes

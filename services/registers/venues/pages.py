@@ -31,6 +31,7 @@ from shared.contracts.activity_fields import is_withheld
 from shared.contracts.envelope import format_instant
 from shared.pages import Form, Pages, show, t
 from shared.pages.maps import map_url
+from shared.time.dates import year_in_review
 from shared.web import allow, current
 
 _MAX_PLACES = 500
@@ -45,11 +46,12 @@ class VenuePages(CasePages):
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         key = case["_id"]
         today = self.context.today
-        usage = venue_usage([key], period_of(today.year), context=self.context)[key]
+        year = year_in_review(today)
+        usage = venue_usage([key], period_of(year), context=self.context)[key]
         last = self.context.store.lines.last_days([key]).get(key)
         figures = [
             DetailRow(
-                t(f"{today.year}年{target.zh}", f"{target.en} in {today.year}".capitalize()),
+                t(f"{year}年{target.zh}", f"{target.en} in {year}".capitalize()),
                 f"{usage[name]:,}",
             )
             for name, target in USAGE_FIGURES.items()

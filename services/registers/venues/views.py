@@ -1,6 +1,7 @@
 """An organisation's own types of venue, and each venue's use by all organising bodies."""
 
 from collections.abc import Sequence
+from datetime import timedelta
 
 from pymongo.client_session import ClientSession
 
@@ -13,6 +14,7 @@ from services.registers.venues.domain import VenueType
 from services.registers.venues.store import types_defined_by
 from shared.cases import Cell, Record, TimelineEvent
 from shared.contracts.envelope import format_instant
+from shared.office.overview.measures import year_before
 from shared.security.auth import Identity
 
 USAGE_FIGURES = {name: TARGETS[name] for name in ("sessions", "people")}
@@ -32,9 +34,10 @@ def venue_usage(
 
 
 def session_cells(venues: Sequence[Record], _by: Identity, context: Context) -> dict[str, Cell]:
-    """Count each venue's sessions in the current year."""
+    """Count each venue's sessions in the year up to today."""
     keys = [venue["_id"] for venue in venues]
-    usage = venue_usage(keys, period_of(context.today.year), context=context)
+    first = year_before(context.today) + timedelta(days=1)
+    usage = venue_usage(keys, Period(str(first), str(context.today)), context=context)
     return {key: Cell(f"{row['sessions']:,}", order=row["sessions"]) for key, row in usage.items()}
 
 

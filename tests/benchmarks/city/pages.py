@@ -56,7 +56,7 @@ def _list_pages(county: MongoClient[Document]) -> list[Page]:
     searches = _SEARCHES | {"an activity": (activity["title"][:2], "hits-activities")}
     last_month = BUILT_AT.replace(day=1) - timedelta(days=1)
     return [
-        Page("Today", "/office", ("Hours this month", "Places filled")),
+        Page("Today", "/office", ("Active volunteers", "Places filled")),
         *(
             Page(f"Search: {title}", f"/office/search?word={quote(word)}", (text,))
             for title, (word, text) in searches.items()

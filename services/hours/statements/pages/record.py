@@ -19,6 +19,7 @@ from services.hours.time_credits.views import read_wallet
 from shared.pages import Pages, fragment, t
 from shared.pages.charts import Series
 from shared.pages.words import minutes, stars
+from shared.time.dates import year_in_review
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -34,8 +35,9 @@ class EntryRow(NamedTuple):
 
 
 class YearComparison(NamedTuple):
-    """The hours of this year against last year's up to the same month, and both by month."""
+    """The hours of the year in review against the year before's up to the same month."""
 
+    label: str
     minutes: int
     change: int
     note: str
@@ -126,29 +128,39 @@ def _describe_next_star(balance: dict[str, Any]) -> str:
 
 
 def compare_years(volunteer_id: str, context: Context) -> YearComparison:
+    """Compare the year in review, or this year if the volunteer had no hours in that one."""
     today = context.today
-    rows = monthly_hours(volunteer_id, Month(today.year, _MONTHS), 2 * _MONTHS, context=context)
-    # 24 months: January to December of last year, then of this year.
+    rows = monthly_hours(volunteer_id, Month(today.year, _MONTHS), 3 * _MONTHS, context=context)
+    # 36 months, which end with December of this year. Keep the two years that are compared.
     totals = [row["minutes"] for row in rows]
-    before = sum(totals[: today.month])
+    if year_in_review(today) < today.year and any(totals[_MONTHS : 2 * _MONTHS]):
+        last_day = date(today.year - 1, 12, 31)
+        label = t(f"{last_day.year}年", f"In {last_day.year}")
+        totals = totals[: 2 * _MONTHS]
+    else:
+        last_day = today
+        label = t("今年", "This year")
+        totals = totals[_MONTHS:]
+    before = sum(totals[: last_day.month])
     now = sum(totals[_MONTHS:])
-    firsts = [date(today.year, number, 1) for number in range(1, _MONTHS + 1)]
+    firsts = [date(last_day.year, number, 1) for number in range(1, _MONTHS + 1)]
     return YearComparison(
+        label,
         now,
         now - before,
-        _describe_change(now - before, today) if now or before else "",
+        _describe_change(now - before, last_day) if now or before else "",
         [t(f"{first.month}月", f"{first:%b}") for first in firsts],
         [
-            _series(today.year - 1, totals[:_MONTHS], _MONTHS),
-            _series(today.year, totals[_MONTHS:], today.month),
+            _series(last_day.year - 1, totals[:_MONTHS], _MONTHS),
+            _series(last_day.year, totals[_MONTHS:], last_day.month),
         ],
     )
 
 
-def _describe_change(change: int, today: date) -> str:
+def _describe_change(change: int, last_day: date) -> str:
     amount = minutes(abs(change))
-    zh = f"（截至{today.month}月底）"
-    en = f"by the end of {today:%B} last year"
+    zh = f"（截至{last_day.month}月底）"
+    en = f"by the end of {last_day:%B} {last_day.year - 1}"
     if change > 0:
         return t(f"同比增加{amount}{zh}", f"{amount} more than {en}")
     if change < 0:

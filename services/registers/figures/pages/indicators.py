@@ -34,6 +34,7 @@ from shared.cases.pages import CasePages
 from shared.cases.repository import Permissions
 from shared.pages import Form, show, t
 from shared.pages.form_data import load_query
+from shared.time.dates import year_in_review
 from shared.web import current
 
 URL = "/desk/indicators"
@@ -70,6 +71,7 @@ class IndicatorPages(CasePages):
         args = load_query(IndicatorValuesArgs())
         by = current()
         context = self._context
+        args["year"] = args["year"] or year_in_review(context.today)
         scope, readings = read_usable_indicators(args, by, context)
         year = int(scope.period.first[:4])
         years = sorted({year, *range(context.today.year, context.today.year - _YEARS, -1)})

@@ -19,6 +19,7 @@ from shared.parsing.numbers import PERCENT, number_in
 from shared.refusal import Conflict, Invalid
 
 POINTS = ("个百分点", " percentage point[s]")
+_DAYS_TO_BEGIN = 28
 _ALMOST_ALL = 99.9
 # A Chinese numeral from 1 to 99.
 _NUMERAL = re.compile("[二三四五六七八九]?十[一二三四五六七八九]?|[一二三四五六七八九]")
@@ -148,10 +149,13 @@ def last_day(item: Mapping[str, Any]) -> date:
 
 
 def pro_rata_goal(item: Mapping[str, Any], goal: int, today: date) -> int:
-    """Return the pro-rata part of a goal that is due by today."""
+    """Return the pro-rata part of a goal that is due by today: none in an item's first weeks."""
     first = date(item["year"], item["first_month"], 1)
     total_days = (last_day(item) - first).days + 1
-    return goal * min(max((today - first).days, 0), total_days) // total_days
+    days_passed = (today - first).days
+    if days_passed < _DAYS_TO_BEGIN:
+        return 0
+    return goal * min(days_passed, total_days) // total_days
 
 
 def indicator_shortfall(item: Mapping[str, Any], target: Progress, today: date) -> float:

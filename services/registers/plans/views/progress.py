@@ -66,11 +66,10 @@ def plan_of(
     return [(item, progress[item["_id"]]) for item in items]
 
 
-def current_plan_of(
-    organisation: OrganisationReplica, *, by: Identity, context: Context
+def year_plan_of(
+    organisation: OrganisationReplica, year: int, *, by: Identity, context: Context
 ) -> list[tuple[Document, list[Progress]]]:
-    """List this year's plan items with their progress, without last year's results."""
-    year = context.today.year
+    """List a year's plan items with their progress, without the year before's results."""
     items = context.store.plan_items.plan(organisation["_id"], year)
     progress = _progress(items, organisation, Span(year), by, context)
     return [(item, progress[item["_id"]]) for item in items]

@@ -257,7 +257,7 @@ PLACES = CaseType(
             ListColumn("level", ("示范级别", "Model level")),
             ListColumn(
                 "sessions",
-                ("今年已办场次", "Sessions held this year"),
+                ("近一年场次", "Sessions in the past year"),
                 load=session_cells,
                 is_number=True,
             ),

@@ -158,3 +158,13 @@ def test_todays_figures_appear_once_there_are_hours(app, visitor, deliver):
     assert browser.get(path).html.select("a[href^='/office/reports?'][href*='period=2026-']")
     notes = browser.get(path.replace("=en", "=zh")).html.select(".stat-note")
     assert [note.text.strip() for note in notes] == ["同比增长100%", "同比增加1人"]
+
+
+def test_today_shows_last_month_in_the_first_days_of_a_year(app, visitor, deliver, clock):
+    deliver([served("li", day) for day in ("2026-11-10", "2026-12-10", "2026-12-31")])
+    clock.now = datetime(2027, 1, 2, 4, tzinfo=UTC)
+    page = visitor(app, *ORGANISER).get("/registers/parts/today-figures?lang=en").html
+    assert " ".join(page.select_one(".stat").text.split()) == (
+        "Hours in December 2 1 in the month before"
+    )
+    assert "period=2026-12" in page.select_one(".stat a")["href"]

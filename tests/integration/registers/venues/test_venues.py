@@ -66,7 +66,9 @@ def test_venue_counts_sessions_held_there_by_any_organisation(
     browser = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)], language="en")
     page = browser.get(f"/desk/places/{key}").html
     assert [figure.text.strip() for figure in page.select(".stat-value")][:2] == ["1", "120"]
-    listed = browser.get("/desk/places").html.select_one("td[data-label='Sessions held this year']")
+    listed = browser.get("/desk/places").html.select_one(
+        "td[data-label='Sessions in the past year']"
+    )
     assert listed.text.strip() == "1"
     for path, count in ((TOWN_PATH, 1), (VILLAGE_PATH, 0)):  # only the town may open its activity
         page = visitor(app, USER_ID, [("coordinator", path)]).get(f"/desk/places/{key}").html
