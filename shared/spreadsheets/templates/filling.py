@@ -13,6 +13,12 @@ from shared.precedence import giving_way
 from shared.spreadsheets.templates.book import WORKBOOK, Book, Worksheet
 from shared.spreadsheets.templates.csv_file import CsvFile
 from shared.spreadsheets.templates.growing import grow
+from shared.spreadsheets.templates.labels import (
+    FormFacts,
+    complete_cells,
+    complete_sheet,
+    list_label_rows,
+)
 from shared.spreadsheets.templates.layout import Layout, table_span
 from shared.spreadsheets.templates.references import LAST_ROW, Growth, copy_formula, parse_area
 from shared.spreadsheets.templates.values import CellWriter, Value, as_text
@@ -27,7 +33,14 @@ _BEFORE_CALCULATION = ("sheets", "functionGroups", "externalReferences", "define
 
 
 @giving_way()
-def fill(extension: str, content: bytes, layout: Layout, rows: Sequence[Row], totals: Row) -> bytes:
+def fill(
+    extension: str,
+    content: bytes,
+    layout: Layout,
+    rows: Sequence[Row],
+    totals: Row,
+    facts: FormFacts | None = None,
+) -> bytes:
     """Return the filled file. ``totals`` go into the empty cells of a total row.
 
     The layout's rows are numbered from 1 as in the blank, and ``growth.move_row`` gives their
@@ -35,9 +48,15 @@ def fill(extension: str, content: bytes, layout: Layout, rows: Sequence[Row], to
     ``giving_way`` lets other threads run more often meanwhile.
     """
     if extension == "csv":
-        return _fill_csv(CsvFile(content), layout, rows, totals)
+        file = CsvFile(content)
+        if facts:
+            _complete_csv(file, layout, facts)
+        return _fill_csv(file, layout, rows, totals)
     book = Book(content)
     sheet = next(sheet for sheet in book.sheets if sheet.name == layout["sheet"])
+    writer = CellWriter(book)
+    if facts:
+        complete_sheet(book, sheet, layout, facts, writer)
     growth = Growth(
         sheet=sheet.name,
         first_row=layout["first_row"],
@@ -46,7 +65,6 @@ def fill(extension: str, content: bytes, layout: Layout, rows: Sequence[Row], to
         columns=table_span(layout),
     )
     grow(book, sheet, growth)
-    writer = CellWriter(book)
     _extend_body(sheet, growth)
     for number, row in enumerate(rows, growth.first_row):
         for position, value in row.items():
@@ -57,6 +75,13 @@ def fill(extension: str, content: bytes, layout: Layout, rows: Sequence[Row], to
     if any(next(sheet.formulas(), None) for sheet in book.sheets):
         _calculate_on_opening(book)
     return book.to_bytes()
+
+
+def _complete_csv(file: CsvFile, layout: Layout, facts: FormFacts) -> None:
+    texts = {number: dict(enumerate(row)) for number, row in enumerate(file.rows, 1)}
+    for number, is_title in list_label_rows(texts, layout):
+        for position, text in complete_cells(texts[number], facts, is_title=is_title).items():
+            file.rows[number - 1][position] = str(escape_for_csv(text))
 
 
 def _fill_csv(file: CsvFile, layout: Layout, rows: Sequence[Row], totals: Row) -> bytes:

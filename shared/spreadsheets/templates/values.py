@@ -80,6 +80,12 @@ class CellWriter:
             if code != "@" and (text[0].isdigit() or text.startswith(FORMULA_STARTS)):
                 cell.attributes["s"] = str(self._text_style(style))  # stays text when it is edited
 
+    def write_as_typed(self, cell: Node, text: str) -> None:
+        """Replace a cell's text, and keep the spaces and line breaks that lay it out."""
+        clear_cell(cell)
+        cell.children = []
+        self._write_text(cell, text[:_MAX_CELL_LENGTH])
+
     def _as_number(self, value: Value, code: str) -> str | None:
         has_date = bool(re.search("[yd]", code))
         has_time = "h" in code

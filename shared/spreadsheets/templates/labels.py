@@ -1,0 +1,165 @@
+"""Complete the labels around a form's table: who reports, for which month, and when.
+
+Only a blank is filled, so a name that the office typed into its template stays. A month or a date
+is always replaced, because a template is often last month's form.
+"""
+
+import re
+from collections.abc import Iterator
+from datetime import date
+from typing import NamedTuple
+
+from shared.spreadsheets.templates.book import Book, Worksheet
+from shared.spreadsheets.templates.layout import Layout
+from shared.spreadsheets.templates.values import CellWriter
+from shared.spreadsheets.templates.xml_tree import Node
+
+LABELS = {
+    "office": "(?:填[报表]|报送|上报)单位|(?:reporting|submitting) ?(?:office|organisation)",
+    "month": "(?:统计|报送|填报|报表|所属)月份?|月份|统计(?:期间|时段|时间)|(?:reporting ?)?month",
+    "filled_on": "(?:填[报表写]|制表|报送|上报)(?:日期|时间)|date ?(?:prepared|submitted)",
+    "author": "(?:填[报表写]|制表)人|prepared ?by",
+}
+_NAMED_LABELS = "|".join(f"(?P<{name}>{pattern})" for name, pattern in LABELS.items())
+# A label starts its text or follows a gap, and may ask for a seal: 填报单位（盖章）.
+_LABEL = rf"(?<![^\s，；])(?:{_NAMED_LABELS})(?:[(（][盖公签]章[)）])?"
+_LABEL_WITH_COLON = re.compile(rf"{_LABEL}\s*[:：]", re.I)
+_BARE_LABEL = re.compile(_LABEL, re.I)
+_GAP = r"[\s_＿×Xx*]"
+_NUMBER = r"[\d\s_＿×Xx*]{0,20}"
+# A date to fill in or to replace: "    年   月   日", "2026年10月份", "2026.10.31".
+_DATE = re.compile(
+    rf"(?:{_NUMBER}年)?{_NUMBER}月份?(?:{_NUMBER}日)?|\s*\d{{4}}(?:[-./]\d\d?){{1,2}}(?![-./\d])"
+)
+# Room for a value: "", "______", "××镇妇联". What follows is the end, a seal or the next label.
+_BLANK = re.compile(r"\s*[_＿]+|\s*[×Xx*]{2,}\S*|(?=\s*$|\s*[(（]|\s+[^\s:：]{2,12}[:：])")
+# The month in a title: "2026年10月", "20__年__月", "（  月）". 3月8日 and 1-10月 are not months.
+_TITLE_MONTH = re.compile(
+    rf"(?P<year>(?:\d{{2,4}}|{_GAP}){_GAP}{{0,12}}年)(?!月){_NUMBER}月(?!\s*\d+日|[至起-])"
+    rf"|(?<![年\d])(?:[_＿×Xx]{{1,12}}|(?<=[(（])\s{{1,12}})月"
+)
+_ONLY_A_MONTH = re.compile(rf"[(（]?{_NUMBER}年{_NUMBER}月份?[)）]?")
+_ONLY_A_DATE = re.compile(rf"{_NUMBER}年{_GAP}{{1,12}}月{_GAP}{{1,12}}日")
+
+
+class FormFacts(NamedTuple):
+    """The value of each of LABELS, and the one month that a title may name."""
+
+    office: str
+    month: str
+    filled_on: str
+    author: str
+    title_month: date | None = None
+
+
+def complete_text(text: str, facts: FormFacts, *, is_title: bool = False) -> str:
+    """Return one cell's text with its labels completed.
+
+    >>> facts = FormFacts("青山镇妇联", "2026年12月", "2027年1月4日", "周敏", date(2026, 12, 1))
+    >>> complete_text("填报单位（盖章）：     统计月份：2026年10月", facts)
+    '填报单位（盖章）：青山镇妇联     统计月份：2026年12月'
+    >>> complete_text("填表人：李梅   填报日期：   年   月   日", facts)
+    '填表人：李梅   填报日期：2027年1月4日'
+    >>> complete_text("____年__月志愿服务月报表", facts, is_title=True)
+    '2026年12月志愿服务月报表'
+    """
+    labels = list(_LABEL_WITH_COLON.finditer(text))
+    # From the right, so that the earlier labels keep their positions.
+    for label in reversed(labels):
+        name = str(label.lastgroup)
+        room = _find_room(name, text[label.end() :])
+        if room is not None:
+            text = text[: label.end()] + getattr(facts, name) + text[label.end() + room :]
+    if labels:
+        return text
+    if _ONLY_A_DATE.fullmatch(text):
+        return facts.filled_on
+    if facts.title_month and (is_title or _ONLY_A_MONTH.fullmatch(text.strip())):
+        return _write_title_month(text, facts.title_month)
+    return text
+
+
+def _find_room(name: str, rest: str) -> int | None:
+    """Return how many characters after a label its value replaces, or None if it has a value."""
+    is_dated = name in ("month", "filled_on")
+    match = (_DATE.match(rest) if is_dated else None) or _BLANK.match(rest)
+    return match.end() if match else None
+
+
+def _write_title_month(title: str, month: date) -> str:
+    def replace(match: re.Match[str]) -> str:
+        return f"{month.year}年{month.month}月" if match["year"] else f"{month.month}月"
+
+    return _TITLE_MONTH.sub(replace, title, count=1)
+
+
+def complete_cells(texts: dict[int, str], facts: FormFacts, *, is_title: bool) -> dict[int, str]:
+    """Return the changed texts of one row, by position.
+
+    ``texts`` has the row's cells, but not those that a merge covers. A label without a colon has
+    its value in the next cell. So has one with a colon, if that cell is filled already.
+    """
+    changed = {}
+    positions = sorted(texts)
+    for position, following in zip(positions, [*positions[1:], None], strict=True):
+        text = texts[position]
+        label = _BARE_LABEL.fullmatch(text.strip().rstrip(":："))
+        has_colon = text.rstrip().endswith((":", "："))
+        next_text = "" if following is None else texts[following]
+        has_next_value = bool(next_text.strip()) and not re.search("[:：]", next_text)
+        if label and following is not None and (has_next_value or not has_colon):
+            name = str(label.lastgroup)
+            if _find_room(name, next_text) == len(next_text.rstrip()):
+                changed[following] = getattr(facts, name)
+        elif position not in changed:
+            changed[position] = complete_text(text, facts, is_title=is_title)
+    return {position: text for position, text in changed.items() if text != texts[position]}
+
+
+def list_label_rows(texts: dict[int, dict[int, str]], layout: Layout) -> Iterator[tuple[int, bool]]:
+    """Yield the number of each row above and below the table, and whether it may be the title."""
+    headings = {part for column in layout["columns"] for part in column["heading"].split(" / ")}
+    for number, cells in texts.items():
+        written = {" ".join(text.split()) for text in cells.values()} - {""}
+        if not written:
+            continue
+        if number < layout["heading_row"] and not written <= headings:
+            yield number, len(written) == 1 and not re.search("[:：。]", "".join(written))
+        elif layout["foot_row"] and number >= layout["foot_row"]:
+            yield number, False
+
+
+def complete_sheet(
+    book: Book, sheet: Worksheet, layout: Layout, facts: FormFacts, writer: CellWriter
+) -> None:
+    """Complete the labels of a sheet that has not grown yet."""
+    strings = book.workbook_part("sharedStrings")
+    items = strings.children if strings else []
+    merges = sheet.merges
+    texts = {
+        number: {position: _read_text(cell, items) for position, cell in cells.items()}
+        for number, cells in sheet.cells.items()
+    }
+    for number, is_title in list(list_label_rows(texts, layout)):
+        row = texts[number]
+        covered = {
+            position
+            for merge in merges
+            if merge.top <= number <= merge.bottom
+            for position in range(merge.left + (merge.top == number), merge.right + 1)
+        }
+        # An empty cell may be missing from the file.
+        positions = [position for position in range(max(row) + 2) if position not in covered]
+        visible = {position: row.get(position, "") for position in positions}
+        for position, text in complete_cells(visible, facts, is_title=is_title).items():
+            writer.write_as_typed(sheet.cell(number, position), text)
+
+
+def _read_text(cell: Node, shared_strings: list[Node]) -> str:
+    """Return a cell's text. A number or a formula reads as a sign that no label matches."""
+    value = cell.child("v")
+    if cell.attributes.get("t") == "s" and value:
+        cell = shared_strings[int(value.text)]
+    elif value or cell.child("f"):
+        return "="
+    return "".join(run.text for run in cell.walk("t"))
