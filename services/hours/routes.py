@@ -20,6 +20,7 @@ from services.hours.extra_hours import api as extra_hours_api
 from services.hours.extra_hours import pages as extra_hours_pages
 from services.hours.handovers import api as handovers_api
 from services.hours.handovers.pages import handing_over as handover_pages
+from services.hours.handovers.pages import months as handover_month_pages
 from services.hours.handovers.pages import setup as handover_setup_pages
 from services.hours.health.api import clock, status
 from services.hours.health.pages import clock as clock_pages
@@ -182,6 +183,7 @@ def _office_blueprints(context: OfficeContext) -> list[Pages]:
         handover_pages.correction_pages(context),
         handover_pages.template_pages(context),
         handover_pages.handover_pages(context),
+        handover_month_pages.month_pages(context),
         counter.pages(context),
         offers.pages(context),
         certificates_pages.office_pages(context),

@@ -149,6 +149,7 @@ _EXCLUDED = {
     "/me/phone": "only where SMS is set up",
     "/sign-in/choose": "only during a sign-in on a shared phone",
     "/office/reports/templates/<string:template_id>/handovers": "leads to the template",
+    "/office/reports/templates/<string:template_id>/month": "a download",
     "/office/reports/handovers/<string:handover_id>/file": "leads to the hand-over",
     "/desk": "leads to Today",
     "/office/back-entries/new": "leads to /organise/held",

@@ -8,12 +8,14 @@ from services.hours.handovers.domain.services import count_times, list_people, s
 from services.hours.handovers.operations import handing_over, templates
 from services.hours.handovers.operations.comparison import compare
 from services.hours.handovers.operations.corrections import describe_corrections, mark_corrections
+from services.hours.handovers.operations.months import preview_month
 from services.hours.handovers.operations.pending import needs_ticket, preview
 from services.hours.handovers.store import Handover, Template
 from shared.imports.http import Routes
 from shared.json_types import JsonDict
 from shared.spreadsheets.sheets import MAX_UPLOAD_BYTES
 from shared.storage.paging import page_by_position
+from shared.time.periods import likely_months
 from shared.web import allow, current, sends
 from shared.web.revisions import Tagged, etag, if_match, lock_for_edit
 from shared.web.schemas import CursorArgs
@@ -22,7 +24,7 @@ _TEMPLATES = "/api/v1/records/templates"
 
 
 def _serialise(template: Template) -> JsonDict:
-    return {**template, "columns": web.list_columns(template)}
+    return {"period": "new", **template, "columns": web.list_columns(template)}
 
 
 def template_blueprint(context: Context) -> Routes:
@@ -131,8 +133,38 @@ def handover_blueprint(context: Context) -> Routes:
             "minutes": sum_minutes(pending.ready),
             "needs_identity_ticket": pending.needs_ticket,
             "fingerprint": pending.fingerprint,
-            "waiting": web.list_waiting(pending),
+            "waiting": web.list_waiting(pending.waiting, pending.people),
         }
+
+    @routes.get("/templates/<string:template_id>/month")
+    @allow("coordinator")
+    @routes.arguments(schemas.TemplateMonthArgs(), location="query")
+    @routes.response(200, schemas.TemplateMonth())
+    def get_month(args: JsonDict, template_id: str) -> JsonDict:
+        """Preview the template filled with a calendar month."""
+        template = templates.get_template(template_id, by=current(), context=context)
+        month = args["month"] or likely_months(context.today)[0]
+        found = preview_month(template, month, by=current(), context=context)
+        return {
+            "month": month,
+            "volunteer_ids": sorted(found.contents.named_people),
+            "people": found.people_count,
+            "services": found.times,
+            "minutes": found.minutes,
+            "omitted_minutes": found.omitted_minutes,
+            "needs_identity_ticket": found.needs_ticket,
+            "unnamed": web.list_waiting(found.unnamed, found.people),
+        }
+
+    @routes.post("/templates/<string:template_id>/month/file")
+    @allow("coordinator", secret=True)
+    @routes.arguments(schemas.TemplateMonthFileRequest())
+    @sends(routes, *web.MEDIA_TYPES.values())
+    def post_month_file(body: JsonDict, template_id: str) -> Response:
+        """Download the template filled with a calendar month. This records no hand-over."""
+        template = templates.get_template(template_id, by=current(), context=context)
+        month = body["month"] or likely_months(context.today)[0]
+        return web.month_response(template, month, body["identity_ticket"], context)
 
     @routes.post("/templates/<string:template_id>/handovers")
     @allow("coordinator", secret=True)

@@ -2,7 +2,7 @@
 
 from marshmallow import Schema, fields, validate
 
-from services.hours.handovers.domain.contents import CONTENTS, DATE_STYLES
+from services.hours.handovers.domain.contents import CONTENTS, DATE_STYLES, PERIODS, ROW_UNITS
 from shared.imports.http import File
 from shared.spreadsheets.templates.errors import MAX_TEMPLATE_COLUMNS
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, QueryNumber, YesNo
@@ -48,7 +48,12 @@ class HandoverTemplateSettings(Input):
         required=True,
         validate=validate.Length(min=1, max=MAX_TEMPLATE_COLUMNS),
     )
-    row_unit = fields.String(required=True, validate=validate.OneOf(("service", "person")))
+    row_unit = fields.String(required=True, validate=validate.OneOf(ROW_UNITS))
+    period = fields.String(
+        load_default="new",
+        validate=validate.OneOf(PERIODS),
+        metadata={"description": "Whether its page offers the new hours first, or a month."},
+    )
     file_per_activity = YesNo(load_default=False)
     date_style = fields.String(load_default="dashes", validate=validate.OneOf(tuple(DATE_STYLES)))
     includes_minors = YesNo(
@@ -84,6 +89,7 @@ class HandoverTemplate(Schema):
     columns = fields.List(fields.Nested(HandoverColumn()))
     since = fields.String()
     row_unit = fields.String()
+    period = fields.String()
     file_per_activity = fields.Boolean()
     date_style = fields.String()
     includes_minors = fields.Boolean()
@@ -138,6 +144,31 @@ class NewHandover(PendingHoursArgs, HandoverFileRequest):
     """A hand-over. With the preview's `fingerprint` it is refused if it would differ from that."""
 
     fingerprint = Id(load_default=None)
+
+
+class TemplateMonthArgs(Input):
+    """A month such as 2026-12. The default is last month until the 15th, and then this month."""
+
+    month = fields.String(load_default="")
+
+
+class TemplateMonthFileRequest(TemplateMonthArgs, HandoverFileRequest):
+    """The month to fill the template with."""
+
+
+class TemplateMonth(Schema):
+    """The preview of a month's file. Its figures count the `unnamed` too."""
+
+    month = fields.String()
+    volunteer_ids = fields.List(fields.String(), metadata={"description": "Those who are named."})
+    people = fields.Integer()
+    services = fields.Integer()
+    minutes = fields.Integer()
+    omitted_minutes = fields.Integer(
+        metadata={"description": "Imported hours, which a file that lists services leaves out."}
+    )
+    needs_identity_ticket = fields.Boolean()
+    unnamed = fields.List(fields.Nested(WaitingVolunteer()))
 
 
 class HandoverUndoing(Schema):

@@ -49,7 +49,8 @@ class TemplateSettings(TypedDict):
     name: str
     since: str  # the first day whose services are handed over
     columns: list[ColumnChoice]
-    row_unit: str  # "service" or "person"
+    row_unit: str  # one of ROW_UNITS
+    period: NotRequired[str]  # one of PERIODS: the way of filling that its page offers first
     file_per_activity: bool
     date_style: str
     includes_minors: bool

@@ -4,24 +4,28 @@ A *hand-over* reports hours to another platform in that platform's spreadsheet, 
 identity *ticket* is a signed token from the volunteers service with the ID numbers to print.
 """
 
+from collections.abc import Iterable, Mapping
 from typing import TypedDict, cast
 
 from flask import Response, current_app
 
 from services.hours.context import Context
+from services.hours.handovers.operations.files import FilledFile
 from services.hours.handovers.operations.handing_over import (
     HandoverRequest,
     Numbers,
     download,
     get_contents,
 )
-from services.hours.handovers.operations.pending import Pending
+from services.hours.handovers.operations.months import download_month
+from services.hours.handovers.operations.pending import Waiting
 from services.hours.handovers.operations.templates import Upload
 from services.hours.handovers.store import Template, TemplateSettings
 from shared.json_types import JsonDict
 from shared.security.identity_tickets import read_ticket
 from shared.spreadsheets.columns import column_name
 from shared.spreadsheets.templates.blanking import Hints
+from shared.storage.mongo import Document
 from shared.web import current
 from shared.web.files import FileName, serve_file
 
@@ -84,16 +88,16 @@ def list_columns(template: Template) -> list[ColumnRow]:
     ]
 
 
-def list_waiting(pending: Pending) -> list[WaitingRow]:
+def list_waiting(waiting: Iterable[Waiting], people: Mapping[str, Document]) -> list[WaitingRow]:
     rows = [
         WaitingRow(
             volunteer_id=volunteer_id,
-            name=pending.people.get(volunteer_id, {}).get("name", ""),
-            number=pending.people.get(volunteer_id, {}).get("number", ""),
+            name=people.get(volunteer_id, {}).get("name", ""),
+            number=people.get(volunteer_id, {}).get("number", ""),
             minutes=minutes,
             reason=reason,
         )
-        for volunteer_id, reason, minutes in pending.waiting
+        for volunteer_id, reason, minutes in waiting
     ]
     return sorted(rows, key=lambda row: row["number"])
 
@@ -111,6 +115,21 @@ def file_response(handover_id: str, identity_ticket: str | None, context: Contex
         f"{contents.template['name']}-{period}（{made_at}报送）",
         f"hours-{first}-{last}-made-{made_at}.{file.extension}",
     )
+    return _serve(file, name)
+
+
+def month_response(
+    template: Template, month: str, identity_ticket: str | None, context: Context
+) -> Response:
+    numbers = _read_numbers(identity_ticket, context)
+    file = download_month(template, month, numbers, by=current(), context=context)
+    office = context.store.copies.known_organisation(template["organisation_id"])["name"]
+    year, number = map(int, month.split("-"))
+    name = f"{template['name']}-{office}{year}年{number}月"
+    return _serve(file, FileName(name, f"hours-{month}.{file.extension}"))
+
+
+def _serve(file: FilledFile, name: FileName) -> Response:
     response = serve_file(file.content, MEDIA_TYPES[file.extension], name)
     response.content_type = MEDIA_TYPES[file.extension]  # a CSV file keeps its template's encoding
     return response

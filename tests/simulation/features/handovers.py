@@ -7,6 +7,7 @@ restores.
 from io import BytesIO
 
 from shared.spreadsheets import read_sheets
+from shared.time.periods import last_day
 from tests.simulation.county import Refused
 from tests.simulation.feature import Feature
 from tests.simulation.features.field_values import today
@@ -71,6 +72,26 @@ def hand_over(county, turn):
     else:
         template.facts["platform"].take_file(county, handover["handover_id"], file)
         county.add("hand-over", handover["handover_id"], template_id=template.id)
+
+
+@feature.action(weight=0.5)
+def fill_month(county, turn):
+    template = turn.pick("template", county.things("template"))
+    month = today(county)[:7]
+    turn.say(f"{template} is filled with {month}")
+    county.bus.settle()
+    pending = _call(county, "GET", template, "pending")
+    preview = _call(county, "GET", template, f"month?month={month}")
+    file = _call(county, "POST", template, "month/file", month=month)
+    minutes = sum(int(line.cells[-1]) for line in read_sheets("", file)[0].lines[1:])
+    days = f"from={month}-01&to={last_day(month)}&scope=hosted"
+    route = f"GET hours/by-person?organisation_id={county.organisations[0].id}&{days}"
+    in_table = county.call(county.administrator, route)["total"]["minutes"]
+    if not preview["minutes"] == minutes == in_table - preview["omitted_minutes"]:
+        detail = f"Preview {preview['minutes']} minutes, file {minutes}, table {in_table}."
+        county.report(Violation("The preview is the effect", "a month's form differs", detail))
+    if _call(county, "GET", template, "pending") != pending:
+        county.report(Violation("The preview is the effect", "a month's form hands hours over"))
 
 
 @feature.action(weight=0.7)

@@ -16,12 +16,18 @@ from services.hours.handovers.domain.refusals import (
     FixedTextUnused,
     IdentityNumberInTemplate,
     TemplateColumnsDiffer,
+    VillageRowsNeedVillage,
 )
 from shared.parsing.identity_numbers import has_identity_number
+from shared.spreadsheets.templates.labels import LABELS
 
 EMPTY = "empty"
 FIXED = "fixed"
 IDENTITY_NUMBER = "identity_number"
+VILLAGE = "village"
+YEAR_HOURS = "year_hours"
+ROW_UNITS = ("service", "person", "village")
+PERIODS = ("new", "month")
 DATE_STYLES = {
     "dashes": "{0.year}-{0.month:02d}-{0.day:02d}",
     "slashes": "{0.year}/{0.month:02d}/{0.day:02d}",
@@ -47,8 +53,13 @@ class ColumnChoice(TypedDict):
 # as "volunteer" and "service", and the words for a duration.
 _WHOSE = "(?:志愿者|人员|volunteer)?"
 _WHAT = "(?:志愿)?(?:服务|活动|项目|service)?"
-_LENGTH = (
-    f"(?:本[次月期]|认定|录入)?{_WHAT}总?(?:时长|时数|工时|小时数?|分钟数?)|hours|minutes|duration"
+_PERIOD = "(?:本[次月期]|当月)?"
+_DURATION = f"{_WHAT}总?(?:时长|时数|工时|小时数?|分钟数?)"
+_LENGTH = f"(?:{_PERIOD}|认定|录入){_DURATION}|hours|minutes|duration"
+# 累计 (so far) alone is not proposed, because it may also mean all her years.
+_YEAR_SO_FAR = (
+    f"(?:[本今当全]年度?|年度?)(?:累计(?:{_DURATION})?|{_DURATION})"
+    "|(?:hours)?(?:year(?:sofar|todate)|thisyear)"
 )
 # The keys are stored in templates, and operations/cells.py supplies values under the same keys. If
 # several patterns match a heading, the first wins. "minutes", "start_time" and "end_time" need
@@ -73,9 +84,12 @@ CONTENTS = {
         "Phone",
         f"{_WHOSE}(?:手机(?:号码?)?|(?:联系)?电话(?:号码)?|联系方式|phone|mobile)",
     ),
-    "organisation": Content(
-        "本人所在组织", "Volunteer's organisation", "所[在属](?:村|社区|村社区|村居|组织)|village"
+    VILLAGE: Content(
+        "所在村（如东河村）",
+        "Village",
+        "(?:所[在属]|行政)?(?:村|社区|村社区|村居|村社)(?:名称?|别)?|village",
     ),
+    "organisation": Content("本人所在组织", "Volunteer's organisation", "所[在属]组织"),
     # Never proposed: a platform's 志愿者编号 is its own number, not ours.
     "number": Content("本系统的志愿者编号", "Volunteer number in this system"),
     "activity": Content(
@@ -94,11 +108,27 @@ CONTENTS = {
     "end_time": Content("结束时间（不含日期）", "End, time only"),
     "hours": Content("时长（小时，如2.5）", "Hours, such as 2.5", _LENGTH),
     "minutes": Content("时长（分钟）", "Minutes"),
-    "times": Content("服务次数", "Times served", f"(?:参加|参与)?{_WHAT}次数|times(?:served)?"),
+    "times": Content(
+        "服务次数", "Times served", f"{_PERIOD}(?:参加|参与)?{_WHAT}(?:次数|人次)|times(?:served)?"
+    ),
+    YEAR_HOURS: Content("本年累计时长（小时）", "Hours of the year so far", _YEAR_SO_FAR),
+    "people": Content(
+        "志愿者人数",
+        "Number of volunteers",
+        f"{_PERIOD}(?:参加|参与|(?:参加|参与)?志愿者)人数|volunteers",
+    ),
+    "activities": Content(
+        "活动场次", "Number of activities", f"{_PERIOD}(?:开展)?活动(?:场次|场数|数)|activities"
+    ),
+    "office": Content("填报单位", "Reporting office", LABELS["office"]),
+    "month": Content("统计月份", "Month", LABELS["month"]),
+    "filled_on": Content("填报日期", "Date of filling", LABELS["filled_on"]),
+    "author": Content("填表人", "Prepared by", LABELS["author"]),
 }
 _PERSONAL = {"name", IDENTITY_NUMBER, "phone"}
 # A valid template has a column from ``_WHO`` and one from ``_HOW_LONG``.
 _WHO = {"name", "number", IDENTITY_NUMBER}
+_OF_ONE_PERSON = {*_WHO, "identity_kind", "sex", "birth_date", "phone", "organisation"}
 _HOW_LONG = {"hours", "minutes", "end", "end_time"}
 _TIMES = {"start", "end", "start_time", "end_time"}
 _OF_ONE_SERVICE = {"date", *_TIMES}
@@ -106,8 +136,12 @@ _OF_ONE_SERVICE = {"date", *_TIMES}
 _REMARK = re.compile(r"[(\[【][^()\[\]【】]*[)\]】]|[必选]填项?|/(?:小时|分钟|h)$")
 # Usual headings for which no content is proposed, such as 备注 (remarks).
 _OTHER_HEADING = re.compile("备注|(?:志愿者|项目|活动)(?:编号|号|id)|(?:服务|活动)时间|remarks?")
-# Headings about another person, such as a guardian, or about cumulative, yearly or honorary hours.
-_SOMEBODY_ELSE = re.compile("负责人|联系人|监护人|服务对象|证明人|累计|年度|本年|荣誉")
+# Headings about another person, such as a guardian, or about honorary hours.
+_SOMEBODY_ELSE = re.compile("负责人|联系人|监护人|服务对象|证明人|荣誉")
+# Headings about a longer time than the file's. Of these, only the year's hours can be filled.
+_CUMULATIVE = re.compile("累计|年度|[本今当全]年")
+_IN_MINUTES = re.compile(r"分钟|[(（]分[)）]|\bmin", re.I)
+_MONTHLY = re.compile(r"月报|月度|月份|每月|[本当]月|\bmonth", re.I)
 
 
 def recognise(heading: str) -> str | None:
@@ -121,16 +155,24 @@ def recognise(heading: str) -> str | None:
     if _SOMEBODY_ELSE.search(heading):
         return None
     parts = [_normalise(part) for part in heading.split(" / ")]
+    if _CUMULATIVE.search(heading):
+        return YEAR_HOURS if _is_year_hours(heading, parts) else None
     chinese = re.sub("[a-z]", "", "".join(parts))  # of a heading in both languages
     for text in (parts[-1], "".join(parts), chinese):
         for name, content in CONTENTS.items():
             if content.headings and re.fullmatch(content.headings, text):
                 # Search the original heading, because normalising has dropped a unit in brackets.
-                is_minutes = name == "hours" and re.search(
-                    r"分钟|[(（]分[)）]|\bmin", heading, re.I
-                )
+                is_minutes = name == "hours" and _IN_MINUTES.search(heading)
                 return "minutes" if is_minutes else name
     return None
+
+
+def _is_year_hours(heading: str, parts: Sequence[str]) -> bool:
+    """Check for "本年累计时长" or "服务时长 / 本年累计", but not "服务次数 / 本年累计"."""
+    if _IN_MINUTES.search(heading) or re.search("[(（][次人场]+[)）]", heading):
+        return False
+    orders = ("".join(parts), "".join(reversed(parts)))
+    return any(re.fullmatch(_YEAR_SO_FAR, text) for text in orders)
 
 
 def is_known(heading: str) -> bool:
@@ -159,20 +201,39 @@ def propose_columns(headings: Sequence[str]) -> list[ColumnChoice]:
 
 
 def propose_row_unit(columns: Sequence[ColumnChoice]) -> str:
-    """Propose a row for each person, unless a column describes one service."""
+    """Propose a row for each person, unless a column describes one service or none a person."""
     held = {column["holds"] for column in columns}
+    if VILLAGE in held and not held & _WHO:
+        return "village"
     return "service" if held & {*_OF_ONE_SERVICE, "activity"} else "person"
+
+
+def propose_period(columns: Sequence[ColumnChoice], texts: Sequence[str]) -> str:
+    """Propose "month" for an office's form, and "new" for a platform's.
+
+    ``texts`` are the form's names and headings, such as 区妇联月报表 or 本月时长.
+    """
+    held = {column["holds"] for column in columns}
+    is_monthly = any(map(_MONTHLY.search, texts)) or YEAR_HOURS in held
+    return "month" if is_monthly or propose_row_unit(columns) == "village" else "new"
 
 
 def has_identity_column(columns: Sequence[ColumnChoice]) -> bool:
     return any(column["holds"] in (IDENTITY_NUMBER, "identity_kind") for column in columns)
 
 
+def needs_table(columns: Sequence[ColumnChoice]) -> bool:
+    """Return whether a column comes from the table of hours by person."""
+    return any(column["holds"] in (VILLAGE, YEAR_HOURS) for column in columns)
+
+
 def has_time_column(columns: Sequence[ColumnChoice]) -> bool:
     return any(column["holds"] in _TIMES for column in columns)
 
 
-def validate_columns(columns: Sequence[ColumnChoice], headings: Sequence[str]) -> None:
+def validate_columns(
+    columns: Sequence[ColumnChoice], headings: Sequence[str], row_unit: str
+) -> None:
     """Require a usable entry for each heading, and that a row says who served and how long."""
     if len(columns) != len(headings):
         raise TemplateColumnsDiffer(field="columns", count=len(headings))
@@ -185,5 +246,8 @@ def validate_columns(columns: Sequence[ColumnChoice], headings: Sequence[str]) -
         if has_identity_number(column["text"]):
             raise IdentityNumberInTemplate(field=field)
     held = {column["holds"] for column in columns}
-    if not (held & _WHO and held & _HOW_LONG):
+    if row_unit == "village":
+        if VILLAGE not in held or held & _OF_ONE_PERSON:
+            raise VillageRowsNeedVillage(field="row_unit")
+    elif not (held & _WHO and held & _HOW_LONG):
         raise EssentialColumnMissing

@@ -55,6 +55,11 @@ class EssentialColumnMissing(Invalid):
     )
 
 
+class VillageRowsNeedVillage(Invalid):
+    zh = "每村一行时，须有一列填“所在村”，且不能有姓名、手机号等个人信息列。"
+    en = "A row for each village needs a column for the village, and none about one person."
+
+
 class TemplateNotConfirmed(Conflict):
     zh = "请先确认模板的每一列填什么。"
     en = "Confirm what each column of the template holds first."
@@ -78,6 +83,24 @@ class PendingHoursChanged(Conflict):
 class HandoverTooLong(Invalid):
     zh = "一次最多报送 {most} 条服务记录，请把截止日期提前，分几次报送。"
     en = "A hand-over takes at most {most} services. Choose an earlier last day."
+
+
+class MonthTooLong(Invalid):
+    zh = "这个月有超过 {most} 行，请改为每人一行或每村一行，或由下级组织分别填写。"
+    en = (
+        "This month has more than {most} rows. Choose a row for each person or village, "
+        "or let the organisations below fill the template."
+    )
+
+
+class MonthInvalid(Invalid):
+    zh = "请选择已开始的月份，格式如 {example}。"
+    en = "Choose a month that has begun, such as {example}."
+
+
+class MonthWithoutHours(Conflict):
+    zh = "这个月还没有服务时长。请先确认考勤或补录活动。"
+    en = "This month has no hours yet. Confirm its attendance or record its activities first."
 
 
 class TemplateHistoryTooLong(Invalid):

@@ -7,6 +7,7 @@ from typing import NamedTuple, TypedDict
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import minutes_of
 from services.hours.ledger.domain.times import to_local_time
+from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from shared.ids import id_from
 
 
@@ -64,12 +65,12 @@ def row_key(service: Service) -> RowKey:
 def group_rows(services: Iterable[Service], row_unit: str) -> list[list[Service]]:
     """Group the services into rows, in time order. Two check-ins at one shift are one service.
 
-    ``row_unit`` is "person" for one row with all of a person's services, or "service" for a row for
-    each person, shift and day.
+    ``row_unit`` is "service" for a row for each person, shift and day. Otherwise one row has all of
+    a person's services.
     """
     rows: dict[tuple[str, ...], list[Service]] = {}
     for service in sorted(services, key=_time_order):
-        key = (service["volunteer_id"],) if row_unit == "person" else row_key(service)
+        key = row_key(service) if row_unit == "service" else (service["volunteer_id"],)
         rows.setdefault(key, []).append(service)
     return list(rows.values())
 
@@ -84,6 +85,11 @@ def group_by_activity(services: Iterable[Service]) -> list[list[Service]]:
 def count_times(services: Iterable[Service]) -> int:
     """Count the times served, as the ledger does: once for each person, shift and day."""
     return len(set(map(row_key, services)))
+
+
+def count_activities(services: Iterable[Service]) -> int:
+    """Count the activities. Visits to families are service, but no activity."""
+    return len({service["activity_id"] for service in services} - {VISIT_ACTIVITY_ID})
 
 
 def list_people(services: Iterable[Service]) -> list[str]:

@@ -1,23 +1,24 @@
-"""Work out what each column of a hand-over's row holds.
-
-A *hand-over* reports hours to another platform in that platform's spreadsheet, the *template*. A
-row covers one person's services: either one shift or all of them.
-
-A ``Moment`` pairs a date or time with its text in the template's style. A content that is missing
-from a row leaves its cell empty.
-"""
+"""Work out what each column of a filled template holds. A missing content leaves its cell empty."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, tzinfo
 from decimal import Decimal
 
-from services.hours.handovers.domain.contents import DATE_STYLES, IDENTITY_NUMBER
-from services.hours.handovers.domain.services import Service, count_times, sum_minutes
+from services.hours.handovers.domain.contents import (
+    DATE_STYLES,
+    IDENTITY_NUMBER,
+    VILLAGE,
+    YEAR_HOURS,
+)
+from services.hours.handovers.domain.rows import FileRow
+from services.hours.handovers.domain.services import Service, count_activities
+from services.hours.person_totals.views.labels import name_village
 from services.hours.reports.domain import decimal_hours, value_label
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from shared.language.stored_texts import localise_address
 from shared.people.document_kinds import DOCUMENT_KINDS
+from shared.people.shared_names import ANONYMOUS_NAME
 from shared.replicas.records import OrganisationReplica
 from shared.security.identity_tickets import IdentityNumber
 from shared.spreadsheets.templates.values import Moment, Value
@@ -25,15 +26,15 @@ from shared.storage.mongo import Document
 from shared.time.births import is_full_date
 
 # The contents that files.py adds up for the template's totals.
-SUMMED = ("hours", "minutes", "times")
+SUMMED = ("hours", "minutes", "times", "people", YEAR_HOURS)
 
 
 @dataclass(frozen=True)
 class CellSource:
     """The records that rows are built from, by id, and the template's language and date style.
 
-    ``people`` of another organisation have only their name and volunteer number. ``numbers``
-    holds the ID documents to print, by volunteer id.
+    ``people`` are those who may be named; of another organisation, they have only their name and
+    volunteer number. ``numbers`` holds the ID documents to print, by volunteer id.
     """
 
     people: Mapping[str, Document]
@@ -44,24 +45,34 @@ class CellSource:
     date_style: str
     zone: tzinfo
 
-    def describe(self, services: Sequence[Service]) -> dict[str, Value]:
-        """Return the contents of one person's row, by their names in CONTENTS."""
-        minutes = sum_minutes(services)
+    def describe(self, row: FileRow) -> dict[str, Value]:
+        """Return the contents of a row, by their names in CONTENTS."""
         return {
-            **self._describe_person(services[0]["volunteer_id"]),
+            **(self._describe_person(row.volunteer_id) if row.volunteer_id else {}),
+            **(self._describe_services(row.services) if row.services else {}),
+            VILLAGE: name_village(row.village, self.language),
+            "hours": Decimal(str(decimal_hours(row.minutes))),
+            "minutes": row.minutes,
+            "times": row.times,
+            YEAR_HOURS: Decimal(str(decimal_hours(row.year_minutes))),
+            "people": row.people,
+            "activities": count_activities(row.services),
+        }
+
+    def _describe_services(self, services: Sequence[Service]) -> dict[str, Value]:
+        return {
             **self._describe_times(services),
             "activity": self._join(row["activity_title"] for row in services),
             "kind": self._join(row["activity_kind"] for row in services),
             "role": self._join(row["role"] for row in services),
             "place": self._join(self._place(row["activity_id"]) for row in services),
             "host": self._join(self._organisation(row["organisation_id"]) for row in services),
-            "hours": Decimal(str(decimal_hours(minutes))),
-            "minutes": minutes,
-            "times": count_times(services),
         }
 
     def _describe_person(self, volunteer_id: str) -> dict[str, Value]:
-        person = self.people[volunteer_id]
+        person = self.people.get(volunteer_id)
+        if person is None:
+            return {"name": ANONYMOUS_NAME if self.language == "zh" else "A volunteer"}
         born = person.get("birth_date") or ""
         cells: dict[str, Value] = {
             "name": person["name"],

@@ -92,6 +92,14 @@ def _load_services(template: Template, context: Context) -> list[Service]:
     path = store.copies.known_organisation(template["organisation_id"])["path"]
     host_ids = [organisation["_id"] for organisation in store.copies.within([path])]
     days = DateRange(date.fromisoformat(template["since"]), context.today)
+    return load_hosted_services(host_ids, days, context)
+
+
+def load_hosted_services(
+    host_ids: Sequence[str], days: DateRange, context: Context
+) -> list[Service]:
+    """Return the services at these organisations' activities. Raises TemplateHistoryTooLong."""
+    store = context.store
     services: list[Service] = []
     # A volume is one UTC month of the ledger, such as 202605.
     for volume in volumes(*days.around(context.zone)):

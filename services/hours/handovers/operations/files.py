@@ -1,37 +1,56 @@
-"""Build a hand-over's download: the filled template, or a zip of one for each activity.
-
-A *hand-over* reports hours to another platform, and the *template* is that platform's spreadsheet.
-``numbers`` are the ID numbers to print, by volunteer id.
-"""
+"""Build a download: the filled template, or a zip of one for each activity."""
 
 import io
 import re
 from collections.abc import Mapping, Sequence
+from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 from zipfile import ZipFile
 
+from services.hours.certificates.domain.period import DateRange
 from services.hours.context import Context
-from services.hours.handovers.domain.contents import EMPTY, FIXED
+from services.hours.handovers.domain.contents import DATE_STYLES, EMPTY, FIXED, YEAR_HOURS
 from services.hours.handovers.domain.refusals import MAX_FILES, TooManyActivityFiles
-from services.hours.handovers.domain.services import (
-    Service,
-    group_by_activity,
-    group_rows,
-    list_people,
+from services.hours.handovers.domain.rows import (
+    FileRow,
+    add_up_villages,
+    list_service_rows,
+    list_table_rows,
 )
+from services.hours.handovers.domain.services import Service, count_activities, group_by_activity
 from services.hours.handovers.operations.cells import SUMMED, CellSource
 from services.hours.handovers.operations.templates import list_headings
 from services.hours.handovers.store import Template
+from services.hours.person_totals.views.tables import Tables, read_tables
+from shared.ids import new_id
 from shared.parsing.text import clean_text
+from shared.people.shared_names import is_left_off
 from shared.security.auth import Identity
 from shared.security.identity_tickets import IdentityNumber
 from shared.spreadsheets.sheets import MAX_UNCOMPRESSED
 from shared.spreadsheets.templates.filling import Row, fill
+from shared.spreadsheets.templates.labels import LABELS, FormFacts
 from shared.spreadsheets.templates.values import Value
+from shared.storage.mongo import Document
 
 _FORBIDDEN_IN_NAME = re.compile(r'[\\/:*?"<>|.\s]+')
 _MAX_TITLE_LENGTH = 40
+_PEOPLE_PER_LOG_ENTRY = 200
+# Each of a person's services repeats these figures, so their sum would count her several times.
+_OF_HER_PERIOD = ("people", YEAR_HOURS)
+
+
+class FileContents(NamedTuple):
+    """The records that go into a file."""
+
+    days: DateRange
+    filled_on: date
+    services: Sequence[Service]
+    named_people: Mapping[str, Document]
+    tables: Tables | None
+    """The hours by person of these days, if the file needs them."""
+    is_whole_month: bool = False
 
 
 class FilledFile(NamedTuple):
@@ -46,41 +65,106 @@ def check_file_count(template: Template, services: Sequence[Service]) -> None:
         raise TooManyActivityFiles(most=limit)
 
 
+def read_hosted_table(
+    template: Template, days: DateRange, *, by: Identity, context: Context
+) -> Tables:
+    return read_tables(
+        template["organisation_id"],
+        days,
+        "hosted",
+        by=by,
+        context=context,
+        places_everyone=template["row_unit"] == "village",
+    )
+
+
+def lists_services(template: Template) -> bool:
+    """Return whether every figure of the file belongs to an activity."""
+    return template["row_unit"] == "service" or template["file_per_activity"]
+
+
+def list_rows(
+    template: Template, contents: FileContents, services: Sequence[Service]
+) -> list[FileRow]:
+    """Return the rows of one file, which has these of the contents' services."""
+    row_unit = template["row_unit"]
+    table = contents.tables.whole if contents.tables else None
+    if table and contents.is_whole_month and not lists_services(template):
+        rows = list_table_rows(table, services)
+    else:
+        rows = list_service_rows(services, row_unit, table)
+    if contents.tables and row_unit == "village":
+        return add_up_villages(rows, contents.tables.year_minutes_by_village)
+    return rows
+
+
 def build_file(
     template: Template,
-    services: Sequence[Service],
+    contents: FileContents,
     numbers: Mapping[str, IdentityNumber],
     *,
     by: Identity,
     context: Context,
 ) -> FilledFile:
-    check_file_count(template, services)
-    source = _load_source(template, services, numbers, by, context)
+    """Fill the template. ``numbers`` are the ID numbers to print, by volunteer id."""
+    check_file_count(template, contents.services)
+    source = _load_source(template, contents, numbers, by, context)
+    facts = _describe_form(template, contents, source.language, by, context)
+
+    def fill_with(services: Sequence[Service]) -> bytes:
+        return _fill_one(template, list_rows(template, contents, services), source, facts)
+
     if not template["file_per_activity"]:
-        return FilledFile(_fill_one(template, services, source), template["extension"])
+        return FilledFile(fill_with(contents.services), template["extension"])
     out = io.BytesIO()
     with ZipFile(out, "w") as archive:
-        for number, group in enumerate(group_by_activity(services), 1):
+        for number, group in enumerate(group_by_activity(contents.services), 1):
             title = _FORBIDDEN_IN_NAME.sub(" ", clean_text(group[0]["activity_title"]))
             name = f"{number:02d} {group[0]['date']} {title[:_MAX_TITLE_LENGTH]}".strip()
-            archive.writestr(f"{name}.{template['extension']}", _fill_one(template, group, source))
+            archive.writestr(f"{name}.{template['extension']}", fill_with(group))
     return FilledFile(out.getvalue(), "zip")
+
+
+def log_download(
+    template: Template, contents: FileContents, file: FilledFile, *, by: Identity, context: Context
+) -> None:
+    """Enter a download in the log of exports, and in the access log of everyone whom it names."""
+    volunteer_ids = sorted(contents.named_people)
+    for start in range(0, len(volunteer_ids), _PEOPLE_PER_LOG_ENTRY):
+        batch = volunteer_ids[start : start + _PEOPLE_PER_LOG_ENTRY]
+        context.store.reads.add(by.volunteer_id, batch, context.clock(), by.key_name)
+    context.store.people.log_export(
+        {
+            "_id": new_id(),
+            "by": by.volunteer_id,
+            "at": context.clock(),
+            "organisation_id": template["organisation_id"],
+            "from": contents.days.first.isoformat(),
+            "to": contents.days.last.isoformat(),
+            "format": file.extension,
+            "rows": len(contents.services),
+            # The file is complete. Other exports log False here while they are being built.
+            "made": True,
+            "template": template["name"],
+        }
+    )
 
 
 def _load_source(
     template: Template,
-    services: Sequence[Service],
+    contents: FileContents,
     numbers: Mapping[str, IdentityNumber],
     by: Identity,
     context: Context,
 ) -> CellSource:
     store = context.store
+    services = contents.services
     # Of people outside the caller's organisations, only the name and volunteer number are given.
     people = {
         key: person
         if by.reaches("coordinator", person["organisation_path"])
         else {"name": person["name"], "number": person["number"]}
-        for key, person in store.copies.people(list_people(services)).items()
+        for key, person in contents.named_people.items()
     }
     organisation_ids = {row["organisation_id"] for row in services}
     organisation_ids |= {person.get("organisation_id", "") for person in people.values()}
@@ -97,35 +181,59 @@ def _load_source(
     )
 
 
-def _fill_one(template: Template, services: Sequence[Service], source: CellSource) -> bytes:
-    """Return one copy of the template, filled with these services.
+def _describe_form(
+    template: Template, contents: FileContents, language: str, by: Identity, context: Context
+) -> FormFacts:
+    copies = context.store.copies
+    author = copies.people([by.volunteer_id]).get(by.volunteer_id)
+    if author and is_left_off(author, context.store.left_off_names.ids()):
+        author = None
+    months = sorted({day.replace(day=1) for day in (contents.days.first, contents.days.last)})
+    if language == "zh":
+        month = "至".join(f"{first.year}年{first.month}月" for first in months)
+        filled_on = DATE_STYLES["chinese"].format(contents.filled_on)
+    else:
+        month = " to ".join(f"{first:%B %Y}" for first in months)
+        filled_on = contents.filled_on.isoformat()
+    return FormFacts(
+        office=copies.known_organisation(template["organisation_id"])["name"],
+        month=month,
+        filled_on=filled_on,
+        author=author["name"] if author else "",
+        title_month=months[0] if len(months) == 1 else None,
+    )
 
-    ``layout["columns"]`` says where each column is in the sheet, and ``template["columns"]`` says,
-    in the same order, what it ``holds``: nothing (EMPTY), the same ``text`` in every row (FIXED),
-    or a named value such as "hours". ``row_unit`` chooses a row for each "person" or each
-    "service". A row maps column positions to values.
-    """
+
+def _fill_one(
+    template: Template, file_rows: Sequence[FileRow], source: CellSource, facts: FormFacts
+) -> bytes:
+    """Return one copy of the template, filled with these rows."""
     layout = template["layout"]
     columns = {
         place["position"]: choice
         for place, choice in zip(layout["columns"], template["columns"], strict=True)
         if choice["holds"] != EMPTY
     }
+    form_cells = {name: getattr(facts, name) for name in LABELS}
     rows: list[Row] = []
-    for serial, group in enumerate(group_rows(services, template["row_unit"]), 1):
-        cells = source.describe(group) | {"serial": serial}
+    for serial, file_row in enumerate(file_rows, 1):
+        cells = source.describe(file_row) | form_cells | {"serial": serial}
         rows.append(
             {
                 position: choice["text"] if choice["holds"] == FIXED else cells.get(choice["holds"])
                 for position, choice in columns.items()
             }
         )
-    totals = {
-        position: _add_up([row[position] for row in rows])
-        for position, choice in columns.items()
-        if choice["holds"] in SUMMED
-    }
-    return fill(template["extension"], template["content"], layout, rows, totals)
+    # An activity that women of two villages attended is in both rows, but counts once.
+    activities = count_activities(service for row in file_rows for service in row.services)
+    totals: dict[int, Value] = {}
+    for position, choice in columns.items():
+        is_repeated = template["row_unit"] == "service" and choice["holds"] in _OF_HER_PERIOD
+        if choice["holds"] == "activities":
+            totals[position] = activities
+        elif choice["holds"] in SUMMED and not is_repeated:
+            totals[position] = _add_up([row[position] for row in rows])
+    return fill(template["extension"], template["content"], layout, rows, totals, facts)
 
 
 def _add_up(values: Sequence[Value]) -> Decimal:

@@ -13,7 +13,9 @@ from typing import NamedTuple
 from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
+from services.hours.certificates.domain.period import DateRange
 from services.hours.context import Context
+from services.hours.handovers.domain.contents import needs_table
 from services.hours.handovers.domain.corrections import Line
 from services.hours.handovers.domain.refusals import (
     MAX_SERVICES,
@@ -33,16 +35,21 @@ from services.hours.handovers.domain.services import (
     sum_minutes,
 )
 from services.hours.handovers.operations.comparison import compare, load_nameable_people
-from services.hours.handovers.operations.files import FilledFile, build_file, check_file_count
+from services.hours.handovers.operations.files import (
+    FileContents,
+    FilledFile,
+    build_file,
+    check_file_count,
+    log_download,
+    read_hosted_table,
+)
 from services.hours.handovers.operations.pending import needs_ticket, preview
 from services.hours.handovers.operations.templates import get_template
 from services.hours.handovers.store import Handover, Template, Undoing
-from shared.ids import command_id, id_from, new_id
+from shared.ids import command_id, id_from
 from shared.security.auth import Identity
 from shared.security.identity_tickets import TICKET_FIELD, IdentityNumber
 from shared.storage.mongo import Document
-
-_PEOPLE_PER_LOG_ENTRY = 200
 
 Numbers = Mapping[str, IdentityNumber]
 
@@ -79,7 +86,7 @@ def hand_over(
         raise PendingHoursChanged
     services = pending.ready
     if pending.needs_ticket:
-        numbers = _require(request.numbers)
+        numbers = require_numbers(request.numbers)
         # People whose ID number is not in the ticket are left out. Their services stay new, and
         # they are added to ``waiting_people`` below.
         if not template["includes_unidentified"]:
@@ -172,27 +179,15 @@ def download(
     if not lines:
         raise NobodyLeftInHandover
     if needs_ticket(template, people.values(), by):
-        _require(numbers)
-    file = build_file(template, lines, numbers or {}, by=by, context=context)
-    volunteer_ids = sorted(people)
-    for start in range(0, len(volunteer_ids), _PEOPLE_PER_LOG_ENTRY):
-        batch = volunteer_ids[start : start + _PEOPLE_PER_LOG_ENTRY]
-        context.store.reads.add(by.volunteer_id, batch, context.clock(), by.key_name)
-    context.store.people.log_export(
-        {
-            "_id": new_id(),
-            "by": by.volunteer_id,
-            "at": context.clock(),
-            "organisation_id": template["organisation_id"],
-            "from": handover["first_date"],
-            "to": handover["last_date"],
-            "format": file.extension,
-            "rows": len(lines),
-            # The file is complete. Other exports log False here while they are being built.
-            "made": True,
-            "template": template["name"],
-        }
-    )
+        require_numbers(numbers)
+    days = DateRange(*map(date.fromisoformat, (handover["first_date"], handover["last_date"])))
+    tables = None
+    if needs_table(template["columns"]):
+        tables = read_hosted_table(template, days, by=by, context=context)
+    filled_on = handover["at"].astimezone(context.zone).date()
+    filled = FileContents(days, filled_on, lines, people, tables)
+    file = build_file(template, filled, numbers or {}, by=by, context=context)
+    log_download(template, filled, file, by=by, context=context)
     return file
 
 
@@ -205,7 +200,7 @@ def undo_handover(handover_id: str, *, by: Identity, context: Context) -> Handov
     return get_handover(handover_id, by=by, context=context)[0]
 
 
-def _require(numbers: Numbers | None) -> Numbers:
+def require_numbers(numbers: Numbers | None) -> Numbers:
     if numbers is None:
         raise IdentityTicketMissing(field=TICKET_FIELD)
     return numbers

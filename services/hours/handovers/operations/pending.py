@@ -49,7 +49,7 @@ def preview(
     people = context.store.copies.people(list_people(services))
     left_off_ids = context.store.left_off_names.ids()
     reasons = {
-        key: _find_reason(people.get(key), template, left_off_ids, by, context.today)
+        key: find_reason(people.get(key), template, left_off_ids, by, context.today)
         for key in list_people(services)
     }
     ready = []
@@ -77,7 +77,7 @@ def needs_ticket(template: Template, people: Iterable[Document], by: Identity) -
     return any(_find_missing_number(person, by) is None for person in people)
 
 
-def _find_reason(
+def find_reason(
     person: Document | None, template: Template, left_off_ids: Set[str], by: Identity, today: date
 ) -> Reason | None:
     """Return the first reason why the person's hours must wait, or None if they are ready.

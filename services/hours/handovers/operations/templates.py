@@ -21,6 +21,7 @@ from services.hours.handovers.store import Template, TemplateFile, TemplateSetti
 from shared.ids import command_id
 from shared.parsing.identity_numbers import has_identity_number
 from shared.security.auth import Identity
+from shared.spreadsheets import read_sheets
 from shared.spreadsheets.templates.blanking import Hints, make_blank
 from shared.spreadsheets.templates.layout import Layout, Vocabulary
 from shared.storage.repeats import is_retry
@@ -62,6 +63,7 @@ def add_template(
     if len(store.handover_templates.list_for([organisation_id])) >= MAX_TEMPLATES:
         raise TooManyTemplates(most=MAX_TEMPLATES)
     file = _read_upload(upload)
+    texts = [name, upload.file_name, *_list_head_texts(file)]
     template: Template = {
         **file,
         "_id": template_id,
@@ -73,6 +75,7 @@ def add_template(
         "name": name,
         "since": _propose_first_day(context.today).isoformat(),
         "row_unit": contents.propose_row_unit(file["columns"]),
+        "period": contents.propose_period(file["columns"], texts),
         "file_per_activity": False,
         "date_style": "dashes",
         "includes_minors": False,
@@ -105,7 +108,8 @@ def confirm_template(
     _check_name(settings["name"])
     if not _EARLIEST <= date.fromisoformat(settings["since"]) <= context.today:
         raise HandoverDateInvalid(field="since", first=_EARLIEST, last=context.today)
-    contents.validate_columns(settings["columns"], list_headings(template["layout"]))
+    headings = list_headings(template["layout"])
+    contents.validate_columns(settings["columns"], headings, settings["row_unit"])
     context.store.handover_templates.update(template_id, {**settings, "is_confirmed": True})
     return get_template(template_id, by=by, context=context)
 
@@ -123,6 +127,15 @@ def delete_template(template_id: str, *, by: Identity, context: Context) -> None
 
 def list_headings(layout: Layout) -> list[str]:
     return [column["heading"] for column in layout["columns"]]
+
+
+def _list_head_texts(file: TemplateFile) -> list[str]:
+    """Return the title, the labels and the headings of the sheet that is filled."""
+    layout = file["layout"]
+    sheets = read_sheets(f"blank.{file['extension']}", file["content"])
+    sheet = next((sheet for sheet in sheets if sheet.name == layout["sheet"]), sheets[0])
+    head = (line for line in sheet.lines if line.number <= layout["heading_row"])
+    return [text for line in head for text in line.cells]
 
 
 def _propose_first_day(today: date) -> date:

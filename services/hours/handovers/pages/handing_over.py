@@ -1,16 +1,10 @@
 """A template's page, with its next hand-over, corrections and history, and a hand-over's page.
 
-A *hand-over* reports hours to another platform in that platform's spreadsheet, the *template*. If
-the file needs ID numbers, the form is first posted to the volunteers service (the *release*). It
-comes back with a signed *ticket* that holds the numbers, and with its own values in ``carry``. See
-shared/security/identity_tickets.py.
-
 The routes that send a file accept GET only for WeChat's download links, which
 shared/pages/downloads.py answers before the view runs.
 """
 
 from collections.abc import Iterable
-from typing import NamedTuple
 from urllib.parse import parse_qsl, urlencode
 
 from flask import Response, make_response, redirect, request
@@ -22,6 +16,8 @@ from services.hours.handovers.operations.comparison import compare
 from services.hours.handovers.operations.corrections import describe_corrections, mark_corrections
 from services.hours.handovers.operations.pending import Pending, needs_ticket, preview
 from services.hours.handovers.operations.templates import get_template
+from services.hours.handovers.pages.buttons import Button, has_formulas, through_release
+from services.hours.handovers.pages.months import render_month
 from services.hours.handovers.pages.urls import (
     HANDOVERS_URL,
     TEMPLATES_URL,
@@ -35,19 +31,12 @@ from shared.pages import Form, Pages, Undo, done, show, t
 from shared.pages.form_data import load_query
 from shared.people.namesakes import Namesakes
 from shared.refusal import Conflict, Invalid, Refusal
-from shared.security.identity_tickets import RELEASE_URL, TICKET_FIELD
+from shared.security.identity_tickets import TICKET_FIELD
 from shared.web import allow, current
 
 _HISTORY_ROWS = 24
 # The ids for the confirmation's Undo button travel in a cookie, which limits their number.
 _MAX_UNDONE_BY_NOTICE = 50
-
-
-class Button(NamedTuple):
-    """The form that leads to the file: directly, or through the release of the ID numbers."""
-
-    action: str
-    fields: dict[str, str]
 
 
 def template_pages(context: OfficeContext) -> Pages:
@@ -59,6 +48,9 @@ def template_pages(context: OfficeContext) -> Pages:
         template = get_template(template_id, by=current(), context=context)
         if not template["is_confirmed"]:
             return make_response(redirect(f"{template_url(template_id)}/columns", 303))
+        asks_for_new = "to" in request.args or "cursor" in request.args
+        if "month" in request.args or (template.get("period") == "month" and not asks_for_new):
+            return render_month(template, context)
         return _render_template(template, context)
 
     @routes.route("/<string:template_id>/handovers", methods=["GET", "POST"])
@@ -140,8 +132,8 @@ def handover_pages(context: OfficeContext) -> Pages:
             handover=contents.handover,
             omitted_people=contents.omitted_people,
             staff=_name_staff([contents.handover], context),
-            has_formulas=_has_formulas(template),
-            button=_through_release(button, contents.people, href) if has_numbers else button,
+            has_formulas=has_formulas(template),
+            button=through_release(button, contents.people, href) if has_numbers else button,
         )
 
     @routes.route("/<string:handover_id>/file", methods=["GET", "POST"])
@@ -197,13 +189,13 @@ def _render_template(template: Template, context: OfficeContext) -> Response:
         history=history,
         next_cursor=next_cursor,
         staff=_name_staff(history, context),
-        has_formulas=_has_formulas(template),
+        has_formulas=has_formulas(template),
         **view,
     )
 
 
 def _describe_pending(template: Template, pending: Pending) -> JsonDict:
-    view: JsonDict = {"waiting": web.list_waiting(pending)}
+    view: JsonDict = {"waiting": web.list_waiting(pending.waiting, pending.people)}
     if not pending.ready:
         return view
     href = template_url(template["_id"])
@@ -217,22 +209,8 @@ def _describe_pending(template: Template, pending: Pending) -> JsonDict:
         "first_date": min(service["date"] for service in pending.ready),
         "last_date": max(service["date"] for service in pending.ready),
         "obstacle": get_denial_message(lambda: handing_over.check_size(template, pending.ready)),
-        "button": _through_release(button, people, href) if pending.needs_ticket else button,
+        "button": through_release(button, people, href) if pending.needs_ticket else button,
     }
-
-
-def _through_release(button: Button, volunteer_ids: Iterable[str], back: str) -> Button | None:
-    """Send the form to the volunteers service first. Only an administrator gets ID numbers."""
-    if not current().has("administrator"):
-        return None
-    fields = {"purpose": "handover", "volunteer_ids": " ".join(volunteer_ids), "back": back}
-    return Button(RELEASE_URL, {**button.fields, **fields, "next": button.action})
-
-
-def _has_formulas(template: Template) -> bool:
-    """Return whether a column that Kindhours leaves empty has a formula in the template."""
-    columns = web.list_columns(template)
-    return any(column["has_formula"] and column["holds"] == "empty" for column in columns)
 
 
 def _name_staff(handovers: Iterable[Handover], context: OfficeContext) -> dict[str, str]:

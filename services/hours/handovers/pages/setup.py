@@ -14,9 +14,12 @@ from services.hours.handovers.operations import templates
 from services.hours.handovers.pages.urls import TEMPLATES_URL, template_url
 from services.hours.handovers.store import Template
 from services.hours.page_components.pages.office import OfficeContext
+from services.hours.person_totals.domain.periods import parse_period
+from services.hours.person_totals.views.labels import period_label
 from shared.json_types import JsonDict
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json
+from shared.time.periods import likely_months
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
@@ -41,6 +44,7 @@ def upload_pages(context: OfficeContext) -> Pages:
         if form.sent and form.attempt(submit):
             return _ask_to_confirm(form.result)
         rows = templates.list_templates(by=current(), context=context)
+        month = likely_months(context.today)[0]
         return show(
             "handovers/templates.html",
             title=t("按模板报送时长", "Hand hours over"),
@@ -48,6 +52,8 @@ def upload_pages(context: OfficeContext) -> Pages:
             form=form,
             units=units,
             rows=rows,
+            month=month,
+            month_label=period_label(parse_period(month)),
             organisations=context.store.copies.organisations(
                 row["organisation_id"] for row in rows
             ),
@@ -86,7 +92,7 @@ def settings_pages(context: OfficeContext) -> Pages:
         lock_for_edit(template_id)
         template = templates.get_template(template_id, by=current(), context=context)
         schema = schemas.HandoverTemplateSettings()
-        stored = dict(template)
+        stored = {"period": "new", **template}
         form = EditForm({name: stored[name] for name in schema.fields}, record=template)
 
         def submit() -> None:

@@ -1,11 +1,19 @@
 """The addresses of the hand-over pages."""
 
+from urllib.parse import urlencode
+
 TEMPLATES_URL = "/office/reports/templates"
 HANDOVERS_URL = "/office/reports/handovers"
 
 
-def template_url(template_id: str) -> str:
-    return f"{TEMPLATES_URL}/{template_id}"
+def template_url(template_id: str, month: str = "") -> str:
+    query = f"?{urlencode({'month': month})}" if month else ""
+    return f"{TEMPLATES_URL}/{template_id}{query}"
+
+
+def month_file_url(template_id: str, month: str) -> str:
+    """Return the download of the template filled with a month such as "2026-12"."""
+    return f"{TEMPLATES_URL}/{template_id}/month?{urlencode({'month': month})}"
 
 
 def handover_url(handover_id: str) -> str:

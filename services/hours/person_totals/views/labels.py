@@ -45,10 +45,16 @@ def year_heading(days: DateRange) -> str:
 
 
 def village_label(village: Village | None) -> str:
+    return name_village(village, t("zh", "en"))
+
+
+def name_village(village: Village | None, language: str) -> str:
     """Name the place, not its office: 东河村 for 东河村妇联."""
     if village is None:
-        return t("其他单位", "Elsewhere")
-    return " ".join(t(_FEDERATION.sub("", name), name) for name in village.names)
+        return "其他单位" if language == "zh" else "Elsewhere"
+    if language == "zh":
+        return " ".join(_FEDERATION.sub("", name) for name in village.names)
+    return " ".join(village.names)
 
 
 def group_label(group: Group) -> str:

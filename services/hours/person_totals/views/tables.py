@@ -25,7 +25,7 @@ from services.hours.person_totals.domain.periods import (
     split_by_year,
     year_so_far,
 )
-from services.hours.person_totals.domain.places import Tree, host_of, is_local
+from services.hours.person_totals.domain.places import Tree, Village, host_of, is_local
 from services.hours.person_totals.domain.table import (
     MAX_ATTENDANCES,
     Person,
@@ -108,6 +108,22 @@ class Tables:
         )
         return [table for table in tables if self._is_listed(table)]
 
+    @cached_property
+    def year_minutes_by_village(self) -> dict[Village | None, int]:
+        """The year so far of each open village, and of guests. Needs ``places_everyone``."""
+        minutes: dict[Village | None, int] = {
+            village: 0
+            for key, village in self.tree.villages.items()
+            if is_local(self.tree.organisations[key])
+            and self.tree.organisations[key].get("status") == "active"
+        }
+        for unit in self._units.values():
+            for key, own in unit.sums.items():
+                if own.year_minutes:
+                    village = self.tree.villages.get(self._people[key].home_id)
+                    minutes[village] = minutes.get(village, 0) + own.year_minutes
+        return minutes
+
     def _is_listed(self, unit: Table) -> bool:
         if unit.rows or unit.everyone.year_minutes:
             return True
@@ -123,12 +139,14 @@ def read_tables(
     by: Identity,
     context: Context,
     may_defer: bool = False,
+    places_everyone: bool = False,
 ) -> Tables:
     """Read the tables, by default of the month being reported. Follow with ``log_rows``.
 
     A village's default scope is "members", because its town hosts most activities. Raises
     NoSuchOrganisation, OutOfScope, TableTooLong. With ``may_defer`` and no ``days``, a large table
-    raises TableDeferred.
+    raises TableDeferred. ``places_everyone`` also finds the villages of those who served only
+    earlier in the year.
     """
     store = context.store
     organisation = get_authorised_organisation(organisation_id, COORDINATOR, by, store=store)
@@ -142,7 +160,7 @@ def read_tables(
         # The hours of the levels above say nothing about the size of a village's table.
         days = _choose_month([*hosts, *above], context, may_defer=may_defer and not above)
     with one_snapshot(store.database):
-        return _Reader(organisation, days, scope, context).read(by)
+        return _Reader(organisation, days, scope, context).read(by, places_everyone=places_everyone)
 
 
 def log_rows(rows: Iterable[Row], by: Identity, context: Context) -> None:
@@ -202,7 +220,7 @@ class _Reader:
         self._left_off_ids = context.store.left_off_names.ids()
         self._members = self._load_members() if scope == "members" else {}
 
-    def read(self, by: Identity) -> Tables:
+    def read(self, by: Identity, *, places_everyone: bool) -> Tables:
         units: dict[str, _Unit] = {}
         left_out = []
         # The latest year comes first, so that ``setdefault`` keeps each unit's latest tree.
@@ -216,7 +234,12 @@ class _Reader:
                 place = self._members.get(part.volunteer_id, part.host_id)
                 units[tree.unit_of(place)].sums[part.volunteer_id].add(part.sums)
             left_out.append(self._queries.left_out_minutes(selection, days, self._context.zone))
-        served = {key for unit in units.values() for key in unit.sums if unit.sums[key].has_service}
+        served = {
+            key
+            for unit in units.values()
+            for key, own in unit.sums.items()
+            if own.has_service or (places_everyone and own.year_minutes)
+        }
         replicas = self._queries.people([*served, by.volunteer_id])
         people = self._load_people({key: replicas.get(key) for key in served})
         waiting_minutes = sum(minutes.waiting for minutes in left_out)

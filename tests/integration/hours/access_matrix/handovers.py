@@ -19,6 +19,10 @@ ROUTES = {
     "confirming a template": Route("PUT", TEMPLATE, coordinators(200), SETTINGS),
     "deleting a template": Route("DELETE", TEMPLATE, coordinators(204)),
     "pending hours": Route("GET", f"{TEMPLATE}/pending", coordinators(200)),
+    "a template's month": Route("GET", f"{TEMPLATE}/month", coordinators(200)),
+    "a month's file": Route(
+        "POST", f"{TEMPLATE}/month/file", coordinators(409), {"month": "2020-01"}
+    ),
     "handing hours over": Route("POST", f"{TEMPLATE}/handovers", coordinators(201)),
     "a template's hand-overs": Route("GET", f"{TEMPLATE}/handovers", coordinators(200)),
     "a template's corrections": Route("GET", f"{TEMPLATE}/corrections", coordinators(200)),

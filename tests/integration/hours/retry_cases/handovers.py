@@ -10,9 +10,10 @@ TEMPLATE = "/records/templates/<template_id>"
 TESTED_APART = {
     "POST /records/templates",
     f"POST {TEMPLATE}/file",
+    f"POST {TEMPLATE}/month/file",
     "POST /records/handovers/<handover_id>/file",
 }
-"""Uploads and the download, which handovers/test_handing_over.py repeats."""
+"""Uploads and downloads, which the tests in handovers/ repeat."""
 
 
 def confirm_template(service: HoursService) -> Call:

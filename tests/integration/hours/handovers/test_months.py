@@ -1,0 +1,112 @@
+"""A county's monthly form is filled completely, with the figures of the table by person."""
+
+import pytest
+
+from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
+from shared.spreadsheets import read_sheets
+from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER
+from tests.integration.hours.handovers.desk import Desk, read_file, serve
+from tests.integration.hours.office_site import submit
+from tests.integration.hours.service import organisation, person
+from tests.support.form_templates import build
+
+EAST, WEST, NORTH = "4" * 24, "5" * 24, "6" * 24
+CHILD, RESTING = "7" * 24, "8" * 24
+
+
+def add_villages(service):
+    """Credit 148 minutes to 王秀英 in April and twice in May, and to two others once."""
+    for key, name in {EAST: "东河村妇联", WEST: "西山村妇联", NORTH: "北岭村妇联"}.items():
+        service.replicate(OrganisationChanged, organisation(name, f"{PATH}{key}/", level="village"))
+    service.replicate(
+        VolunteerRegistered,
+        person(VOLUNTEER, f"{PATH}{WEST}/", revision=2),
+        person(CHILD, f"{PATH}{EAST}/", name="陈小雨", number="V7", birth_date="2012-01-01"),
+        person(RESTING, f"{PATH}{EAST}/", name="孙桂兰", number="V8"),
+    )
+    serve(service, "april", day=-10)
+    serve(service, "may 2", day=-1)
+    serve(service, "may 3")
+    serve(service, "child", volunteer_id=CHILD)
+    serve(service, "resting", volunteer_id=RESTING, day=-10)
+
+
+def monthly_form(book):
+    sheet = book.add_worksheet("月报")
+    plain = book.add_format()
+    sheet.merge_range("A1:F1", "2025年10月巾帼志愿服务月报表", plain)
+    sheet.merge_range("A2:F2", "填报单位（盖章）：          统计月份：    年   月", plain)
+    headings = ["序号", "姓名", "所在村", "本月服务次数", "本月时长（小时）", "本年累计时长"]
+    sheet.write_row("A3", headings)
+    sheet.write("A5", "合计")
+    sheet.write_row("A6", ["填表人", None, "负责人：", None, "填报日期：  年  月  日"])
+
+
+def month_rows(desk, month="2026-05"):
+    return read_file(desk.post("month/file", month=month).data)
+
+
+def test_the_countys_form_takes_one_click_and_needs_no_editing(office_site, service):
+    add_villages(service)
+    browser = office_site.open()
+    form = browser.get("/office/reports/templates").forms["template-form"]
+    form["file"] = ("模板.xlsx", build(monthly_form))
+    page = submit(submit(form, name="区妇联", organisation_id=TOWN).forms["columns-form"])
+    assert "Download April 2026" in page.text
+    page = page.goto(f"{page.request.path}?month=2026-05")
+    assert "陈小雨 (2.47 h)" in page.html.select_one("#waiting").text
+    file = browser.get(f"{page.request.path}/month?month=2026-05")
+    lines = [line.cells for line in read_sheets("", file.body)[0].lines]
+    assert lines[0][0] == "2026年5月巾帼志愿服务月报表"
+    assert lines[1][0].split() == ["填报单位（盖章）：镇", "统计月份：2026年5月"]
+    assert lines[3:6] == [
+        ["1", "志愿者", "东河村", "1", "2.47", "2.47"],
+        ["2", "王秀英", "西山村", "2", "4.93", "7.4"],
+        ["合计", "", "", "3", "7.4", "9.87"],
+    ]
+    assert lines[6][:5] == ["填表人", "陈书记", "负责人：", "", "填报日期：2026年5月3日"]
+    april = browser.get("/office/reports/templates").click(href="month=2026-04")
+    assert "孙桂兰" in str([line.cells for line in read_sheets("", april.body)[0].lines])
+
+
+def test_a_villages_year_counts_those_who_did_not_serve_this_month(office_api, service):
+    add_villages(service)
+    desk = Desk(office_api, "村别,志愿者人数,服务人次,服务时长,本年累计", row_unit="village")
+    assert month_rows(desk) == [
+        ["东河村", "1", "1", "2.47", "4.93"],
+        ["西山村", "1", "2", "4.93", "7.4"],
+        ["北岭村", "0", "0", "0", "0"],
+    ]
+    assert service.database["handovers"].count_documents({}) == 0
+    assert desk.get("month?month=2026-05")["volunteer_ids"] == []
+
+
+def test_a_month_is_filled_again_with_later_hours_and_hands_nothing_over(office_api, service):
+    serve(service, "first")
+    desk = Desk(office_api, "姓名,服务时长,统计月份", row_unit="person")
+    assert month_rows(desk) == [["王秀英", "2.47", "2026年5月"]]
+    serve(service, "late", day=-1)
+    assert month_rows(desk) == [["王秀英", "4.93", "2026年5月"]]
+    assert desk.get("pending")["services"] == 2
+
+
+def test_new_hours_have_the_village_and_the_year_too(office_api, service):
+    add_villages(service)
+    desk = Desk(office_api, "姓名,所在村,服务时长,本年累计", row_unit="person", since="2026-05-01")
+    assert desk.next_rows() == [["王秀英", "西山村", "4.93", "7.4"]]
+
+
+@pytest.mark.parametrize(
+    ("month", "status"), [("2026-13", 422), ("2026-06", 422), ("2026", 422), ("2026-01", 409)]
+)
+def test_a_month_that_cannot_be_filled_is_refused_and_not_logged(
+    office_api, service, month, status
+):
+    serve(service, "first")
+    assert Desk(office_api).post("month/file", month=month).status_code == status
+    assert service.database["exports"].count_documents({}) == 0
+
+
+def test_a_villages_row_cannot_hold_a_persons_details(office_api):
+    desk = Desk(office_api, "姓名,所在村,服务时长", row_unit="person")
+    assert desk.change(row_unit="village").status_code == 422
