@@ -23,6 +23,7 @@ KINDS = {
     "qualifications": Kind("本人的资格", "Own qualifications", "/office/people/{}"),
     "guardian_link": Kind("本人的监护关系", "Own guardian link", "/office/people/{}"),
     "own_profile": Kind("本人的重复档案", "Own duplicate profile", "/office/people/{}"),
+    "own_role": Kind("兼任妇联干部", "Coordinator's role taken", "/office/people/{}?tab=account"),
     "claim": Kind("本人核对的认领", "Claim checked by oneself", "/office/people/claims/{}"),
     "back_entry": Kind("补录", "Back-entry", "/office/back-entries/{}"),
     "back_entry_batch": Kind("整批补录", "Back-entries", "/office/back-entries/batches/{}"),

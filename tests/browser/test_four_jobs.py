@@ -188,6 +188,7 @@ def _set_up(page: Page, link: str) -> None:
     for name, value in values.items():
         page.fill(f"#f-{name}", value)
     page.select_option("#f-level", "county")
+    page.check("input[name=is_cadre][value=false]")
     page.select_option("#f-sex", "female")
     page.check("#f-consent_version")
     page.get_by_role("button", name="创建并登录").click()

@@ -95,7 +95,10 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(GrantInput())
     @routes.response(201, RoleHolderAnswer())
     def create_grant(fields: JsonDict) -> RoleHolder:
-        """Grant a role. Coordinators can only appoint organisers."""
+        """Grant a role. Coordinators can only appoint organisers.
+
+        An administrator without any colleague can make herself coordinator, with `alone_reason`.
+        """
         person = grant_role(RoleAssignment(**fields), actor=current(), context=context)
         is_managed = current().reaches("coordinator", person["organisation_path"])
         paths = [""] if is_managed else current().paths("coordinator")

@@ -14,6 +14,8 @@ from services.volunteers.roles import domain
 from services.volunteers.teams.domain import NotActive
 from shared.contracts.volunteers import RoleRemoved
 from shared.security.auth import Identity
+from shared.sole_decisions.own_role import waive_own_role
+from shared.sole_decisions.waivers import decide_alone
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
@@ -41,6 +43,12 @@ def build_grant(
         role, organisation, grantor, context
     ):
         raise domain.IdentityNumberMissing
+    return _new_grant(role, organisation, grantor, context)
+
+
+def _new_grant(
+    role: str, organisation: Organisation, grantor: Volunteer, context: Context
+) -> RoleGrant:
     return {
         "role": role,
         "organisation_id": organisation["_id"],
@@ -68,10 +76,10 @@ def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context)
     """Grant a role and return the holder. It takes effect with their next token.
 
     Permission is checked against the actor's stored roles. Raises RoleNotYours, NotActive and the
-    errors of ``build_grant``.
+    errors of ``build_grant`` and ``_take_own_role``.
     """
     if assignment.volunteer_id == actor.volunteer_id:
-        raise roles.OwnRole(field="volunteer_id")
+        return _take_own_role(assignment, actor, context)
 
     def work() -> Volunteer:
         organisation = context.store.organisations.get_active(
@@ -90,6 +98,34 @@ def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context)
         return context.store.people.change(person, changes, told="details", at=grant["at"])
 
     return retry_on_conflict(work)
+
+
+def _take_own_role(assignment: RoleAssignment, actor: Identity, context: Context) -> Volunteer:
+    """Make a lone administrator her office's coordinator, and log that once.
+
+    Raises OwnRole for anybody else and any other role, RoleNotYours and AloneReasonInvalid.
+    """
+    store = context.store
+
+    def work(session: ClientSession) -> Volunteer:
+        refusal = roles.OwnRole(field="volunteer_id")
+        if assignment.role != "coordinator":
+            raise refusal
+        organisation = store.organisations.get_active(
+            assignment.organisation_id, field="organisation_id"
+        )
+        waiver = waive_own_role(refusal, actor, organisation["path"], context)
+        person = store.people.get_actor(actor.volunteer_id, session)
+        roles.check_can_grant(person["grants"], assignment.role, organisation["path"])
+        other_grants = roles.without_role(person["grants"], assignment.role, organisation["_id"])
+        if other_grants != person["grants"]:  # she has taken it already
+            return person
+        decide_alone(waiver, "own_role", person["_id"], session)
+        grant = _new_grant(assignment.role, organisation, person, context)
+        changes = roles.grant_changes(person, grant)
+        return store.people.change(person, changes, told="details", at=grant["at"], session=session)
+
+    return store.transaction(work)
 
 
 def revoke_role(assignment: RoleAssignment, *, actor: Identity, context: Context) -> Volunteer:

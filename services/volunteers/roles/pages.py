@@ -3,7 +3,7 @@
 from typing import NamedTuple
 from urllib.parse import urlencode
 
-from flask import Response, request
+from flask import Response, make_response, redirect, request
 from marshmallow import fields, validate
 
 from services.volunteers.context import Context
@@ -29,6 +29,12 @@ from shared.office.sole_decision_pages import SERVICES
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.gathering import gather
 from shared.security.auth import Identity
+from shared.sole_decisions.own_role import (
+    OWN_ROLE_URL,
+    can_take_own_role,
+    find_path_without_role,
+    waive_own_role,
+)
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Id, Input, Text
 
@@ -98,6 +104,7 @@ def pages(context: Context) -> Pages:
             title=t("权限管理", "Roles and permissions"),
             form=form,
             rows=rows,
+            own_role_url=OWN_ROLE_URL if can_take_own_role(current(), context) else "",
             volunteer_id=args["volunteer_id"],
             filter_query=get_filter_query(),
             choice=picker.build_filter(context.store, form, current().paths("coordinator")),
@@ -127,6 +134,8 @@ def pages(context: Context) -> Pages:
     @allow("coordinator")
     def assign_role() -> Response:
         """Assign a role, effective from the holder's next token (within 15 minutes)."""
+        if "own" in request.args:
+            return _show_own_role(context)
         candidates: list[VolunteerSummary] = []
         form = Form({"number": request.args.get("number", ""), "role": "organiser"})
         # The organisation picker's search button posts this form too, and must grant nothing. If
@@ -166,7 +175,7 @@ def pages(context: Context) -> Pages:
         form = Form()
         is_own = request.form.get("volunteer_id") == current().volunteer_id
         next_url = "/me" if is_own else f"/office/grants{get_filter_query()}"
-        if form.attempt(lambda: _revoke(form)):
+        if form.attempt(lambda: _revoke(form, context)):
             return _confirm_removal(form.result, next_url, context)
         return show(
             "roles/not_taken.html",
@@ -176,11 +185,45 @@ def pages(context: Context) -> Pages:
             form=form,
         )
 
-    def _revoke(form: Form) -> Volunteer:
-        assignment = RoleAssignment(**form.load(GrantInput()))
-        return revoke_role(assignment, actor=current(), context=context)
-
     return routes
+
+
+def _revoke(form: Form, context: Context) -> Volunteer:
+    assignment = RoleAssignment(**form.load(GrantInput()))
+    return revoke_role(assignment, actor=current(), context=context)
+
+
+def _show_own_role(context: Context) -> Response:
+    """Let a lone administrator become her office's coordinator by giving one reason."""
+    actor = current()
+    path = find_path_without_role(actor)
+    if path is None:
+        return make_response(redirect("/office/grants", 303))
+    try:
+        organisation_id = waive_own_role(roles.OwnRole(), actor, path, context).organisation_id
+    except roles.OwnRole as refusal:
+        zh = "本单位或下级还有其他工作人员，您不能自己兼任妇联干部，请由另一位系统管理员任命。"
+        en = "You have a colleague here or below, so another administrator must give you this role."
+        note_zh, note_en = refusal.note
+        return done("/office/grants/invitations", zh + note_zh, en + note_en, is_refusal=True)
+    assignment = RoleAssignment(
+        volunteer_id=actor.volunteer_id, role="coordinator", organisation_id=organisation_id
+    )
+    form = Form()
+    if form.sent and form.attempt(lambda: grant_role(assignment, actor=actor, context=context)):
+        # Renewing the session puts the new role into her token at once.
+        return done(
+            "/session/renew?next=/desk/families",
+            "您已兼任妇联干部，可以建立家庭档案、登记走访和慰问了。",
+            "You are now the coordinator too, and can record families, visits and gifts.",
+        )
+    return show(
+        "roles/own_role.html",
+        title=t("由我兼任妇联干部", "Become the coordinator"),
+        status=form.status,
+        back=("/office/grants", t("权限管理", "Roles and permissions")),
+        form=form,
+    )
 
 
 def sole_decision_pages() -> Pages:

@@ -185,6 +185,7 @@ class OfficeSetup(StaffDetails):
     federation: str = ""
     level: str = ""
     code: str | None = None
+    is_cadre: bool = False  # the founder also does the office's daily work, as its coordinator
 
 
 def issue_setup_link(public_url: str, *, context: Context) -> str | None:
@@ -224,6 +225,8 @@ def set_up_office(token: str, form: OfficeSetup, *, context: Context) -> Volunte
             store.organisations.insert(root, at, session)
         person = build_staff_account(form, person_id, root, context)
         person["grants"] = [first_grant("administrator", root, at)]
+        if form.is_cadre:
+            person["grants"].append(first_grant("coordinator", root, at))
         store.people.insert(store.people.prepare_insert(person, at), session)
         name_site(root["name"], store, at, session)
         store.setup.complete(person_id, at, session)

@@ -35,7 +35,13 @@ from shared.web.schemas import Input, Prose, Text, WholeNumber
 _LEVELS = ("city", "county", "town", "village", "unit")
 
 
-class SetupPage(StaffPage):
+class FounderPage(StaffPage):
+    """The first administrator's form, which asks whether she is the office's cadre too."""
+
+    is_cadre = fields.Boolean(load_default=False)
+
+
+class SetupPage(FounderPage):
     """The administrator form plus the root organisation's name, level and area code."""
 
     federation = Text(required=True, max=40)
@@ -62,11 +68,11 @@ def setup_pages(context: Context) -> Pages:
         token = request.args.get("token", "")
         form = Form()
         root = context.store.organisations.find_root()
-        schema = StaffPage() if root else SetupPage()
+        schema = FounderPage() if root else SetupPage()
         if form.sent and form.attempt(lambda: _submit(token, form, schema, context)):
             response = done(
                 "/office",
-                "单位和系统管理员账号已创建。今后请用手机号和密码登录。",
+                "单位和您的账号已创建。今后请用手机号和密码登录。",
                 "Set-up is complete. From now on, sign in with your phone and password.",
             )
             return cookies.start_session(response, form.result, context.settings)

@@ -60,3 +60,18 @@ def approve_alone(county, turn):
         county.report(
             Violation("Private", "an import is approved alone beside a colleague", str(thing))
         )
+
+
+@feature.action()
+def take_own_role(county, turn):
+    organisation = turn.pick("organisation", county.organisations)
+    actor = turn.pick("actor", county.staff("administrator", organisation.id))
+    turn.say(f"{actor} makes herself coordinator of {organisation}, giving a reason")
+    is_staff = {"grants.role": {"$in": ["coordinator", "administrator"]}, "status": "active"}
+    colleague = county.db.volunteers.people.find_one({"_id": {"$ne": actor.id}, **is_staff})
+    grant = {"volunteer_id": actor.id, "role": "coordinator", "organisation_id": organisation.id}
+    county.call(actor, "POST grants", **grant, alone_reason="没有其他妇联干部")
+    county.expire_tokens()
+    if colleague:
+        kind = "an administrator takes the coordinator's role beside a colleague"
+        county.report(Violation("No gain", kind, str(actor)))

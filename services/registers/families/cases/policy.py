@@ -109,6 +109,15 @@ def is_local_coordinator(volunteer_id: str, organisation_id: str, context: Conte
     return volunteer_id in local_coordinators(organisation_id, context)
 
 
+def is_only_reader(by: Identity, context: Context) -> bool:
+    """Return whether the caller has organisations below her own, and none has a coordinator."""
+    replicas = context.store.copies
+    local = local_organisations(by, context)
+    subtree = replicas.outline(by.paths("coordinator"))
+    below = [row["_id"] for row in subtree if row["_id"] not in local]
+    return bool(local and below) and not replicas.active_coordinators(below)
+
+
 def _local_options(by: Identity, context: Context) -> Options:
     rows = context.store.copies.organisations(local_organisations(by, context))
     return [(key, row["name"]) for key, row in rows.items() if row["status"] == "active"]

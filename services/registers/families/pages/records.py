@@ -13,6 +13,7 @@ button, and ``prompted_transitions`` get no standard button because the page off
 """
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 from typing import Any
 
 from flask import Response, request
@@ -22,7 +23,12 @@ from services.registers.families.cases.catalogue import CARE_TYPES
 from services.registers.families.cases.duplicates import DuplicatePair, duplicate_pairs
 from services.registers.families.cases.families import FAMILIES, VISITOR_FIELDS, family_helpers
 from services.registers.families.cases.helper_names import helper_cells
-from services.registers.families.cases.policy import local_coordinators, local_organisations
+from services.registers.families.cases.policy import (
+    LOCAL_ORGANISATION,
+    is_only_reader,
+    local_coordinators,
+    local_organisations,
+)
 from services.registers.families.cases.safeguards import (
     Visitor,
     VisitorsNotNamed,
@@ -37,6 +43,7 @@ from services.registers.families.cases.team_members import (
     list_members,
 )
 from services.registers.families.domain import children_of, is_age_given
+from services.registers.families.pages.role_notice import build_role_notice
 from services.registers.families.pages.timeline import care_events, describe_pairing
 from services.registers.families.schemas import FamilyExportScope
 from services.registers.families.store import given_since
@@ -81,6 +88,13 @@ _EARLIER = {
     "gifts": ("更早的慰问", "Earlier gifts"),
     "pairings": ("更早的结对", "Earlier pairings"),
 }
+_OWN_ORGANISATION = replace(
+    LOCAL_ORGANISATION,
+    hint=(
+        "下级组织还没有妇联干部账号，家庭归本单位管理。村（社区）名称请写在住址里。",
+        "No lower organisation has a coordinator yet. Put the family's village in its address.",
+    ),
+)
 
 
 def care_rows(
@@ -120,6 +134,7 @@ class CarePages(CasePages):
         is_staff = current().has("coordinator")
         related = _RELATED.get(self.case_type.collection, {}) if is_staff else {}
         return {
+            **build_role_notice(self.context),
             "related": [(url, t(*title)) for url, title in related.items()],
             # "Closed" means unreadable here. The page then says why lower offices' rows are bare.
             "has_closed_rows": any(
@@ -171,6 +186,7 @@ class CarePages(CasePages):
         implied = ("family_id",) if request.args.get("pairing_id") else ()
         needless = ("guardian_consent",) if family and not family["has_children"] else ()
         remaining = [field for field in fields if field.name not in (*settled, *implied, *needless)]
+        variables |= build_role_notice(self.context)
         return super().show_form(form, title, remaining, key, family=family, **variables)
 
     def _family(self, family_id: str | None) -> CaseView | None:
@@ -240,6 +256,16 @@ class FamilyPages(CarePages):
     def list_context(self, page: CasePage) -> dict[str, Any]:
         return super().list_context(page) | {"duplicates": self._duplicates()}
 
+    def show_form(
+        self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
+    ) -> Response:
+        """Offer no village for a new family if nobody there could read the record."""
+        if not key and is_only_reader(current(), self.context):
+            fields = [
+                _OWN_ORGANISATION if field.name == "organisation_id" else field for field in fields
+            ]
+        return super().show_form(form, title, fields, key, **variables)
+
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         # The masked fields that this caller cannot reveal. A visitor may reveal phone and address.
         withheld = () if case.access is Access.CONTENT else {*case.masked} - {*VISITOR_FIELDS}
@@ -252,6 +278,7 @@ class FamilyPages(CarePages):
             "is_unattended": not case.has_content
             and not local_coordinators(case["organisation_id"], self.context),
             "can_invite": bool(current().paths("administrator")),
+            **build_role_notice(self.context),
         }
 
     def _summary(self, case: CaseView) -> list[DetailRow]:

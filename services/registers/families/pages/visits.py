@@ -38,6 +38,7 @@ from services.registers.families.pages.records import (
     ScreeningPages,
     care_rows,
 )
+from services.registers.families.pages.role_notice import build_role_notice
 from services.registers.families.schemas import START, VisitConfirmation
 from services.registers.rights_desk.cases import incidents
 from shared.cases import CaseField, CasePage, CaseView, DetailRow, Transition
@@ -236,6 +237,7 @@ class VisitPages(CarePages):
                 FAMILIES, page["items"], "/desk/families", current(), self.context, columns=columns
             ),
             next_cursor=page["next_cursor"],
+            **build_role_notice(self.context),
         )
 
     def list_context(self, page: CasePage) -> dict[str, Any]:

@@ -167,3 +167,26 @@ def test_an_administrator_learns_before_saving_that_she_cannot_read_families(vil
     for url in (f"{FAMILIES}/new", "/desk/visits/due"):
         village.browser(administrator).get(url).mustcontain("不能查看", "不能给自己授予")
         village.browser().get(url).mustcontain(no="不能查看")
+
+
+def test_a_lone_administrator_is_offered_the_coordinators_role(village):
+    administrator = desks.add_person(village.database, "管理", COUNTY, "administrator")
+    browser = village.browser(administrator)
+    urls = (FAMILIES, f"{FAMILIES}/new", "/desk/visits/due", "/desk/gifts/new")
+    assert not any("own=1" in browser.get(url).text for url in urls)
+    others = {"_id": {"$ne": administrator.volunteer_id}}
+    village.database.people.update_many(others, {"$set": {"roles": []}})
+    assert all("/office/grants/new?own=1" in browser.get(url).text for url in urls)
+
+
+def test_a_lone_cadre_cannot_file_a_family_where_nobody_would_read_it(village):
+    cadre = desks.add_person(village.database, "干部", COUNTY, "coordinator")
+
+    def list_options():
+        page = village.browser(cadre).get(f"{FAMILIES}/new")
+        return {row["value"] for row in page.html.select("[name=organisation_id] option")} - {""}
+
+    assert list_options() > {COUNTY}
+    others = {"_id": {"$ne": cadre.volunteer_id}}
+    village.database.people.update_many(others, {"$set": {"roles": []}})
+    assert list_options() <= {COUNTY}

@@ -76,6 +76,16 @@ def test_identity_number_and_area_code_are_added_later(service, link):
     assert service.store.organisations.root()["code"] == "330481"
 
 
+@pytest.mark.parametrize(
+    ("is_cadre", "roles"),
+    [("true", ["administrator", "coordinator"]), ("false", ["administrator"])],
+)
+def test_founder_who_is_the_cadre_is_the_coordinator_too(service, link, is_cadre, roles):
+    filled_form(service, link, is_cadre=is_cadre).submit(status=303)
+    person = service.store.people.collection.find_one()
+    assert [grant["role"] for grant in person["grants"]] == roles
+
+
 def checklist(browser, url="/office", done_in_hours=()):
     """Play nginx's part, and return the checklist that the page at ``url`` includes."""
     page = browser.get(url).text
