@@ -5,12 +5,20 @@ class. The title's last word decides which one fits.
 """
 
 import re
+from typing import NamedTuple
 
 _HAN = re.compile("[\u3400-\u9fff]")
 _WIDE = {",": "，", ":": "：", ";": "；", "!": "！", "?": "？", "(": "（", ")": "）"}
 # Half-width punctuation: the colon of "主题:敬老", but not that of "9:30".
 _NARROW_MARK = re.compile(r"[;!?()]|(?<!\d)[,:]|[,:](?!\d)")
 _QUOTATION = re.compile("“[^“”]*”|《[^《》]*》|「[^「」]*」|【[^【】]*】")
+_STRAIGHT_QUOTATION = re.compile(r'"([^"]*)"')
+_SINGLE_MARKS = str.maketrans("“”", "‘’")
+# The town or village at the start of a place or an office: 东河村 in 东河村文化礼堂.
+_AREA = re.compile("[\u3400-\u9fff]{2,6}?(?:村|社区|镇|乡|街道)")
+# What is left of 东河村的春天, 东河村民议事, 青山镇长跑 or 敬老院行 without the place.
+_NEEDS_ITS_START = re.compile(r"[的里之与和及民长级委、，·]|.?$|(?:活动|工作|服务)$")
+_MIN_PLACE = 3  # characters; fewer, such as 中心, are also common in other words
 # A verb for holding an event. 组织 is one in 组织义诊, but part of a noun in 组织生活会.
 _VERB = re.compile("组织开展|开展|举办|举行|召开|^组织(?!生活|建设|部|员)")
 # A remark in brackets at the end, such as （第二期）, "second session".
@@ -36,7 +44,7 @@ def widen_punctuation(text: str) -> str:
     """Restore the Chinese punctuation that a one-line field stores at half width."""
     if not _HAN.search(text):
         return text
-    quoted = re.sub(r'"([^"]*)"', r"“\1”", text)
+    quoted = _STRAIGHT_QUOTATION.sub(r"“\1”", text)
     return _NARROW_MARK.sub(lambda mark: _WIDE[mark[0]], quoted)
 
 
@@ -46,28 +54,62 @@ def tidy_title(title: str, host: str) -> str:
     return text.removeprefix(host).lstrip("：， ") or text
 
 
+def is_quoted(text: str) -> bool:
+    return bool(_QUOTATION.fullmatch(text))
+
+
 def quote(text: str) -> str:
-    """Put a title in quotation marks, unless it has some."""
-    return text if _QUOTATION.search(text) else f"“{text}”"
+    """Put a title in quotation marks, unless it is in some. Those inside it become single.
+
+    >>> quote("“情暖夕阳”，爱在重阳"), quote("《民法典》")
+    ('“‘情暖夕阳’，爱在重阳”', '《民法典》')
+    """
+    text = _STRAIGHT_QUOTATION.sub(r"“\1”", text)
+    return text if is_quoted(text) else f"“{text.translate(_SINGLE_MARKS)}”"
+
+
+def _blank_quotations(text: str) -> str:
+    """Blank out the quotations at their own length, so that positions still fit ``text``."""
+    return _QUOTATION.sub(lambda quotation: "_" * len(quotation[0]), text)
 
 
 def _find_verb(text: str) -> re.Match[str] | None:
     """Find a verb such as 开展 that is outside quotations and has an object."""
-    # Blank out the quotations at their own length, so that positions still fit ``text``.
-    verb = _VERB.search(_QUOTATION.sub(lambda quotation: "_" * len(quotation[0]), text))
+    verb = _VERB.search(_blank_quotations(text))
     # 活动 ("activity") alone is no object: 开展活动 has no verb in this sense.
     return verb if verb and text[verb.end() :].removeprefix("活动") else None
 
 
-def build_predicate(title: str, host: str) -> str:
+class Predicate(NamedTuple):
+    """A title as a verb with its object: 开展, 包饺子, 活动 and （第二期）."""
+
+    verb: str
+    name: str
+    ending: str
+    note: str
+
+    @property
+    def event(self) -> str:
+        return self.name + self.ending + self.note
+
+    @property
+    def is_clause(self) -> bool:
+        """Whether the name is no noun, and so cannot lead a sentence: 组织 妇女参观花卉基地."""
+        return self.verb == "组织"
+
+    def __str__(self) -> str:
+        return self.verb + self.event
+
+
+def build_predicate(title: str, host: str) -> Predicate:
     """Return the title as a verb with its object. A slogan is put in quotation marks.
 
-    >>> for title in ("包饺子", "普法讲座（第二期）", "情暖夕阳，爱在重阳", "开展敬老活动"):
-    ...     print(build_predicate(title, "县妇联"))
+    >>> for title in ("包饺子", "普法讲座（第二期）", "情暖夕阳，爱在重阳", "东河村义诊"):
+    ...     print(build_predicate(title, "东河村妇联"))
     开展包饺子活动
     举办普法讲座（第二期）
     开展“情暖夕阳，爱在重阳”活动
-    开展敬老活动
+    开展义诊活动
     """
     text = tidy_title(title, host)
     verb = _find_verb(text)
@@ -75,13 +117,45 @@ def build_predicate(title: str, host: str) -> str:
     subject = text[verb.end() :] if verb else text
     name = _NOTE.sub("", subject) or subject
     note = subject[len(name) :]
+    if area := _AREA.match(host):
+        name = _remove_start(name, area[0])
     fitting = next((word for word, ending in _VERBS_BY_ENDING if ending.search(name)), "")
-    is_slogan = not _HAN.search(name) or (not fitting and _SLOGAN_BREAK.search(name))
+    has_pause = _SLOGAN_BREAK.search(_blank_quotations(name))
+    is_slogan = not _HAN.search(name) or (not fitting and has_pause)
     # Add 活动 ("activity"), unless the name already ends with a kind of event or its verb needs
     # none.
     ending = "" if fitting or (verb and verb[0] in ("组织", "召开")) else "活动"
     word = verb[0] if verb else fitting or "开展"
-    return f"{word}{quote(name) if is_slogan else name}{ending}{note}"
+    return Predicate(word, quote(name) if is_slogan else name, ending, note)
+
+
+def separate_place(predicate: Predicate, place: str) -> tuple[Predicate, str]:
+    """Return the predicate and the place, so that a sentence with both names the place once.
+
+    >>> for title in ("敬老院包饺子", "青山镇义诊", "走进敬老院"):
+    ...     predicate, place = separate_place(build_predicate(title, "县妇联"), "青山镇敬老院")
+    ...     print(predicate, place or "-")
+    开展包饺子活动 青山镇敬老院
+    开展义诊活动 青山镇敬老院
+    开展走进敬老院活动 -
+    """
+    if place in str(predicate):
+        return predicate, ""
+    name = predicate.name
+    if area := _AREA.match(place):
+        name = _remove_start(name, area[0])
+    endings = (place[start:] for start in range(len(place) - _MIN_PLACE + 1))
+    venue = next((ending for ending in endings if ending in name), "")
+    name = _remove_start(name, venue)
+    if venue and venue in name:
+        return predicate, ""
+    return predicate._replace(name=name), place
+
+
+def _remove_start(name: str, start: str) -> str:
+    """Remove the start of a name, unless the rest could not stand alone."""
+    rest = name.removeprefix(start).lstrip()
+    return name if _NEEDS_ITS_START.match(rest) else rest
 
 
 def build_headline(title: str, host: str) -> str:
@@ -93,7 +167,7 @@ def build_headline(title: str, host: str) -> str:
     verb = _find_verb(text)
     if verb and verb.start() >= _MIN_OWN_SUBJECT:
         return text
-    return host + build_predicate(title, host)
+    return f"{host}{build_predicate(title, host)}"
 
 
 def break_headline(headline: str) -> str:

@@ -11,6 +11,7 @@ of the number of volunteers.
 """
 
 import re
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Protocol
@@ -18,6 +19,7 @@ from typing import Protocol
 from services.activities.bulletins.domain import titles
 from services.activities.bulletins.domain.dates import has_gaps, word_dates, word_span
 from services.activities.bulletins.domain.facts import Occasion, Turnout, Volunteers
+from services.activities.bulletins.domain.patterns import Pattern
 from shared.language.english import agree
 from shared.language.numerals import chinese_numeral
 
@@ -30,6 +32,17 @@ _GOODS_WITH_UNIT = re.compile(r"(.+?) ?[(（]([份本册袋箱件套个张盒桶
 _ENGLISH_GOODS_WITH_UNIT = re.compile(r"(.+?) ?\((bag|bottle|box|pack|pair|set)(?:e?s)?\)")
 # Matches "leaflets", but not "glass" or "cactus".
 _ENGLISH_PLURAL = re.compile(r"[A-Za-z][A-Za-z -]*[^su ]s")
+# The words for the hours and for the people reached.
+_CHINESE_FIGURES: dict[Pattern, tuple[str, str]] = {
+    "date_first": ("累计服务{}小时", "服务群众{}人次"),
+    "event_first": ("服务时长合计{}小时", "惠及群众{}人次"),
+    "host_first": ("志愿服务{}小时", "为群众提供服务{}人次"),
+}
+_ENGLISH_LEAD_INS: dict[Pattern, str] = {
+    "date_first": "In all",
+    "event_first": "Altogether",
+    "host_first": "On this occasion",
+}
 
 
 class Wording(Protocol):
@@ -44,9 +57,12 @@ class Wording(Protocol):
     def heading(self, position: int, occasion: Occasion) -> str: ...
     def headline(self, occasion: Occasion) -> str: ...
     def overall_headline(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str: ...
-    def opening(self, occasion: Occasion, year: int) -> str: ...
+    def opening(self, occasion: Occasion, year: int, pattern: Pattern = ...) -> str: ...
+    def closing(self, duties: Sequence[Occasion], turnout: Turnout, year: int) -> str: ...
     def overall_opening(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str: ...
-    def figures(self, turnout: Turnout, volunteers: Volunteers, host: str) -> str: ...
+    def figures(
+        self, turnout: Turnout, volunteers: Volunteers, host: str, pattern: Pattern = ...
+    ) -> str: ...
 
 
 def _hours(minutes: int) -> str:
@@ -65,6 +81,14 @@ def _yuan(fen: int) -> str:
 
 def _months(occasions: Sequence[Occasion]) -> list[str]:
     return sorted({period[:7] for occasion in occasions for period in occasion.dates})
+
+
+def _count_duty_days(duties: Sequence[Occasion]) -> dict[str, int]:
+    """Count each title's days. If three villages keep the same duty, their days add up."""
+    days: Counter[str] = Counter()
+    for duty in duties:
+        days[duty.title] += len(duty.dates)
+    return days
 
 
 def _named_village(turnout: Turnout, volunteers: Volunteers, host: str) -> str:
@@ -97,34 +121,61 @@ class Chinese:
     def overall_headline(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str:
         return f"{issuer}{word_span(_months(occasions), year, 'zh')}活动综述"
 
-    def opening(self, occasion: Occasion, year: int) -> str:
+    def opening(self, occasion: Occasion, year: int, pattern: Pattern = "date_first") -> str:
         partners = "、".join(map(titles.widen_punctuation, occasion.co_hosts))
-        place = titles.widen_punctuation(occasion.place).removeprefix("在").rstrip("。")
-        predicate = titles.build_predicate(occasion.title, occasion.host)
+        hosts = occasion.host + (f"联合{partners}" if partners else "")
+        predicate, place = titles.separate_place(
+            titles.build_predicate(occasion.title, occasion.host),
+            titles.widen_punctuation(occasion.place).removeprefix("在").rstrip("。"),
+        )
+        where = f"在{place}" if place else ""
+        dates = word_dates(occasion, year, "zh")
+        when = f"于{dates}" if dates else ""
         days = len(occasion.dates)
         extent = ""
         if occasion.lessons > 1:
             extent = f"共{occasion.lessons}次课"
         elif days > 2 and (occasion.is_duty or has_gaps(occasion)):
             extent = f"共{days}天"
-        sentence = occasion.host + (f"联合{partners}" if partners else "")
-        if place and place not in predicate:
-            sentence += f"在{place}"
-        return self._sentence([word_dates(occasion, year, "zh"), sentence + predicate, extent])
+        if pattern == "event_first":
+            held = f"{when}{where}{predicate.verb}"
+            return self._sentence([f"由{hosts}组织的{predicate.event}{held}", extent])
+        if pattern == "host_first":
+            return self._sentence([f"{hosts}{when}{where}{predicate}", extent])
+        return self._sentence([dates, f"{hosts}{where}{predicate}", extent])
+
+    def closing(self, duties: Sequence[Occasion], turnout: Turnout, year: int) -> str:
+        days = [f"{title}{count}天" for title, count in _count_duty_days(duties).items()]
+        listed = "、".join(map(titles.widen_punctuation, days[:_NAMED_TITLES]))
+        more = f"等{len(days)}项值班" if len(days) > _NAMED_TITLES else ""
+        people = len(turnout.volunteer_ids)
+        hours = _hours(turnout.minutes)
+        return self._sentence(
+            [
+                "此外",
+                f"{word_span(_months(duties), year, 'zh')}还安排了{listed}{more}",
+                f"{people}名志愿者参加" if people else "",
+                f"累计服务{hours}小时" if hours else "",
+            ]
+        )
 
     def overall_opening(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str:
         hosts = {occasion.host for occasion in occasions}
         subject = f"{issuer}及所属组织" if issuer in hosts else f"{issuer}所属组织"
         if len(hosts) == 1:
             subject = occasions[0].host
-        names = dict.fromkeys(titles.tidy_title(row.title, row.host) for row in occasions)
+        names = dict.fromkeys(titles.build_predicate(row.title, row.host).name for row in occasions)
         # Chinese puts no 、 between quoted titles. 等 means "and others", and 共 "in all".
-        examples = "、".join(map(titles.quote, [*names][:_NAMED_TITLES])).replace("”、“", "”“")
+        named = [*names][:_NAMED_TITLES]
+        examples = ("" if all(map(titles.is_quoted, named)) else "、").join(named)
         link = "等" if len(names) > _NAMED_TITLES else "共"
         predicate = f"开展了{examples}{link}{len(occasions)}项活动"
         return self._sentence([word_span(_months(occasions), year, "zh"), subject + predicate])
 
-    def figures(self, turnout: Turnout, volunteers: Volunteers, host: str) -> str:
+    def figures(
+        self, turnout: Turnout, volunteers: Volunteers, host: str, pattern: Pattern = "date_first"
+    ) -> str:
+        hours_words, guests_words = _CHINESE_FIGURES[pattern]
         people = [self._volunteers(turnout, volunteers, host)]
         if turnout.learner_ids:
             people.insert(0, f"{len(turnout.learner_ids)}名学员参加学习")
@@ -133,13 +184,15 @@ class Chinese:
         if turnout.fen:
             given.append(f"资金{_yuan(turnout.fen)}元")
         results = [
-            f"累计服务{hours}小时" if hours else "",
-            f"服务群众{turnout.guests}人次" if turnout.guests else "",
+            hours_words.format(hours) if hours else "",
+            guests_words.format(turnout.guests) if turnout.guests else "",
             f"发放{'、'.join(given)}" if given else "",
         ]
         sentence = self._sentence([*people, *results])
         if sentence and not any(people):  # the results need a subject: "the activity, in all"
             return f"活动共{sentence}"
+        if sentence and pattern == "event_first" and not turnout.head_count:
+            return f"活动有{sentence}"
         return sentence
 
     def _volunteers(self, turnout: Turnout, volunteers: Volunteers, host: str) -> str:
@@ -204,19 +257,40 @@ class English:
         span = word_span(_months(occasions), year, "en")
         return f"{issuer}: activities {span[:1].lower()}{span[1:]}".strip()
 
-    def opening(self, occasion: Occasion, year: int) -> str:
+    def opening(self, occasion: Occasion, year: int, pattern: Pattern = "date_first") -> str:
         days = len(occasion.dates)
         verb = "staffed" if occasion.is_duty else "held"
-        sentence = f"{occasion.host} {verb} {self._title(occasion)}"
-        if occasion.place:
-            sentence += f" at {occasion.place.rstrip('.')}"
+        place = occasion.place.rstrip(".")
+        details = ""
+        if place.casefold().removeprefix("the ") not in occasion.title.casefold():
+            details += f" at {place}"
         if occasion.lessons > 1:
-            sentence += f" in {occasion.lessons} lessons"
+            details += f" in {occasion.lessons} lessons"
         elif days > 2 and (occasion.is_duty or has_gaps(occasion)):
-            sentence += f" on {days} days"
-        if occasion.co_hosts:
-            sentence += f", together with {_and(occasion.co_hosts)}"
-        return self._dated(word_dates(occasion, year, "en"), sentence)
+            details += f" on {days} days"
+        partners = f", together with {_and(occasion.co_hosts)}" if occasion.co_hosts else ""
+        title = self._title(occasion)
+        dates = word_dates(occasion, year, "en")
+        when = f" {dates[0].lower()}{dates[1:]}" if dates else ""
+        if pattern == "event_first":
+            return f"{title} was {verb}{details}{when} by {occasion.host}{partners}."
+        if pattern == "host_first":
+            return f"{occasion.host} {verb} {title}{details}{when}{partners}."
+        return self._dated(dates, f"{occasion.host} {verb} {title}{details}{partners}")
+
+    def closing(self, duties: Sequence[Occasion], turnout: Turnout, year: int) -> str:
+        days = [
+            f"{titles.quote(title)} on {_count(count, 'day[s]')}"
+            for title, count in _count_duty_days(duties).items()
+        ]
+        if len(days) > _NAMED_TITLES:
+            days[_NAMED_TITLES:] = [_count(len(days) - _NAMED_TITLES, "other [duty|duties]")]
+        people = len(turnout.volunteer_ids)
+        who = _count(people, "volunteer[s]") if people else "volunteers"
+        hours = _hours(turnout.minutes)
+        served = f", serving {hours} {agree('hour[s]', float(hours))}" if hours else ""
+        span = word_span(_months(duties), year, "en")
+        return self._dated(span, f"{who} also staffed {_and(days)}{served}")
 
     def overall_opening(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str:
         hosts = {occasion.host for occasion in occasions}
@@ -233,7 +307,9 @@ class English:
             sentence = f"{subject} held {count}: {_and(names)}"
         return self._dated(word_span(_months(occasions), year, "en"), sentence)
 
-    def figures(self, turnout: Turnout, volunteers: Volunteers, host: str) -> str:
+    def figures(
+        self, turnout: Turnout, volunteers: Volunteers, host: str, pattern: Pattern = "date_first"
+    ) -> str:
         sentences = []
         if turnout.learner_ids:
             sentences.append(
@@ -242,7 +318,7 @@ class English:
         if people := self._volunteers(turnout, volunteers, host):
             hours = _hours(turnout.minutes)
             served = f" and served {hours} {agree('hour[s]', float(hours))}" if hours else ""
-            sentences.append(f"In all, {people}{served}.")
+            sentences.append(f"{_ENGLISH_LEAD_INS[pattern]}, {people}{served}.")
         given = [self._goods(name, count) for name, count in turnout.goods.items()]
         if turnout.fen:
             given.append(f"{_yuan(turnout.fen)} yuan")
@@ -275,7 +351,7 @@ class English:
         return f"{_count(count, 'unit[s]')} of {name}"
 
     def _title(self, occasion: Occasion) -> str:
-        return occasion.title if '"' in occasion.title else titles.quote(occasion.title)
+        return titles.quote(occasion.title)
 
     def _dated(self, dates: str, sentence: str) -> str:
         return f"{dates}, {sentence}." if dates else f"{sentence}."

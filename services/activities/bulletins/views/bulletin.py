@@ -18,7 +18,8 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
-from services.activities.bulletins.domain.facts import count_turnout
+from services.activities.bulletins.domain.facts import Turnout, count_turnout
+from services.activities.bulletins.domain.patterns import Pattern, choose_patterns
 from services.activities.bulletins.domain.privacy import may_involve_children
 from services.activities.bulletins.domain.records import (
     MAX_PHOTOS,
@@ -194,6 +195,11 @@ def _without_texts_about_shelters(bulletin: Bulletin, subjects: Sequence[Subject
     return {**bulletin, "choices": with_changes(bulletin["choices"], changes)}
 
 
+def _count_together(subjects: Sequence[Subject]) -> Turnout:
+    activities = [activity for subject in subjects for activity in subject.activities]
+    return count_turnout(activities, [row for subject in subjects for row in subject.sign_ups])
+
+
 class _Writer:
     """The composer of one bulletin in one language."""
 
@@ -211,9 +217,10 @@ class _Writer:
         self._language = language
         self._context = context
         self._wording = get_wording(language)
-        self._occasions = [subject.occasion for subject in subjects]
-        self._activities = [activity for subject in subjects for activity in subject.activities]
-        self._sign_ups = [row for subject in subjects for row in subject.sign_ups]
+        self._featured = [subject for subject in subjects if not subject.is_routine]
+        self._routine = [subject for subject in subjects if subject.is_routine]
+        self._occasions = [subject.occasion for subject in self._featured]
+        self._patterns = choose_patterns(self._occasions)
         self._organisation = context.store.copies.known_organisation(bulletin["organisation_id"])
         self._issued_on = bulletin["choices"].get("issued_on", context.today.isoformat())
         self._year = int(self._issued_on[:4])
@@ -234,9 +241,9 @@ class _Writer:
         organisation_id = self._organisation["_id"]
         name = self._organisation["name"]
         parent = store.copies.organisation(self._organisation.get("parent_id") or "")
-        is_alone = len(self._subjects) == 1
+        is_alone = len(self._featured) == 1
         per_subject = _PROPOSED_ALONE if is_alone else _PROPOSED_AMONG_SEVERAL
-        safe = [subject for subject in self._subjects if not self.caution(subject)]
+        safe = [subject for subject in self._featured if not self.caution(subject)]
         photo_ids = [photo.photo_id for subject in safe for photo in subject.photos[:per_subject]]
         if is_alone:
             headline = self._wording.headline(self._occasions[0])
@@ -286,37 +293,52 @@ class _Writer:
         )
 
     def _introduce(self) -> str:
-        if len(self._subjects) == 1:
+        if len(self._featured) == 1:
             return ""
         name = self._organisation["name"]
-        turnout = count_turnout(self._activities, self._sign_ups)
+        turnout = _count_together(self._featured)
         opening = self._wording.overall_opening(name, self._occasions, self._year)
         volunteers = self.people.describe(turnout.volunteer_ids)
-        if any(subject.is_shelter for subject in self._subjects):
+        if any(subject.is_shelter for subject in self._featured):
             volunteers = replace(volunteers, villages=())
         return opening + word_overall_figures(self._wording, turnout, volunteers, name)
 
     def _known_year(self) -> int:
         """Return the year that a section need not name: the introduction's, if it has only one."""
         years = {period[:4] for occasion in self._occasions for period in occasion.dates}
-        return int(years.pop()) if len(years) == 1 and len(self._subjects) > 1 else self._year
+        return int(years.pop()) if len(years) == 1 and len(self._featured) > 1 else self._year
 
-    def _write_section(
-        self, position: int, subject: Subject, values: Choices, censor: Censor
-    ) -> Section:
-        wording = self._wording
+    def _write_lead(self, subject: Subject, pattern: Pattern) -> str:
         occasion = subject.occasion
         volunteers = self.people.describe(subject.turnout.volunteer_ids)
         if subject.is_shelter:  # their village would hint at where it is
             volunteers = replace(volunteers, villages=())
-        lead = wording.opening(occasion, self._known_year())
-        lead += wording.figures(subject.turnout, volunteers, occasion.host)
+        opening = self._wording.opening(occasion, self._known_year(), pattern)
+        return opening + self._wording.figures(subject.turnout, volunteers, occasion.host, pattern)
+
+    def _write_closing(self) -> str:
+        duties = [subject.occasion for subject in self._routine]
+        # The featured activities have named their year, if it is not the bulletin's.
+        dates = [period for occasion in self._occasions for period in occasion.dates]
+        year = int(dates[-1][:4]) if dates else self._year
+        return self._wording.closing(duties, _count_together(self._routine), year)
+
+    def _write_section(
+        self, position: int, subject: Subject, values: Choices, censor: Censor
+    ) -> Section:
+        heading = ""
+        if subject.is_routine:
+            # One sentence covers all the duties.
+            lead = self._write_closing() if subject is self._routine[0] else ""
+        else:
+            lead = self._write_lead(subject, self._patterns[position - 1])
+            if len(self._featured) > 1:
+                heading = self._wording.heading(position, subject.occasion)
         summary = clean_text(values["summaries"][subject.section_id])
-        lines = filter(None, map(str.strip, summary.splitlines()))
-        heading = wording.heading(position, occasion) if len(self._subjects) > 1 else ""
+        lines = filter(None, [lead, *map(str.strip, summary.splitlines())])
         return Section(
             heading=censor.clean(heading),
-            paragraphs=[*map(censor.clean, (lead, *lines))],
+            paragraphs=[*map(censor.clean, lines)],
             photos=[
                 photo._replace(caption=censor.clean(values["captions"][photo.photo_id]))
                 for photo in subject.photos

@@ -121,8 +121,8 @@ def list_gaps(
         "no_attendance": not has_people,
         "uncredited": turnout.uncredited,
         "no_results": is_one_off and not (turnout.guests or is_without_results),
-        "no_summary": not summary,
-        "no_photos": not (subject.photos or subject.is_shelter),
+        "no_summary": not (summary or subject.is_routine),
+        "no_photos": not (subject.photos or subject.is_shelter or subject.is_routine),
         "no_captions": not all(captions),
     }
     activity_id = subject.activities[-1]["_id"]

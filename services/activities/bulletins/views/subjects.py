@@ -33,6 +33,7 @@ class Subject:
     turnout: facts.Turnout
     summary: str  # empty at a shelter, whose location is secret
     photos: list[Photo]  # likewise
+    is_routine: bool  # a duty beside other activities, which gets only the closing sentence
     is_shelter: bool
     may_involve_children: bool
 
@@ -54,7 +55,7 @@ class Subject:
 def load_subjects(
     bulletin: Bulletin, by: Identity, context: Context
 ) -> tuple[list[Subject], list[str]]:
-    """Return the subjects by date, and the titles of the activities that no longer count.
+    """Return the subjects by date, duties last, and the titles of those that no longer count.
 
     Raises NothingToReport if none is left, and OutOfScope if one has moved out of reach.
     """
@@ -80,7 +81,8 @@ def load_subjects(
     for row in store.bulletin_sources.list_photos(chosen_ids):
         photos[row["activity_id"]].append(_as_photo(row))
     hosts = store.copies.organisations({activity["organisation_id"] for activity in activities})
-    groups = facts.group_dates(activities)
+    groups = sorted(facts.group_dates(activities), key=lambda group: "duty_id" in group[0])
+    has_special = "duty_id" not in groups[0][0]
     offered = _OFFERED_ALONE if len(groups) == 1 else _OFFERED_AMONG_SEVERAL
     subjects = [
         _build_subject(
@@ -90,6 +92,7 @@ def load_subjects(
             [photo for activity in group for photo in photos[activity["_id"]]][:offered],
             hosts,
             context,
+            is_routine=has_special and "duty_id" in group[0],
         )
         for group in groups
     ]
@@ -108,6 +111,8 @@ def _build_subject(
     photos: Sequence[Photo],
     hosts: Mapping[str, OrganisationReplica],
     context: Context,
+    *,
+    is_routine: bool,
 ) -> Subject:
     host = hosts.get(activities[0]["organisation_id"], {}).get("name", "")
     is_shelter = any(map(is_withheld, activities))
@@ -118,8 +123,9 @@ def _build_subject(
         sign_ups=sign_ups,
         occasion=facts.describe_occasion(activities, host, context.clock(), context.zone),
         turnout=facts.count_turnout(activities, sign_ups),
-        summary="" if is_shelter else "\n".join(filter(None, summaries)),
+        summary="" if is_shelter or is_routine else "\n".join(filter(None, summaries)),
         photos=[] if is_shelter else [*photos],
+        is_routine=is_routine,
         is_shelter=is_shelter,
         may_involve_children=may_involve_children(
             activities, sign_ups, (photo.caption for photo in photos)

@@ -177,7 +177,7 @@ def test_month_is_one_bulletin_without_what_did_not_take_place(service):
     service.request("POST", f"/activities/{voided}/void", {"reason": "重复"}, by=cadre(service))
     bulletin = call(service, "GET", bulletin).json
     assert [row["heading"] for row in bulletin["sections"]] == ["一、普法讲座", "二、河道清洁"]
-    assert "开展了“普法讲座”“河道清洁”共2项活动。2名巾帼志愿者参加，" in bulletin["introduction"]
+    assert "开展了普法讲座、河道清洁共2项活动。2名巾帼志愿者参加，" in bulletin["introduction"]
     assert "dropped" in codes(bulletin)
     english = cadres_browser(service, "en").get(f"/organise/bulletins/{bulletin['bulletin_id']}")
     assert "held 2 activities: " in main_text(english)
@@ -218,12 +218,9 @@ def test_month_has_a_duty_once_and_only_its_part_of_a_course(service):
     page = cadres_browser(service).get(f"/organise/bulletins?month={DECEMBER}")
     text = page.forms["choice"].submit().follow().html.select_one("[data-copy]")["data-copy"]
     assert text.split("\n\n") == [
-        "青山镇妇联12月活动综述",
-        "12月，青山镇妇联开展了“妇女之家值班”“急救培训”共2项活动。1名巾帼志愿者参加。1名学员参加学习。",
-        "一、妇女之家值班",
-        "12月2日、9日，青山镇妇联在东风村妇女之家开展妇女之家值班。1名巾帼志愿者参加。",
-        "二、急救培训",
+        "青山镇妇联举办急救培训",
         "12月12日、19日，青山镇妇联在卫生院举办急救培训，共2次课。1名学员参加学习。",
+        "此外，12月还安排了妇女之家值班2天，1名志愿者参加。",
     ]
 
 

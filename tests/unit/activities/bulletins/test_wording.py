@@ -3,6 +3,7 @@
 import pytest
 
 from services.activities.bulletins.domain.facts import Occasion, Turnout, Volunteers
+from services.activities.bulletins.domain.patterns import choose_patterns
 from services.activities.bulletins.domain.titles import break_headline, build_headline
 from services.activities.bulletins.domain.wording import Chinese, English, word_overall_figures
 
@@ -167,3 +168,72 @@ def test_volunteers_come_first_among_several_activities():
     )
     english = word_overall_figures(English(), turnout, Volunteers(), HOST)
     assert english.startswith(" In all, 11 volunteers")
+
+
+@pytest.mark.parametrize(
+    ("names", "zh"),
+    [
+        (["“情暖夕阳”敬老服务", "包饺子"], "“情暖夕阳”敬老服务、包饺子"),
+        (['"情暖夕阳"', '"平安家庭"宣传'], "“情暖夕阳”、“平安家庭”宣传"),
+        (["“情暖夕阳”，爱在重阳", "《民法典》"], "“‘情暖夕阳’，爱在重阳”《民法典》"),
+        (["“情暖夕阳，爱在重阳”包饺子", "开展义诊"], "“情暖夕阳，爱在重阳”包饺子、义诊"),
+    ],
+)
+def test_titles_with_quotation_marks_stay_apart_in_a_list(names, zh):
+    occasions = [Occasion(title, "甲") for title in names]
+    assert Chinese().overall_opening("甲", occasions, 2026) == f"甲开展了{zh}共2项活动。"
+
+
+def test_english_nests_a_titles_own_quotation_marks():
+    assert English().headline(Occasion('"Warm Sunset" visit', "A")) == (
+        "A holds “‘Warm Sunset’ visit”"
+    )
+
+
+@pytest.mark.parametrize(
+    ("title", "place", "words"),
+    [
+        ("敬老院包饺子", "青山镇敬老院", "在青山镇敬老院开展包饺子活动"),
+        ("东河村义诊", "东河村文化礼堂", "在东河村文化礼堂开展义诊活动"),
+        ("东河村敬老院慰问", "东河村敬老院", "开展东河村敬老院慰问活动"),
+        ("东河村民议事会", "东河村文化礼堂", "在东河村文化礼堂举办东河村民议事会"),
+        ("敬老院的春天", "青山镇敬老院", "开展敬老院的春天活动"),
+        ("青山镇反诈宣传", "", "开展反诈宣传活动"),
+    ],
+)
+def test_a_place_is_named_once(title, place, words):
+    assert Chinese().opening(Occasion(title, HOST, place=place), 2026) == f"{HOST}{words}。"
+
+
+def test_consecutive_sections_differ_in_pattern_but_not_in_facts():
+    occasion = Occasion("义诊", "甲", ["2026-12-30"], place="广场")
+    turnout = Turnout(ELEVEN, minutes=120)
+    patterns = choose_patterns([occasion] * 3)
+    assert [
+        Chinese().opening(occasion, 2026, pattern)
+        + Chinese().figures(turnout, Volunteers(), "甲", pattern)
+        for pattern in patterns
+    ] == [
+        "12月30日，甲在广场开展义诊活动。11名志愿者参加，累计服务2小时。",
+        "由甲组织的义诊活动于12月30日在广场开展。活动有11名志愿者参加，服务时长合计2小时。",
+        "甲于12月30日在广场开展义诊活动。11名志愿者参加，志愿服务2小时。",
+    ]
+    assert [English().opening(occasion, 2026, pattern) for pattern in patterns[1:]] == [
+        "“义诊” was held at 广场 on 30 December by 甲.",
+        "甲 held “义诊” at 广场 on 30 December.",
+    ]
+
+
+def test_all_duties_share_one_closing_sentence():
+    duties = [
+        Occasion("妇女之家值班", "甲", ["2026-12-01", "2026-12-08"], is_duty=True),
+        Occasion("调解室值班", "甲", ["2026-12-02"], is_duty=True),
+    ]
+    turnout = Turnout(ELEVEN, minutes=600)
+    assert Chinese().closing(duties, turnout, 2026) == (
+        "此外，12月还安排了妇女之家值班2天、调解室值班1天，11名志愿者参加，累计服务10小时。"
+    )
+    assert English().closing(duties, turnout, 2026) == (
+        "In December, 11 volunteers also staffed “妇女之家值班” on 2 days and “调解室值班” on "
+        "1 day, serving 10 hours."
+    )
