@@ -23,7 +23,7 @@ Finding and informing people:
 - ``stand_ins``: a volunteer offers her place, and somebody else takes it.
 - ``agreements``: service agreements, which those signed up must accept.
 - ``messages``: an organiser writes to the people signed up.
-- ``posters``: an activity's poster, for chat groups and for printing.
+- ``posters``: an activity's poster and text, for chat groups and for printing.
 - ``news``: news items and pictures on the home page.
 - ``shared_texts``: hides protected names and personal numbers in text that leaves the office.
 - ``calendar_feed``: a volunteer's shifts as an iCalendar feed.

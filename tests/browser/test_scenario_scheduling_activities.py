@@ -6,7 +6,6 @@ opens a page signed in as that user, with the profile's screen width, language a
 setting. ``profile.translate(zh, en)`` picks the text in that language.
 """
 
-import re
 from datetime import datetime, timedelta
 from itertools import count
 from zoneinfo import ZoneInfo
@@ -74,7 +73,7 @@ def _fill(page: Page, profile: BrowserProfile, title: str) -> None:
 
 
 def _plan(page: Page, start: datetime) -> None:
-    """Add a role, then a shift, which gets the same roles a day later."""
+    """Add a role, then a shift, which gets the same roles. Move that to the next day."""
     for name, moment in (("start", start), ("end", start + timedelta(hours=2))):
         page.locator(f"[name='shifts.0.{name}']").fill(f"{moment.astimezone(_ZONE):%Y-%m-%dT%H:%M}")
     page.locator("button[value='add_role:0']").click()
@@ -82,8 +81,12 @@ def _plan(page: Page, start: datetime) -> None:
     page.locator("[name='shifts.0.roles.1.places']").fill("2")
     page.locator("button[value=add_shift]").click()
     expect(page.locator("[name='shifts.1.roles.1.name']")).to_have_value("物资")
-    day = f"{(start + timedelta(days=1)).astimezone(_ZONE):%Y-%m-%d}"
-    expect(page.locator("[name='shifts.1.start']")).to_have_value(re.compile(f"^{day}"))
+    second = page.locator("[name='shifts.1.start']")
+    expect(second).to_have_value(page.locator("[name='shifts.0.end']").input_value())
+    next_day = (start + timedelta(days=1)).astimezone(_ZONE)
+    second.fill(f"{next_day:%Y-%m-%dT%H:%M}")
+    end = page.locator("[name='shifts.1.end']")
+    expect(end).to_have_value(f"{next_day + timedelta(hours=2):%Y-%m-%dT%H:%M}")
 
 
 def publish(page: Page, profile: BrowserProfile) -> None:

@@ -383,19 +383,20 @@ class Dates(NamedTuple):
 
 def describe_dates(activity: Activity, *, store: Store, now: datetime) -> Dates:
     """Describe the coming shifts of a published activity and of the later dates in its series."""
-    shifts = _coming_shifts(activity, now)
+    shifts = list_coming_shifts(activity, now)
     if not shifts:
         return Dates("", "")
     start = shifts[0]["start"]
     end = shifts[0]["end"]
     for other in store.series.list_activities(series_of(activity), start):
         if other["_id"] != activity["_id"]:
-            shifts += _coming_shifts(other, now)
+            shifts += list_coming_shifts(other, now)
     until = clock(end) if day(start) == day(end) else when(end)
     return Dates(f"{when(start)}–{until}", _describe_pattern(shifts))
 
 
-def _coming_shifts(activity: Activity, now: datetime) -> list[ShiftBase]:
+def list_coming_shifts(activity: Activity, now: datetime) -> list[ShiftBase]:
+    """Return a published activity's shifts that are neither over nor cancelled, soonest first."""
     shifts = activity["shifts"] if activity["status"] == "published" else []
     coming = (shift for shift in shifts if shift["cancelled"] is None and shift["end"] > now)
     return sorted(coming, key=lambda shift: shift["start"])

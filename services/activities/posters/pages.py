@@ -1,12 +1,13 @@
-"""The public page that shows an activity's poster, and its files."""
+"""The public page for sharing an activity by poster, text or link, and the poster's files."""
 
 from flask import Response
 
 from services.activities.context import Context
-from services.activities.posters.views.content import get_poster
+from services.activities.posters.views.content import get_group_text, get_poster
 from services.activities.posters.web import image_response, print_response
+from services.activities.programme.operations.permissions import can_manage_activity
 from shared.pages import Pages, show, t
-from shared.web import allow
+from shared.web import allow, current_or_none
 
 
 def pages(context: Context) -> Pages:
@@ -15,11 +16,17 @@ def pages(context: Context) -> Pages:
     @routes.get("/<string:activity_id>/poster")
     @allow("public")
     def show_poster(activity_id: str) -> Response:
+        poster = get_poster(activity_id, context)
+        caller = current_or_none()
+        activity = context.store.activities.require(activity_id)
+        is_manager = caller is not None and can_manage_activity(caller, activity)
+        folder = "organise" if is_manager else "activities"
         return show(
             "posters/poster.html",
-            title=t("活动海报", "Poster"),
-            back=(f"/activities/{activity_id}", t("返回活动", "Back to the activity")),
-            poster=get_poster(activity_id, context),
+            title=t("分享活动", "Share this activity"),
+            back=(f"/{folder}/{activity_id}", t("返回活动", "Back to the activity")),
+            poster=poster,
+            text=get_group_text(activity_id, context),
         )
 
     @routes.get("/<string:activity_id>/poster.jpg")

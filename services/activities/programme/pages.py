@@ -26,6 +26,7 @@ from services.activities.programme.views import (
     find_current_shift,
     shifts_with_counts,
 )
+from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.pages import Bilingual, show, t
 from shared.pages.navigation import Link
 from shared.pages.words import clock, day, when
@@ -207,7 +208,10 @@ def _primary_action(state: _Situation) -> Action | None:
         return Action(href, t("现场签到", "Take attendance"), "qr-code-scan")
     if state.stage == "published":
         message = Action(f"{state.url}/message", t("发消息", "Send message"), "chat-left-text")
-        return _invitation(state) or message
+        invitation = _invitation(state)
+        # A group's members can answer only if there is a place, and a shelter is not advertised.
+        is_shareable = _is_recruiting(state) and state.activity["address"] != WITHHELD_ADDRESS
+        return _share(state) if is_shareable else invitation or message
     if not state.manages:
         return None
     if state.stage == "draft":
@@ -215,6 +219,19 @@ def _primary_action(state: _Situation) -> Action | None:
     if state.stage == "ended":
         return Action(f"{state.url}/close", t("结束并结项", "End and close"), "check2-circle")
     return _copy(state)
+
+
+def _is_recruiting(state: _Situation) -> bool:
+    closes_at = state.activity["closes_at"]
+    if closes_at and closes_at <= state.now:
+        return False
+    coming = [row for row in state.shifts if row["cancelled"] is None and row["start"] > state.now]
+    return any(role["free"] for shift in coming for role in shift["roles"])
+
+
+def _share(state: _Situation) -> Action:
+    href = f"/activities/{state.activity['_id']}/poster"
+    return Action(href, t("分享到微信群", "Share with a group"), "share")
 
 
 def _invitation(state: _Situation) -> Action | None:
@@ -254,10 +271,7 @@ def _more_actions(state: _Situation) -> list[Action]:
             state.is_open or stage == "ended",
             Action(public_url, t("查看公开页面", "View public page"), "box-arrow-up-right"),
         ),
-        (
-            state.is_open,
-            Action(f"{public_url}/poster", t("海报（带二维码）", "Poster with QR code"), "qr-code"),
-        ),
+        (state.is_open, _share(state)),
         (
             stage != "draft",
             Action(

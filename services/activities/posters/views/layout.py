@@ -76,8 +76,9 @@ def _draw_jpeg(poster: Poster, pixels: int) -> bytes:
     y += 28
     for fact, fact_size, lines in facts:
         middle = y + fact_size * _LEADING / 2
-        canvas.box((_MARGIN, middle - 25, _MARGIN + 116, middle + 25), theme.soft, 25)
-        canvas.text(_MARGIN + 58, middle, fact.label, 28, theme.main, bold=True, centred=True)
+        if fact.label:
+            canvas.box((_MARGIN, middle - 25, _MARGIN + 116, middle + 25), theme.soft, 25)
+            canvas.text(_MARGIN + 58, middle, fact.label, 28, theme.main, bold=True, centred=True)
         for line in lines:
             canvas.text(_TEXT_LEFT, y + fact_size * _LEADING / 2, line, fact_size, INK)
             y += fact_size * _LEADING

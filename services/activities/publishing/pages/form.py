@@ -276,7 +276,7 @@ def _row_indexes(form_data: Mapping[str, Any], prefix: str) -> list[str]:
 
 
 def _add_shift(form_data: Mapping[str, Any], _: str) -> Values:
-    """Append a copy of the last shift, one day later."""
+    """Append a shift that follows the last one, with the same length and roles."""
     rows = row_layout(form_data)
     values = dict(form_data)
     if len(rows) >= MAX_SHIFTS:
@@ -285,8 +285,10 @@ def _add_shift(form_data: Mapping[str, Any], _: str) -> Values:
     last = len(rows) - 1
     if not rows:
         return values | default_shift()
-    for name in ("start", "end"):
-        values[f"shifts.{new}.{name}"] = _day_later(str(form_data.get(f"shifts.{last}.{name}", "")))
+    start, end = _follow_shift(
+        str(form_data.get(f"shifts.{last}.start", "")), str(form_data.get(f"shifts.{last}.end", ""))
+    )
+    values |= {f"shifts.{new}.start": start, f"shifts.{new}.end": end}
     for role in rows[last]["roles"]:
         for name in ("name", "places", "minimum", "gives"):
             old = f"shifts.{last}.roles.{role}.{name}"
@@ -294,11 +296,18 @@ def _add_shift(form_data: Mapping[str, Any], _: str) -> Values:
     return values
 
 
-def _day_later(text: str) -> str:
-    try:
-        return f"{datetime.fromisoformat(text) + timedelta(days=1):{_LOCAL_TIME_FORMAT}}"
-    except (ValueError, OverflowError):
-        return text
+def _follow_shift(start: str, end: str) -> tuple[str, str]:
+    """Return the start and end of the shift after this one, or its own if they are invalid.
+
+    >>> _follow_shift("2027-01-09T09:00", "2027-01-09T11:30")
+    ('2027-01-09T11:30', '2027-01-09T14:00')
+    """
+    with suppress(ValueError, OverflowError, TypeError):
+        ends_at = datetime.fromisoformat(end)
+        length = ends_at - datetime.fromisoformat(start)
+        if length > timedelta():
+            return f"{ends_at:{_LOCAL_TIME_FORMAT}}", f"{ends_at + length:{_LOCAL_TIME_FORMAT}}"
+    return start, end
 
 
 def default_shift() -> Values:

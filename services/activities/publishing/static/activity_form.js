@@ -65,14 +65,16 @@
       if (chosen.hasAttribute("data-latitude")) { document.getElementById("f-point.map").value = "wgs84"; }
     });
   }
-  /* If a shift's end is empty or not after its start, set it to two hours after the start. */
+  /* A shift's end follows its start, so that the shift keeps its length, or else lasts two hours.
+     The times are read as UTC, which has no clock changes. */
+  var USUAL_LENGTH_MS = 2 * 3600 * 1000;
+  function instant(text) { return Date.parse(text.slice(0, 16) + ":00Z"); }
   form.addEventListener("change", function (event) {
-    var match = /^(shifts\.\d+)\.start$/.exec(event.target.name || "");
-    if (!match) { return; }
-    var end = document.getElementById("f-" + match[1] + ".end"), start = event.target.value;
-    if (!end || !start || (end.value && end.value > start)) { return; }
-    var later = new Date(start.slice(0, 16) + ":00Z");
-    if (isNaN(later.getTime())) { return; }
-    end.value = new Date(later.getTime() + 7200000).toISOString().slice(0, 16);
+    var start = event.target, match = /^(shifts\.\d+)\.start$/.exec(start.name || "");
+    if (!match || isNaN(instant(start.value))) { return; }
+    var end = document.getElementById("f-" + match[1] + ".end");
+    var length = instant(end.value) - instant(start.dataset.before || start.defaultValue);
+    start.dataset.before = start.value;
+    end.value = new Date(instant(start.value) + (length > 0 ? length : USUAL_LENGTH_MS)).toISOString().slice(0, 16);
   });
 })();

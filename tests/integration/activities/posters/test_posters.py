@@ -91,7 +91,7 @@ def test_newcomer_who_scans_the_poster_registers_in_the_hosts_village(
     url = poster_of(service, activity["activity_id"]).url
     page = browser_for(service).get(url.removeprefix(service.context.url))
     assert activity["organisation_id"] in page.html.select_one("main a[href^='/register']")["href"]
-    assert page.click("海报").html.select_one("main img[src*='poster.jpg']")
+    assert page.click("分享").html.select_one("main img[src*='poster.jpg']")
 
 
 def test_poster_and_public_page_carry_the_name_of_the_hosts_branch(

@@ -69,7 +69,7 @@ def test_adding_and_removing_rows_keeps_the_input(service: ActivitiesService) ->
     ).submit("do", value="add_shift")
     form = page.forms["sheet"]
     assert form["title"].value == "重阳节敬老"
-    assert form["shifts.1.start"].value == "2026-11-29T09:00", "a day after the last one"
+    assert form["shifts.1.start"].value == form["shifts.0.end"].value
     assert form["shifts.1.roles.0.name"].value == "志愿者"
     form = form.submit("do", value="add_role:1").forms["sheet"]
     form["shifts.1.roles.1.name"], form["shifts.1.roles.1.places"] = "引导", "4"
@@ -90,7 +90,7 @@ def test_errors_appear_on_their_row_and_nothing_is_saved(service: ActivitiesServ
         organiser_browser(service).get("/organise/new"), **ACTIVITY_FORM
     ).submit("do", value="add_shift")
     form = page.forms["sheet"]
-    form["shifts.1.end"] = "2026-11-29T08:00"
+    form["shifts.1.end"] = "2026-11-28T08:00"
     form["shifts.0.roles.0.places"] = "many"
     refused = form.submit("do", value="publish", status=422)
     assert refused.html.find(id="e-shifts.0.roles.0.places")
