@@ -11,6 +11,8 @@ from flask import Response, render_template, request
 from markupsafe import Markup
 
 from services.registers.context import Context
+from services.registers.overview.homes import can_count_by_home, is_village
+from services.registers.overview.schemas import BY_HOME, VolunteeringArgs
 from services.registers.overview.views import MonthFigure, OverviewFigures, PlanProgress
 from services.registers.replicas.views import resolve_organisation
 from shared.language.english import agree
@@ -36,13 +38,14 @@ def pages(context: Context) -> Pages:
     figures = OverviewFigures(context)
 
     def requested_overview() -> Overview:
-        args = load_query(OverviewArgs())
-        return figures.overview(args["organisation_id"], args["year"], current())
+        args = load_query(VolunteeringArgs())
+        by_home = args["by"] == BY_HOME
+        return figures.overview(args["organisation_id"], args["year"], current(), by_home=by_home)
 
     @routes.get(HREF)
     @allow("organiser")
     def show_overview() -> Response:
-        args = load_query(OverviewArgs())
+        args = load_query(VolunteeringArgs())
         by = current()
         today = context.today
         home = resolve_organisation(args["organisation_id"], by, context=context, role="organiser")
@@ -50,17 +53,24 @@ def pages(context: Context) -> Pages:
         if year > today.year:
             raise YearNotBegun(field="year")
         query = {"organisation_id": home["_id"], "year": str(year)}
+        has_choice = can_count_by_home(home, context)
+        if has_choice:
+            query["by"] = args["by"] or BY_HOME
         role = "coordinator" if by.reaches("coordinator", home["path"]) else "organiser"
         measure = next((name for name in MEASURES if name == request.args.get("measure")), "")
+        # A village's total then includes service that other organisations hosted.
+        scope = "members" if query.get("by") == BY_HOME and is_village(home) else "hosted"
         return show(
             "overview/overview.html",
             title=t("概览", "Overview"),
             scope=f"{home['name']} · {_describe_period(year, today)}",
             form=Form(query),
+            has_choice=has_choice,
+            counted=_describe_counting(home, by_home=query.get("by") == BY_HOME),
             organisations=context.store.copies.choices(by.paths("organiser")),
             years=[(choice, str(choice)) for choice in years_to_review(today, year)],
             query=urlencode(query),
-            measures=gather("overview", [*GAPS], **query, role=role, measure=measure),
+            measures=gather("overview", [*GAPS], **query, role=role, measure=measure, scope=scope),
         )
 
     @routes.get("/registers/parts/overview")
@@ -120,6 +130,25 @@ def _render_figures(home: OrganisationReplica, by: Identity, week: Markup, conte
         ],
         week=week,
         plan=numbers.plan.items and _plan_stat(numbers.plan, home["_id"], context.today),
+    )
+
+
+def _describe_counting(organisation: OrganisationReplica, *, by_home: bool) -> str:
+    if not by_home:
+        return t(
+            "统计本单位及下级单位举办的活动，时长计在主办单位名下。",
+            "Counts the activities of this organisation and those below it, each under its host.",
+        )
+    if is_village(organisation):
+        return t(
+            "时长、志愿者和留存率统计本村志愿者的全部服务，不论活动由谁举办。",
+            "Hours, volunteers and retention count all service by this village's volunteers, "
+            "whoever held the activity.",
+        )
+    return t(
+        "统计本单位及下级单位举办的活动。时长、志愿者和留存率计在志愿者所在的村，外单位的志愿者计入本级。",
+        "Counts the activities of this organisation and those below it. Hours, volunteers and "
+        "retention count under each volunteer's village, and guests under the organisation itself.",
     )
 
 

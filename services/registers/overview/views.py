@@ -17,6 +17,7 @@ from services.registers.context import Context
 from services.registers.figures.domain.figures import Figure, Period, period_of
 from services.registers.figures.domain.series import slots_of
 from services.registers.overview.domain import last_judged_day
+from services.registers.overview.homes import can_count_by_home, count_by_home
 from services.registers.plans.views.progress import year_plan_of
 from services.registers.replicas.views import resolve_organisation
 from shared.office.overview.measures import (
@@ -84,13 +85,16 @@ class OverviewFigures:
     def __init__(self, context: Context) -> None:
         self._context = context
 
-    def overview(self, organisation_id: str | None, year: int | None, by: Identity) -> Overview:
+    def overview(
+        self, organisation_id: str | None, year: int | None, by: Identity, *, by_home: bool = False
+    ) -> Overview:
         """Return a year's measures. Raises NoOrganisation, OutOfScope, YearNotBegun."""
         context = self._context
         today = self._context.today
         home = resolve_organisation(organisation_id, by, context=context, role="organiser")
+        by_home = by_home and can_count_by_home(home, context)
         # Early in a year, the default is still the year that has just ended.
-        return self._overview(home, year or year_in_review(today))
+        return self._overview(home, year or year_in_review(today), by_home=by_home)
 
     def today(self, organisation: OrganisationReplica, by: Identity) -> TodayFigures:
         """Return Today's figures for an organisation that the caller may read."""
@@ -132,15 +136,21 @@ class OverviewFigures:
             plan,
         )
 
-    def _overview(self, organisation: OrganisationReplica, year: int) -> Overview:
+    def _overview(self, organisation: OrganisationReplica, year: int, *, by_home: bool) -> Overview:
         context = self._context
         today = self._context.today
         scope = overview_scope(organisation, year, today, context.store.copies)
         # The year itself is taken whole, as in the work report: imported hours may have no day.
         last_year = Period(f"{year - 1}-01-01", scope.previous.last_day.isoformat())
+
+        def load(tree: YearScope) -> YearSeries:
+            if by_home:
+                return count_by_home(organisation, tree.year, context)
+            return context.store.series.of_units(tree.year, organisation["_id"], tree.units)
+
         years = (
-            (self._load(organisation["_id"], scope.current), slots_of(period_of(year))),
-            (self._load(organisation["_id"], scope.previous), slots_of(last_year)),
+            (load(scope.current), slots_of(period_of(year))),
+            (load(scope.previous), slots_of(last_year)),
         )
         # In each of these lists, [0] is the selected year and [1] the year before.
         hours = [_amounts(*pair, HOURS, "minutes", "minutes") for pair in years]
@@ -160,9 +170,6 @@ class OverviewFigures:
             scope.measure("volunteers", volunteers[0], volunteers[1], scope.current.last_day),
             scope.measure("retention", retention[0], retention[1], last_judged),
         )
-
-    def _load(self, root: str, tree: YearScope) -> YearSeries:
-        return self._context.store.series.of_units(tree.year, root, tree.units)
 
 
 def _plan_progress(

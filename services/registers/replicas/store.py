@@ -121,8 +121,21 @@ class Replicas(volunteers.Replicas):
     def team_members(self, team_ids: Sequence[str]) -> list[Document]:
         """Return the members of these teams, by volunteer number."""
         query = {"team_ids": {"$in": team_ids}}
-        fields = ["number", "name", "status", "team_ids"]
+        fields = ["number", "name", "status", "team_ids", "organisation_path"]
         return list(self.kept["people"].rows.find(query, fields).sort("number")) if team_ids else []
+
+    def homes(self, volunteer_ids: Iterable[str]) -> dict[str, Document]:
+        """Return where these people belong and once belonged, by id."""
+        return self._find_homes({"_id": {"$in": [*volunteer_ids]}})
+
+    def present_and_former_members(self, organisation_ids: Sequence[str]) -> dict[str, Document]:
+        """Return ``homes`` of everyone who belongs or once belonged to these organisations."""
+        fields = ("organisation_id", "former_organisations.id")
+        return self._find_homes({"$or": [{name: {"$in": organisation_ids}} for name in fields]})
+
+    def _find_homes(self, query: Document) -> dict[str, Document]:
+        fields = ["organisation_id", "former_organisations", "role_losses"]
+        return {row["_id"]: row for row in self.kept["people"].rows.find(query, fields)}
 
     def active_teams(self, paths: Sequence[str]) -> list[Document]:
         """Return the active teams of these subtrees, by name."""

@@ -7,7 +7,8 @@ in the table of *units*, which are the chosen organisation and its children.
 A comparison has the ``current`` and ``previous`` year's readings. A reading's ``value`` is None if
 there is no figure, and ``out_of`` is a rate's denominator. Totals run from 1 January to
 ``last_day``. "retention" is the share of newcomers who return within 90 days. ``query`` has the
-page's ``organisation_id``, ``year`` and ``measure``, and the user's ``role``.
+page's ``organisation_id``, ``year``, ``measure`` and ``by``, and the user's ``role``. Its ``scope``
+is that of the table of hours by person which has the same total.
 """
 
 from collections.abc import Mapping, Sequence
@@ -139,6 +140,9 @@ def _records_url(measure: Measure, query: Mapping[str, str]) -> str:
     place = {"organisation_id": query["organisation_id"]}
     # The figures page lists attendance ("presence"), and sums minutes or counts distinct people.
     if aggregate := {"hours": "sum:minutes", "volunteers": "different:who"}.get(measure["name"]):
+        if query.get("scope") == "members":
+            table = "/office/reports?" + urlencode({**place, "period": year, "scope": "members"})
+            return table if query["role"] == "coordinator" else ""
         if query["role"] != "coordinator":
             return "/office/reports?" + urlencode({**place, "year": year})
         rows = {"what": "presence", "take": aggregate, "first": f"{year}-01-01"}
@@ -184,6 +188,10 @@ def _units(measures: Sequence[Measure], own_id: str) -> dict[str, str]:
     return names
 
 
+def _page_query(query: Mapping[str, str]) -> dict[str, str]:
+    return {name: query[name] for name in ("organisation_id", "year", "by") if name in query}
+
+
 def _row(key: str, name: str, measures: Sequence[Measure], query: Mapping[str, str]) -> UnitRow:
     cells = []
     for measure in measures:
@@ -193,7 +201,7 @@ def _row(key: str, name: str, measures: Sequence[Measure], query: Mapping[str, s
         readings = (unit["current"], unit["previous"]) if unit else ()
         cells.append(Cell(*map(format_reading, readings)) if unit else Cell("–", "–"))
     is_open = key != query["organisation_id"]
-    href = f"{HREF}?{urlencode({'organisation_id': key, 'year': query['year']})}"
+    href = f"{HREF}?{urlencode(_page_query(query) | {'organisation_id': key})}"
     return UnitRow(name, href if is_open else "", cells)
 
 
@@ -201,7 +209,7 @@ def _bars(
     measures: Sequence[Measure], units: Mapping[str, str], query: Mapping[str, str]
 ) -> UnitBars:
     chosen = next((row for row in measures if row["name"] == query["measure"]), measures[0])
-    page = {name: query[name] for name in ("organisation_id", "year")}
+    page = _page_query(query)
     chips = [
         (
             f"{HREF}?{urlencode({**page, 'measure': measure['name']})}#by-organisation",

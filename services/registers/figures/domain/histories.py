@@ -81,6 +81,12 @@ def with_rows(history: History, rows: Iterable[tuple[int, Line]], locate: Locate
     return {place: days for place, days in result.items() if days}
 
 
+def sum_minutes(history: History, year: int) -> int:
+    """Return the volunteer's minutes in one year, wherever she served."""
+    places = (days for place, days in history.items() if place.startswith(str(year)))
+    return sum(minutes for days in places for _, _, minutes in days.values())
+
+
 def add_change(tally: Tally, old: History, new: History, year: str = "") -> None:
     """Add the difference between two histories' counts, in one year or in all.
 

@@ -70,6 +70,16 @@ class Histories:
                 writes.append(_replace(who, old, new, tally))
         self._save(writes, tally, session)
 
+    def of_people(self, volunteer_ids: Iterable[str]) -> dict[str, History]:
+        return self._find({"_id": {"$in": [*volunteer_ids]}})
+
+    def at_places(self, places: Iterable[str]) -> dict[str, History]:
+        """Return the whole history of everyone who served at one of these places."""
+        return self._find({"places": {"$in": [*places]}})
+
+    def _find(self, query: Document) -> dict[str, History]:
+        return {row["_id"]: row["days"] for row in self._histories.find(query, ["days"])}
+
     def outdated_places(self) -> dict[str, str]:
         """Map each stored place that differs from its year's tree to the right one."""
         return find_outdated(self._database, self._histories.distinct("places"))

@@ -168,3 +168,50 @@ def test_today_shows_last_month_in_the_first_days_of_a_year(app, visitor, delive
         "Hours in December 2 1 in the month before"
     )
     assert "period=2026-12" in page.select_one(".stat a")["href"]
+
+
+def belongs(name, path, **data):
+    home = {"organisation_id": path.split("/")[-2], "organisation_path": path}
+    changed = sample_events.volunteers.VolunteerChanged
+    return event(changed, volunteer_id=id_from(name), **home, **data)
+
+
+def served_for(path, name, day):
+    host = {"organisation_id": path.split("/")[-2], "organisation_path": path}
+    credited = served(name, day)
+    return credited | {"data": credited["data"] | host}
+
+
+def hours_by_name(measures):
+    return {unit["name"]: values(unit) for unit in measures["hours"]["organisations"]}
+
+
+def test_a_towns_hours_are_split_by_each_volunteers_village(deliver, measures):
+    elsewhere = f"/{id_from('elsewhere')}/"
+    deliver([belongs("li", VILLAGE_PATH), belongs("guest", elsewhere)])
+    deliver([served_for(TOWN_PATH, name, "2026-03-01") for name in ("li", "guest")])
+    deliver([served("li", "2026-03-02"), served_for(elsewhere, "li", "2026-03-03")])
+
+    assert hours_by_name(measures()) == {"town": [2, 0], "village": [1, 0]}
+    by_home = measures(by="home")
+    assert hours_by_name(by_home) == {"town": [1, 0], "village": [2, 0]}
+    for name in ("hours", "volunteers", "retention"):
+        assert by_home[name]["total"] == measures()[name]["total"]
+    village = measures(by="home", organisation_id=VILLAGE)
+    assert [values(village[name]["total"]) for name in ("hours", "volunteers")] == [[3, 0], [1, 0]]
+
+
+def test_last_years_hours_stay_with_the_village_that_she_has_left(deliver, measures):
+    left = [{"id": VILLAGE, "until": "2026-02-01T00:00:00.000+00:00"}]
+    deliver([belongs("li", TOWN_PATH, former_organisations=left)])
+    deliver([served_for(TOWN_PATH, "li", day) for day in ("2025-03-01", "2026-03-01")])
+
+    assert hours_by_name(measures(by="home")) == {"town": [1, 0], "village": [0, 1]}
+    assert values(measures(by="home", organisation_id=VILLAGE)["hours"]["total"]) == [0, 1]
+
+
+def test_the_page_counts_by_her_village_and_says_so(app, visitor):
+    page = visitor(app, *ORGANISER).get("/office/overview?lang=en").maybe_follow()
+
+    assert page.html.select_one("#f-by [selected]").text.strip() == "By her village"
+    assert "under each volunteer's village" in page.html.select_one("#counted").text
