@@ -1,13 +1,17 @@
 """The fragment for a team's page."""
 
+from collections.abc import Collection
+
 from flask import Response
 
 from services.registers.context import Context
 from services.registers.documents.domain import format_exact
 from services.registers.figures.domain.figures import period_of
+from services.registers.figures.domain.histories import History, sum_minutes
 from services.registers.figures.views.figures import FigureScope
 from services.registers.projects.domain.rules import FIGURES
-from shared.pages import Bilingual, Pages, fragment
+from shared.pages import Bilingual, Pages, fragment, t
+from shared.pages.words import minutes
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import OutOfScope
 from shared.time.dates import year_in_review
@@ -17,10 +21,8 @@ from shared.web.problems import language
 _LABELS = (
     Bilingual("仅限本队参加的活动场次", "Sessions limited to this team"),
     Bilingual("这些活动的受益人次", "People reached by those sessions"),
-    Bilingual("参加过服务的队员（含其他活动）", "Members who served, in any activity"),
-    Bilingual("队员服务时长（含其他活动）", "Members' hours, in any activity"),
 )
-_TEAM_FIGURES = dict(zip(FIGURES, _LABELS, strict=False))
+_SESSION_FIGURES = dict(zip(FIGURES, _LABELS, strict=False))
 
 
 def team_fragment(context: Context) -> Pages:
@@ -31,19 +33,43 @@ def team_fragment(context: Context) -> Pages:
     @allow("coordinator")
     def show_team_statistics(team_id: str) -> Response:
         by = current()
-        record = context.store.copies.teams([team_id]).get(team_id)
+        store = context.store
+        record = store.copies.teams([team_id]).get(team_id)
         if record is None or not by.reaches("coordinator", record["organisation_path"]):
             raise OutOfScope  # the fragment then renders empty
-        # Include other organisations' activities.
-        everywhere: OrganisationReplica = {"path": "/", "level": ""}
-        year = year_in_review(context.today)
-        period = period_of(year).until(context.today.isoformat())
-        scope = FigureScope(everywhere, period, by, context)
-        numbers = scope.compute_many({target: target.figure(team_id) for target in _TEAM_FIGURES})
-        rows = [
-            (str(_TEAM_FIGURES[target]), format_exact(number or 0, "", language()))
-            for target, number in numbers.items()
-        ]
-        return fragment("team_figures/team_part.html", numbers=rows, year=year)
+        # Today's members, as in the list of teams and the table of hours by person.
+        histories = store.histories.of_people(
+            member["_id"]
+            for member in store.copies.team_members([team_id])
+            if by.reaches("coordinator", member["organisation_path"])
+        )
+        years = {
+            year: [
+                *_describe_members(histories.values(), year),
+                *_describe_sessions(team_id, year, context),
+            ]
+            for year in sorted({year_in_review(context.today), context.today.year})
+        }
+        return fragment("team_figures/team_part.html", years=years)
 
     return routes
+
+
+def _describe_members(histories: Collection[History], year: int) -> list[tuple[str, str]]:
+    served = [total for history in histories if (total := sum_minutes(history, year))]
+    return [
+        (t("队员服务时长", "Members' hours"), minutes(sum(served))),
+        (t("参加过服务的队员", "Members who served"), str(len(served))),
+    ]
+
+
+def _describe_sessions(team_id: str, year: int, context: Context) -> list[tuple[str, str]]:
+    # Include other organisations' activities.
+    everywhere: OrganisationReplica = {"path": "/", "level": ""}
+    period = period_of(year).until(context.today.isoformat())
+    scope = FigureScope(everywhere, period, current(), context)
+    numbers = scope.compute_many({target: target.figure(team_id) for target in _SESSION_FIGURES})
+    return [
+        (str(_SESSION_FIGURES[target]), format_exact(number or 0, "", language()))
+        for target, number in numbers.items()
+    ]

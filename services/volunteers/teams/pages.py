@@ -119,6 +119,9 @@ def team_pages(context: Context) -> Pages:
             ],
             form=form,
             members=members,
+            totals=context.store.people.totals_by_team(
+                [team_id], current().paths("coordinator")
+            ).get(team_id),
             candidates=candidates,
             organisation=trails.get(team["organisation_id"], ""),
             next_url=f"{href}?cursor={cursor}" if cursor else "",

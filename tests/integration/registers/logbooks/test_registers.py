@@ -234,12 +234,13 @@ def test_api_refuses_unknown_registers_bad_queries_and_volunteers(api: Api) -> N
 def test_team_page_shows_the_years_figures_to_coordinators(
     app: Flask, visitor: Any, deliver: Deliver
 ) -> None:
-    """Activities of other organisers count too. Only coordinators see the figures."""
-    deliver([sample_events.attendance("talk", MARCH, "li", team_ids=[id_from("team")])])
+    """A back-entry is a credit without an attendance event. Only coordinators see the figures."""
+    member = {"volunteer_id": id_from("li"), "team_ids": [id_from("team")]}
+    deliver([sample_events.event(sample_events.volunteers.VolunteerChanged, **member)])
     deliver([sample_events.credit("talk", MARCH, "li", 120)])
     fragment_url = f"/registers/parts/teams/{id_from('team')}"
     page = visitor(app, USER_ID, [("coordinator", VILLAGE_PATH)]).get(fragment_url)
-    assert "参加过服务的队员（含其他活动）1" in "".join(page.html.text.split())
+    assert "队员服务时长2小时参加过服务的队员1" in "".join(page.html.text.split())
     assert visitor(app, USER_ID, ORGANISER).get(fragment_url, status="*").body == b""
 
 
