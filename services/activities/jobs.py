@@ -46,7 +46,8 @@ def jobs(context: Context) -> tuple[Job, ...]:
 
     def publish_usage() -> None:
         database = context.store.database
-        usage.publish_usage(database, find_users(database), ActivitiesUsageChanged, context.clock())
+        now = context.clock()
+        usage.publish_usage(database, find_users(database, now), ActivitiesUsageChanged, now)
 
     def follow_tree() -> int:
         move_turnout(context=context)

@@ -87,7 +87,7 @@ from services.activities.start_now import api as start_now_api
 from services.activities.start_now import pages as start_now_pages
 from services.activities.store import Store
 from services.activities.today import pages as today_pages
-from services.activities.today.views import list_tasks
+from services.activities.today.views import list_tasks, list_work
 from services.activities.tour.pages import code as tour_code
 from services.activities.tour.pages import events as tour_events
 from services.activities.tour.pages import jobs as tour_jobs
@@ -174,6 +174,7 @@ def page_blueprints(context: Context) -> list[Pages]:
             "activities",
             partial(list_tasks, by_activity=True, context=context),
             today_pages.cards(context),
+            list_work=partial(list_work, context=context),
         ),
         today_pages.pages(context),
         browsing_pages.home_pages(context),

@@ -57,7 +57,7 @@ from services.hours.time_credits import api as time_credits_api
 from services.hours.time_credits import pages as time_credits_pages
 from services.hours.time_credits.cases import FREEZES
 from services.hours.today.pages import first_day, review
-from services.hours.today.pages.tasks import list_tasks
+from services.hours.today.pages.tasks import list_tasks, list_work
 from services.hours.working_days import api as working_days_api
 from services.hours.working_days import pages as working_days_pages
 from services.hours.year_review import api as year_review_api
@@ -129,7 +129,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         outstanding_pages.pages("hours", build_reader(context)),
         search_routes.pages("hours", partial(search_views.find, context=context)),
         sole_decision_pages.pages("hours", context.store.database),
-        task_pages("hours", partial(list_tasks, context=context)),
+        task_pages("hours", partial(list_tasks, context=context), list_work=partial(list_work, context=context)),
         review.pages(context),
         first_day.pages(context),
         certificates_pages.verification_pages(context),

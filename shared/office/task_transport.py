@@ -4,12 +4,13 @@ Only our own services write it, so it is not validated: a schema would take long
 services need to find their tasks.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import fields
 from datetime import datetime
 from typing import NamedTuple
 
 from shared.json_types import JsonDict
+from shared.office.month_end import MonthStep
 from shared.office.tasks import Action, Task
 from shared.web.schemas import Instant
 
@@ -21,18 +22,22 @@ class Share(NamedTuple):
     tasks: list[Task]
     cards: dict[str, str | None]
     """The HTML of each card beside the list, by name. None if it failed or took too long."""
+    month_steps: Sequence[MonthStep] = ()
 
 
 def dump_share(share: Share) -> JsonDict | list[JsonDict]:
-    """Return the share as JSON data: without cards, only the list of tasks."""
+    """Return the share as JSON data: without cards or steps, only the list of tasks."""
     tasks = dump_tasks(share.tasks)
-    return {"tasks": tasks, "cards": share.cards} if share.cards else tasks
+    if not (share.cards or share.month_steps):
+        return tasks
+    return {"tasks": tasks, "cards": share.cards, "month_steps": share.month_steps}
 
 
 def load_share(data: JsonDict | list[JsonDict]) -> Share:
     if isinstance(data, list):
         return Share(_load_tasks(data), {})
-    return Share(_load_tasks(data["tasks"]), data["cards"])
+    month_steps = [MonthStep(*values) for values in data.get("month_steps", ())]
+    return Share(_load_tasks(data["tasks"]), data["cards"], month_steps)
 
 
 def dump_tasks(tasks: Iterable[Task]) -> list[JsonDict]:

@@ -12,13 +12,14 @@ from flask import Response, redirect, request
 from markupsafe import Markup
 
 from shared.office.checklist import include_checklist
+from shared.office.month_end import build_card
 from shared.office.services import SERVICE_NAMES
 from shared.office.task_lists import Chip, count_overdue, count_tasks, is_overdue, present_tasks
 from shared.office.task_transport import Share, load_share
 from shared.office.tasks import Task, sort_tasks
 from shared.pages import Bilingual, Pages, fragment, now, show, t, zone
 from shared.pages.gathering import gather, gathered
-from shared.pages.rendering import current_site
+from shared.pages.rendering import current_site, current_usage
 from shared.security.auth import Identity
 from shared.web import allow, current
 
@@ -96,6 +97,9 @@ _SHORTCUTS = (
         style="outline-danger",
     ),
 )
+_START_NOW = Shortcut("/organise/now", Bilingual("开始活动", "Start now"), "", "organiser")
+_PUBLISH = Shortcut("/organise/new", Bilingual("发布活动", "New activity"), "", "organiser")
+_BUTTONS = (_START_NOW, _PUBLISH)
 
 
 def pages() -> Pages:
@@ -110,12 +114,15 @@ def pages() -> Pages:
         view["all"] = "1" if request.args.get("all") else ""
         opened = request.args.get("open", "")[:_ID_LENGTH]
         shortcuts = _list_shortcuts(current(), current_site().hidden_areas)
+        main_button = _choose_main_button()
         sources = _ADMINISTRATORS_SOURCES if current().has("administrator") else _SOURCES
         return show(
             "today/page.html",
             title=t("今日", "Today"),
             date=_format_today(),
             shortcuts=shortcuts,
+            main_button=main_button,
+            other_buttons=[link for link in _BUTTONS if link is not main_button],
             checklist=include_checklist(on_today=True) if _is_top_administrator(current()) else "",
             has_large_buttons=len(shortcuts) > 1,
             tasks=gather("tasks", sources, **view, open=opened, cards="1"),
@@ -137,9 +144,13 @@ def pages() -> Pages:
         chosen = _FILTERS[view["show"]]
         matches = [task for task in tasks if chosen.matches(task)]
         listed = matches if view["all"] else matches[:_FIRST_ROWS]
+        # Of the papers, the hours service's form comes before the activities service's bulletin.
+        steps = (step for share in reversed(shares) for step in share.month_steps)
         return fragment(
             "today/gathered.html",
             cards=cards,
+            month_card=build_card(steps, now().astimezone(zone()).date()),
+            tasks_first=bool(view["show"]) or any(task.urgency == "urgent" for task in tasks),
             late_cards=_list_late_cards(shares, missing),
             week_slot=WEEK_SLOT,
             rows=present_tasks(listed, _url(**view), query.get("open", "")),
@@ -191,6 +202,14 @@ def _build_chips(tasks: list[Task], chosen: str) -> list[Chip]:
 
 def _list_shortcuts(user: Identity, hidden: Collection[str]) -> list[Shortcut]:
     return [link for link in _SHORTCUTS if user.has(link.role) and link.area not in hidden]
+
+
+def _choose_main_button() -> Shortcut:
+    """Return the way in which the office has added most of its recent activities."""
+    usage = current_usage()
+    if usage.has("mostly_publishes", "own"):
+        return _PUBLISH
+    return _START_NOW if usage.has("mostly_starts_now", "own") else _SHORTCUTS[0]
 
 
 def _format_today() -> str:

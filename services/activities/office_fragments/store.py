@@ -23,7 +23,7 @@ _APPLICATION_FIELDS = (
 )
 _UNRECORDED_FIELDS = (
     *("activity_title", "organisation_id", "organisation_path"),
-    *("shift_id", "start", "end"),
+    *("shift_id", "start", "end", "word"),
 )
 
 
@@ -31,17 +31,17 @@ class Awaiting(NamedTuple):
     applications: list[SignUp]
     offered: list[SignUp]  # places whose volunteers seek a stand-in
     unrecorded: list[SignUp]  # of past shifts that wait to be confirmed
+    leaderless: list[Activity]  # whose person in charge has left or lost her role
 
 
 class Overview:
     """Activity queries by organisation path. An empty list of paths matches nothing."""
 
     def __init__(self, database: Db) -> None:
-        self._rows = database[COLLECTION]
         self._database = database
 
     def list_awaiting(self, paths: Iterable[str], now: datetime, limit: int) -> Awaiting:
-        """Return the sign-ups that await an organiser, the earliest shift first."""
+        """Return the sign-ups and activities that await an organiser, the earliest first."""
         paths = [*paths]
         coming = {"start": {"$gt": now}, **in_subtrees("organisation_path", paths)}
 
@@ -50,6 +50,7 @@ class Overview:
                 sign_ups.COLLECTION, query | coming, projection, sort=[("start", 1)], limit=limit
             )
 
+        without_charge = {"in_charge_gone": True, "status": "published"}
         reads = [
             earliest({"status": "applied"}, dict.fromkeys(_APPLICATION_FIELDS, 1)),
             earliest({"status": "accepted", **sign_ups.HAS_OFFER}, {"outbox": 0}),
@@ -60,14 +61,15 @@ class Overview:
                 sort=[("end", 1)],
                 limit=limit,
             ),
+            joint_reads.find(
+                COLLECTION,
+                without_charge | in_subtrees("organisation_path", paths),
+                dict.fromkeys(("title", "shifts", "person_in_charge_id"), 1),
+                sort=[("starts_at", 1)],
+                limit=limit,
+            ),
         ]
-        found = joint_reads.read_together(self._database, reads)
+        *found, leaderless = joint_reads.read_together(self._database, reads)
         applications, offered, unrecorded = cast(list[list[SignUp]], found)
-        return Awaiting(applications, [row for row in offered if is_offered(row)], unrecorded)
-
-    def list_without_person_in_charge(self, paths: Iterable[str], limit: int) -> list[Activity]:
-        """Return published activities whose person in charge has left or lost her role."""
-        inside = in_subtrees("organisation_path", paths)
-        query = {"in_charge_gone": True, "status": "published", **inside}
-        rows = self._rows.find(query, ["title", "shifts", "person_in_charge_id"], limit=limit)
-        return cast(list[Activity], list(rows.sort("starts_at")))
+        offered = [row for row in offered if is_offered(row)]
+        return Awaiting(applications, offered, unrecorded, cast(list[Activity], leaderless))

@@ -22,13 +22,17 @@ from services.activities.programme.domain.records import Activity, counter_id
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.propagation import FlaggedActivity
+from services.activities.today.month_steps import MonthEnd, read_month_end
 from shared.language.english import agree
 from shared.office.import_tasks import list_import_tasks
+from shared.office.month_end import MonthStep
+from shared.office.task_pages import guard_card
 from shared.office.tasks import MAX_PER_KIND, Action, Task, TaskKind
 from shared.pages import Bilingual, now, t
 from shared.pages.words import when
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
+from shared.time.periods import reported_month
 
 _MAX_COUNT = 200
 _MAX_PARTS = 6
@@ -76,13 +80,35 @@ def list_tasks(by: Identity, *, context: Context, by_activity: bool = False) -> 
     """List the tasks of the organisations where the caller is at least an organiser.
 
     With ``by_activity``, the applications to one activity are the parts of one task, and the
-    activities that one person has left are one task.
+    activities that one person has left are one task, and this month's rotas are not overdue.
     """
+    drafts = list_unconfirmed(by, context=context)
+    return _list_tasks(by, drafts, MonthEnd(), context, by_activity=by_activity)
+
+
+def list_work(by: Identity, *, context: Context) -> tuple[list[Task], Sequence[MonthStep]]:
+    """Return the tasks for the Today page, without those that the month's steps replace."""
+    drafts = list_unconfirmed(by, context=context)
+    month_end = MonthEnd()
+    with guard_card("month_end"):
+        month_end = read_month_end(by, drafts, context)
+    return _list_tasks(by, drafts, month_end, context, by_activity=True), month_end.steps
+
+
+def _list_tasks(
+    by: Identity,
+    drafts: Sequence[Unconfirmed],
+    month_end: MonthEnd,
+    context: Context,
+    *,
+    by_activity: bool,
+) -> list[Task]:
     store = context.store
     paths = by.paths("organiser")
     awaiting = store.overview.list_awaiting(paths, now(), _MAX_COUNT)
     flagged = store.sign_up_sync.list_flagged_activities(paths, now(), _MAX_COUNT)
-    leaderless = store.overview.list_without_person_in_charge(paths, _MAX_COUNT)
+    leaderless = awaiting.leaderless
+    other_drafts = (draft for draft in drafts if draft not in month_end.drafts)
     return [
         *_application_tasks(awaiting.applications, by_activity),
         *INELIGIBLE.shorten(map(_ineligible_task, flagged), is_capped=len(flagged) == _MAX_COUNT),
@@ -92,9 +118,12 @@ def list_tasks(by: Identity, *, context: Context, by_activity: bool = False) -> 
             else map(_leaderless_task, leaderless),
             is_capped=len(leaderless) == _MAX_COUNT,
         ),
-        *UNCONFIRMED_DUTY.shorten(map(_duty_task, list_unconfirmed(by, context=context))),
+        *UNCONFIRMED_DUTY.shorten(map(_duty_task, other_drafts)),
         *list_unrecorded_tasks(
-            awaiting.unrecorded, context, is_capped=len(awaiting.unrecorded) == _MAX_COUNT
+            [row for row in awaiting.unrecorded if row["shift_id"] not in month_end.shift_ids],
+            context,
+            is_capped=len(awaiting.unrecorded) == _MAX_COUNT,
+            calm_since=reported_month(context.today) if by_activity else None,
         ),
         *STAND_IN.shorten(_stand_in_tasks(awaiting.offered, context)),
         *list_import_tasks(IMPORT, "activities", by, store.database),

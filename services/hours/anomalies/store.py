@@ -40,7 +40,7 @@ from services.hours.corrections.store.submissions import BACK_ENTRIES
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.times import to_epoch_minute, volume_of
 from services.hours.ledger.store.journals import journal_collection
-from shared.storage import paging
+from shared.storage import joint_reads, paging
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 from shared.storage.repeats import push_command_id
@@ -61,6 +61,12 @@ TRACE_INDEXES = [
     ExpiryIndex("at", RETENTION_DAYS * 24 * 3600, name="at"),
 ]
 _BATCH_SIZE = 500
+
+
+def read_open_findings(paths: Sequence[str], limit: int) -> joint_reads.Read:
+    """Describe the query for the open findings in these subtrees, newest first."""
+    query = {**in_subtrees("organisation_path", paths), "status": "open"}
+    return joint_reads.find(FINDINGS, query, sort=_ORDER.sort, limit=limit)
 
 
 class FindingFilter(NamedTuple):

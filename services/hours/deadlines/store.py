@@ -73,11 +73,13 @@ class PendingTasks:
         ]
         return PendingDecisions(*joint_reads.read_together(self._database, reads))
 
-    def find_nonempty(self, queries: Mapping[str, Document]) -> set[str]:
-        """Return the names of the collections in which their query finds a document."""
+    def read_rare_queues(
+        self, queries: Mapping[str, Document], findings: joint_reads.Read
+    ) -> tuple[set[str], list[Document]]:
+        """Return the collections in which their query finds a document, and the findings."""
         reads = [joint_reads.exists(name, query) for name, query in queries.items()]
-        results = joint_reads.read_together(self._database, reads)
-        return {name for name, rows in zip(queries, results, strict=True) if rows}
+        *results, found = joint_reads.read_together(self._database, [*reads, findings])
+        return {name for name, rows in zip(queries, results, strict=True) if rows}, found
 
     def remind(self, reminder: Document) -> bool:
         """Insert a reminder with its event; return False if it was already sent."""

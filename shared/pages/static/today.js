@@ -38,7 +38,10 @@
   function fillIn(html) {
     var fresh = new DOMParser().parseFromString(html, "text/html").getElementById("today");
     if (!fresh || !fresh.firstElementChild) { return; }
-    if (!today.firstElementChild) {
+    /* The month's card moves the figures, so its arrival replaces everything. */
+    var bringsCard = fresh.querySelector("#month-end") && !today.querySelector("#month-end");
+    var isBusy = today.contains(document.activeElement) || today.querySelector(".ask-once[open]");
+    if (!today.firstElementChild || (bringsCard && !isBusy && countLate(fresh) <= countLate(today))) {
       today.innerHTML = fresh.innerHTML;
     }
     ["#today-figures", "#today-main", "#today-panel"].forEach(function (selector) {

@@ -13,7 +13,7 @@ from datetime import date, timedelta
 from typing import NamedTuple
 
 from services.hours.anomalies.pages import ANOMALY_LABELS
-from services.hours.anomalies.store import FindingFilter
+from services.hours.anomalies.store import read_open_findings
 from services.hours.context import Context
 from services.hours.deadlines.domain import CLOSE, Deadline
 from services.hours.deadlines.views import MAX_PER_KIND, calendar_warning, load_deadlines
@@ -25,19 +25,23 @@ from services.hours.rules.views import find_undecided_upgrade, rules_to_confirm
 from services.hours.time_credits.cases import FREEZES
 from services.hours.today.pages import kinds
 from services.hours.today.pages.deadlines import build_deadline_tasks
+from services.hours.today.pages.month_steps import list_month_steps
 from services.hours.today.pages.own_witness import build_own_witness_tasks
 from shared.cases import CaseRepository, CaseType, CaseView
 from shared.health.checks import CONTACT
 from shared.health.pages import is_root_administrator
 from shared.health.store import load_report
 from shared.office import tasks as shared_tasks
+from shared.office.month_end import MonthStep
 from shared.office.task_lists import is_overdue
+from shared.office.task_pages import guard_card
 from shared.office.tasks import Action, Task, TaskKind
 from shared.pages import now, t
 from shared.pages.words import day, on_day, stars
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import is_alone
+from shared.storage.mongo import Document
 from shared.time.clock import system_clock
 from shared.web.problems import language
 
@@ -69,6 +73,14 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
     if top_id := find_undecided_upgrade(by, context=context):
         listed.append(_identity_rule_task(top_id))
     return listed
+
+
+def list_work(by: Identity, *, context: Context) -> tuple[list[Task], list[MonthStep]]:
+    """Return the tasks and the month's steps for the Today page."""
+    steps = []
+    with guard_card("month_end"):
+        steps = list_month_steps(by, context=context)
+    return list_tasks(by, context=context), steps
 
 
 def _server_tasks(context: Context) -> Iterator[Task]:
@@ -129,18 +141,19 @@ def load_queues(by: Identity, context: Context) -> Queues:
 def _build_tasks(deadlines: list[Deadline], by: Identity, context: Context) -> list[Task]:
     tasks = [*build_deadline_tasks(deadlines, by, context)]
     # These queues are mostly empty in the whole installation, which one query finds out.
-    in_use = context.store.pending_tasks.find_nonempty(
+    in_use, findings = context.store.pending_tasks.read_rare_queues(
         {
             # Hours on hold because the volunteer recorded her own attendance.
             HELD_ATTENDANCES: OWN_WITNESS,
             STARS.collection: STARS.state_filter(STARS.initial_state),
             TRANSFERS.collection: TRANSFERS.state_filter(TRANSFERS.initial_state),
-        }
+        },
+        read_open_findings(by.paths("coordinator"), MAX_PER_KIND),
     )
     if HELD_ATTENDANCES in in_use:
         tasks += build_own_witness_tasks(by, context)
     if by.has("coordinator"):
-        tasks += _anomaly_tasks(by, context)
+        tasks += _anomaly_tasks(findings, by, context)
         if STARS.collection in in_use:
             tasks += _case_tasks(kinds.STAR, STARS, _star_title, by, context)
         if TRANSFERS.collection in in_use:
@@ -175,9 +188,7 @@ def shorten_queues(
     return lines
 
 
-def _anomaly_tasks(by: Identity, context: Context) -> Iterator[Task]:
-    query = FindingFilter(by.paths("coordinator"), None, "open")
-    findings, _ = context.store.findings.list(query, None, MAX_PER_KIND)
+def _anomaly_tasks(findings: list[Document], by: Identity, context: Context) -> Iterator[Task]:
     ids = {finding["organisation_id"] for finding in findings}
     units = context.store.copies.organisations(ids) if ids else {}
     for finding in reversed(findings):

@@ -142,7 +142,7 @@ def test_the_office_counts_activities_without_a_person_in_charge_until_one_is_na
     path_without_ancestors = f"/{activity['organisation_id']}/"
 
     def count_within(paths):
-        return len(service.store.overview.list_without_person_in_charge(paths, 10))
+        return len(service.store.overview.list_awaiting(paths, service.clock(), 10).leaderless)
 
     let_organiser_leave(service)
     assert count_within([own_path]) == 2
