@@ -129,7 +129,11 @@ def page_blueprints(context: Context) -> list[Pages]:
         outstanding_pages.pages("hours", build_reader(context)),
         search_routes.pages("hours", partial(search_views.find, context=context)),
         sole_decision_pages.pages("hours", context.store.database),
-        task_pages("hours", partial(list_tasks, context=context), list_work=partial(list_work, context=context)),
+        task_pages(
+            "hours",
+            partial(list_tasks, context=context),
+            list_work=partial(list_work, context=context),
+        ),
         review.pages(context),
         first_day.pages(context),
         certificates_pages.verification_pages(context),

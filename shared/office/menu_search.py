@@ -2,11 +2,11 @@
 
 from collections.abc import Iterator
 
+from shared.office.back_entry_links import RECORD_URL
 from shared.office.search import Hit, hit
 from shared.pages import t
 from shared.pages.menu import MENU, MenuPage
 from shared.pages.navigation import build_navigation
-from shared.pages.rendering import current_site
 from shared.parsing.keywords import Keywords
 from shared.security.auth import Identity
 
@@ -36,6 +36,23 @@ _ALIASES = {
     "/office/reports": ("个人时长", "时长统计表", "月报", "Hours by person"),
     "/office/back-entries": ("补录时长", "时长补录"),
 }
+# The pages of everyday jobs that are not in the menu. Every organiser may open them.
+_JOBS = {
+    "/office/schedule/duties?open=sign-in-sheet": (
+        *("打印值班签到表", "Print a duty's sign-in sheet"),
+        *("签到表", "月签到表", "Sign-in sheet"),
+    ),
+    "/office/schedule/duties?open=rota": (
+        *("换班或请假", "Swap a shift or record leave"),
+        *("换班", "调班", "替班", "顶班", "请假", "Swap", "Leave"),
+    ),
+    RECORD_URL: ("补录活动", "Log an activity", "补录", "登记活动", "Past activity"),
+    "/office/schedule/duties?open=attendance": (
+        *("补录值班考勤", "Confirm a duty's attendance"),
+        *("补录", "考勤", "确认考勤", "Attendance"),
+    ),
+    "/office/rosters?preset=no_shows": ("上月缺席", "Last month's no-shows", "缺席", "缺勤"),
+}
 
 
 def find_pages(word: str, user: Identity) -> list[Hit]:
@@ -57,11 +74,12 @@ def find_pages(word: str, user: Identity) -> list[Hit]:
 
 
 def _named_pages(user: Identity) -> Iterator[tuple[Hit, tuple[str, ...]]]:
-    """Yield the user's menu entries and pages, each with the names that find it."""
-    hidden = current_site().hidden_areas
-    for section, link in build_navigation("", user, hidden).sections():
+    """Yield the user's jobs, menu entries and pages, even hidden ones, each with its names."""
+    for href, (zh, en, *other_names) in _JOBS.items():
+        yield hit(t(zh, en), href), (zh, en, *other_names)
+    for section, link in build_navigation("", user).sections():
         yield hit(link.label, link.href), (section.zh, section.en)
-    for section in (section for section in MENU if section.key not in hidden):
+    for section in MENU:
         for tab in section.tabs:
             for page in (page for page in tab.pages if _is_for(page, user)):
                 title = t(page.zh, page.en)

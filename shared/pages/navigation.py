@@ -11,7 +11,7 @@ role that always sees it (``always_for``). ``not_for`` is a role that has a bett
 
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache
 from typing import NamedTuple
 
@@ -76,8 +76,8 @@ def _is_within(path: str, page: MenuPage) -> bool:
 class Navigation:
     """The navigation of the page at ``path`` for a user with ``roles``.
 
-    ``hidden`` are the keys of the sections and tabs that the office does not use. Their pages still
-    open, and then show their own place in the menu. So do the pages that ``usage`` leaves out.
+    ``hidden`` are the keys of the sections and tabs that the office does not use. They are listed
+    under More. Their pages, and those that ``usage`` leaves out, show their own place in the menu.
     """
 
     path: str
@@ -111,6 +111,12 @@ class Navigation:
             if section.key not in self.hidden or section is self.section
             if any(map(self.pages, section.tabs))
         ]
+
+    def hidden_sections(self) -> list[tuple[Section, Link]]:
+        """Return the entries that the user's menu keeps under More."""
+        listed = [section for section, _ in self.sections()]
+        everything = replace(self, hidden=()).sections() if self.hidden else []
+        return [(section, link) for section, link in everything if section not in listed]
 
     def pages(self, tab: Tab) -> list[MenuPage]:
         """Return the pages of a tab that are listed for the user."""
@@ -149,7 +155,18 @@ class Navigation:
             if (pages := self.pages(tab))
         ]
         unused = self.unused_pages([self.location.section])
-        return [*tabs, *(FoldedLink(page.href, t(page.zh, page.en)) for page in unused)]
+        folded = (FoldedLink(page.href, t(page.zh, page.en)) for page in unused)
+        return [*tabs, *folded, *self._link_hidden_tabs(self.location)]
+
+    def _link_hidden_tabs(self, here: Location) -> list[Link]:
+        everything = replace(self, hidden=())
+        links: list[Link] = []
+        for tab in here.section.tabs:
+            if tab.key in self.hidden and tab is not here.tab:
+                alone = here.section._replace(tabs=(tab,))
+                if pages := everything.pages(tab) or everything.unused_pages([alone]):
+                    links.append(FoldedLink(pages[0].href, t(tab.zh, tab.en)))
+        return links
 
     def views(self) -> list[Link]:
         """Return the pages of the current tab, if it has several."""

@@ -29,7 +29,7 @@ def list_unrecorded_tasks(
     """Return one task for all the waiting sign-ups, which are in the order of their shifts.
 
     It unfolds into a part for each duty or activity, if there are several. A rota's attendance is
-    entered once a month, so from ``calm_since`` on its shifts state the legal date without being due.
+    entered monthly, so its shifts since ``calm_since`` state the legal date without being due.
     """
     if not rows:
         return []
@@ -42,7 +42,9 @@ def list_unrecorded_tasks(
     for group in groups.values():
         due = find_legal_date(group[0]["organisation_path"], group[0]["end"], context)
         is_calm = _is_monthly(group, calm_since, context)
-        parts.append(_build_task(group, group[0]["activity_title"], due, is_capped, is_calm=is_calm))
+        parts.append(
+            _build_task(group, group[0]["activity_title"], due, is_capped, is_calm=is_calm)
+        )
         due_dates.append(due)
         if not is_calm:
             pressing_dates.append(due)
@@ -51,7 +53,9 @@ def list_unrecorded_tasks(
         return parts
     first_title = rows[0]["activity_title"]
     title = t(f"{first_title}等{len(parts)}项", f"{len(parts)} activities, including {first_title}")
-    task = _build_task(rows, title, min(pressing_dates or due_dates), is_capped, is_calm=not pressing_dates)
+    task = _build_task(
+        rows, title, min(pressing_dates or due_dates), is_capped, is_calm=not pressing_dates
+    )
     return [replace(task, parts=parts[:_MAX_PARTS])]
 
 
@@ -72,10 +76,14 @@ def describe_legal_date(due: date) -> str:
 def _is_monthly(rows: Sequence[SignUp], since: date | None, context: Context) -> bool:
     """Return whether the shifts belong to a rota, and to a month that is not yet past closing."""
     is_rota = any(row.get("word") == DUTY_ROTA for row in rows)
-    return is_rota and since is not None and rows[0]["start"].astimezone(context.zone).date() >= since
+    return (
+        is_rota and since is not None and rows[0]["start"].astimezone(context.zone).date() >= since
+    )
 
 
-def _build_task(rows: Sequence[SignUp], title: str, due: date, is_capped: bool, *, is_calm: bool) -> Task:
+def _build_task(
+    rows: Sequence[SignUp], title: str, due: date, is_capped: bool, *, is_calm: bool
+) -> Task:
     count = len({row["shift_id"] for row in rows})
     amount = f"{count}{'+' if is_capped else ''}"
     href = RECORDED_URL.format(shift_id=rows[0]["shift_id"])

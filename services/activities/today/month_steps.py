@@ -35,7 +35,9 @@ def read_month_end(by: Identity, drafts: Sequence[Unconfirmed], context: Context
     month = find_closing_month(by, context.today, context.store.copies)
     if month is None:
         return MonthEnd()
-    records = read_month(context.store.database, month, by.volunteer_id, context.clock(), context.zone)
+    records = read_month(
+        context.store.database, month, by.volunteer_id, context.clock(), context.zone
+    )
     next_days = _group_by_series(records.next_duty_days)
     own_drafts = {
         draft.duty_id: draft
@@ -164,7 +166,9 @@ def _list_rota_steps(
             people = sum(shift["people"] for shift in counts)
             text = t(f"已排好{people}人次", agree(f"{people} place[s] filled", people))
             gaps = t(f"还缺{missing}人次", f"{missing} still open") if missing else ""
-            yield MonthStep("rota", "done", [title, text, gaps], t("换班或查看", "Swap or view"), href)
+            yield MonthStep(
+                "rota", "done", [title, text, gaps], t("换班或查看", "Swap or view"), href
+            )
             continue
         if is_arranged:
             seats = drafts[duty_id].seats
@@ -172,7 +176,9 @@ def _list_rota_steps(
             first_gap = drafts[duty_id].start.date()
         elif duty_id in records.drafted_duty_ids:
             text = t("草稿尚未确认", "the draft is not confirmed")
-        elif any(shift["placed"] for day in earlier_days.get(duty_id, ()) for shift in day["counts"]):
+        elif any(
+            shift["placed"] for day in earlier_days.get(duty_id, ()) for shift in day["counts"]
+        ):
             text = t(f"已按{month.first.month}月排好草稿", f"drafted from {month.first:%B}")
         else:
             text = t(f"还缺{missing}人次", agree(f"{missing} place[s] to fill", missing))

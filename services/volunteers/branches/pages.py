@@ -10,6 +10,7 @@ from services.volunteers.people.pages.labels import COLOURS
 from services.volunteers.records.pages.labels import options
 from shared.json_types import JsonDict
 from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages.area_labels import describe_areas
 from shared.pages.branches import choose_branch
 from shared.pages.menu import LOCAL_SETTINGS, OPTIONAL_AREAS
 from shared.replicas.site import load_site
@@ -55,6 +56,7 @@ def pages(context: Context) -> Pages:
             view=view,
             above=load_site(context.store.database),
             can_set_share=can_set_shares(current(), context),
+            area_options=describe_areas(),
             areas={key: t(area.zh, area.en) for key, area in OPTIONAL_AREAS.items()},
             colours=options(COLOURS),
         )

@@ -101,10 +101,12 @@ def bootstrap_installation(plan: BootstrapPlan, *, context: Context) -> Bootstra
     return BootstrapResult(tree, [store.people.get(person_id) for person_id in ids])
 
 
-def name_site(name: str, store: Store, at: datetime, session: ClientSession) -> None:
+def name_site(
+    name: str, store: Store, at: datetime, session: ClientSession, hidden_areas: Sequence[str] = ()
+) -> None:
     """Name the site after its first organisation, unless it has settings already."""
     if not (site := store.site.get(session))["revision"]:
-        store.site.change(site, {"name": name}, at, session)
+        store.site.change(site, {"name": name, "hidden_areas": [*hidden_areas]}, at, session)
 
 
 def _missing_nodes(
@@ -186,6 +188,7 @@ class OfficeSetup(StaffDetails):
     level: str = ""
     code: str | None = None
     is_cadre: bool = False  # the founder also does the office's daily work, as its coordinator
+    hidden_areas: Sequence[str] = ()
 
 
 def issue_setup_link(public_url: str, *, context: Context) -> str | None:
@@ -228,7 +231,7 @@ def set_up_office(token: str, form: OfficeSetup, *, context: Context) -> Volunte
         if form.is_cadre:
             person["grants"].append(first_grant("coordinator", root, at))
         store.people.insert(store.people.prepare_insert(person, at), session)
-        name_site(root["name"], store, at, session)
+        name_site(root["name"], store, at, session, form.hidden_areas)
         store.setup.complete(person_id, at, session)
         store.setup.change_checklist(is_open=True, skipped={}, session=session)
         return person

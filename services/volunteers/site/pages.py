@@ -21,6 +21,7 @@ from services.volunteers.site.store import LINK_HOURS
 from services.volunteers.sms_budget.domain import MAX_LIMIT
 from shared.contracts.volunteers import COLOURS
 from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages.area_labels import TOWN_AREAS, describe_areas
 from shared.pages.error_pages import status_of
 from shared.pages.menu import LOCAL_SETTINGS, OPTIONAL_AREAS, SETTINGS, MenuPage, Tab
 from shared.pages.navigation import Navigation, build_navigation
@@ -47,6 +48,7 @@ class SetupPage(FounderPage):
     federation = Text(required=True, max=40)
     level = fields.String(required=True, validate=validate.OneOf(_LEVELS))
     code = Text(load_default=None, max=20)
+    used_areas = fields.List(fields.String(validate=validate.OneOf(OPTIONAL_AREAS)))
 
 
 def setup_pages(context: Context) -> Pages:
@@ -66,7 +68,7 @@ def setup_pages(context: Context) -> Pages:
     def setup() -> Response:
         """Create the organisation and its administrator, and sign the administrator in."""
         token = request.args.get("token", "")
-        form = Form()
+        form = Form({"used_areas": [*TOWN_AREAS]})
         root = context.store.organisations.find_root()
         schema = FounderPage() if root else SetupPage()
         if form.sent and form.attempt(lambda: _submit(token, form, schema, context)):
@@ -101,6 +103,7 @@ def setup_pages(context: Context) -> Pages:
             root=root,
             needs_identity=False,
             settings=context.settings,
+            areas=describe_areas(),
             levels=labels.options(labels.LEVELS, _LEVELS),
             sexes=labels.options(labels_pages.SEXES),
         )
@@ -111,6 +114,8 @@ def setup_pages(context: Context) -> Pages:
 def _submit(token: str, form: Form, schema: Input, context: Context) -> SessionTokens:
     values = form.load(schema)
     check_password_confirmation(values, "password")
+    used = values.pop("used_areas", OPTIONAL_AREAS)
+    values["hidden_areas"] = [key for key in OPTIONAL_AREAS if key not in used]
     person = set_up_office(token, OfficeSetup(**values, language=language()), context=context)
     return sign_in_with_password(person["number"], values["password"], context)
 
@@ -214,7 +219,7 @@ def settings_pages(context: Context) -> Pages:
             title=t("网站设置", "Site settings"),
             status=form.status,
             form=form,
-            areas=[(key, t(area.zh, area.en)) for key, area in OPTIONAL_AREAS.items()],
+            areas=describe_areas(),
             colours=labels.options(labels_pages.COLOURS),
         )
 

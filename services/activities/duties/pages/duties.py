@@ -8,7 +8,7 @@ are ordinary activities that were repeated.
 from datetime import date, datetime
 from typing import Any
 
-from flask import Response
+from flask import Response, make_response, redirect, request
 from werkzeug.datastructures import MultiDict
 
 from services.activities.context import Context
@@ -31,6 +31,7 @@ from shared.impacts.domain import Consent
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json
 from shared.people.directory import Directory
+from shared.time.periods import reported_month
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
@@ -54,10 +55,13 @@ def pages(context: Context) -> Pages:
         ]
         # "9999" sorts after every ISO date, and stands for no end.
         ended = [row for row in rows if (row[0]["ends_on"] or "9999") < today.isoformat()]
+        current_rows = [row for row in rows if row not in ended]
+        if len(current_rows) == 1 and (url := _find_page(current_rows[0][0], today)):
+            return make_response(redirect(url))
         return show(
             "duties/list.html",
             title=t("值班", "Standing duties"),
-            duties=[row for row in rows if row not in ended],
+            duties=current_rows,
             ended=ended,
             series=[
                 (activity, _find_next_start(activity, context.clock()))
@@ -135,6 +139,16 @@ def pages(context: Context) -> Pages:
         )
 
     return routes
+
+
+def _find_page(duty: Duty, today: date) -> str | None:
+    """Return the duty's page that ``?open=`` names, as the search for 换班 or 签到表 does."""
+    urls = {
+        "rota": labels.month_url(duty["_id"], today),
+        "sign-in-sheet": labels.sign_in_sheet_url(duty["_id"], _month_to_plan(duty, today)),
+        "attendance": labels.attendance_url(duty["_id"], reported_month(today)),
+    }
+    return urls.get(request.args.get("open", ""))
 
 
 def _describe_for_list(duty: Duty, today: date) -> list[str]:

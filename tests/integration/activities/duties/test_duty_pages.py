@@ -148,3 +148,14 @@ def test_the_page_that_closes_a_duty_states_the_effect_and_offers_a_way_back(ser
     page = organiser_browser(service).get(f"{duty.url.partition('?')[0]}/close")
     assert "所选日期内的班次将取消" in page.html.select_one("#closure .item").text
     assert "/office/schedule/duties/" in page.html.select_one("#closure .form-footer a")["href"]
+
+
+def test_a_search_for_a_job_opens_the_only_duty_and_lists_several(service):
+    duty = DutyOffice(service)
+    browser = organiser_browser(service)
+    url = "/office/schedule/duties?open="
+    assert browser.get(f"{url}sign-in-sheet").follow().html.select(".wall-sheet")
+    assert browser.get(f"{url}rota").location.startswith(f"/office{duty.path}?month=")
+    assert browser.get(f"{url}nothing").status_code == 200
+    DutyOffice(service)
+    assert len(browser.get(f"{url}sign-in-sheet").html.select("a[href$='/sign-in-sheet']")) == 2

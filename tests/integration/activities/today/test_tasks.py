@@ -10,10 +10,13 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from services.activities.store.areas import find_users
 from services.activities.turnout.operations import count_turnout
+from shared.contracts.activities_usage import ActivitiesUsageChanged
 from shared.office import task_pages
 from shared.office.today import WEEK_SLOT
 from shared.pages.gathering import contribute
+from shared.replicas.usage import publish_usage
 from tests.integration.activities.browsers import browser_for, organiser_browser
 from tests.integration.activities.samples import COUNTY, PATHS, shift_fields, shift_id_of
 from tests.support.database_commands import count_examined, count_queries
@@ -195,3 +198,15 @@ def test_the_weeks_figure_joins_those_of_the_registers_service(service):
     assert not page.select(".today-figures .late")
     waiting = open_today(service).select(".today-figures .stat:has(.late) .stat-label")
     assert [label.text for label in waiting] == ["服务时长", "参与志愿者"]
+
+
+def test_an_office_that_mostly_publishes_keeps_that_as_its_main_button(service):
+    def read_main_button():
+        database = service.store.database
+        users = find_users(database, service.clock())
+        publish_usage(database, users, ActivitiesUsageChanged, service.clock())
+        return organiser_browser(service).get("/office").html.select_one("#main-button")["href"]
+
+    assert read_main_button() == "/organise/held"
+    publish_with_applicants(service, 0)
+    assert read_main_button() == "/organise/new"

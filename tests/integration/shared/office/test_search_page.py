@@ -57,6 +57,10 @@ def test_an_exact_number_comes_first_and_long_groups_link_to_the_rest(browser_as
         ("花名册", "/office/rosters"),
         ("值班表", "/office/schedule"),
         ("补录时长", "/office/back-entries"),
+        ("签到表", "/office/schedule/duties?open=sign-in-sheet"),
+        ("补录", "/organise/held"),
+        ("换班", "/office/schedule/duties?open=rota"),
+        ("上月缺席", "/office/rosters?preset=no_shows"),
         ("打印花名册", "/office/rosters"),
     ],
 )

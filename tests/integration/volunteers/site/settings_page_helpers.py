@@ -25,4 +25,5 @@ def picture(side: int, kind: str = "JPEG") -> bytes:
 
 def menu_links(service: VolunteersService) -> list[str]:
     page = browser_as(service, "coordinator").get("/office/teams")
-    return [link.text.strip() for link in page.html.select(".office-menu li a, .tabs a")]
+    links = page.html.select(".office-menu li a, .tabs a")
+    return [link.text.strip() for link in links if not link.find_parent(class_="menu-more")]

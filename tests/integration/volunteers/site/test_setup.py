@@ -26,6 +26,7 @@ from services.volunteers.site.operations import issue_setup_link
 from services.volunteers.site.store import Setup
 from shared.pages import cookies
 from shared.pages.gathering import contribute
+from shared.pages.menu import OPTIONAL_AREAS
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
 from tests.unit.volunteers.samples import PASSWORD
 
@@ -229,3 +230,11 @@ def test_first_office_is_atomic_and_gets_no_trial_accounts_later(service, link):
     assert first_people.create_initial_accounts(FIRST_PASSWORDS) == "[]"
     assert counts(service) == [1, 1, 1]
     browser_as(service, None).get(link, status=409)
+
+
+@pytest.mark.parametrize(
+    ("choice", "shown"), [({}, {"families", "rights_desk"}), ({"used_areas": []}, set())]
+)
+def test_set_up_hides_the_areas_that_are_not_ticked(service, link, choice, shown):
+    filled_form(service, link, level="town", **choice).submit(status=303)
+    assert OPTIONAL_AREAS.keys() - service.store.site.get()["hidden_areas"] == shown

@@ -45,8 +45,11 @@ def test_a_coordinator_has_ten_entries_and_an_organiser_only_those_she_may_open(
     assert "People" not in tabs
 
 
-def test_a_hidden_area_leaves_the_menu():
+def test_a_hidden_area_moves_under_more_for_those_who_may_open_it():
     assert "Plans" not in menu_of(COORDINATOR, hidden={"plans"})
+    for user, expected in ((COORDINATOR, ["Families", "Plans"]), (ORGANISER, ["Plans"])):
+        menu = build_navigation("/office", user, {"plans", "families"})
+        assert labels(link for _, link in menu.hidden_sections()) == expected
 
 
 def test_only_staff_get_the_office_frame_and_only_on_office_pages():
@@ -95,7 +98,8 @@ def test_each_page_and_each_name_appears_once_in_the_menu():
 
 def test_a_page_of_a_hidden_area_still_shows_its_place_in_the_menu():
     hidden = ("plans", "projects")
-    assert labels(build_navigation("/desk/plan", COORDINATOR, hidden).tabs()) == ["Work plan"]
+    plan, projects = build_navigation("/desk/plan", COORDINATOR, hidden).tabs()
+    assert (plan.label, projects.label, projects.is_folded) == ("Work plan", "Projects", True)
     page = build_navigation("/desk/projects", COORDINATOR, hidden)
     assert "Projects" in labels(page.tabs())
     assert "Plans" in labels(link for _, link in page.sections())

@@ -1,0 +1,126 @@
+"""Today's card for the month that is ending. It is 31 March, and eight shifts are unconfirmed."""
+
+from io import BytesIO
+
+from tests.integration.activities.back_entries.town import DUTY_DAYS, MONTH, at
+from tests.support.gathering import gather
+
+
+def open_today(town, person=None, **options):
+    browser = town.browser(person)
+    return gather(browser, browser.get("/office"), "tasks", **options)
+
+
+def read_line(town, job):
+    """Return a line's text, whether it is done, and where its button leads."""
+    line = open_today(town).select_one(f"#month-{job}")
+    text = " ".join(line.select_one(".item-text").text.split())
+    return text, bool(line.select(".tone-success")), line.select_one(".buttons a")["href"]
+
+
+def submit_attendance(town):
+    people = (town.mei, town.fang)
+    return town.submit(*(town.line(day, person) for day in DUTY_DAYS[1:] for person in people))
+
+
+def test_attendance_is_a_calm_line_until_it_is_submitted_and_approved(town):
+    colleague = town.appoint(town.lan)
+    page = open_today(town)
+    assert [line["id"] for line in page.select("#month-end .item")] == [
+        "month-attendance",
+        "month-papers",
+    ]
+    assert "Confirm attendance" not in page.select_one("#tasks").text
+    assert not page.select(".badge-danger")
+    text, is_done, href = read_line(town, "attendance")
+    assert "8 unconfirmed shifts" in text
+    assert "the legal date for the first is 27 Mar" in text
+    assert (is_done, href) == (False, town.url)
+
+    batch = submit_attendance(town)
+    text, is_done, _ = read_line(town, "attendance")
+    assert ("16 submitted and awaiting approval" in text, is_done) == (True, False)
+
+    town.approve(batch, colleague)
+    text, is_done, _ = read_line(town, "attendance")
+    assert ("17 attendances" in text, is_done) == (True, True)
+
+
+def test_a_county_has_no_card_for_a_towns_duty_which_is_overdue_only_after_the_15th(town):
+    colleague = town.appoint(town.lan)
+    page = open_today(town, colleague)
+    assert not page.select("#month-end")
+    assert "the legal date for the first is 27 Mar" in page.select_one("#tasks").text
+    assert not page.select(".badge-danger")
+
+    town.county.wait_until(at(16, 9).replace(month=4))
+    page = open_today(town)
+    assert not page.select("#month-end")
+    assert page.select_one("#tasks .badge-danger").text == "20 days late"
+
+
+def test_next_months_duty_is_arranged_from_its_line(town):
+    town.call(f"PATCH schedule/duties/{town.duty_id}", ends_on=None)
+    town.county.bus.settle(all_jobs=True)
+    text, is_done, href = read_line(town, "rota")
+    assert ("drafted from March" in text, is_done) == (True, False)
+    assert "not confirmed" not in open_today(town).select_one("#tasks").text
+
+    forms = town.browser().get(href).forms.values()
+    next(form for form in forms if "Confirm and notify" in form.text).submit()
+
+    text, is_done, _ = read_line(town, "rota")
+    assert ("places filled" in text, is_done) == (True, True)
+
+
+def test_the_papers_are_done_once_the_form_is_downloaded_and_the_bulletin_issued(town):
+    submit_attendance(town)
+    upload = {"organisation_id": town.county.organisations[0].id, "name": "月报表"}
+    upload["file"] = (BytesIO("姓名,服务时长\n".encode()), "a.csv")
+    key = town.county.send(town.cadre, "POST records/templates", data=upload).data["template_id"]
+    columns = town.call(f"GET records/templates/{key}")["columns"]
+    settings = {"name": "月报表", "since": "2026-01-01", "row_unit": "person", "period": "month"}
+    town.call(
+        f"PUT records/templates/{key}",
+        columns=[{"holds": row["holds"]} for row in columns],
+        **settings,
+    )
+    _, is_done, href = read_line(town, "papers")
+    assert (is_done, href) == (False, f"/office/reports/templates/{key}?month={MONTH}")
+
+    town.browser().get(f"/office/reports/templates/{key}/month?month={MONTH}", status=200)
+    text, is_done, _ = read_line(town, "papers")
+    assert ("downloaded" in text, is_done) == (True, True)
+
+    href = open_today(town).select_one("#month-papers a[href*='bulletins']")["href"]
+    forms = town.browser().get(href).forms.values()
+    forms = (
+        next(form for form in forms if "activity_ids" in form.fields)
+        .submit()
+        .follow()
+        .forms.values()
+    )
+    next(form for form in forms if "number" in form.fields).submit("do", value="download")
+    assert "issued as No. 1" in read_line(town, "papers")[0]
+
+
+def test_a_logged_activity_is_on_the_card_and_makes_logging_the_main_button(town):
+    form = next(
+        form
+        for form in town.browser().get("/organise/held").forms.values()
+        if "title" in form.fields
+    )
+    values = {"title": "包饺子", "day": "2026-03-20", "start": "09:00", "end": "11:00"}
+    values |= {"address": "敬老院", "people": "林梅", "reason": "已核实"}
+    values["organisation_id"] = town.county.organisations[0].id
+    for name, value in values.items():
+        form[name] = value
+    page = form.submit()
+    if page.status_code != 303:  # the list of names is shown for a check first
+        page = next(form for form in page.forms.values() if "title" in form.fields).submit()
+    assert page.status_code == 303
+    town.county.bus.settle(all_jobs=True)
+
+    text, is_done, _ = read_line(town, "activities")
+    assert ("包饺子" in text, is_done) == (True, True)
+    assert town.browser().get("/office").html.select_one("#main-button")["href"] == "/organise/held"
