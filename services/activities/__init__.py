@@ -32,6 +32,7 @@ Planning:
 
 - ``schedule``: shifts by day, week and month, with how many people each still needs.
 - ``duties``: standing duties (值班), which an office staffs month by month.
+- ``busy_days``: tells the directory on which days each volunteer has a shift or leave.
 - ``courses``: lesson attendance, results and the qualifications that learners earn.
 - ``impacts``: counts the sign-ups that a change would affect, before the user confirms it.
 

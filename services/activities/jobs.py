@@ -9,6 +9,7 @@ from services.activities.attendance.operations.after_shift import (
     close_forgotten_check_ins,
     mark_no_shows,
 )
+from services.activities.busy_days import store as busy_days
 from services.activities.closing.operations.closing import close_overdue_activities, end_activities
 from services.activities.closing.operations.ending import publish_absences
 from services.activities.context import Context
@@ -49,6 +50,9 @@ def jobs(context: Context) -> tuple[Job, ...]:
         now = context.clock()
         usage.publish_usage(database, find_users(database, now), ActivitiesUsageChanged, now)
 
+    def publish_busy_days() -> None:
+        busy_days.publish_busy_days(context.store.database, context.clock(), context.zone)
+
     def follow_tree() -> int:
         move_turnout(context=context)
         return follow_moves(context.store.database, INVENTORY)
@@ -56,6 +60,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
     return (
         Job("publish_usage", usage.PUBLISH_SECONDS, publish_usage, rest=600, on_any_clock=True),
         Job("publish_powers", powers.PUBLISH_SECONDS, publish_powers, rest=600, on_any_clock=True),
+        Job("publish_busy_days", busy_days.PUBLISH_SECONDS, publish_busy_days, rest=600),
         Job("sweep_waitlists", 3, lambda: sweep_waitlists(context=context)),
         Job("report_cover", 5, lambda: report_cover(context=context), rest=60),
         Job("end_activities", 15, lambda: end_activities(context=context)),

@@ -1,8 +1,8 @@
 """Event consumers of the volunteers service.
 
 They create profiles for people whom an organiser entered by name, log who viewed or looked up a
-volunteer, and replicate credits, course passes, powers, the email and SMS settings, and the list of
-names that are left off shared lists.
+volunteer, and replicate credits, course passes, powers, busy days, the email and SMS settings, and
+the list of names that are left off shared lists.
 """
 
 from functools import partial
@@ -66,6 +66,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         ),
         "volunteers.keep_usage": usage_handler(context.store.database),
         "volunteers.keep_powers": Handler(lambda batch: replicate_powers(batch.events, context)),
+        "volunteers.keep_busy_days": replication_handler(context.store.busy_days.keep),
         "volunteers.keep_sending": replication_handler(context.store.channels.keep),
         "volunteers.keep_left_off_names": replication_handler(context.store.left_off_names.keep),
         "volunteers.check_uses": use_check_handler(

@@ -10,6 +10,7 @@ from shared.contracts import (
     activities,
     activities_api_keys,
     activities_batches,
+    activities_busy_days,
     activities_courses,
     activities_invitations,
     activities_names,
@@ -181,6 +182,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         activities_powers.ActivitiesPowersChanged,
         registers_powers.RegistersPowersChanged,
     ),
+    "volunteers.keep_busy_days": (activities_busy_days.BusyDaysChanged,),
     "volunteers.keep_sending": (notifications.SendingChanged,),
     "volunteers.keep_left_off_names": (activities_names.LeftOffNamesChanged,),
     "volunteers.replicate_service": (

@@ -191,6 +191,11 @@ EXAMPLES: dict[str, dict[str, Any]] = {
     "hours.held_credit_decided": {**_CREDIT, "verdict": "dismissed"},
     "hours.hours_viewed": {"reader_id": "v2", "volunteer_ids": ["v1"]},
     "hours.clock_confirmed": {"confirmation_id": "c1", "time": "2026-11-21T01:00:00.000Z"},
+    "activities.busy_days_changed": {
+        "volunteer_id": "v1",
+        "spans": [{"first_day": "2026-11-28", "last_day": "2026-11-28", "parts": ["morning"]}],
+        "revision": 1,
+    },
     "activities.left_off_names_changed": {
         "list_id": "left_off_names",
         "volunteer_ids": ["v1"],

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta, tzinfo
 from typing import TypedDict
 
+from services.activities.busy_days.domain import iter_day_parts
 from services.activities.programme.domain.records import Activity, Shift
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import rules
@@ -57,6 +58,7 @@ class Screening:
     slots: set[str]  # the weekly slots of the shift
     sign_up_statuses: Mapping[str, str]  # by volunteer id, for this shift
     invited_ids: set[str]
+    on_leave_ids: set[str]
     now: datetime
 
     def obstacle(self, person: VolunteerReplica) -> str | None:
@@ -67,14 +69,15 @@ class Screening:
         if status := self.sign_up_statuses.get(person["_id"]):
             return "signed_up" if status in rules.ACTIVE_STATUSES else "sign_up_ended"
         availability = person.get("availability")
+        # Somebody who has stated no availability counts as always available.
+        is_other_time = bool(availability and not self.slots <= set(availability))
         checks = {
             "not_active": person["status"] != "active",
             # She is known only by name, and no coordinator has put her on the office's list.
             "no_account": not (person.get("identified", True) or person.get("listed")),
             "already_invited": person["_id"] in self.invited_ids,
             "opted_out": not person.get("accepts_invitations", True),
-            # Somebody who has stated no availability counts as always available.
-            "unavailable": bool(availability and not self.slots <= set(availability)),
+            "unavailable": is_other_time or person["_id"] in self.on_leave_ids,
             "limit_reached": self._count_recent_invitations(person) >= INVITATIONS_PER_WEEK,
         }
         failed = next((reason for reason, applies in checks.items() if applies), None)
@@ -96,19 +99,9 @@ class Screening:
 
 def weekly_slots(shift: Shift, zone: tzinfo) -> set[str]:
     """Return the weekly slots that a shift overlaps, such as sat_morning."""
-    hour = shift["start"].astimezone(zone).replace(minute=0, second=0, microsecond=0)
-    slots = set()
-    days = list(WEEKDAYS)
-    while hour < min(shift["end"], shift["start"] + WEEK):
-        if hour.hour < 12:
-            part = "morning"
-        elif hour.hour < 18:
-            part = "afternoon"
-        else:
-            part = "evening"
-        slots.add(f"{days[hour.weekday()]}_{part}")
-        hour += timedelta(hours=1)
-    return slots
+    weekdays = list(WEEKDAYS)
+    parts = iter_day_parts(shift["start"], shift["end"], zone)
+    return {f"{weekdays[day.weekday()]}_{part}" for day, part in parts}
 
 
 def suggestion_reasons(

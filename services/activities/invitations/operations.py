@@ -12,6 +12,8 @@ from typing import TypedDict
 
 from pymongo.client_session import ClientSession
 
+from services.activities.busy_days.domain import iter_day_parts
+from services.activities.busy_days.store import find_on_leave
 from services.activities.context import Context
 from services.activities.invitations.domain import (
     Invitation,
@@ -94,12 +96,14 @@ def load_screening(
     if shift in courses.lessons(activity):
         others = courses.other_upcoming_lessons(activity, shift_id, vacancy.role, now)
         sessions += [find_shift(activity, lesson_id) for lesson_id, _ in others]
+    days = [str(day) for day, _ in iter_day_parts(shift["start"], shift["end"], context.zone)]
     return Screening(
         requirements=load_requirements(activity, context),
         sessions=sessions,
         slots=weekly_slots(shift, context.zone),
         sign_up_statuses=store.sign_up_statuses(shift_id, session),
         invited_ids={row["volunteer_id"] for row in store.list_for_shift(shift_id, session)},
+        on_leave_ids=find_on_leave(context.store.database, days[0], days[-1]),
         now=now,
     )
 

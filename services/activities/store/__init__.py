@@ -11,6 +11,7 @@ from services.activities.attendance.store.attendance import Attendance
 from services.activities.attendance.store.on_site import OnSite
 from services.activities.back_entries.store import BATCHES, BackEntries
 from services.activities.bulletins.store import Bulletins, BulletinSources
+from services.activities.busy_days import store as busy_days
 from services.activities.closing.store.endings import Endings
 from services.activities.closing.store.photos import Photos
 from services.activities.courses.store import Learners
@@ -76,6 +77,7 @@ OUTBOXES = (
     api_keys.COLLECTION,
     access_log.COLLECTION,
     powers.COLLECTION,
+    busy_days.COLLECTION,
     usage.COLLECTION,
     left_off_names.COLLECTION,
     BATCHES,

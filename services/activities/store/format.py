@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 from services.activities.attendance.store import attendance
 from services.activities.back_entries import store as back_entries_store
 from services.activities.bulletins import store as bulletins_store
+from services.activities.busy_days import store as busy_days
 from services.activities.closing.store import endings
 from services.activities.closing.store import photos as closing_store
 from services.activities.courses import store as courses_store
@@ -126,6 +127,7 @@ FORMAT = Format(
         {left_off_names.COLLECTION: [outbox_index()]},
         usage.INDEXES,
         powers.INDEXES,
+        busy_days.INDEXES,
         api_keys.INDEXES,
         archives.INDEXES,
         bus_store.INDEXES,

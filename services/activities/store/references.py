@@ -7,7 +7,7 @@ from shared.storage.references import (
     references_to_people,
 )
 
-_REPLICAS = ("people", "teams", "generations", "published_powers")
+_REPLICAS = ("people", "teams", "generations", "published_powers", "published_busy_days")
 
 REFERENCES = (
     Reference("person", "duty_entries", "volunteer_id", "duty"),

@@ -6,7 +6,7 @@ from marshmallow import fields, validate
 
 from services.volunteers.people.domain import search
 from services.volunteers.teams.schemas import VolunteersArgs
-from shared.contracts.volunteer_fields import WEEKDAYS, WEEKLY_SLOTS
+from shared.contracts.volunteer_fields import DAY_PARTS, WEEKDAYS, WEEKLY_SLOTS
 from shared.parsing.numbers import HOURS, MONTHS, number_in
 from shared.web.schema_fields import Day
 from shared.web.schemas import Id, Input, Prose, QueryNumber, Text, WholeNumber
@@ -55,7 +55,20 @@ class DirectoryArgs(VolunteersArgs):
         validate=validate.OneOf(search.VALIDITIES),
         metadata=described("Of the qualification (valid by default), or of any if none is named."),
     )
-    available = fields.String(validate=validate.OneOf((*WEEKDAYS, *WEEKLY_SLOTS)))
+    available = fields.String(
+        validate=validate.OneOf((*WEEKDAYS, *WEEKLY_SLOTS)),
+        metadata=described("Only those who stated this time on their profile."),
+    )
+    free_on = CalendarDay(
+        metadata=described(
+            "Today or later: active people without a shift or leave that day, who stated that "
+            "weekday or no availability at all. Qualifications must be valid on that day."
+        )
+    )
+    free_part = fields.String(
+        validate=validate.OneOf(list(DAY_PARTS)),
+        metadata=described("With free_on: only this part of the day must be free."),
+    )
     min_age = QueryNumber(min=0, max=150, unit="岁")
     max_age = QueryNumber(min=0, max=150, unit="岁")
     period = fields.String(

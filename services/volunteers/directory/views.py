@@ -2,17 +2,18 @@
 
 import unicodedata
 from collections.abc import Mapping, Sequence
-from datetime import datetime, time
+from datetime import date, datetime, time
 from typing import Any
 
 from services.volunteers.context import Context
 from services.volunteers.organisations.domain.tree import final_successor
 from services.volunteers.people.domain.known import KNOWN_PEOPLE
 from services.volunteers.people.domain.search import RangeReversed, resolve_period
-from services.volunteers.people.store.search import QualificationFilter, Search
+from services.volunteers.people.store.search import FreeFilter, QualificationFilter, Search
 from services.volunteers.people.views import list_with_closed_powers
 from services.volunteers.records.domain.formats import is_volunteer_number
 from services.volunteers.records.domain.types import Volunteer
+from shared.contracts.volunteer_fields import WEEKDAYS
 from shared.office.group_messages import CopiedMessage
 from shared.pages.example_texts import stored_phrases
 from shared.parsing.cells import split_list
@@ -20,6 +21,7 @@ from shared.parsing.text import clean_code
 from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off, may_be_named
 from shared.people.shared_text import Censor
+from shared.refusal import Invalid
 from shared.security.auth import Identity
 from shared.time.dates import add_months
 
@@ -55,6 +57,11 @@ _RANGES = (
 )
 
 
+class FreeDayInvalid(Invalid):
+    zh = "查找哪天有空，请选择今天或以后的日期。"
+    en = "To see who is free, choose today or a later date."
+
+
 def parse_search_term(text: str) -> dict[str, str]:
     """Interpret search text as a volunteer number, a phone suffix, or a name or pinyin."""
     normalised = unicodedata.normalize("NFKC", text).strip()
@@ -74,7 +81,7 @@ def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> 
     """Resolve validated query parameters against today's date and the caller's scope.
 
     A merged organisation stands for its successor, which has its members.
-    Raises RangeReversed, PeriodUnclear, UnknownOrganisation.
+    Raises FreeDayInvalid, RangeReversed, PeriodUnclear, UnknownOrganisation.
     """
     given = {name: value for name, value in args.items() if value is not None}
     for low, high in _RANGES:
@@ -82,13 +89,18 @@ def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> 
             raise RangeReversed(field=high)
     today = context.today
     filters = {name: given[name] for name in _VERBATIM_FILTERS if name in given}
+    # Somebody who is wanted for a later day must still be qualified on that day.
+    qualified_on = date.fromisoformat(given["free_on"]) if "free_on" in given else today
+    if given.keys() & {"free_on", "free_part"}:
+        filters["free"] = _build_free_filter(given.get("free_on"), given.get("free_part"), context)
+        filters.setdefault("status", "active")
     if "organisation_id" in given:
         organisation = final_successor(given["organisation_id"], context.store.organisations.get)
         filters["organisation_path"] = organisation["path"]
     if "qualification" in given or "validity" in given:
         name = given.get("qualification")
         validity = given.get("validity", "valid")
-        filters["qualification"] = QualificationFilter(name, validity, today)
+        filters["qualification"] = QualificationFilter(name, validity, qualified_on)
     if "min_age" in given:
         filters["born_until"] = add_months(today, -12 * given["min_age"])
     if "max_age" in given:
@@ -103,7 +115,7 @@ def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> 
     return Search(
         paths=actor.paths("coordinator"),
         skills=split_list(given.get("skill", "")),
-        abilities_on=today,
+        abilities_on=qualified_on,
         ability_names=stored_phrases(given.get("q", "")),
         period=resolve_period(given.get("period"), *dates, today),
         # The schema has already converted ``min_hours`` and ``max_hours`` to minutes.
@@ -111,6 +123,14 @@ def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> 
         max_minutes=0 if given.get("served") is False else given.get("max_hours"),
         **filters,
     )
+
+
+def _build_free_filter(day: str | None, part: str | None, context: Context) -> FreeFilter:
+    if day is None or day < str(context.today):
+        raise FreeDayInvalid(field="free_on")
+    weekday = list(WEEKDAYS)[date.fromisoformat(day).weekday()]
+    slot = f"{weekday}_{part}" if part else weekday
+    return FreeFilter(slot, context.store.busy_days.find_busy_ids(day, part))
 
 
 def list_copied_messages(sender: Identity, context: Context) -> list[CopiedMessage]:

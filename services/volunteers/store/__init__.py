@@ -22,6 +22,7 @@ from services.volunteers.organisations.store import tree
 from services.volunteers.organisations.store.tree import Organisations
 from services.volunteers.people.store import people
 from services.volunteers.people.store.accesses import AccessLog
+from services.volunteers.people.store.busy_days import BusyDays
 from services.volunteers.people.store.encryption import Vault
 from services.volunteers.people.store.former_identities import FormerIdentities
 from services.volunteers.people.store.opening import ListedRecords
@@ -84,6 +85,7 @@ class Store:
         self.organisations = Organisations(database)
         self.service_records = ServiceRecords(database)
         self.office_messages = directory_store.OfficeMessages(database)
+        self.busy_days = BusyDays(database)
         self.left_off_names = LeftOffNames(database)
         self.saved_searches = SavedViews(database, "saved_searches", "search")
         self.teams = Teams(database)

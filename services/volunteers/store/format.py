@@ -17,7 +17,7 @@ from services.volunteers.claims import store as claims_store
 from services.volunteers.directory import store as directory_store
 from services.volunteers.earlier_hours import store as earlier_hours_store
 from services.volunteers.organisations.store import tree
-from services.volunteers.people.store import accesses, people, powers, service_records
+from services.volunteers.people.store import accesses, busy_days, people, powers, service_records
 from services.volunteers.privacy import store as privacy_store
 from services.volunteers.site import store as site_store
 from services.volunteers.staff_invitations import store as invitations_store
@@ -80,6 +80,7 @@ def build_format(accesses_days: int) -> Format:
     indexes[directory_store.COLLECTION] = directory_store.INDEXES
     indexes[invitations_store.COLLECTION] = invitations_store.INDEXES
     indexes[generation_checks.COLLECTION] = generation_checks.INDEXES
+    indexes[busy_days.COLLECTION] = busy_days.INDEXES
     indexes[powers.COLLECTION] = powers.INDEXES
     indexes["saved_searches"] = saved_views.INDEXES
     return Format(

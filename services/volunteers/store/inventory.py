@@ -106,6 +106,7 @@ INVENTORY = Inventory(
         ),
         derived("credits"),
         derived("held_powers"),
+        derived("busy_days", "_id"),
         derived("course_passes"),
         derived("left_off_names", "volunteer_ids"),
         Personal(
@@ -160,7 +161,7 @@ INVENTORY = Inventory(
     ),
     unlocated=(
         *("course_passes", "credits", "data_requests", "own_codes", "sending", "sessions"),
-        *("left_off_names", "setup", "sign_ins", "throttles", "trees"),
+        *("busy_days", "left_off_names", "setup", "sign_ins", "throttles", "trees"),
         *("api_key_uses", "generation_checks", "pending_sign_ins", "wechat_links"),
     ),
     moved_out=("people", "teams"),
@@ -170,6 +171,6 @@ INVENTORY = Inventory(
         *("data_requests", "earlier_hours", "hour_imports", "office_messages", "own_codes"),
         *("pending_sign_ins", "saved_searches", "sending", "sessions", "setup", "sign_ins"),
         *("sole_decisions", "staff_invitations", "throttles", "trees", "wechat_links"),
-        *("held_powers", "left_off_names"),
+        *("busy_days", "held_powers", "left_off_names"),
     ),
 )

@@ -1,5 +1,8 @@
 """Read the directory's filters from the request, and describe them for its form."""
 
+from collections.abc import Collection
+from contextlib import suppress
+from datetime import date, timedelta
 from typing import NamedTuple
 from urllib.parse import urlencode
 
@@ -21,10 +24,12 @@ from shared.json_types import JsonDict
 from shared.pages import Bilingual, t
 from shared.pages.form_data import form_to_json
 from shared.pages.navigation import Link
+from shared.pages.words import on_day
 from shared.parsing.identity_numbers import redact
 from shared.web import current
 
 _MAX_TEAM_OPTIONS = 300
+_FREE_DAYS = 60  # how far ahead the list of dates goes
 _SCHEMA = DirectoryArgs(exclude=("limit",))
 _FILTERS = tuple(name for name in _SCHEMA.fields if name not in (*PAGING, "volunteer_ids"))
 _NUMBERS = DirectoryArgs(only=("min_age", "max_age", "min_hours", "max_hours", "inactive_months"))
@@ -43,6 +48,7 @@ _CHOICES = {
         "this_year": Bilingual("今年", "This year"),
         "last_year": Bilingual("去年", "Last year"),
     },
+    "free_part": {part: Bilingual(zh, en.capitalize()) for part, (zh, en) in DAY_PARTS.items()},
     "served": {"true": Bilingual("是", "Yes"), "false": Bilingual("否", "No")},
     "sort": {
         "name": Bilingual("按姓名", "By name"),
@@ -56,12 +62,27 @@ _CHOICES = {
 _CHIP_LABELS = {
     "team_id": Bilingual("服务队", "Team"),
     "qualification": Bilingual("资格", "Qualification"),
+    "free_on": Bilingual("哪天有空", "Free on"),
+    "free_part": Bilingual("全天", "All day"),
+}
+# The names of the filters whose chip or control does not name them.
+_OTHER_LABELS = {
+    "q": Bilingual("查找", "Search"),
+    "number": Bilingual("编号", "Number"),
+    "phone_tail": Bilingual("电话尾号", "Phone ending in"),
+    "free_part": Bilingual("时段", "Time of day"),
+}
+# The filters that mean nothing once the key's filter is removed.
+_DEPENDENTS = {
+    "free_on": ("free_part",),
+    "period_from": ("period_to",),
+    "period_to": ("period_from",),
 }
 _FIELD_LABELS = {
     "status": Bilingual("状态", "Status"),
     "skill": Bilingual("特长", "Skill"),
     "validity": Bilingual("资格有效期", "Qualification status"),
-    "available": Bilingual("空闲时间", "Available on"),
+    "available": Bilingual("本人填写的空闲时间", "Stated availability"),
     "min_age": Bilingual("最小年龄", "Minimum age"),
     "max_age": Bilingual("最大年龄", "Maximum age"),
     "period": Bilingual("统计期间", "Period"),
@@ -106,12 +127,15 @@ class FilterBar(NamedTuple):
 
 def active_filters() -> dict[str, str]:
     """Return the filters that the request sets, as entered."""
-    return {name: value for name in _FILTERS if (value := request.args.get(name, "").strip())}
+    filters = {name: value for name in _FILTERS if (value := request.args.get(name, "").strip())}
+    if "free_on" not in filters:  # the form still sends the part when its date has been cleared
+        filters.pop("free_part", None)
+    return filters
 
 
-def api_filters() -> dict[str, str]:
+def api_filters(without: Collection[str] = ()) -> dict[str, str]:
     """Return the request's filters as the API takes them, with any ID number removed."""
-    values = active_filters()
+    values = {name: value for name, value in active_filters().items() if name not in without}
     numbers = form_to_json(_NUMBERS, MultiDict(values))
     values |= {name: str(number) for name, number in numbers.items()}
     if term := values.pop("q", ""):
@@ -138,7 +162,43 @@ def read_search(context: Context, *, field_errors: bool = False) -> Search:
     return build_search(args, current(), context)
 
 
-def _list_options(store: Store) -> dict[str, dict[str, str]]:
+def list_emptying_filters(context: Context) -> list[Link]:
+    """Return a link for each filter without which the request's empty search finds people.
+
+    The link removes that filter, and its count is the number of people found then.
+    """
+    texts = _describe_filters(_list_options(context.store, context.today))
+    links = []
+    for name, text in texts.items():
+        removed = (name, *_DEPENDENTS.get(name, ()))
+        search = build_search(_SCHEMA.load(api_filters(removed)), current(), context)
+        if count := context.store.people.count(search):
+            links.append(Link(results_url(**dict.fromkeys(removed, "")), text, False, count))
+    return links
+
+
+def _describe_filters(options: dict[str, dict[str, str]]) -> dict[str, str]:
+    """Describe each filter in use by its name and value, such as "Team: Sunshine"."""
+    active = active_filters()
+    texts = {
+        name: f"{label}{t('：', ': ')}{options.get(name, {}).get(active[name], active[name])}"
+        for name, label in (_CHIP_LABELS | _FIELD_LABELS | _OTHER_LABELS).items()
+        if name in active
+    }
+    texts |= {name: str(label) for name, label in _FLAG_LABELS.items() if name in active}
+    if "organisation_id" in active:
+        texts["organisation_id"] = t("所选组织", "The chosen organisation")
+    return texts
+
+
+def _list_free_days(today: date, selected: str | None) -> dict[str, str]:
+    days = [today + timedelta(days=ahead) for ahead in range(_FREE_DAYS)]
+    with suppress(ValueError):  # the schema reports a date that is invalid
+        days.append(date.fromisoformat(selected or ""))
+    return {str(day): on_day(day) for day in days}
+
+
+def _list_options(store: Store, today: date) -> dict[str, dict[str, str]]:
     """Return each select field's labels by value. The current selection is always included."""
     options = {name: dict(labels_pages.options(choices)) for name, choices in _CHOICES.items()}
     selected = active_filters()
@@ -154,6 +214,9 @@ def _list_options(store: Store) -> dict[str, dict[str, str]]:
     options["team_id"] = {team["_id"]: team["name"] for team in teams}
     names = [*store.people.qualification_names(), selected.get("qualification")]
     options["qualification"] = {name: name for name in names if name}
+    options["free_on"] = _list_free_days(today, selected.get("free_on"))
+    if "free_on" not in selected:
+        options["free_part"] = {}
     options["available"] = {}
     for day, day_names in WEEKDAYS.items():
         slots = (f"{day}_{part}" for part in DAY_PARTS)
@@ -162,9 +225,9 @@ def _list_options(store: Store) -> dict[str, dict[str, str]]:
     return options
 
 
-def build_filter_bar(store: Store) -> FilterBar:
+def build_filter_bar(store: Store, today: date) -> FilterBar:
     """Describe the filters' controls and the values in use."""
-    options = _list_options(store)
+    options = _list_options(store, today)
     active = active_filters()
 
     def field(name: str, label: Bilingual) -> FilterField:
@@ -177,12 +240,11 @@ def build_filter_bar(store: Store) -> FilterBar:
         return FilterField(name, label, options.get(name), kind)
 
     texts = {
-        name: f"{label}{t('：', ': ')}{options.get(name, {}).get(active[name], active[name])}"
-        for name, label in _FIELD_LABELS.items()
-        if name in active
+        name: text
+        for name, text in _describe_filters(options).items()
+        if name in _FIELD_LABELS or name in _FLAG_LABELS
     }
     flags = {name: active[name] for name in _FLAG_LABELS if name in active}
-    texts |= {name: str(_FLAG_LABELS[name]) for name in flags}
     return FilterBar(
         chips=[field(name, label) for name, label in _CHIP_LABELS.items() if options[name]],
         fields=[field(name, label) for name, label in _FIELD_LABELS.items()],

@@ -25,6 +25,7 @@ from services.volunteers.directory.pages.filters import (
     active_filters,
     api_filters,
     build_filter_bar,
+    list_emptying_filters,
     read_search,
     results_url,
 )
@@ -141,7 +142,8 @@ def _render_directory(save_form: Form, context: Context) -> Response:
         save_form=save_form,
         filters=filters,
         is_filtered=bool(filters.keys() - {"sort"}),
-        bar=build_filter_bar(store),
+        bar=build_filter_bar(store, context.today),
+        emptying=list_emptying_filters(context) if results and not results["total"] else [],
         choice=picker.build_filter(store, form, actor.paths("coordinator")),
         last_month=_offer_last_month(filters),
         merger=_describe_merger(filters.get("organisation_id"), context) if results else "",

@@ -126,6 +126,14 @@ class QualificationFilter:
     today: date
 
 
+@dataclass(frozen=True, slots=True)
+class FreeFilter:
+    """Matches those who are not busy, and who stated either this time or no availability at all."""
+
+    slot: str  # a weekly slot, or a weekday for any of its slots
+    busy_ids: Sequence[str]
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Search:
     """Volunteer search filters. ``paths`` are the subtrees that the caller may see."""
@@ -155,6 +163,7 @@ class Search:
     """Stored names in the example data whose English translation matches ``q``."""
     qualification: QualificationFilter | None = None
     available: str | None = None  # a weekly slot, or a weekday for any of its slots
+    free: FreeFilter | None = None
     born_after: date | None = None
     born_until: date | None = None
     period: Period | None = None  # applies to the minutes and to sorting by hours
@@ -399,17 +408,20 @@ def _profile_conditions(filters: Search) -> Iterator[Document]:
     if filters.qualification:
         yield _qualification_condition(filters.qualification)
     if filters.available:
-        yield {
-            "availability": {
-                "$in": [slot for slot in WEEKLY_SLOTS if slot.startswith(filters.available)]
-            }
-        }
+        yield {"availability": {"$in": _list_slots(filters.available)}}
+    if filters.free:
+        yield {"availability": {"$in": [*_list_slots(filters.free.slot), None, []]}}
+        yield {"_id": {"$nin": list(filters.free.busy_ids)}}
     if filters.born_after:
         yield {"birth_date": {"$gt": filters.born_after.isoformat()}}
     if filters.born_until:
         # A birth month or year matches only if all of it does, and an unknown one never.
         next_day = (filters.born_until + timedelta(days=1)).isoformat()
         yield {"birth_date": {"$gt": "", "$lt": next_day, "$nin": [next_day[:4], next_day[:7]]}}
+
+
+def _list_slots(slot_or_weekday: str) -> list[str]:
+    return [slot for slot in WEEKLY_SLOTS if slot.startswith(slot_or_weekday)]
 
 
 def _qualification_condition(query: QualificationFilter) -> Document:

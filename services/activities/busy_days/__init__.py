@@ -1,0 +1,1 @@
+"""Tells the directory on which days each volunteer has a shift or leave."""

@@ -1,0 +1,74 @@
+"""Publish each volunteer's busy days whenever they differ from the last published ones.
+
+published_busy_days  _id = volunteer_id, spans, revision, outbox
+
+A job compares the two, so every cause is covered: a sign-up, a moved shift, a merge or an erasure.
+Only the directory's search depends on the result, which lags by up to ``PUBLISH_SECONDS``.
+"""
+
+from collections import defaultdict
+from contextlib import suppress
+from datetime import datetime, time, tzinfo
+from typing import cast
+
+from pymongo import IndexModel
+from pymongo.errors import DuplicateKeyError
+
+from services.activities.busy_days.domain import Span, build_spans
+from services.activities.duties.domain.records import Entry
+from shared.contracts.activities_busy_days import BusyDaysChanged
+from shared.storage.indexes import Indexes
+from shared.storage.mongo import Db
+from shared.storage.outbox import FIELD, outbox_entry, outbox_index
+
+COLLECTION = "published_busy_days"
+INDEXES: Indexes = {
+    COLLECTION: [outbox_index(), IndexModel("spans.last_day")],
+    "people": [IndexModel("busy.end", sparse=True)],
+    "duty_entries": [
+        IndexModel("last_day", name="leave", partialFilterExpression={"kind": "leave"})
+    ],
+}
+PUBLISH_SECONDS = 10
+
+
+def find_on_leave(database: Db, first_day: str, last_day: str) -> set[str]:
+    """Return the ids of those who have leave from a duty on any of these days."""
+    query = {"kind": "leave", "last_day": {"$gte": first_day}, "first_day": {"$lte": last_day}}
+    return set(database["duty_entries"].distinct("volunteer_id", query))
+
+
+def publish_busy_days(database: Db, now: datetime, zone: tzinfo) -> None:
+    """Publish an event for everyone whose spans have changed. Safe to rerun."""
+    rows = database[COLLECTION]
+    not_empty = rows.find({"spans.last_day": {"$gte": ""}}, ["spans", "revision"])
+    published = {row["_id"]: row for row in not_empty}
+    current = _find_spans(database, now, zone)
+    if new_ids := sorted(current.keys() - published.keys()):
+        published |= {row["_id"]: row for row in rows.find({"_id": {"$in": new_ids}}, {FIELD: 0})}
+    for key in sorted(current.keys() | published.keys()):
+        before = published.get(key, {"spans": [], "revision": 0})
+        spans = current.get(key, [])
+        if spans != before["spans"]:
+            state = {"spans": spans, "revision": before["revision"] + 1}
+            event = outbox_entry(BusyDaysChanged, key, {"volunteer_id": key, **state}, at=now)
+            with suppress(DuplicateKeyError):  # another worker was first
+                rows.update_one(
+                    {"_id": key, "revision": before["revision"]},
+                    {"$set": state, "$push": {FIELD: event}},
+                    upsert=True,
+                )
+
+
+def _find_spans(database: Db, now: datetime, zone: tzinfo) -> dict[str, list[Span]]:
+    today = now.astimezone(zone).date()
+    booked = {"busy.end": {"$gt": datetime.combine(today, time(), zone)}}
+    people = database["people"].find(booked, ["busy.start", "busy.end"])
+    shifts = {person["_id"]: person["busy"] for person in people}
+    leave: dict[str, list[Entry]] = defaultdict(list)
+    for entry in database["duty_entries"].find({"kind": "leave", "last_day": {"$gte": str(today)}}):
+        leave[entry["volunteer_id"]].append(cast(Entry, entry))
+    return {
+        key: build_spans(shifts.get(key, ()), leave[key], today, zone)
+        for key in shifts.keys() | leave.keys()
+    }

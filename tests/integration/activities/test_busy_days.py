@@ -1,0 +1,41 @@
+"""The service publishes on which days each volunteer has a shift or leave."""
+
+from services.activities.jobs import jobs
+from shared.contracts.activities_busy_days import BusyDaysChanged
+from shared.storage.mongo import Document
+from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.samples import shift_fields, shift_id_of
+
+
+def publish(service: ActivitiesService) -> list[list[Document]]:
+    next(job for job in jobs(service.context) if job.name == "publish_busy_days").work()
+    events = service.publish_events()
+    return [event["data"]["spans"] for event in events if event["type"] == BusyDaysChanged.type]
+
+
+def test_a_shift_is_published_once_and_withdrawn_with_its_activity(
+    service: ActivitiesService,
+) -> None:
+    night = service.publish_activity(shifts=[shift_fields(service, hours=62)])  # 23:00 to 01:00
+    service.sign_up(shift_id_of(night), service.put_volunteer())
+    assert publish(service) == [
+        [
+            {"first_day": "2026-11-23", "last_day": "2026-11-23", "parts": ["evening"]},
+            {"first_day": "2026-11-24", "last_day": "2026-11-24", "parts": ["morning"]},
+        ]
+    ]
+    assert publish(service) == []
+    service.post_action(night, "cancel", {"reason": "下雨"})
+    service.publish_and_consume()
+    assert publish(service) == [[]]
+
+
+def test_leave_takes_whole_days_and_prevents_an_invitation(service: ActivitiesService) -> None:
+    mei = service.put_volunteer()
+    days = {"first_day": "2026-11-22", "last_day": "2026-11-25"}
+    leave = {"_id": "l1", "duty_id": "d1", "volunteer_id": mei, "kind": "leave", **days}
+    service.store.duty_entries.rows.insert_one(leave)
+    assert publish(service) == [[days | {"parts": ["afternoon", "evening", "morning"]}]]
+    path = f"/shifts/{shift_id_of(service.publish_activity())}/invitations"
+    answer = service.request("POST", path, {"volunteer_ids": [mei]}, by=service.organiser_headers())
+    assert [row["reason"] for row in answer.json["skipped"]] == ["unavailable"]
