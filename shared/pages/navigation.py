@@ -22,6 +22,7 @@ from shared.security.auth import ROLES, Identity
 
 OFFICE_PREFIXES = ("/office", "/organise", "/onsite", "/desk", "/hours/people")
 """URL prefixes of the pages that show the office menu."""
+_ACCOUNT_PREFIXES = ("/me/", "/messages/")  # the office's top bar leads here, so staff keep it
 
 _YEAR = re.compile(r"/\d{4}$")
 
@@ -228,7 +229,8 @@ def _is_one_area(tab: Tab) -> bool:
 
 
 def is_office_page(path: str, user: Identity | None) -> bool:
-    return user is not None and path.startswith(OFFICE_PREFIXES) and user.has("organiser")
+    has_frame = path.startswith(OFFICE_PREFIXES) or f"{path}/".startswith(_ACCOUNT_PREFIXES)
+    return has_frame and user is not None and user.has("organiser")
 
 
 def build_navigation(

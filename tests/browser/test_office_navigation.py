@@ -19,7 +19,7 @@ LISTED = [
 
 @pytest.mark.parametrize("language", ["zh", "en"])
 def test_each_page_heading_matches_its_menu_label(browsers: Browsers, language: str) -> None:
-    """The heading of a tab shows its section, and adds the page's name for screen readers.
+    """The menu marks the section, and the heading names the page.
 
     The markup is enough for this. test_every_page.py opens the same pages in the browser.
     """

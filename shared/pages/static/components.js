@@ -36,6 +36,53 @@
   }
   all(".filters [data-apply]").forEach(function (button) { button.hidden = true; });
 
+  /* A line such as "Sat 2 Jan · Ye Shufen" wraps between its parts, and shows no dot where it wraps. */
+  var DOTTED = ".item-detail, .page-subtitle, .stat-note, .muted, .hero > p, .details dd, .fact-rows div";
+  function hideDotsAtEdges(line) {
+    all(".dot", line).forEach(function (dot) {
+      var part = dot.parentNode, next = part.nextElementSibling;
+      dot.classList.toggle("ends-line", !next || next.offsetTop > part.offsetTop);
+    });
+  }
+  function addSpan(parent, className) {
+    var span = parent.appendChild(document.createElement("span"));
+    span.className = className;
+    return span;
+  }
+  function hasDot(node) { return node.nodeType === Node.TEXT_NODE && /\s·\s/.test(node.data); }
+  function splitIntoParts(line) {
+    var nodes = Array.prototype.slice.call(line.childNodes), part = addSpan(line, "part");
+    nodes.forEach(function (node) {
+      if (!hasDot(node)) { part.appendChild(node); return; }
+      node.data.split(/\s+·\s+/).forEach(function (text, index) {
+        if (index > 0) {
+          addSpan(part, "dot").textContent = " ·";
+          line.append(" ");
+          part = addSpan(line, "part");
+        }
+        part.append(text);
+      });
+      node.remove();
+    });
+  }
+  if (window.ResizeObserver) {
+    var dottedLines = new ResizeObserver(function (entries) {
+      entries.forEach(function (entry) { hideDotsAtEdges(entry.target); });
+    });
+    var arrangeDots = function () {
+      all(DOTTED).filter(function (line) {
+        if (!Array.prototype.some.call(line.childNodes, hasDot) || line.querySelector("div, p, ul, br")) { return false; }
+        var look = window.getComputedStyle(line);
+        return look.whiteSpace === "normal" && !/flex|grid/.test(look.display);
+      }).forEach(function (line) {
+        splitIntoParts(line);
+        dottedLines.observe(line.closest("div, p, dd, td, th, li") || line);  // an inline element reports no size
+      });
+    };
+    arrangeDots();
+    new MutationObserver(arrangeDots).observe(document.body, { childList: true, subtree: true });
+  }
+
   /* Show a table's bulk actions while rows are selected. */
   all(".bulk").forEach(function (bar) {
     var box = bar.closest(".box"), rows = all("tbody .select input", box);

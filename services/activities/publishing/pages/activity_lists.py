@@ -51,7 +51,7 @@ class _Tab(NamedTuple):
 
 _UPCOMING = _Tab(
     "/organise",
-    Bilingual("即将开展", "Upcoming"),
+    Bilingual("即将开展的活动", "Upcoming activities"),
     Bilingual(
         "没有即将开展的活动。发布后，志愿者就可以报名。",
         "Nothing is planned. Publish an activity so that volunteers can sign up.",
@@ -62,7 +62,7 @@ _UPCOMING = _Tab(
 )
 _TO_CLOSE = _Tab(
     "/organise/to-close",
-    Bilingual("待结项", "To close"),
+    Bilingual("待结项的活动", "Activities to close"),
     Bilingual(
         "没有待结项的活动。活动结束后，在这里核对考勤、填写总结。",
         "Nothing to close. When an activity ends, review its attendance and summary here.",
@@ -71,7 +71,7 @@ _TO_CLOSE = _Tab(
 )
 _PAST = _Tab(
     "/organise/past",
-    Bilingual("往期", "Past"),
+    Bilingual("往期活动", "Past activities"),
     Bilingual(
         "还没有结项的活动。活动结项后，在这里能看到档案。",
         "No activities have been closed yet. Their archives will appear here.",

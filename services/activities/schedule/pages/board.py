@@ -46,19 +46,19 @@ class _Names(NamedTuple):
 
 SPAN_NAMES = {
     "day": _Names(
-        Bilingual("日", "Day"),
+        Bilingual("日排班", "Day schedule"),
         Bilingual("前一天", "Previous day"),
         Bilingual("今天", "Today"),
         Bilingual("后一天", "Next day"),
     ),
     "week": _Names(
-        Bilingual("周", "Week"),
+        Bilingual("周排班", "Week schedule"),
         Bilingual("上一周", "Previous week"),
         Bilingual("本周", "This week"),
         Bilingual("下一周", "Next week"),
     ),
     "month": _Names(
-        Bilingual("月", "Month"),
+        Bilingual("月排班", "Month schedule"),
         Bilingual("上个月", "Previous month"),
         Bilingual("本月", "This month"),
         Bilingual("下个月", "Next month"),

@@ -1,5 +1,6 @@
 """The page that exports the five kinds of record (/office/reports/export)."""
 
+from datetime import date
 from typing import NamedTuple
 
 from flask import Response, request
@@ -14,6 +15,7 @@ from shared.pages import Form, Pages, answer, show, t
 from shared.pages.words import full_date, when
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
+from shared.time.dates import year_in_review
 from shared.web import allow, current
 from shared.web.files import FileName
 from shared.web.problems import language
@@ -41,10 +43,11 @@ def pages(context: OfficeContext) -> Pages:
         units, organisation_id = context.select_organisation(
             by, "coordinator", request.args.get("organisation_id")
         )
+        year = year_in_review(today)
         initial = {
             "organisation_id": organisation_id,
-            "from": today.replace(month=1, day=1),
-            "to": today,
+            "from": date(year, 1, 1),
+            "to": min(today, date(year, 12, 31)),
         }
         form = Form({**initial, "format": "xlsx"})
         if form.sent and form.attempt(lambda: _build_export(form, context)):

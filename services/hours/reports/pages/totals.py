@@ -83,7 +83,7 @@ def pages(context: OfficeContext) -> Pages:
         shows_year = bool(args["year"]) or section is None
         return show(
             "reports/reports.html",
-            title=t("时长统计", "Totals"),
+            title=t("时长统计", "Hour totals"),
             status=filters.form.status if filters else 200,
             filters=filters,
             by_person=section,

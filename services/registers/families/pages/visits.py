@@ -231,7 +231,7 @@ class VisitPages(CarePages):
         columns = [column for column in FAMILIES.layout.list_columns if column.name in _DUE_COLUMNS]
         return show(
             "families/due.html",
-            title=t("待走访", "Due"),
+            title=t("待走访", "Visits due"),
             is_by_waiting=is_by_waiting,
             table=build_table(
                 FAMILIES, page["items"], "/desk/families", current(), self.context, columns=columns

@@ -88,18 +88,24 @@ def _quantity(progress: Progress, number: float) -> str:
     return format_exact(number, unit, "zh") if unit == "元" else f"{number}{unit}"
 
 
+def target_figures(progress: Progress) -> str:
+    """Word a target's result against its goal: 3 / 8场."""
+    reached = progress.reached
+    goal = _quantity(progress, progress.wanted)
+    english_goal = f"{progress.wanted:,}{english_unit(progress)}"
+    if not progress.has_value:
+        return t(f"目标{goal}，暂无数据", f"target {english_goal}, no figure yet")
+    so_far = _quantity(progress, reached) if progress.target.unit == "元" else reached
+    return t(f"{so_far} / {goal}", f"{reached:,} of {english_goal}")
+
+
 def target_meter(progress: Progress, year: int) -> TargetMeter:
     reached = progress.reached
-    wanted = progress.wanted
     unit = progress.target.unit
     name = target_name(progress)
-    goal = _quantity(progress, wanted)
-    english_goal = f"{wanted:,}{english_unit(progress)}"
+    figures = target_figures(progress)
     if not progress.has_value:
-        figures = t(f"目标{goal}，暂无数据", f"target {english_goal}, no figure yet")
         return TargetMeter(progress, name, figures)
-    so_far = _quantity(progress, reached) if unit == "元" else reached
-    figures = t(f"{so_far} / {goal}", f"{reached:,} of {english_goal}")
     notes = []
     if progress.remaining:
         notes.append(t("尚差{}", "{} to go").format(t(*progress.gap)))

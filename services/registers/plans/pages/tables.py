@@ -23,7 +23,14 @@ from services.registers.plans.cases.items import TASKS
 from services.registers.plans.domain import TARGETS, Progress, suggested_points
 from services.registers.plans.domain.document import Span, visible
 from services.registers.plans.pages.document import HREF
-from services.registers.plans.pages.rows import PlanRow, join_targets, plan_rows, targets_cell
+from services.registers.plans.pages.rows import (
+    PlanRow,
+    join_targets,
+    plan_rows,
+    target_figures,
+    target_name,
+    targets_cell,
+)
 from services.registers.plans.views.document import Plan, plan_url
 from services.registers.replicas.pages import selected_organisation
 from shared.cases.display import Names
@@ -46,6 +53,8 @@ def pages(context: Context) -> Pages:
         lines = _table_rows(context, year)
         plan_table = _with_custom_columns(_table(lines, year, home["name"]), lines, home, context)
         plan_table = _with_completion(plan_table, lines).with_signatures(home["name"], language())
+        if not is_download():
+            plan_table = _with_column_per_target(plan_table, lines)
         return table_response(plan_table, f"plan-{year}", _back(year), sheet_class="targets")
 
     @routes.get("/<int(min=2000, max=2100):year>/assessment")
@@ -140,6 +149,43 @@ def _with_completion(table: Table, lines: list[PlanRow]) -> Table:
         ],
         total=[*total, rates, remaining] if lines else (),
     )
+
+
+def _with_column_per_target(table: Table, lines: list[PlanRow]) -> Table:
+    """Give each kind of target its own column, so that no cell of the page mixes units.
+
+    A download's columns are number, task, target, organisation, deadline, progress, any custom
+    ones, completion and remainder. The page shows targets as "3 / 8场" after the deadline.
+    """
+    kinds = {target.name: target_name(target) for line in lines for target in line.progress}
+
+    def rearrange(row: Sequence[Any], cells: Sequence[str]) -> list[Any]:
+        return [*row[:2], *row[3:5], *cells, *row[6:-2]]
+
+    def describe(targets: Sequence[Progress]) -> list[str]:
+        texts = {target.name: _describe_target(target) for target in targets}
+        return [texts.get(name, "") for name in kinds]
+
+    def state(line: PlanRow) -> str:
+        is_met = line.progress and not any(target.remaining for target in line.progress)
+        if is_met or line.item["status"] == "done":
+            return t("已完成", "Completed")
+        return t("尚未完成", "Not yet completed")
+
+    return table._replace(
+        heads=rearrange(table.heads, [*kinds.values(), t("进展", "Progress")]),
+        rows=[
+            rearrange(row, [*describe(line.progress), state(line)])
+            for row, line in zip(table.rows, lines, strict=True)
+        ],
+        total=rearrange(table.total, [*describe(_total_progress(lines)), ""]) if lines else (),
+    )
+
+
+def _describe_target(target: Progress) -> str:
+    figures = target_figures(target)
+    rate = t("（{:g}%）", " ({:g}%)").format(target.percent)
+    return figures + rate if target.has_value else figures
 
 
 def _total_progress(lines: list[PlanRow], *, only_unmet: bool = False) -> list[Progress]:

@@ -124,7 +124,7 @@ def _add_read_routes(routes: Pages, load_profile: Callable[[], Profile], context
         return show(
             "profiles/me.html",
             title=t("我的资料", "My profile"),
-            back=("/hours", t("我的", "Me")),
+            back=None if current().has("organiser") else ("/hours", t("我的", "Me")),
             person=person,
             codes=codes,
             account=_build_notices(context),

@@ -57,6 +57,9 @@ def test_only_staff_get_the_office_frame_and_only_on_office_pages():
     assert not is_office_page("/office", Identity("v", "1"))
     assert not is_office_page("/office", None)
     assert not is_office_page("/hours", COORDINATOR)
+    assert is_office_page("/me", ORGANISER)
+    assert is_office_page("/messages/settings", ORGANISER)
+    assert not is_office_page("/me", Identity("v", "1"))
 
 
 def test_only_desk_members_see_the_tabs_of_confidential_cases():
