@@ -63,9 +63,11 @@ def serialise_finding(finding: Document, *, store: Store) -> dict[str, Any]:
 
 def _serialise_all(rows: Sequence[Document], store: Store) -> Iterator[dict[str, Any]]:
     ids = {person_id for row in rows for person_id in (*row["people"], *row["recorders"])}
+    ids |= {row["decision"]["by"] for row in rows if (row["decision"] or {}).get("by")}
     people = store.copies.people(ids) if ids else {}
     for row in rows:
         decision = row["decision"] or {}
+        decider = people.get(decision.get("by", ""))
         yield {
             **row,
             "finding_id": row["_id"],
@@ -76,6 +78,7 @@ def _serialise_all(rows: Sequence[Document], store: Store) -> Iterator[dict[str,
                 for person in _person_summaries(row["recorders"], people)
             ],
             "settled_by": decision.get("number"),
+            "settled_by_name": decider["name"] if decider else "",
             "settled_at": decision.get("at"),
             "reason": decision.get("reason"),
             "frozen": decision.get("frozen", []),

@@ -14,6 +14,7 @@ from services.hours.access.views import authorise_read
 from services.hours.certificates.domain.lines import ImportedLine, build_imported_line
 from services.hours.context import Context
 from services.hours.ledger.domain.blocks import BLOCK
+from services.hours.ledger.domain.journal_types import Evidence
 from services.hours.ledger.domain.journals import entry_number
 from services.hours.ledger.domain.merges import origin_of
 from services.hours.ledger.domain.refusals import NoSuchJournal
@@ -112,8 +113,21 @@ class AttendanceHistory(TypedDict):
     stands: StatementEntry | None  # the active credit
     minutes_now: int  # the current total
     organisation: str  # name of the recording organisation
+    staff_names: list[str]  # who back-entered the hours and who approved them, if anybody did
     objections: list[Document]  # callers must not reveal who raised them
     corrections: Sequence[Document]
+
+
+def _name_staff(evidence: Evidence | None, context: Context) -> list[str]:
+    """Name a back-entry's submitter and approver, by number if a profile has no name any more."""
+    if evidence is None:
+        return []
+    people = context.store.copies.people({evidence["filed_by"], evidence["approved_by"]})
+    names = {key: person["name"] for key, person in people.items()}
+    return [
+        names.get(evidence["filed_by"]) or evidence["filed_number"],
+        names.get(evidence["approved_by"]) or evidence["approved_number"],
+    ]
 
 
 def get_attendance_history(
@@ -147,6 +161,7 @@ def get_attendance_history(
         "stands": last if last["kind"] == "credit" else None,
         "minutes_now": sum(step["minutes"] for step in steps),
         "organisation": organisation.get("name", ""),
+        "staff_names": _name_staff(chain[-1].get("evidence"), context),
         "objections": objections,
         "corrections": context.store.corrections.list_for_attendance(volunteer_id, attendance),
     }

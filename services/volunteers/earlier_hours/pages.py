@@ -39,7 +39,6 @@ from shared.imports.pages import Begin
 from shared.imports.undo.state import can_undo
 from shared.imports.web import file_response
 from shared.pages import Bilingual, Form, Pages, done, fragment, show, t
-from shared.pages.rendering import empty_fragment
 from shared.pages.words import minutes
 from shared.parsing.identity_numbers import redact
 from shared.refusal import Invalid
@@ -127,10 +126,7 @@ def pages(context: Context) -> Pages:
             decision_labels=_DECISIONS,
             organisation=context.store.organisations.get(record["organisation_id"])["name"],
             names=context.store.people.names(staff),
-            **_describe_approval(record, context),
-            credited=read_credited_totals(record, context)
-            if record["status"] == "approved"
-            else None,
+            **_describe_totals(record, context),
             can_reverse=can_reverse(record),
             undo_url=can_undo(context.store.database, import_id, context.clock())
             and f"{UPLOAD_URL}/{import_id}/undo",
@@ -160,6 +156,13 @@ def _describe_approval(record: HoursImport, context: Context) -> Document:
     if record["status"] == "pending" and not is_blocked(conditions):
         forecast = forecast_totals(record, current(), context, is_alone=offer.is_alone)
     return {"offer": offer, "unmet_conditions": conditions, "forecast": forecast}
+
+
+def _describe_totals(record: HoursImport, context: Context) -> Document:
+    """Return the values on approving now and, once the import is approved, what it ``credited``."""
+    is_approved = record["status"] == "approved"
+    credited = read_credited_totals(record, context) if is_approved else None
+    return {**_describe_approval(record, context), "credited": credited}
 
 
 def _confirm_reversal(record: HoursImport, context: Context) -> Response:
@@ -213,22 +216,19 @@ def _describe_carried(record: HoursImport) -> list[str]:
 
 
 def result_pages(context: Context) -> Pages:
-    """Build the fragment that ends an import's result page: its withdrawal, or its approval."""
+    """Build the fragment that ends an import's result page: its state and its current totals."""
     routes = Pages("earlier_hours_result", __name__, url_prefix="/volunteers/parts/earlier-hours")
 
     @routes.get("/<string:import_id>")
     @allow("coordinator")
     def offer_approving_alone(import_id: str) -> Response:
         record = decisions.get_import(import_id, current(), context=context)
-        if record["status"] in ("rejected", "reversed"):
-            return fragment(f"{TEMPLATES}/withdrawn.html", record=record)
-        if not decisions.offer_approval(record, current(), context).is_alone:
-            return empty_fragment()
         return fragment(
-            f"{TEMPLATES}/approve_alone.html",
+            f"{TEMPLATES}/result.html",
+            record=record,
             form=Form(),
             href=f"{_URL}/{import_id}",
-            **_describe_approval(record, context),
+            **_describe_totals(record, context),
         )
 
     return routes

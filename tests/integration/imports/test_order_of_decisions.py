@@ -242,8 +242,16 @@ def test_the_pages_of_a_rejected_import_say_that_nothing_counts(services):
     assert "已驳回，时长没有计入" in read_page(
         services, f"/volunteers/parts/earlier-hours/{job['id']}"
     )
-    for path in (job["id"], f"records/{job['id']}"):
-        assert "上传时的合计" in read_page(services, f"/office/people/import-hours/{path}")
+    for path in ("/volunteers/parts/earlier-hours", "/office/people/import-hours/records"):
+        assert "上传时的合计" in read_page(services, f"{path}/{job['id']}")
+
+
+def test_an_uploads_own_page_shows_its_current_totals(services):
+    first = upload(services, DAYS)
+    second = upload(services, f"{DAYS}\n{SHEN},2024-07-01,,2")
+    services.apply(first)
+    assert "合计时长" not in read_page(services, f"/office/people/import-hours/{second['id']}")
+    assert "时长2小时" in read_page(services, f"/volunteers/parts/earlier-hours/{second['id']}")
 
 
 # Data as release 0.6 stored it

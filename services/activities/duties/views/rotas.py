@@ -30,6 +30,7 @@ from shared.contracts.volunteer_fields import WEEKDAYS
 from shared.pages import Bilingual, t
 from shared.pages.words import short_date
 from shared.people.namesakes import Namesakes
+from shared.time.public_holidays import holiday_on
 from shared.web.problems import language
 
 # Groups are listed in the order in which the kinds are declared, with questions first.
@@ -183,7 +184,7 @@ class RotaWording:
         for row in sorted(plan.unplaced, key=lambda row: _ORDER.index(row.issue.kind)):
             issue = row.issue
             reason = issue.refusal.text(language()) if issue.refusal else ""
-            subject = issue.subject if issue.kind == "moved" else reason
+            subject = issue.subject if issue.kind == "moved" else reason or self._find_holiday(row)
             rows[issue.kind, issue.key or subject, issue.is_skipped].append(row)
         groups = [self._build_group(listed) for listed in rows.values()]
         questions = [group for group in groups if group.key and not group.is_skipped]
@@ -213,6 +214,14 @@ class RotaWording:
             unplaced=[group for group in groups if group not in questions],
         )
 
+    def _find_holiday(self, row: Unplaced) -> str:
+        """Return the holiday on which a turn found no shift, as "春节 · Spring Festival", or ""."""
+        if row.issue.kind != "no_shift" or row.day is None:
+            return ""
+        if any(cell.day == row.day for cell in self._month.cells):
+            return ""
+        return holiday_on(row.day, self._context.store.calendar.days())
+
     def _build_group(self, rows: Sequence[Unplaced]) -> Group:
         issue = rows[0].issue
         items = list(dict.fromkeys(map(_build_item, rows)))
@@ -224,6 +233,12 @@ class RotaWording:
     def _describe(self, issue: Issue, rows: Sequence[Unplaced]) -> str:
         if issue.refusal:
             return issue.refusal.text(language())
+        if holiday := self._find_holiday(rows[0]):
+            zh, _, en = holiday.partition(" · ")
+            days = sorted({row.day for row in rows if row.day})
+            listed = t("、", ", ").join(short_date(day, day) for day in days)
+            zh = zh.removesuffix("放假")  # an office's own day off has no other name
+            return t(f"{listed}是{zh}假期，不值班。", f"There is no duty on {listed} ({en}).")
         if issue.kind in _NOTES:
             return str(_NOTES[issue.kind])
         if issue.kind in _QUESTIONS:

@@ -170,8 +170,8 @@ class WitnessIsVolunteer(Conflict):
 class WitnessSuspended(Conflict):
     """A warning that the person who submitted or checked the hours is suspended."""
 
-    zh = "登记或核查这条时长的人（{number}）账号已停用，请留意核实。"
-    en = "{number}, who submitted or checked these hours, is suspended."
+    zh = "登记或核查这条时长的人（{name}）账号已停用，请留意核实。"
+    en = "{name}, who submitted or checked these hours, is suspended."
 
 
 class EntryReversedSince(Conflict):

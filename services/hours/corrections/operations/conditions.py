@@ -194,4 +194,4 @@ def attendance_conditions(
         if not is_batch_line and not (record.get("check") or record).get("decided_alone"):
             yield Unmet(WitnessIsVolunteer())
     elif witness.get("status") == "suspended":
-        yield Unmet(WitnessSuspended(number=witness["number"]), blocks=False)
+        yield Unmet(WitnessSuspended(name=witness["name"]), blocks=False)

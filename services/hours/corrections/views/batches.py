@@ -15,7 +15,7 @@ from services.hours.corrections.domain import batches
 from services.hours.corrections.domain.batches import Batch
 from services.hours.corrections.views.submissions import READER
 from services.hours.ledger.domain.journals import minutes_of
-from services.hours.ledger.domain.merges import last_journals
+from services.hours.ledger.domain.merges import is_withheld, last_journals
 from services.hours.ledger.domain.witnesses import are_one_person
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
@@ -97,6 +97,9 @@ def read_batch(key: str, *, by: Identity, context: Context) -> BatchView:
         status = batches.status_of(line)
         journal = journals.get(batches.attendance_id_of(line))
         credit = journal if journal and journal["kind"] == "credit" else None
+        if journal and not credit:
+            # A single credit can be reversed in the ledger without its line being updated.
+            status = "withheld" if is_withheld(journal) else "reversed"
         views.append(
             LineView(
                 back_entry_id=line["_id"],
@@ -109,8 +112,7 @@ def read_batch(key: str, *, by: Identity, context: Context) -> BatchView:
                 check_in_at=line["check_in_at"],
                 check_out_at=line["check_out_at"],
                 minutes=batches.minutes_of(line),
-                # A single credit can be reversed in the ledger without its line being updated.
-                status="reversed" if journal and not credit else status,
+                status=status,
                 is_own=are_one_person(line["volunteer_id"], batch["filed_by"], people),
                 reason=line["decision"]["reason"] if status == "declined" else None,
                 credited=minutes_of(credit) if credit else None,

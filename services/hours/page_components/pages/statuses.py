@@ -21,6 +21,7 @@ BADGES = {
     "declined": Badge(Bilingual("已驳回", "Rejected"), "danger"),
     "withdrawn": Badge(Bilingual("已撤回", "Withdrawn")),
     "reversed": Badge(Bilingual("已冲销", "Reversed")),
+    "withheld": Badge(Bilingual("未计入", "Not counted"), "warning"),
     "open": Badge(Bilingual("待处理", "Pending"), "warning"),
     "dismissed": Badge(Bilingual("已排除", "Dismissed")),
     "frozen": Badge(Bilingual("已冻结", "Frozen"), "danger"),

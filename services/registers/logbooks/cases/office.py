@@ -24,7 +24,7 @@ from services.registers.venues.cases.venues import PLACES
 from services.registers.venues.views import USAGE_FIGURES, venue_usage
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseType, Record
 from shared.cases.custom_fields import FormSettings
-from shared.cases.display import Names, format_state
+from shared.cases.display import Names, PageNames, format_state
 
 _EXCLUDED = ("organisation", "yes", "point", "map", "radius", "budget")
 """Field types and names that get no column."""
@@ -90,6 +90,7 @@ def _rows(kind: CaseType, use: bool, scope: FigureScope) -> list[Row]:
         active_during(units, period), by=SYSTEM, limit=MAX_ROWS
     )
     names = Names(kind, records, scope.context)
+    page_names = PageNames(kind, records, scope.context)
     form_settings = store.forms.by_organisation(kind.collection)
     forms = {
         path: resolve_form(path, form_settings)
@@ -115,6 +116,12 @@ def _rows(kind: CaseType, use: bool, scope: FigureScope) -> list[Row]:
                 for field, value in form.values_of(row)
             },
             "state": format_state(kind, row),
+            # Paper and files add each person's number; a screen does so only for namesakes.
+            "screen_texts": {
+                cell_of(field, person_id, names): cell_of(field, person_id, page_names)
+                for field in _column_fields(kind)
+                if field.kind == "person" and (person_id := row.get(field.stored_name))
+            },
         }
         for row in records
         for form in [forms[row["organisation_path"]]]

@@ -45,6 +45,7 @@ def test_statement_shows_balance_months_star_and_entries(site: VolunteerSite) ->
     ("language", "published", "shown"),
     [
         ("zh", "冲销 90 分钟：多记了 90 分钟", "冲销 1小时30分：多记了 90 分钟"),
+        ("zh", "计 90 分钟；由 363144344982 补录，881852838515 批准", "计 1小时30分；经批准补录"),
         ("en", "480 minutes credited; 20 more are over", "8 h credited; 20 min more are over"),
     ],
 )

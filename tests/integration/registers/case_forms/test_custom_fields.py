@@ -243,7 +243,7 @@ def test_plan_table_shows_custom_fields(api: Api, town_browser: Any) -> None:
     add_field(plan.click("表单设置"), "分管领导", "prose")
     api("POST", "tasks", {**TASK, "own": {"分管领导": "王芳"}})
     table = town_browser.get(f"/desk/plan/2026/table?organisation_id={VILLAGE}")
-    assert [cell.text for cell in table.html.select("tr > :nth-child(7)")] == [
+    assert [cell.text for cell in table.html.select("tr > :last-child")] == [
         "分管领导",
         "王芳",
         "",
