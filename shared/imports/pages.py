@@ -241,7 +241,7 @@ def _read_table(accepts_paste: bool, today: date) -> tuple[str, bytes]:
     """Return the name and content of the uploaded file, or of the pasted list as a text file."""
     if upload := request.files.get("file"):
         return upload.filename or "table", upload.read()
-    headings = (t("姓名", "Name"), t("性别", "Sex"), t("手机号", "Phone"))
+    headings = (t("姓名", "Name"), t("性别", "Sex"), t("手机号", "Phone"), t("年龄", "Age"))
     text = build_table(_read_pasted(accepts_paste), headings, today)
     return t("粘贴的名单.csv", "Pasted list.csv"), text.encode()
 

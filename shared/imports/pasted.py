@@ -11,13 +11,13 @@ from shared.refusal import Invalid
 
 # Cells copied from a spreadsheet, or a heading. Neither "王丽 13900003333" nor "王丽" matches.
 _HAS_COLUMNS = re.compile(r"\S\t+\S|姓\s*名|名字|\bname\b", re.I)
-# Removing these from "王丽, 女, 电话 139-0000-3333" leaves "王丽女".
-_LABELS_AND_NON_LETTERS = re.compile(rf"{LABELS}|[\W\d_]", re.I)
+# Removing these from "王丽, 女, 52岁, 电话 139-0000-3333" leaves "王丽女".
+_LABELS_AND_NON_LETTERS = re.compile(rf"{LABELS}|(?<=\d) ?周?岁|[\W\d_]", re.I)
 _SEXES = {"female": "女", "male": "男"}
 
 
-def build_table(text: str, headings: tuple[str, str, str], today: date) -> str:
-    """Return the list as CSV, under the ``headings`` for name, sex and phone that it needs.
+def build_table(text: str, headings: tuple[str, str, str, str], today: date) -> str:
+    """Return the list as CSV, under the ``headings`` for name, sex, phone and age that it needs.
 
     A text that already has columns or a heading is returned as it is.
     """
@@ -30,22 +30,24 @@ def build_table(text: str, headings: tuple[str, str, str], today: date) -> str:
     return table.getvalue()
 
 
-def _split_line(line: str, today: date) -> tuple[str, str, str]:
-    """Return a line's name, sex and phone. A line that says more stays whole, for the review.
+def _split_line(line: str, today: date) -> tuple[str, str, str, str]:
+    """Return a line's name, sex, phone and age. A line that says more stays whole, for review.
 
     >>> _split_line("2、王 丽，女，电话:139-0000-3333", date(2026, 1, 1))
-    ('王丽', '女', '13900003333')
+    ('王丽', '女', '13900003333', '')
+    >>> _split_line("1. 王秀英 女 52岁 13800000001", date(2026, 1, 1))
+    ('王秀英', '女', '13800000001', '52')
     >>> _split_line("周芳 0575-82012338", date(2026, 1, 1))
-    ('周芳', '', '057582012338')
+    ('周芳', '', '057582012338', '')
     >>> _split_line("王丽 13900003333（儿子）", date(2026, 1, 1))
-    ('王丽 13900003333（儿子）', '', '')
+    ('王丽 13900003333（儿子）', '', '', '')
     """
-    whole = (line.strip(), "", "")
+    whole = (line.strip(), "", "", "")
     try:
         person = parse_person(line, today)
     except Invalid:
         return whole
-    if not person.has_clean_name or person.number or person.born or person.age is not None:
+    if not person.has_clean_name or person.number or person.born:
         return whole
     sex = _SEXES.get(person.sex or "", "")
     # The parser drops a note such as 儿子, which says that the phone is somebody else's.
@@ -55,4 +57,4 @@ def _split_line(line: str, today: date) -> tuple[str, str, str]:
     phone = person.phone or ""
     if phone.startswith("+86"):
         phone = national_digits(phone)
-    return person.name, sex, phone
+    return person.name, sex, phone, str(person.age or "")

@@ -182,3 +182,10 @@ def test_untidy_pasted_lines_become_names_and_phones(
     for line, (name, phone_end) in zip(review.select("tbody tr"), people, strict=True):
         assert name in str(line)
         assert phone_end in str(line)
+
+
+def test_pasted_lines_with_an_age_are_read(service: VolunteersService) -> None:
+    form = form_with(browser_as(service, "coordinator").get(IMPORT_PAGE), "file")
+    form["pasted"] = "1. 王秀英 女 52岁 13800000001\n2. 李桂兰 女 48岁 13800000002\n3. 孙梅"
+    review = form.submit(status=303).follow().html.main
+    assert "新增 3" in " ".join(review.text.split())
