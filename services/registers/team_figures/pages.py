@@ -43,12 +43,16 @@ def team_fragment(context: Context) -> Pages:
             for member in store.copies.team_members([team_id])
             if by.reaches("coordinator", member["organisation_path"])
         )
+        # Early in a year, show the last one, and the new one only once it has hours.
+        shown_years = {year_in_review(context.today)}
+        if any(sum_minutes(history, context.today.year) for history in histories.values()):
+            shown_years.add(context.today.year)
         years = {
             year: [
                 *_describe_members(histories.values(), year),
                 *_describe_sessions(team_id, year, context),
             ]
-            for year in sorted({year_in_review(context.today), context.today.year})
+            for year in sorted(shown_years)
         }
         return fragment("team_figures/team_part.html", years=years)
 
