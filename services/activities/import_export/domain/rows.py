@@ -14,9 +14,9 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime, time, timedelta, tzinfo
 from typing import Any, NamedTuple
 
-from services.activities.import_export.domain.clock_times import is_single_time, parse_times
 from services.activities.programme.domain import role_credits
 from services.activities.programme.domain.lifecycle import InThePast
+from shared.parsing.clock_times import is_single_time, parse_times
 from shared.refusal import Invalid
 from shared.time.periods import first_day, is_day, last_day, overlaps
 

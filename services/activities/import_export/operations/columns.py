@@ -4,7 +4,6 @@ import re
 from collections.abc import Sequence
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
-from services.activities.import_export.domain.clock_times import is_single_time, parse_times
 from services.activities.import_export.domain.rows import ARCHIVE, Moment
 from services.activities.import_export.operations.settings import SETTING_COLUMNS
 from shared.imports.columns import (
@@ -22,6 +21,7 @@ from shared.imports.organisations import ORGANISATION
 from shared.imports.periods import DAY_PARTS, lacks_year, parse_span
 from shared.imports.units import PEOPLE, looks_like_duration
 from shared.imports.years import YEAR, Yearless
+from shared.parsing.clock_times import is_single_time, parse_times
 from shared.parsing.numbers import HOURS, YUAN
 
 # A lower-cased time with a UTC offset, such as "t09:00z" or "09:00:00+08:00".

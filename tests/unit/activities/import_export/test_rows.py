@@ -11,7 +11,6 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.activities.import_export.domain.clock_times import TimesUnclear
 from services.activities.import_export.domain.rows import (
     DayMissing,
     EndBeforeStart,
@@ -32,6 +31,7 @@ from services.activities.import_export.operations.columns import (
 )
 from services.activities.programme.domain.lifecycle import InThePast
 from shared.imports.columns import CellUnreadable
+from shared.parsing.clock_times import TimesUnclear
 
 ZONE = ZoneInfo("Asia/Shanghai")
 NOW = datetime(2026, 11, 21, 1, 0, tzinfo=UTC)

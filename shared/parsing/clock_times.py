@@ -1,6 +1,6 @@
-"""Parse times in imported spreadsheets: "09:00-12:00", "9am-1pm", "下午2点至5点", "9:00 2小时".
+"""Parse times as people write them: "09:00-12:00", "9am-1pm", "下午2点至5点", "9:00 2小时".
 
-A cell is parsed in full or rejected. Ambiguous input, such as 2:00 or 9:00-5:00, is rejected too.
+A text is parsed in full or rejected. Ambiguous input, such as 2:00 or 9:00-5:00, is rejected too.
 """
 
 import re

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from services.activities.import_export.domain.clock_times import (
+from shared.parsing.clock_times import (
     DayIsOver,
     NoTimes,
     SeveralPeriods,
