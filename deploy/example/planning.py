@@ -15,7 +15,7 @@ from deploy.example.early_history import early_activities, first_day
 from deploy.example.programme import ExampleActivity
 from deploy.example.state import ExampleCounty
 from deploy.example.talks import EVENTS_BY_KIND, TALK_KIND, TALKS, log_talk
-from services.registers.figures.domain.classes import is_class
+from shared.parsing.class_titles import is_class
 
 _CARE = "关爱“一老一小”"
 _RIGHTS = "妇女权益与发展"

@@ -2,6 +2,8 @@
 
 RECORD_URL = "/organise/held"
 """The activities service's form for a past activity, or with ``?shift_id=`` for a past shift."""
+TRAINING_URL = f"{RECORD_URL}?training=on"
+"""The same form, set to record a training session."""
 RECORDED_URL = "/office/schedule/attendance?shift_id={shift_id}"
 """Leads to the month of a duty's or series' shift, and otherwise to the form for that shift."""
 LIST_URL = "/office/back-entries"

@@ -154,12 +154,12 @@ DEFINITIONS = {
         (
             (
                 "至少到课一次的学员，每人每期算一次，不论是否结业，随课程一并统计。"
-                "作为普通活动登记的培训，按其受益人次计。"
+                "单次培训和作为普通活动登记的培训，另计其受益人次。"
             ),
             (
                 "One per person and course with at least one lesson attended, passed or not. They "
-                "count when their course does. For training recorded as an ordinary activity, "
-                "the people reached are its learners."
+                "count when their course does. For a single session or an ordinary activity, "
+                "the people reached are learners too."
             ),
         ),
     ),

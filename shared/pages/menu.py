@@ -280,7 +280,6 @@ _VOLUNTEERS = Section(
         _tab("/office/teams", "服务队", "Teams"),
         _tab_of(
             _TRAINING,
-            _unlisted("/office/records/new/trainings", "登记培训", "Record training", "organiser"),
             _unlisted(
                 "/office/records/import-trainings", "导入培训记录", "Import training records"
             ),

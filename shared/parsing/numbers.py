@@ -1,7 +1,8 @@
 """Read amounts as people type them: 1,000份, ¥52.75万, 叁仟元整, 1个半小时.
 
 The whole text must be one exact amount in a unit that converts to the one asked for. Estimates
-(3千多), ranges (两三百) and shortened forms (3千5) are refused.
+(3千多), ranges (两三百) and shortened forms (3千5) are refused. Only ``head_count_in`` accepts
+an estimate.
 """
 
 import re
@@ -72,6 +73,8 @@ _DECIMAL = re.compile(r"[0-9]{1,16}(?:\.[0-9]{1,20})?|\.[0-9]{1,20}")
 # Digits in groups of three (1,200 or 1 200), or of four in the Chinese way (12,0000).
 _GROUPED = re.compile(r"(?<![\d.,])[1-9](?:\d{0,2}(?:[, ]\d{3})+|\d{0,3}(?:,\d{4})+)(?!\d)")
 _CURRENCY = re.compile("^(?:人民币|rmb|cny)?¥?|(?<=[元角])(?:[整正]|人民币)$")
+# The words of a rounded count: 约 (about), 左右 (or so), and 余 or 多 (more than) after a numeral.
+_ROUNDED = re.compile(r"^大?约|(?<=[\d十百千万])\s?[余多](?![\d一二三四五六七八九])|左右$")
 _MAX_LENGTH = 60
 _MAX_AMOUNT = 10**16  # beyond every field's range, and within the precision of Decimal
 
@@ -104,6 +107,15 @@ def number_in(text: str, unit: str = COUNT) -> Decimal | None:
     sizes = next(family for family in _FAMILIES if unit in family)
     total = _sum_terms(text, sizes)
     return None if total is None else total / sizes[unit]
+
+
+def head_count_in(text: str) -> Decimal | None:
+    """Read like ``number_in``, but also a rounded count, as the number that it states.
+
+    >>> [int(head_count_in(text)) for text in ("120余人", "一百多人", "约80人", "300份左右")]
+    [120, 100, 80, 300]
+    """
+    return number_in(_ROUNDED.sub("", text.strip()))
 
 
 def number_in_own_unit(text: str, unit: str) -> Decimal | None:

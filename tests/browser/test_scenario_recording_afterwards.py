@@ -11,20 +11,18 @@ from tests.browser.sample_history import picture
 from tests.browser.sample_office import ZONE, SampleOffice
 
 
-def test_a_past_activity_becomes_hours_in_ten_steps(browsers: Browsers, office: SampleOffice):
+def test_a_pasted_group_note_becomes_hours(browsers: Browsers, office: SampleOffice):
     known = office.register_volunteer()
-    title = "上午的义诊"
+    title = "社区义诊"
     yesterday = office.clock.now().astimezone(ZONE) - timedelta(days=1)
     sheet = {"name": "sheet.png", "mimeType": "image/png", "buffer": picture()}
     with browsers.open_as("organiser") as page:
         user = Effort(page)
         page.goto("/organise/held")
-        user.type("#f-title", title)
-        user.type("#f-day", f"{yesterday:%Y-%m-%d}")
-        user.type("#f-start", "09:00")
-        user.type("#f-end", "11:00")
-        user.type("#f-people", f"#接龙\n义诊\n\n1. {known.name} {known.phone}\n2. 郦素珍")
+        heading = f"#接龙\n{yesterday.month}月{yesterday.day}日 9:00-11:00 {title}"
+        user.type("#f-people", f"{heading}\n\n1. {known.name} {known.phone}\n2. 郦素珍")
         expect(page.locator("#adults")).to_contain_text("郦素珍")
+        expect(page.locator("#f-title")).to_have_value(title)
         page.set_input_files("#f-sheet", sheet)
         expect(page.locator("#sheet-photos img")).to_have_count(1)
         assert_layout(page)
@@ -33,7 +31,7 @@ def test_a_past_activity_becomes_hours_in_ten_steps(browsers: Browsers, office: 
         link = page.locator("#batches a")
         expect(link).to_be_visible(timeout=30_000)
         batch_url = link.get_attribute("href")
-        assert user.sum == (1, 5)
+        assert user.sum == (1, 1)
     with browsers.open_as("coordinator") as page:
         reload_until(page, batch_url, title)
         expect(page.locator("#proof img")).to_be_visible()

@@ -27,3 +27,8 @@ class NumberOfNewPerson(Invalid):
 class LeftBeforeArrival(Invalid):
     zh = "签退时间早于签到时间。"
     en = "The check-out time is before the check-in time."
+
+
+class NoSuchRealName(Invalid):
+    zh = "没有叫“{text}”的志愿者。如果她还没有登记，请把名单里的昵称改成真实姓名。"
+    en = "No volunteer is called “{text}”. If she is new, put her real name in the list instead."

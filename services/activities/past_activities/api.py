@@ -5,7 +5,7 @@ from typing import Any
 from flask_smorest import Blueprint
 
 from services.activities.context import Context
-from services.activities.past_activities.operations import PastActivity
+from services.activities.past_activities.operations import log_past_activity
 from services.activities.past_activities.schemas import HeldInput
 from services.activities.past_activities.web import to_message
 from services.activities.programme.api import created_response
@@ -22,7 +22,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(201, ActivityAnswer())
     def create_past_activity(body: dict[str, Any]) -> Any:
         """Log a past activity that was never published."""
-        activity = PastActivity(to_message(body), context).store_alone()
+        activity = log_past_activity(to_message(body), body["trainee_ids"] or (), context)
         return created_response(activity, context.store)
 
     return routes

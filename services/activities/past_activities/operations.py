@@ -8,9 +8,14 @@ from typing import Any
 from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
+from services.activities.add_people.operations.admission import PersonLine
+from services.activities.back_entries.domain.lines import VOLUNTEER_ROLE, Line
+from services.activities.back_entries.operations.naming import WrittenLine
+from services.activities.back_entries.operations.trainees import Trainees
 from services.activities.closing.operations.archive import prepare_photos
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, ActivityChanges
+from services.activities.programme.domain.role_credits import TRAINING
 from services.activities.programme.store.writer import Announcement
 from services.activities.publishing.operations.drafts import (
     DraftActivity,
@@ -22,7 +27,8 @@ from shared.refusal import Invalid
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
-_ROLES = [{"name": "志愿者", "places": 0}]
+_VOLUNTEERS = {"name": VOLUNTEER_ROLE, "places": 0}
+_TRAINEES = {"name": "学员", "places": 0, "gives": TRAINING}
 
 
 class NotHeldYet(Invalid):
@@ -36,6 +42,9 @@ class LogPastActivity:
 
     ``results`` holds ``guests`` (people reached), ``goods`` (quantities by name) and ``fen``
     (money, in 0.01 yuan). Set ``closed`` to False to allow adding photos later.
+
+    With ``is_training`` it becomes a course of one lesson, whose ``guests`` are the learners who
+    are not named.
     """
 
     fields: Mapping[str, Any]
@@ -46,6 +55,7 @@ class LogPastActivity:
     by: Identity
     closed: bool = True
     photos: Sequence[bytes] = ()
+    is_training: bool = False
 
 
 class PastActivity:
@@ -58,7 +68,8 @@ class PastActivity:
         self._context = context
         if message.end > context.clock():
             raise NotHeldYet(field="end")
-        shift = {"start": message.start, "end": message.end, "roles": _ROLES}
+        roles = [_VOLUNTEERS, _TRAINEES] if message.is_training else [_VOLUNTEERS]
+        shift = {"start": message.start, "end": message.end, "roles": roles}
         draft = DraftActivity({**message.fields, "shifts": [shift]}, message.by)
         results: ActivityChanges = {"results": dict(message.results), "summary": message.summary}
         status = "closed" if message.closed else "ended"
@@ -66,6 +77,7 @@ class PastActivity:
         self.activity |= {"status": status, "ended_at": message.end, **results}
         self._photos = prepare_photos(self.activity["_id"], message.photos, message.by, context)
         self._staged: list[Document] = []
+        self.trainees: Trainees | None = None
 
     def stage_photos(self) -> None:
         """Store the photos' files, which are too large for a transaction. Call it before one."""
@@ -78,9 +90,11 @@ class PastActivity:
         store.activities.insert(self.activity, announcement, session)
         for photo in self._staged:
             store.photos.link(photo, session)
+        if self.trainees:
+            self.trainees.insert(session)
 
     def store_alone(self) -> Activity:
-        """Store and return the activity, without volunteers. A retry returns the original."""
+        """Store and return the activity, without a batch. A retry returns the original."""
         store = self._context.store
         self.stage_photos()
         try:
@@ -88,3 +102,25 @@ class PastActivity:
         except DuplicateKeyError:
             return store.activities.require(self.activity["_id"])
         return self.activity
+
+
+def log_past_activity(
+    message: LogPastActivity, trainee_ids: Sequence[str], context: Context
+) -> Activity:
+    """Store and return the activity with its trainees. Raises the first trainee's refusal too."""
+    past = PastActivity(message, context)
+    shift_id = past.activity["shifts"][0]["shift_id"]
+    lines = [
+        WrittenLine(
+            Line(f"trainee_ids.{index}", shift_id, ""),
+            PersonLine(volunteer_id=key, is_literal=True),
+        )
+        for index, key in enumerate(trainee_ids)
+    ]
+    if lines:
+        reason = message.by.alone_reason or ""
+        past.trainees = Trainees(lines, past.activity, message.by, context, reason=reason)
+        for field, problem in past.trainees.find_problems().items():
+            problem.reason.field = field
+            raise problem.reason
+    return past.store_alone()

@@ -2,13 +2,14 @@
 
 from typing import ClassVar
 
-from marshmallow import fields
+from marshmallow import fields, validate
 
 from services.activities.closing.schemas import ResultsInput
+from services.activities.day.operations.pasted_list import MAX_PEOPLE
 from services.activities.programme.schemas import CoHostNames
 from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.web.schema_fields import input_field
-from shared.web.schemas import Input, Instant, Prose, YesNo
+from shared.web.schemas import Id, Input, Instant, Prose, YesNo
 
 ACTIVITY_FIELDS = ("title", "kind", "organisation_id", "address", "place_id", "belongs_to")
 
@@ -28,5 +29,16 @@ class HeldInput(Input):
         load_default=True,
         metadata={
             "description": ("False leaves it open for photos; it closes automatically later.")
+        },
+    )
+    trainee_ids = fields.List(
+        Id(),
+        load_default=None,
+        validate=validate.Length(max=MAX_PEOPLE),
+        metadata={
+            "description": (
+                "Makes it a training session, even if empty. These volunteers get a training "
+                "record and no hours, and `results.guests` counts the other learners."
+            )
         },
     )

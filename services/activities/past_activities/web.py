@@ -12,4 +12,7 @@ def to_message(body: dict[str, Any], photos: Sequence[bytes] = ()) -> LogPastAct
     """Build the request from a loaded ``HeldInput``."""
     activity_fields = {name: body[name] for name in (*ACTIVITY_FIELDS, "co_hosts")}
     details = {name: body[name] for name in ("start", "end", "results", "summary", "closed")}
-    return LogPastActivity(activity_fields, by=current(), photos=photos, **details)
+    is_training = body["trainee_ids"] is not None
+    return LogPastActivity(
+        activity_fields, by=current(), photos=photos, is_training=is_training, **details
+    )

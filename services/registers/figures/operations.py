@@ -18,7 +18,11 @@ from threading import Lock
 from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
-from services.registers.figures.domain.classes import class_row_ids, class_rows
+from services.registers.figures.domain.classes import (
+    class_row_ids,
+    class_rows,
+    unnamed_learner_rows,
+)
 from services.registers.figures.domain.office_rows import apply_unit_change
 from services.registers.figures.domain.rows import Line
 from services.registers.figures.domain.service_rows import (
@@ -93,7 +97,9 @@ def count_activity(events: Sequence[Event], *, context: Context) -> None:
             # An ordinary activity that is named as training has two more rows, as a course.
             after |= dict.fromkeys(class_row_ids(key))
             held = activity_rows(event["data"], event["time"], context.zone)
-            after |= {row["_id"]: row for row in (*held, *class_rows(event["data"]["title"], held))}
+            classes = class_rows(event["data"]["title"], held)
+            learners = unnamed_learner_rows(event["data"], held)
+            after |= {row["_id"]: row for row in (*held, *classes, *learners)}
         states = [event["data"] for event in fresh.values()]
         context.store.activities.put([(state, linked_ids(state)) for state in states], session)
         before = context.store.lines.get_many(after, session)

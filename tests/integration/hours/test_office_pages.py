@@ -15,7 +15,7 @@ from tests.support.samples import sample
 FOR_ORGANISERS = (
     "/office", "/office/hours", "/office/back-entries",
     "/office/corrections", "/office/rules", "/office/reports", "/office/records/honours",
-    "/office/records/new/trainings", "/office/records/evaluations/new", "/office/shop",
+    "/office/records/evaluations/new", "/office/shop",
     "/office/shop/reservations", "/office/shop/offers", "/office/hours/calendar",
 )  # fmt: skip
 FOR_COORDINATORS = (

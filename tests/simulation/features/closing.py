@@ -40,6 +40,18 @@ def log_past_activity(county, turn):
 
 
 @feature.action()
+def log_training(county, turn):
+    organiser, organisation = pick_host(county, turn)
+    trainee = turn.pick("trainee", county.people)
+    turn.say(f"{organiser} logs training {county.step_number} of {organisation} for {trainee}")
+    start, end = county.from_now(days=-2), county.from_now(days=-2, hours=2)
+    body = {"title": f"急救知识{county.step_number}", "kind": "健康", "trainee_ids": [trainee.id]}
+    body |= {"start": start.isoformat(), "end": end.isoformat(), "organisation_id": organisation.id}
+    body["results"] = {"guests": 12}
+    label_activity(county, county.call(organiser, "POST activities/held", **body)["activity_id"])
+
+
+@feature.action()
 def import_activities(county, turn):
     organisation, days = (
         turn.pick("organisation", county.organisations),

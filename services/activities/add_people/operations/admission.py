@@ -21,7 +21,12 @@ from typing import Literal
 
 from pymongo.client_session import ClientSession
 
-from services.activities.add_people.domain import MoreToKnow, NumberOfNewPerson, UnclearName
+from services.activities.add_people.domain import (
+    MoreToKnow,
+    NoSuchRealName,
+    NumberOfNewPerson,
+    UnclearName,
+)
 from services.activities.attendance.domain.check_in_rules import check_in_refusal
 from services.activities.attendance.operations.proofs import get_check_in_rules
 from services.activities.attendance.operations.roll_call import log_search
@@ -38,6 +43,7 @@ from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_
 from shared.context import command_key
 from shared.contracts.activities import NameEntered, PersonEntered
 from shared.ids import id_from, new_id
+from shared.parsing.identity_numbers import redact
 from shared.people.details import PersonDetails, parse_person
 from shared.people.directory import Directory
 from shared.people.matching import MAX_CANDIDATES, Match, PersonNotFound, match_person
@@ -61,6 +67,8 @@ class PersonLine:
     ``doubt`` makes the organiser decide. With "name", the text may not be a name, which is asked
     unless a volunteer matches. With "coming", the person may not be coming, which is always asked.
 
+    ``real_name`` is the organiser's word on whom a nickname means. It outranks her other choices.
+
     ``joined_name`` is the other half of a pasted name such as 燕子-黄小燕. A line sent by a program
     ``is_literal``: it is compared neither with similar names nor with the office's earlier answers.
     """
@@ -75,6 +83,7 @@ class PersonLine:
     doubt: Literal["", "name", "coming"] = ""
     joined_name: str = ""
     is_literal: bool = False
+    real_name: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -274,6 +283,8 @@ class Admission:
         """
         if self._by.key:
             return self._identify_for_key(line)
+        if line.real_name:
+            return self._identify_by_real_name(line)
         if line.volunteer_id:
             if chosen := self._store.people.get(line.volunteer_id):
                 return LineOutcome("done", dict(chosen))
@@ -295,6 +306,21 @@ class Admission:
             return LineOutcome("unknown", refusal=refusal, details=details)
         self._unsaved[person_id] = None if line.new else details
         return LineOutcome("done", person, details=details, is_new=True)
+
+    def _identify_by_real_name(self, line: PersonLine) -> LineOutcome:
+        """Find the volunteer whom the organiser named, or else ask with those who are similar."""
+        details = parse_person(line.written, self._context.today)
+        try:
+            match = self._directory.match_text(line.real_name, "")
+        except Invalid as refusal:
+            return LineOutcome("choose", refusal=refusal, details=details)
+        if match.person:
+            return LineOutcome("done", match.person, details=details)
+        candidates = _without_repeats(
+            [*match.candidates, *self._similar_names.find(line.real_name)]
+        )
+        nobody = None if candidates else NoSuchRealName(text=redact(line.real_name))
+        return LineOutcome("choose", candidates=candidates, refusal=nobody, details=details)
 
     def _find_existing(self, line: PersonLine, details: PersonDetails) -> LineOutcome | None:
         """Find the line's person, or ask who is meant. Return None for a new person."""
@@ -343,6 +369,8 @@ class Admission:
 
     def remember_choice(self, line: PersonLine) -> None:
         """Remember whom the organiser chose for the line's name."""
+        if line.real_name and (named := self._identify_by_real_name(line).person):
+            line = replace(line, volunteer_id=named["_id"])
         if line.is_literal or not (line.volunteer_id or line.new):
             return
         try:

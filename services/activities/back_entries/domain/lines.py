@@ -34,6 +34,8 @@ from shared.refusal import Refusal
 
 MAX_LINES = 500
 MAX_AGE_DAYS = 366
+VOLUNTEER_ROLE = "志愿者"
+"""The name of the service role in an activity that is logged afterwards."""
 _LONGEST_LINE = timedelta(days=1)
 _HELD_STATUSES = ("published", "ended", "closed")
 

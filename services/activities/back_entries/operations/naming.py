@@ -5,7 +5,7 @@ submits. Besides ticking people, the organiser can type a name such as "Wang Li"
 ``Naming`` looks those names up. Call ``register`` in the batch's transaction, then ``remember``.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
 from pymongo.client_session import ClientSession
@@ -27,7 +27,10 @@ class WrittenLine:
 
 
 class Naming:
-    """The written names of one submission. Only the access log is written before ``register``."""
+    """The written names of one submission. Only the access log is written before ``register``.
+
+    A new person's id derives from her position, so a request's second list needs a ``first_index``.
+    """
 
     def __init__(
         self,
@@ -36,6 +39,8 @@ class Naming:
         shift_id: str,
         by: Identity,
         context: Context,
+        *,
+        first_index: int = 0,
     ) -> None:
         self._written = written
         self.outcomes: dict[str, LineOutcome] = {}
@@ -46,7 +51,7 @@ class Naming:
         )
         # A new stand-in who is written on three days is one person.
         newcomers: dict[str, LineOutcome] = {}
-        for index, row in enumerate(written):
+        for index, row in enumerate(written, first_index):
             outcome = self._admission.process(row.person, index, lambda _: "done")
             if outcome.is_new:
                 outcome = newcomers.setdefault(row.person.written, outcome)
@@ -67,10 +72,11 @@ class Naming:
         people = (outcome.person for outcome in self.outcomes.values())
         return {person["_id"]: person for person in people if person}
 
-    def register(self, session: ClientSession) -> None:
-        """Store the new people. Raises Changed if a colleague has just added one of them."""
-        for person in self.people.values():
-            self._admission.register_if_new(person, session)
+    def register(self, session: ClientSession, only: Collection[str] | None = None) -> None:
+        """Store the new people, or ``only`` those ids. Raises Changed if one was just added."""
+        for key, person in self.people.items():
+            if only is None or key in only:
+                self._admission.register_if_new(person, session)
 
     def remember(self) -> None:
         """Remember whom the organiser chose for each unclear name."""

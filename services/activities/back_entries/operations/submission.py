@@ -68,7 +68,7 @@ class Submission:
 
 @dataclass(frozen=True, slots=True)
 class NewActivity:
-    """An activity that is logged together with its batch, and the function that stores it."""
+    """The batch's activity, and the function that stores it or its trainees with the batch."""
 
     activity: Activity
     insert: Callable[[ClientSession], None]

@@ -10,7 +10,7 @@ later.K       leaves the place undecided
 sure.K        confirms the service of somebody who has since been suspended, left or died
 
 ``names.K`` adds people to a shift. Each typed name gets a key from its text, so that the answer to
-"who is this?" (``who.K``) no longer applies if the text changes.
+"who is this?" (``who.K``, or a real name in ``real.K``) no longer applies if the text changes.
 
 The form repeats ``place`` with the key of each row that it showed as editable. Reading it gives a
 ``Line`` for each person. A typed name's line has no reliable volunteer id until the name is looked
@@ -26,7 +26,12 @@ from typing import Any
 from flask import Response, make_response, redirect, request
 
 from services.activities.add_people.operations.admission import LineOutcome, list_search_paths
-from services.activities.back_entries.domain.lines import Line, Problem, list_service_roles
+from services.activities.back_entries.domain.lines import (
+    VOLUNTEER_ROLE,
+    Line,
+    Problem,
+    list_service_roles,
+)
 from services.activities.back_entries.domain.places import Place
 from services.activities.back_entries.domain.records import SubmittedBatch
 from services.activities.back_entries.operations.naming import Naming, WrittenLine
@@ -58,6 +63,8 @@ from shared.web.schemas import Input, Prose
 
 PASTED = "people"
 """The field, and the key, of a pasted list."""
+HELPERS = "helpers"
+"""The field, and the key, of those who served at a training session."""
 _DAY = timedelta(days=1)
 
 
@@ -135,6 +142,7 @@ class SheetForm(Form):
         self._known_ids: dict[str, str] = {}
         self.written: list[WrittenName] = []
         self.unused_lines: list[str] = []
+        self.helper_keys: set[str] = set()  # of the pasted names that HELPERS has too
         self.decided_keys: set[str] = set()  # of the places that were read, ticked or not
         self.outcomes: Mapping[str, LineOutcome] = {}
         self.problems: dict[str, Problem] = {}
@@ -210,7 +218,7 @@ class SheetForm(Form):
         """Add a copy of ``line`` for each name in the text."""
         source = line.key
         is_pasted = source == PASTED
-        roles = list_service_roles(shift) if shift else []
+        roles = list_service_roles(shift) if shift else [VOLUNTEER_ROLE]
         villages = self._context.store.copies.ids_by_name(list_search_paths(activity, current()))
         try:
             entries = self._read_entries(text, line, roles, villages)
@@ -221,7 +229,9 @@ class SheetForm(Form):
         for entry in entries:
             repeats[entry.written] += 1
             key = id_from(source, entry.written, str(repeats[entry.written]))[:12]
-            choice = EntryDecision(self.value(f"who.{key}"))
+            choice = EntryDecision(
+                self.value(f"who.{key}"), None, self.value(f"real.{key}").strip()
+            )
             self.written.append(WrittenName(key, source, entry, choice))
             own_line = self._with_details(replace(line, key=key, role=entry.role), shift, source)
             if own_line is None or choice.who == SKIP:
@@ -257,7 +267,7 @@ class SheetForm(Form):
             return line
         # A pasted name has time fields of its own. Stand-ins and extra people use those beside the
         # field in which they were typed (``source``).
-        key = line.key if source in ("", PASTED) else source
+        key = line.key if source in ("", PASTED, HELPERS) else source
         try:
             check_in_at = self._read_time(self.value(f"from.{key}"), shift, is_arrival=True)
             check_out_at = self._read_time(self.value(f"to.{key}"), shift, is_arrival=False)

@@ -24,6 +24,7 @@ from services.activities.back_entries.domain.places import Place
 from services.activities.back_entries.domain.records import SENT, SubmittedBatch
 from services.activities.back_entries.operations.sheets import Sheet, ShiftSheet
 from services.activities.back_entries.pages.sheet_form import (
+    HELPERS,
     PASTED,
     SheetForm,
     WrittenName,
@@ -148,6 +149,8 @@ class SheetView:
         self.batches = [_describe_batch(batch) for batch in self._batches.values()]
         self.pasted = self._build_names(PASTED, "")
         self.pasted_problem = self._report(PASTED, t("名单", "Names"))
+        self.helpers = self._build_names(HELPERS, "")
+        self.helpers_problem = self._report(HELPERS, t("服务人员", "Helpers"))
 
     @property
     def places(self) -> list[PlaceView]:
@@ -165,9 +168,9 @@ class SheetView:
         return current().volunteer_id in ids
 
     def find_repeated_keys(self) -> set[str]:
-        """Return the keys of the pasted names whose person is on an earlier line too."""
+        """Return the keys of the pasted names whose person is on an earlier line, or a helper."""
         seen_ids = set()
-        keys = set()
+        keys = {*self._form.helper_keys}
         for name in self.pasted:
             if person := name.row.line.outcome.person:
                 if person["_id"] in seen_ids:
@@ -275,7 +278,8 @@ class SheetView:
             if name.source != source:
                 continue
             problem = self._report(name.key, f"{shift_label} {name.entry.name}".strip())
-            if source == PASTED or problem or name.choice.who or self._needs_confirmation(name.key):
+            is_previewed = source in (PASTED, HELPERS)
+            if is_previewed or problem or name.choice.who or self._needs_confirmation(name.key):
                 views.append(self._build_name(name, problem))
         return views
 
@@ -288,15 +292,16 @@ class SheetView:
         """
         outcome = self._form.outcomes.get(name.key, LineOutcome("skipped"))
         row = build_row(0, PastedLine(name.entry, name.choice, None, outcome), self._context)
+        who = row.line.choice.who
         options = row.options
-        if name.choice.who == SKIP:
+        if who == SKIP:
             options = [("", t("加入", "Add")), (SKIP, t("跳过", "Skip"))]
         elif not options:
-            options = [(name.choice.who, t("加入", "Add")), (SKIP, t("跳过", "Skip"))]
+            options = [(who, t("加入", "Add")), (SKIP, t("跳过", "Skip"))]
         if name.source != PASTED:  # the organiser can clear the field instead
             options = [option for option in options if option[0] != SKIP]
-        chosen = None if row.question else name.choice.who
-        problem = "" if row.question else problem or row.reason
+        chosen = None if row.question else who
+        problem = row.reason if row.question else problem or row.reason
         return NameView(name.key, row, options, chosen, problem, self._needs_confirmation(name.key))
 
     def _needs_confirmation(self, key: str) -> bool:

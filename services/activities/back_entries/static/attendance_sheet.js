@@ -14,6 +14,7 @@
   var uploads = Promise.resolve();
   var pendingUploads = 0;
   var pasteTimer;
+  var edits = 0;
 
   function all(selector, parent) { return Array.prototype.slice.call((parent || form).querySelectorAll(selector)); }
   function text(name, value) { return document.getElementById("sheet-people").getAttribute("data-" + name).replace("{}", value); }
@@ -132,6 +133,7 @@
     var isEnter = event.key === "Enter" && event.target.tagName === "INPUT";
     if (event.isComposing || !(isEnter || event.key === "Escape")) { return; }
     if (isEnter) { event.preventDefault(); }
+    if (isEnter && changesNames(event.target)) { previewNames(); }
     if (editor) { finishEditor(editor); }
   });
 
@@ -157,13 +159,27 @@
     return true;
   }
 
+  /* Show how the list was read. A reply to a form that has changed meanwhile is asked for again. */
   function previewNames() {
-    var box = document.getElementById("f-people");
-    var sent = box.value;
+    var sentEdits = edits;
     post("check").then(function (page) {
-      var names = page && page.getElementById("pasted-names");
-      if (names && box.value === sent) { document.getElementById("pasted-names").innerHTML = names.innerHTML; }
+      if (!page || !page.getElementById("pasted-names")) { return; }
+      if (edits !== sentEdits) { return previewSoon(); }
+      all("[data-preview]").forEach(function (part) { part.innerHTML = page.getElementById(part.id).innerHTML; });
+      all("[name^='proposed.']").forEach(function (proposal) {
+        var id = proposal.name.replace("proposed.", "f-");
+        var property = document.getElementById(id).type === "checkbox" ? "checked" : "value";
+        var value = page.getElementById(id)[property];
+        if (document.getElementById(id)[property] !== value) { document.getElementById(id)[property] = value; }
+      });
     }).catch(function () { /* submitting shows the names too */ });
+  }
+  function previewSoon() {
+    window.clearTimeout(pasteTimer);
+    pasteTimer = window.setTimeout(previewNames, PASTE_PAUSE_MS);
+  }
+  function changesNames(input) {
+    return input.matches("#f-organisation_id, #f-training, #f-helpers, #pasted-names [name^='real.']");
   }
 
   /* The statement that new volunteers are adults does not apply to someone listed or skipped. */
@@ -214,17 +230,15 @@
 
   form.addEventListener("input", function (event) {
     isTouched = true;
-    if (event.target.id === "f-people") {
-      window.clearTimeout(pasteTimer);
-      pasteTimer = window.setTimeout(previewNames, PASTE_PAUSE_MS);
-    }
+    edits += 1;
+    if (event.target.id === "f-people") { previewSoon(); }
     showTotals();
   });
   form.addEventListener("change", function (event) {
     var input = event.target;
     if (input.type === "radio") { showAdults(input); }
     if (input.id === "f-sheet") { uploadAll(input); }
-    if (input.id === "f-organisation_id" && document.getElementById("f-people").value) { previewNames(); }
+    if (changesNames(input)) { previewNames(); }
     if (input.id === "f-photo") {
       var bytes = Array.from(input.files).reduce(function (sum, file) { return sum + file.size; }, 0);
       input.setCustomValidity(bytes > MAX_PHOTO_BYTES ? form.getAttribute("data-too-large") : "");

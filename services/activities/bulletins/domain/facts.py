@@ -46,6 +46,11 @@ class Turnout:
     guests: int = 0  # members of the public who were reached
     goods: Mapping[str, int] = field(default_factory=dict)
     fen: int = 0  # money, in hundredths of a yuan
+    unnamed_learners: int = 0  # the people reached by a course of one lesson; not among ``guests``
+
+    @property
+    def learners(self) -> int:
+        return len(self.learner_ids) + self.unnamed_learners
 
 
 @dataclass(frozen=True, slots=True)
@@ -169,6 +174,11 @@ def count_turnout(activities: Sequence[Activity], sign_ups: Iterable[SignUp]) ->
     learned = [row for row in attended if get_credit_type(row) == TRAINING]
     minutes, uncredited_ids = _sum_credits(served)
     results = [activity.get("results") or {} for activity in activities]
+    unnamed_learners = sum(
+        result.get("guests", 0)
+        for activity, result in zip(activities, results, strict=True)
+        if len(activity["shifts"]) == 1 and lessons(activity)
+    )
     goods: Counter[str] = Counter()
     for result in results:
         goods.update(result.get("goods", {}))
@@ -178,7 +188,8 @@ def count_turnout(activities: Sequence[Activity], sign_ups: Iterable[SignUp]) ->
         learner_ids=frozenset(row["volunteer_id"] for row in learned),
         minutes=minutes,
         uncredited=len(uncredited_ids),
-        guests=sum(result.get("guests", 0) for result in results),
+        guests=sum(result.get("guests", 0) for result in results) - unnamed_learners,
+        unnamed_learners=unnamed_learners,
         goods=+goods,  # a Counter's unary plus keeps only the positive counts
         fen=sum(result.get("fen", 0) for result in results),
     )

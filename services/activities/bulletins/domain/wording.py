@@ -177,8 +177,8 @@ class Chinese:
     ) -> str:
         hours_words, guests_words = _CHINESE_FIGURES[pattern]
         people = [self._volunteers(turnout, volunteers, host)]
-        if turnout.learner_ids:
-            people.insert(0, f"{len(turnout.learner_ids)}名学员参加学习")
+        if turnout.learners:
+            people.insert(0, f"{turnout.learners}名学员参加学习")
         hours = _hours(turnout.minutes)
         given = [self._goods(name, count) for name, count in turnout.goods.items()]
         if turnout.fen:
@@ -208,7 +208,7 @@ class Chinese:
                 f"{len(volunteers.villages)}个{'村（社区）' if len(kinds) > 1 else kinds.pop()}"
             )
         people = f"{len(turnout.volunteer_ids)}名{'巾帼' if volunteers.are_women else ''}志愿者"
-        verb = "提供服务" if turnout.learner_ids else "参加"
+        verb = "提供服务" if turnout.learners else "参加"
         return f"来自{origin}的{people}{verb}" if origin else people + verb
 
     def _goods(self, name: str, count: int) -> str:
@@ -311,10 +311,8 @@ class English:
         self, turnout: Turnout, volunteers: Volunteers, host: str, pattern: Pattern = "date_first"
     ) -> str:
         sentences = []
-        if turnout.learner_ids:
-            sentences.append(
-                f"Lessons were attended by {_count(len(turnout.learner_ids), 'learner[s]')}."
-            )
+        if turnout.learners:
+            sentences.append(f"Lessons were attended by {_count(turnout.learners, 'learner[s]')}.")
         if people := self._volunteers(turnout, volunteers, host):
             hours = _hours(turnout.minutes)
             served = f" and served {hours} {agree('hour[s]', float(hours))}" if hours else ""
@@ -361,8 +359,8 @@ def word_overall_figures(
     wording: Wording, turnout: Turnout, volunteers: Volunteers, issuer: str
 ) -> str:
     """Sum up several activities: the volunteers and their work first, then the learners."""
-    work = replace(turnout, learner_ids=frozenset())
-    lessons = Turnout(learner_ids=turnout.learner_ids)
+    work = replace(turnout, learner_ids=frozenset(), unnamed_learners=0)
+    lessons = Turnout(learner_ids=turnout.learner_ids, unnamed_learners=turnout.unnamed_learners)
     return "".join(wording.figures(part, volunteers, issuer) for part in (work, lessons))
 
 

@@ -108,7 +108,7 @@ def list_gaps(
 ) -> Iterator[Note]:
     """List a section's notes. ``captions`` are those of the photos that it prints."""
     turnout = subject.turnout
-    has_people = turnout.volunteer_ids or turnout.learner_ids or turnout.head_count
+    has_people = turnout.volunteer_ids or turnout.learners or turnout.head_count
     is_one_off = not subject.occasion.is_duty
     is_without_results = subject.occasion.lessons or subject.is_limited
     applies = {

@@ -1,4 +1,4 @@
-"""The form for an activity's results, which accepts input such as 120人, 1,000份 or 52.75万元."""
+"""The form for an activity's results, which accepts input such as 120余人, 1,000份 or 52.75万元."""
 
 from decimal import Decimal
 from typing import Any
@@ -9,7 +9,7 @@ from services.activities.closing.domain.archive import MAX_GOODS
 from services.activities.closing.schemas import ResultsInput
 from shared.json_types import JsonDict
 from shared.pages import Bilingual, Form
-from shared.parsing.numbers import COUNT, YUAN, number_in
+from shared.parsing.numbers import COUNT, YUAN, head_count_in, number_in
 from shared.web.schemas import Input, Text
 
 _INVALID_COUNT = Bilingual("请填写整数，例如 800。", "Enter a whole number, like 800.")
@@ -32,7 +32,8 @@ class Amount(fields.Field[int]):
         self._unit = unit
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> int:
-        number = number_in(str(value), self._unit)
+        text = str(value)
+        number = head_count_in(text) if self._unit == COUNT else number_in(text, self._unit)
         if number is None or number * self._scale % 1:
             raise ValidationError(str(self._error))
         return int(number * self._scale)

@@ -35,10 +35,14 @@ SKIP = "skip"
 
 @dataclass(frozen=True, slots=True)
 class EntryDecision:
-    """The organiser's answer for an entry. ``who`` is a volunteer's id, NEW or SKIP."""
+    """The organiser's answer for an entry. ``who`` is a volunteer's id, NEW or SKIP.
+
+    ``real_name`` is what she typed to say whom a nickname means.
+    """
 
     who: str = ""
     role_id: str | None = None
+    real_name: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -155,6 +159,7 @@ def build_person_line(
         village_ids=tuple(villages.get(entry.village, ())),
         doubt=_find_doubt(entry),
         joined_name=entry.joined_name,
+        real_name=choice.real_name,
     )
 
 

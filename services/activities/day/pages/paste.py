@@ -73,6 +73,13 @@ class Row:
     can_confirm_adult: bool
     needs_age: bool  # she is, or may be chosen as, a new person without an age
 
+    @property
+    def may_be_nickname(self) -> bool:
+        """Whether to offer the field for her real name. A volunteer's own name needs none."""
+        outcome = self.line.outcome
+        is_unlisted = bool(self.question) or outcome.is_new or outcome.is_remembered
+        return is_unlisted or outcome.status == "unknown"
+
 
 def pages(context: Context) -> Pages:
     """Build the routes. They require only sign-in, as a person in charge may have no role."""
@@ -157,7 +164,11 @@ def _read_form(day: Day) -> AddPastedList:
         current(),
         str(word),
         choices={
-            index: EntryDecision(form.get(f"who.{index}", ""), form.get(f"role.{index}") or None)
+            index: EntryDecision(
+                form.get(f"who.{index}", ""),
+                form.get(f"role.{index}") or None,
+                form.get(f"real.{index}", "").strip(),
+            )
             for index in range(MAX_PEOPLE)
             if not is_edited  # the answers were about other lines
         },
@@ -207,6 +218,8 @@ def build_row(index: int, line: PastedLine, context: Context) -> Row:
     outcome = line.outcome
     person = outcome.person
     details = outcome.details
+    if person and line.choice.real_name:  # from now on, the form names her by id
+        line = replace(line, choice=replace(line.choice, who=person["_id"], real_name=""))
     is_question = outcome.status == "choose"
     obstacle = _find_obstacle(details, context) if is_question and details else None
     options = _list_options(line, obstacle, context)

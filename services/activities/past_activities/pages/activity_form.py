@@ -39,12 +39,14 @@ def default_values(context: Context) -> JsonDict:
         "organisation_id": next((key for key in recent + own if key in ids), ""),
         "kind": suggest_kind(context.store.organiser_queries.kinds(by.paths("organiser")), t),
         "day": context.today.isoformat(),
+        "proposed.day": context.today.isoformat(),  # so that a 接龙's date may replace it
+        "training": "on" if request.args.get("training") else "",
     }
 
 
 def values_from_start_now(context: Context) -> JsonDict:
     """Return the values posted by the "Start now" form, with its end only if that has passed."""
-    values = default_values(context)
+    values = default_values(context) | {"proposed.day": ""}
     values |= {name: request.form.get(name, "") for name in _CARRIED_FIELDS}
     end = request.form.get("end", "")
     if end <= f"{context.clock().astimezone(zone()):%Y-%m-%dT%H:%M}":
@@ -56,9 +58,10 @@ def values_from_start_now(context: Context) -> JsonDict:
 def read_activity(form: Form) -> LogPastActivity:
     """Return the request to log the activity. Raises ValidationError, naming every faulty field."""
     errors: JsonDict = {}
-    values: JsonDict = {"closed": True}
+    # The form's trainees are written names, which are read with the other people.
+    values: JsonDict = {"closed": True, "trainee_ids": [] if form.ticked("training") else None}
     readers = (
-        lambda: form.load(HeldInput(exclude=["results", "closed", "start", "end"])),
+        lambda: form.load(HeldInput(exclude=["results", "closed", "start", "end", "trainee_ids"])),
         lambda: {"results": parse_results(form)},
         lambda: _read_times(form),
     )
@@ -88,9 +91,9 @@ def _read_times(form: Form) -> JsonDict:
     end = datetime.combine(last_day, typed["end"], zone())
     if end <= start:
         message = t(
-            "结束时间须晚于开始时间。跨天的活动，请在“地点和所属工作”中填写结束日期。",
+            "结束时间须晚于开始时间。跨天的活动，请在“更多信息”中填写结束日期。",
             "The end must be after the start. If it ended on a later day, enter that day under "
-            "Place and related work.",
+            "More details.",
         )
         raise ValidationError({"end": [message]})
     return {"start": start.astimezone(UTC), "end": end.astimezone(UTC)}

@@ -21,6 +21,7 @@ from flask import Response, request
 from services.activities.back_entries.domain.lines import list_service_roles
 from services.activities.back_entries.operations.sheets import Sheet, open_shift
 from services.activities.back_entries.operations.submission import NewActivity, PreparedBatch
+from services.activities.back_entries.operations.trainees import is_training_session
 from services.activities.back_entries.pages.sheet_form import (
     PASTED,
     SheetForm,
@@ -31,10 +32,12 @@ from services.activities.back_entries.pages.sheet_view import SheetView
 from services.activities.context import Context
 from services.activities.past_activities.operations import PastActivity
 from services.activities.past_activities.pages import activity_form
+from services.activities.past_activities.pages.people_form import PeopleForm
+from services.activities.past_activities.pages.proposals import Proposals, apply_proposals
 from services.activities.programme.domain.records import Activity
 from services.activities.publishing.pages import form as form_pages
 from shared.contracts.activity_fields import FIELDS_BY_NAME
-from shared.office.back_entry_links import PHOTOS_URL, RECORD_URL
+from shared.office.back_entry_links import PHOTOS_URL, RECORD_URL, TRAINING_URL
 from shared.pages import Pages, done, show, t
 from shared.sole_decisions.waivers import is_alone
 from shared.web import allow, current
@@ -54,6 +57,7 @@ def pages(context: Context) -> Pages:
         """Serve the form for a new activity or, with ``?shift_id=``, for that past shift.
 
         An empty ``shift_id`` lists the shifts to choose from. ``?number=`` is a volunteer to add.
+        ``?training=on`` ticks the box that makes a new activity a training session.
         """
         # Without JavaScript, photos of the paper sheet arrive here. A redirect sends them to the
         # hours service, which stores them and sends the form back.
@@ -71,23 +75,25 @@ def pages(context: Context) -> Pages:
 def _log_new_activity(context: Context) -> Response:
     is_from_start_now = request.args.get("from") == "now" and request.method == "POST"
     if is_from_start_now:
-        form = SheetForm(context, activity_form.values_from_start_now(context))
+        form = PeopleForm(context, activity_form.values_from_start_now(context))
         form.sent = False  # the "Start now" form's POST only pre-fills this one
     elif request.method == "POST":
-        form = SheetForm(context)
-        if form.value("do") != "check":
-            form.attempt(lambda: _save_activity(form, context))
-        if isinstance(form.result, Response):
-            return form.result
+        form = PeopleForm(context)
     else:
-        form = SheetForm(context, activity_form.default_values(context))
+        form = PeopleForm(context, activity_form.default_values(context))
+    proposals = apply_proposals(form, context.today)
+    # Staff must see a value that the heading has just filled in before it is saved.
+    if form.sent and form.value("do") != "check" and not proposals.has_changed_fields:
+        form.attempt(lambda: _save_activity(form, context))
+    if isinstance(form.result, Response):
+        return form.result
     host = _find_host(form, context)
-    if host and form.value(PASTED).strip() and not form.outcomes:
+    if host and not form.outcomes:
         if not form.written:
             form.read_pasted(host, None)
         # The shift id is empty, since the activity does not exist yet.
         form.look_up(host, "")
-    return _show_activity_form(form, host, is_from_start_now, context)
+    return _show_activity_form(form, host, proposals, is_from_start_now, context)
 
 
 def _find_host(form: SheetForm, context: Context) -> Activity | None:
@@ -102,7 +108,7 @@ def _find_host(form: SheetForm, context: Context) -> Activity | None:
     }
 
 
-def _save_activity(form: SheetForm, context: Context) -> Response | Activity | None:
+def _save_activity(form: PeopleForm, context: Context) -> Response | Activity | None:
     """Save the activity and return the response.
 
     Without saving, return the stored activity that it seems to duplicate, or None if staff have yet
@@ -128,6 +134,17 @@ def _save_activity(form: SheetForm, context: Context) -> Response | Activity | N
     form.read_pasted(past.activity, past.activity["shifts"][0])
     if _needs_review(form):
         return None
+    form.check_trainees(past.activity)
+    past.trainees = form.trainees
+    if message.is_training and not (form.trainees or form.problems or message.results["guests"]):
+        form.wrong(
+            "guests",
+            t(
+                "请粘贴学员名单，或在这里填写参训人数。",
+                "Paste the list of trainees, or enter their number here.",
+            ),
+        )
+        return None
     prepared = form.prepare(NewActivity(past.activity, past.insert)) if form.has_lines else None
     if form.value("do") == "verify":
         return Response(status=204)
@@ -143,7 +160,7 @@ def _needs_review(form: SheetForm) -> bool:
 
 
 def _store_activity(
-    form: SheetForm,
+    form: PeopleForm,
     past: PastActivity,
     prepared: PreparedBatch | None,
     has_twin: bool,
@@ -151,6 +168,10 @@ def _store_activity(
 ) -> Response:
     zh = "已补录，并计入台账和总结。"
     en = "Activity logged and included in registers and reports."
+    if form.trainees:
+        trainees_zh, trainees_en = _describe_trainees(len(form.trainees.people))
+        zh += trainees_zh
+        en += f" {trainees_en}"
     if prepared:
         # Photos are too large for the transaction, in which ``submit`` also inserts the activity.
         past.stage_photos()
@@ -161,6 +182,8 @@ def _store_activity(
         en += f" {result_en}"
     else:
         url = f"/organise/{past.store_alone()['_id']}/archive"
+    if form.trainees:
+        form.trainees.remember()
     if has_twin:
         zh += "注意：同一时间还有一场同名活动，数字不同。如是同一场，请作废其中一条。"
         en += (
@@ -170,20 +193,32 @@ def _store_activity(
     return done(url, zh, en)
 
 
+def _describe_trainees(count: int) -> tuple[str, str]:
+    return f"{count}名学员将获得培训记录。", f"Trainees who get a training record: {count}."
+
+
 def _show_activity_form(
-    form: SheetForm, host: Activity | None, is_from_start_now: bool, context: Context
+    form: PeopleForm,
+    host: Activity | None,
+    proposals: Proposals,
+    is_from_start_now: bool,
+    context: Context,
 ) -> Response:
     by = current()
     store = context.store
     venues = form_pages.list_venues(by, "", store)
+    is_for_training = bool(request.args.get("training"))
     return show(
         "past_activities/form.html",
-        title=t("补录活动", "Log a past activity"),
+        title=t("登记培训", "Record training")
+        if is_for_training
+        else t("补录活动", "Log a past activity"),
         status=form.status,
         back=("/organise", t("活动", "Activities")),
         form=form,
         view=SheetView(None, form, context),
-        url=RECORD_URL,
+        proposals=proposals,
+        url=TRAINING_URL if is_for_training else RECORD_URL,
         photos_url=PHOTOS_URL,
         max_photos=context.settings.photos,
         decides_alone=bool(host and is_alone(by, host["organisation_path"], context)),
@@ -201,19 +236,39 @@ def _add_to_shift(shift_id: str, context: Context) -> Response:
     sheet = open_shift(shift_id, current(), context=context)
     [row] = sheet.shifts
     number = request.args.get("number", "")[:40]
-    form = SheetForm(context, {PASTED: number})
+    allows_training = is_training_session(row.activity) and row.refusal is None
+    values = {PASTED: number, "training": "" if number else "on"}
+    form = PeopleForm(context, values, allows_training=allows_training)
     if form.sent:
         form.read_sheet(sheet, [shift_id])
     form.read_pasted(row.activity, row.shift)
     is_submitted = form.sent and form.value("do") != "check" and not _needs_review(form)
-    if is_submitted and form.attempt(lambda: form.submit(form.prepare())):
-        return done(f"{RECORD_URL}?shift_id={shift_id}", *describe_result(form.result))
+    if is_submitted and form.attempt(lambda: _save_people(form, row.activity, context)):
+        return done(f"{RECORD_URL}?shift_id={shift_id}", *form.result)
     if not form.outcomes:
         form.look_up(row.activity, shift_id)
     return _show_shift(sheet, form, number, context)
 
 
-def _show_shift(sheet: Sheet, form: SheetForm, number: str, context: Context) -> Response:
+def _save_people(form: PeopleForm, activity: Activity, context: Context) -> tuple[str, str]:
+    """Store the batch and the trainees in one transaction, and return the confirmation."""
+    form.check_trainees(activity)
+    trainees = form.trainees
+    if trainees is None:
+        return describe_result(form.submit(form.prepare()))
+    zh, en = _describe_trainees(len(trainees.people))
+    if form.has_lines:
+        batch = form.submit(form.prepare(NewActivity(activity, trainees.insert)))
+        batch_zh, batch_en = describe_result(batch)
+        zh += batch_zh
+        en += f" {batch_en}"
+    else:
+        context.store.transaction(trainees.insert)
+    trainees.remember()
+    return zh, en
+
+
+def _show_shift(sheet: Sheet, form: PeopleForm, number: str, context: Context) -> Response:
     [row] = sheet.shifts
     activity = row.activity
     query = {"shift_id": row.shift["shift_id"], **({"number": number} if number else {})}
@@ -227,6 +282,7 @@ def _show_shift(sheet: Sheet, form: SheetForm, number: str, context: Context) ->
         form=form,
         view=view,
         activity=activity,
+        is_training_session=is_training_session(activity),
         shift=view.shifts[0],
         url=f"{RECORD_URL}?{urlencode(query)}",
         photos_url=PHOTOS_URL,

@@ -1,27 +1,22 @@
 """Logged classes: training that was recorded as an ordinary activity, without enrolled learners.
 
 A class stays one of the sessions held. Its two further rows make it one course as well, with the
-people reached as its learners. An activity with lessons is a course already and gets neither.
+people reached as its learners. An activity with lessons is a course already. If it has only one
+lesson, as a training session that was recorded afterwards does, the people reached were at that
+lesson too, and count as its learners beside those who are named.
 
-The rows are *fact rows*: the countable records behind statistics, whose type is ``what``. For
-example, 家政培训班（第二期） is a class, but 家政培训班开班仪式 is a ceremony and is not.
+The rows are *fact rows*: the countable records behind statistics, whose type is ``what``.
 """
 
 import re
 from collections.abc import Sequence
 
-from services.registers.figures.domain.rows import Line
+from services.registers.figures.domain.rows import EventData, Line
+from shared.parsing.class_titles import is_class, strip_suffix
 
 LOGGED = "logged"
 """The ``kind`` of these course and learner rows."""
 
-_TRAINING_CATEGORY = re.compile(r"培训|轮训|\b(?:training|courses?)\b", re.IGNORECASE)
-_TRAINING_TITLE = re.compile(
-    r"培训班|培训会|培训课|研修班|学习班|训练营|[培轮]训(?:活动|讲座|日)?$|\b(?:training|course)$",
-    re.IGNORECASE,
-)
-# Endings that rule a class out even in a training category: 开班仪式 or 技能大赛.
-_NOT_TEACHING = re.compile("(?:仪式|典礼|揭牌|调研|座谈会|筹备会|招聘会|招生|赛)(?:活动)?$")
 # Used only for the work report's text. A bare 会 is not enough: 培训会 is no meeting.
 _MEETING = re.compile(
     "会议|(?:(?:座谈|推进|部署|动员|总结|表彰|研讨|交流|协调|筹备|议事|恳谈|评审|述职|评议|现场|联席"
@@ -29,20 +24,11 @@ _MEETING = re.compile(
     r"|\b(?:meeting|conference|congress|ceremony)s?\b",
     re.IGNORECASE,
 )
-# Text to drop before testing how a title ends: （第二期）, 第3场 or a closing quotation mark.
-_SUFFIX = re.compile(r"(?:[(（][^()（）]*[)）]|第?[一二三四五六七八九十\d]+[期场次]|[\s”\"])+$")
-
-
-def is_class(title: str, category: str) -> bool:
-    """Check whether the office's own category or title calls an activity training."""
-    title = _SUFFIX.sub("", title)
-    is_training = _TRAINING_CATEGORY.search(category) or _TRAINING_TITLE.search(title)
-    return bool(is_training) and not _NOT_TEACHING.search(title)
 
 
 def is_meeting(title: str, category: str) -> bool:
     """Check whether an activity is one that people attend, rather than a service to them."""
-    return any(_MEETING.search(_SUFFIX.sub("", words)) for words in (title, category))
+    return any(_MEETING.search(strip_suffix(words)) for words in (title, category))
 
 
 def class_row_ids(activity_id: str) -> tuple[str, str]:
@@ -60,8 +46,27 @@ def class_rows(title: str, rows: Sequence[Line]) -> list[Line]:
     if not is_class(title, last["kind"]):
         return []
     course_id, learners_id = class_row_ids(last["ids"][0])
-    shared = ("day", "ends", "path", "ids", "other_links")
-    common = {"kind": LOGGED, **{name: last[name] for name in shared if name in last}}
+    common = {"kind": LOGGED, **_placement(last)}
     people = sum(row.get("people", 0) for row in rows)
     learners = [{"_id": learners_id, "what": "learner", **common, "people": people}]
     return [{"_id": course_id, "what": "course", **common}, *(learners if people else ())]
+
+
+def unnamed_learner_rows(activity: EventData, rows: Sequence[Line]) -> list[Line]:
+    """Build the row that counts the people reached by a course of one lesson as its learners."""
+    if len(activity["shifts"]) != 1:
+        return []
+    _, learners_id = class_row_ids(activity["activity_id"])
+    learners = {"_id": learners_id, "what": "learner"}
+    return [
+        {**learners, "kind": row["kind"], **_placement(row), "people": row["people"]}
+        for row in rows
+        if row["what"] == "course" and row["people"]
+    ]
+
+
+def _placement(row: Line) -> Line:
+    """Return the fields that say when and where a row counts."""
+    return {
+        name: row[name] for name in ("day", "ends", "path", "ids", "other_links") if name in row
+    }

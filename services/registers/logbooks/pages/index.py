@@ -17,6 +17,7 @@ from services.registers.logbooks.cases.catalogue import REGISTERS
 from services.registers.replicas.pages import selected_organisation
 from shared.fields import Words
 from shared.language.english import agree
+from shared.office.back_entry_links import TRAINING_URL
 from shared.pages import show, t
 from shared.pages.form_data import load_query
 from shared.time.dates import year_in_review
@@ -68,7 +69,7 @@ _DESCRIPTIONS = {
         "mortarboard",
         ("各期培训及参训人次", "Each course and its number of learners"),
         ("期", "course[s]"),
-        "/organise/new",
+        TRAINING_URL,
     ),
     "teams": _Description(
         "people",

@@ -55,39 +55,11 @@ def test_errors_appear_beside_their_fields(office_site: OfficeSite) -> None:
     assert "your own records" in page.html.select_one("#e-volunteer_id").text
 
 
-def test_training_is_recorded_for_several_volunteers(office_site: OfficeSite) -> None:
-    page = office_site.open(FILER, ORGANISERS).get(f"{RECORDS}/new/trainings")
-    form_values = {
-        "title": "急救培训",
-        "content": "心肺复苏",
-        "minutes": "180",
-        "date": "2026-05-01",
-    }
-    page = submit(find_form(page, "numbers"), **form_values, numbers="Vaaa\nV999\n")
-    assert "Person 2: No one was found for “V999”" in page.html.select_one("#e-numbers").text
-    assert find_form(page, "numbers")["numbers"].value.split() == ["Vaaa", "V999"]
-    page = submit(find_form(page, "numbers"), numbers="Vaaa\nV333")
-    assert flash_message(page) == "Training recorded."
-    assert len(page.html.select("main tbody tr")) == 2
-
-
-def test_participants_pasted_by_name_are_previewed(office_site: OfficeSite) -> None:
-    people = office_site.service.store.copies.kept["people"].rows
-    people.update_one({"number": "Vaaa"}, {"$set": {"name": "钱桂花"}})
+def test_training_is_recorded_on_the_form_for_a_past_activity(office_site: OfficeSite) -> None:
     browser = office_site.open(FILER, ORGANISERS)
-    page = browser.get(f"{RECORDS}/new/trainings")
-    form_values = {
-        "title": "急救培训",
-        "content": "心肺复苏",
-        "minutes": "180",
-        "date": "2026-05-01",
-    }
-    page = submit(find_form(page, "numbers"), **form_values, numbers="1. 桂花")
-    assert "钱桂花 Vaaa" in page.html.select_one("#e-numbers").text
-    page = submit(find_form(page, "numbers"), numbers="#接龙\n急救\n1. 钱桂花")
-    assert "Nothing is saved yet" in page.text
-    assert "急救培训" not in browser.get(f"{RECORDS}/trainings").text
-    assert flash_message(submit(find_form(page, "numbers"))) == "Training recorded."
+    form_url = "/organise/held?training=on"
+    assert browser.get(f"{RECORDS}/new/trainings", status=302).location.endswith(form_url)
+    assert browser.get(f"{RECORDS}/trainings").html.select(f"main a[href='{form_url}']")
 
 
 def test_beneficiarys_evaluation_requires_the_beneficiarys_name(office_site: OfficeSite) -> None:
