@@ -168,7 +168,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
 def page_blueprints(context: Context) -> list[Pages]:
     """Return the service's page blueprints."""
     return [
-        outstanding_pages.pages("activities", build_reader(context)),
+        outstanding_pages.pages("activities", build_reader(context), ("outstanding", "units")),
         search_routes.pages("activities", partial(search_views.find, context=context)),
         task_pages(
             "activities",

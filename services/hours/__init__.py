@@ -37,7 +37,7 @@ Figures and files:
 
 - ``statistics``: totals by month, organisation and kind
 - ``person_totals``: the monthly table of hours by person
-- ``outstanding``: the batches for which a period's figures still wait
+- ``outstanding``: the batches that a period's figures still lack, and reminders to record
 - ``reports``: the annual report, and the export to the national system
 - ``handovers``: hours in another platform's own template
 - ``import_export``: imports of honours and training, and exports with hours

@@ -30,10 +30,13 @@ from services.hours.import_export import pages as moving_pages
 from services.hours.organisation_transfers import api as transfers_api
 from services.hours.organisation_transfers import pages as transfers_pages
 from services.hours.organisation_transfers.cases import MERGERS
+from services.hours.outstanding import api as reminder_api
+from services.hours.outstanding import pages as reminder_pages
 from services.hours.outstanding.views import build_reader
 from services.hours.page_components.pages.office import OfficeContext
 from services.hours.person_totals import api as person_totals_api
 from services.hours.person_totals.pages import paper as person_totals_paper
+from services.hours.person_totals.pages import units as person_totals_units
 from services.hours.public_notices import api as notices_api
 from services.hours.public_notices import pages as notices_pages
 from services.hours.recognition import api as recognition_api
@@ -90,6 +93,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         task_api("hours", partial(list_tasks, context=context)),
         statements_api.blueprint(context),
         person_totals_api.blueprint(context),
+        reminder_api.blueprint(context),
         year_review_api.blueprint(context),
         reversals.blueprint(context),
         rules_api.blueprint(context),
@@ -181,6 +185,8 @@ def _office_blueprints(context: OfficeContext) -> list[Pages]:
         simulations_pages.pages(context),
         totals.pages(context),
         person_totals_paper.pages(context),
+        person_totals_units.pages(context),
+        reminder_pages.pages(context),
         export.pages(context),
         handover_setup_pages.upload_pages(context),
         handover_setup_pages.settings_pages(context),

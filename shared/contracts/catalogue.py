@@ -105,6 +105,7 @@ _RECORD_EVENTS: tuple[type[Contract], ...] = (
     hours_people.PurseUnfrozen,
     hours_people.TransferDecided,
     hours_people.RecordDue,
+    hours_people.RecordsRequested,
     hours_people.CorrectionFiled,
     hours_people.CorrectionRequested,
     hours_people.CorrectionChecked,

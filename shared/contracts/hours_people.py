@@ -200,6 +200,19 @@ class TransferDecided(Contract):
     reason = text()
 
 
+class RecordsRequested(Contract):
+    """A higher organisation reminded this coordinator to finish recording a period's service.
+
+    An organisation is reminded at most once a day.
+    """
+
+    type = "hours.records_requested"
+    volunteer_id = text(metadata={"description": "A coordinator of the reminded organisation."})
+    organisation = text(metadata={"description": "The name of the organisation that reminded her."})
+    first_day = text(metadata={"description": "The period's first day, YYYY-MM-DD."})
+    last_day = text(metadata={"description": "The period's last day, YYYY-MM-DD."})
+
+
 class RecordDue(Contract):
     """An activity has ended but is not closed, and its record is due (order 67, article 11).
 

@@ -1,7 +1,8 @@
-"""The addresses by which a return fetches the hours service's table of hours by person."""
+"""The addresses by which other services link to the hours service's table of hours."""
 
 from urllib.parse import urlencode
 
+TOTALS_URL = "/office/reports"
 PAPER_URL = "/office/reports/paper"
 RETURNS_URL = "/desk/returns"
 

@@ -1,6 +1,5 @@
 """Decide where a list shows a volunteer number: only beside a name that does not identify her."""
 
-from collections import defaultdict
 from collections.abc import Iterable, Mapping
 
 
@@ -11,24 +10,32 @@ class Namesakes:
     """
 
     def __init__(self, people: Iterable[object]) -> None:
-        numbers: dict[str, set[str]] = defaultdict(set)
+        first_numbers: dict[str, str] = {}
+        self._ambiguous = {""}
         for person in people:
-            numbers[_name_key(person)].add(_read(person, "number"))
-        self._ambiguous = {"", *(name for name, found in numbers.items() if len(found) > 1)}
+            name, number = _read(person)
+            key = _name_key(name)
+            if first_numbers.setdefault(key, number) != number:
+                self._ambiguous.add(key)
 
     def number(self, person: object) -> str:
         """Return the number of a person who has a namesake here, or no name. Otherwise ""."""
-        return _read(person, "number") if _name_key(person) in self._ambiguous else ""
+        name, number = _read(person)
+        return number if _name_key(name) in self._ambiguous else ""
 
     def label(self, person: object) -> str:
         """Return the name, followed by the number if it is needed."""
-        return f"{_read(person, 'name')} {self.number(person)}".strip()
+        name, number = _read(person)
+        return (f"{name} {number}" if _name_key(name) in self._ambiguous else name).strip()
 
 
-def _name_key(person: object) -> str:
-    return "".join(_read(person, "name").split()).casefold()
+def _name_key(name: str) -> str:
+    return "".join(name.split()).casefold()
 
 
-def _read(person: object, field: str) -> str:
-    value = person.get(field) if isinstance(person, Mapping) else getattr(person, field, None)
-    return str(value or "")
+def _read(person: object) -> tuple[str, str]:
+    """Return the name and the number, each "" if the person lacks it."""
+    # A named tuple is ruled out first, because the check for a Mapping is slow.
+    if not isinstance(person, tuple) and isinstance(person, Mapping):
+        return str(person.get("name") or ""), str(person.get("number") or "")
+    return str(getattr(person, "name", "") or ""), str(getattr(person, "number", "") or "")

@@ -25,4 +25,4 @@ def may_be_named(person: Mapping[str, Any] | None, left_off_ids: Set[str], today
 
 def is_left_off(person: Mapping[str, Any], left_off_ids: Set[str]) -> bool:
     """Return whether the choice was made for her, under any of her merged profiles."""
-    return not left_off_ids.isdisjoint(merged_profile_ids(person))
+    return bool(left_off_ids) and not left_off_ids.isdisjoint(merged_profile_ids(person))

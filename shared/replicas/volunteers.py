@@ -203,6 +203,21 @@ class Replicas:
         query = {"name": typed, **in_subtrees("organisation_path", paths)}
         return list(self.kept["people"].rows.find(query, limit=5))
 
+    def coordinators_by_organisation(self, organisation_ids: Iterable[str]) -> dict[str, list[str]]:
+        """Map those organisations that have active coordinators or administrators to their ids."""
+        staff: dict[str, list[str]] = {}
+        ids = {*organisation_ids}
+        if not ids:
+            return {}
+        names = ("coordinator", "administrator")
+        wanted = {"role": {"$in": names}, "organisation_id": {"$in": [*ids]}}
+        query = {"roles": {"$elemMatch": wanted}, "status": "active"}
+        for person in self.kept["people"].rows.find(query, ["roles"]):
+            held = {role["organisation_id"] for role in person["roles"] if role["role"] in names}
+            for key in held & ids:
+                staff.setdefault(key, []).append(person["_id"])
+        return staff
+
     def organisation(self, organisation_id: str) -> OrganisationReplica | None:
         return cast("OrganisationReplica | None", self.kept["organisations"].get(organisation_id))
 

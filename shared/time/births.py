@@ -56,6 +56,9 @@ def age_range(born: str, day: date) -> AgeRange:
     """Return the ages that a birth date allows on a day."""
     if not born:
         return AgeRange(0, _MAX_AGE)
+    if is_full_date(born):
+        age = age_on(date.fromisoformat(born), day)
+        return AgeRange(age, age)
     first, last = birth_span(born)
     return AgeRange(age_on(last, day), age_on(first, day))
 

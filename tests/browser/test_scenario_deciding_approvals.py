@@ -258,7 +258,7 @@ def test_coordinator_filters_the_annual_totals_by_organisation_and_year(
             attended = cells[-2 if table == "#kinds" else -1]
             expect(hours).to_contain_text(re.compile("[1-9]"))
             expect(attended).to_contain_text(re.compile("[1-9]"))
-        expect(page.locator("#people .total-line td").last).to_contain_text(re.compile("[1-9]"))
+        expect(page.locator(".total-line .number").nth(1)).to_contain_text(re.compile("[1-9]"))
         bar = page.locator("table.bars tr", has_text="助老").locator("rect")
         assert float(bar.get_attribute("width") or 0) > 0
         town = page.locator("#f-organisation_id option", has_text="青禾镇妇联").first

@@ -374,6 +374,12 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "revocation_reason": None,
     },
     "hours.star_declined": {"volunteer_id": "v1", "star": 2, "reason": "材料不全"},
+    "hours.records_requested": {
+        "volunteer_id": "v1",
+        "organisation": "柯桥区妇联",
+        "first_day": "2026-11-01",
+        "last_day": "2026-11-30",
+    },
     "hours.record_due": {
         "volunteer_id": "v1",
         "activity_id": "a1",

@@ -104,7 +104,7 @@ _QUERIES = {
 # The schedule covers at most 42 days.
 _SHORT_PERIODS = {"/api/v1/schedule": "?from=2026-12-01T00:00:00Z&to=2027-01-11T00:00:00Z"}
 _MONTH = len("2027-01")
-_GATHERED = ("overview", "hits", "tasks", "first-day", "sole-decisions", "outstanding")
+_GATHERED = ("overview", "hits", "tasks", "first-day", "sole-decisions", "outstanding", "units")
 # No release has a preview that is still open.
 _OF_PREVIEWS = re.compile(r"job_id[>}]/(review|mapping)")
 # Routes that need more than an id.

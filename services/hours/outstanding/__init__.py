@@ -1,1 +1,4 @@
-"""Batches of back-entries that await approval; see shared/office/outstanding."""
+"""Batches of back-entries that await approval, and reminders to an office that is late.
+
+shared/office/outstanding describes how the batches reach a page.
+"""

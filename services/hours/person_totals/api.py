@@ -20,7 +20,7 @@ from services.hours.person_totals.domain.table import (
 from services.hours.person_totals.schemas import TableChoices
 from services.hours.person_totals.views import labels
 from services.hours.person_totals.views.papers import build_papers
-from services.hours.person_totals.views.tables import Tables, log_rows, read_tables
+from services.hours.person_totals.views.tables import Tables, choose_table, log_rows, read_tables
 from services.hours.person_totals.views.workbook import XLSX, file_name, write_workbook
 from shared.json_types import JsonDict
 from shared.people.shared_names import ANONYMOUS_NAME
@@ -117,7 +117,8 @@ def blueprint(context: Context) -> Blueprint:
     def read(args: dict[str, Any]) -> Tables:
         by = current()
         days = checked_period(args["first"], args["last"])
-        tables = read_tables(args["organisation_id"], days, args["scope"], by=by, context=context)
+        choice = choose_table(args["organisation_id"], days, args["scope"], by=by, context=context)
+        tables = read_tables(choice, by=by, context=context)
         log_rows((row for row in tables.whole.rows if row.person.is_named), by, context)
         return tables
 
@@ -192,4 +193,4 @@ def _serialise_group(group: Group) -> JsonDict:
 
 
 def _serialise_total(table: Table) -> JsonDict:
-    return {"people": len(table.rows), **asdict(table.everyone)}
+    return {"people": len(table.served), **asdict(table.everyone)}

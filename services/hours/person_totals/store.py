@@ -26,7 +26,9 @@ from services.hours.statistics.domain.counts import Amounts
 from services.hours.statistics.store.counts import SUBJECTS
 from services.hours.statistics.store.memberships import REGISTRATIONS
 from shared.contracts.envelope import format_instant
+from shared.office.outstanding.backlogs import OFFICE_LEVELS
 from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
 
 _BATCH_SIZE = 50_000
 _PERSON = (
@@ -62,6 +64,8 @@ class Part(NamedTuple):
 class LeftOut(NamedTuple):
     waiting: int
     """Held attendances, undecided back-entries and hours over a daily limit, in the period."""
+    filed: int
+    """The part of ``waiting`` that is back-entries."""
     undated: int
     """Imported hours that have no date."""
 
@@ -131,7 +135,7 @@ class PersonTotals:
         long_days = {"waiting": True, "date": {"$gte": str(days.first), "$lte": str(days.last)}}
         claims = selection.query("claims." if selection.is_of_hosts else "")
         extra: list[Document] = [{"$match": long_days}, {"$unwind": "$claims"}, {"$match": claims}]
-        back_entries = [{"$match": filed}, {"$project": {"minutes": {"$dateDiff": length}}}]
+        back_entries = [{"$match": filed}, {"$project": {"filed": {"$dateDiff": length}}}]
         over_limit = [*extra, {"$project": {"minutes": "$claims.held"}}]
         stages: list[Document] = [
             {"$match": held},
@@ -139,10 +143,17 @@ class PersonTotals:
             {"$unionWith": {"coll": BACK_ENTRIES, "pipeline": back_entries}},
             {"$unionWith": {"coll": APPROVALS, "pipeline": over_limit}},
         ]
-        sums = {name: {"$sum": f"${name}"} for name in ("minutes", "undated")}
+        sums = {name: {"$sum": f"${name}"} for name in ("minutes", "filed", "undated")}
         stages += [{"$unionWith": _read_undated(selection)}, {"$group": {"_id": None, **sums}}]
         row: Document = next(self._database[HELD_ATTENDANCES].aggregate(stages), {})
-        return LeftOut(waiting=row.get("minutes", 0), undated=row.get("undated", 0))
+        filed_minutes = row.get("filed", 0)
+        return LeftOut(row.get("minutes", 0) + filed_minutes, filed_minutes, row.get("undated", 0))
+
+    def has_towns(self, path: str) -> bool:
+        """Return whether offices below the organisation make tables of their own."""
+        below = in_subtrees("path", [path])["path"] | {"$ne": path}
+        query = {"path": below, "level": {"$in": OFFICE_LEVELS}}
+        return self._database["organisations"].find_one(query, ["_id"]) is not None
 
     def people(self, volunteer_ids: Sequence[str]) -> dict[str, Document]:
         query = {"_id": {"$in": list(volunteer_ids)}}

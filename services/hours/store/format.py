@@ -29,7 +29,11 @@ from services.hours.rules import store as rules_store
 from services.hours.statistics.store import counts
 from services.hours.statistics.store.memberships import Memberships, record_initial_memberships
 from services.hours.store.inventory import INVENTORY
-from services.hours.store.migrations import count_imported_attendances, count_volunteers_days
+from services.hours.store.migrations import (
+    count_imported_attendances,
+    count_volunteers_by_month,
+    count_volunteers_days,
+)
 from services.hours.time_credits import store as time_credits_store
 from shared.health import bus_store
 from shared.imports import jobs
@@ -63,6 +67,7 @@ STEPS = (
     past_erasures_migration(9),
     Migration(10, "imported hours with a day count as attendances", count_imported_attendances),
     Migration(11, "each volunteer's hours are counted by day", count_volunteers_days),
+    Migration(12, "volunteers are counted by month", count_volunteers_by_month),
 )
 FORMAT = Format(
     merge_indexes(

@@ -22,3 +22,8 @@ def count_imported_attendances(database: Db, progress: Progress) -> None:
 def count_volunteers_days(database: Db, progress: Progress) -> None:
     """Count the ledger afresh, which adds each volunteer's minutes by day."""
     LedgerCounts(database).rebuild(progress)
+
+
+def count_volunteers_by_month(database: Db, progress: Progress) -> None:
+    """Add to the series the number of volunteers in each month. The ledger is not read."""
+    LedgerCounts(database).rebuild_series(progress)

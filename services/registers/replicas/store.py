@@ -99,21 +99,6 @@ class Replicas(volunteers.Replicas):
         query = {"roles": {"$elemMatch": role}, "status": "active"}
         return self.kept["people"].rows.distinct("_id", query)
 
-    def coordinators_by_organisation(self, organisation_ids: Iterable[str]) -> dict[str, list[str]]:
-        """Map those organisations that have active coordinators or administrators to their ids."""
-        staff: dict[str, list[str]] = {}
-        ids = {*organisation_ids}
-        if not ids:
-            return {}
-        names = ("coordinator", "administrator")
-        wanted = {"role": {"$in": names}, "organisation_id": {"$in": [*ids]}}
-        query = {"roles": {"$elemMatch": wanted}, "status": "active"}
-        for person in self.kept["people"].rows.find(query, ["roles"]):
-            held = {role["organisation_id"] for role in person["roles"] if role["role"] in names}
-            for key in held & ids:
-                staff.setdefault(key, []).append(person["_id"])
-        return staff
-
     def county_paths(self, limit: int) -> list[str]:
         query = {"level": "county", "status": "active"}
         return [row["path"] for row in self.kept["organisations"].rows.find(query, limit=limit)]

@@ -21,12 +21,13 @@ from services.volunteers.staff_invitations import operations
 from services.volunteers.staff_invitations.domain import InvitationInvalid
 from services.volunteers.staff_invitations.schemas import StaffInvitationInput
 from services.volunteers.staff_invitations.views import list_invitations
+from shared.office.invitation_links import INVITATIONS_URL
 from shared.pages import Bilingual, Form, Pages, cookies, done, show, t
 from shared.pages.error_pages import status_of
 from shared.web import allow, current, current_or_none
 from shared.web.problems import language
 
-URL = "/office/grants/invitations"
+URL = INVITATIONS_URL
 _COOKIE = "invitation"  # carries the token through sign-in, so that no other address has it
 _COOKIE_SECONDS = 3600
 _STATUSES = {
@@ -46,7 +47,7 @@ def office_pages(context: Context) -> Pages:
     @allow("coordinator", secret=True)
     def invite_colleague() -> Response:
         by = current()
-        form = Form()
+        form = Form({name: request.args.get(name, "") for name in ("organisation_id", "role")})
 
         def invite() -> operations.IssuedInvitation:
             return operations.invite(**form.load(StaffInvitationInput()), actor=by, context=context)

@@ -7,6 +7,9 @@ from typing import NamedTuple
 from shared.replicas.volunteers import Replicas
 from shared.security.auth import Identity
 
+OFFICE_LEVELS = ("town", "county", "city")
+"""The levels at which an organisation closes its own month and reports to the one above."""
+
 
 class Pending(NamedTuple):
     """An unconfirmed shift or a waiting batch. It can add at most ``minutes`` to the figures."""

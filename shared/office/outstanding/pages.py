@@ -1,12 +1,13 @@
-"""Each service's contribution to the warning about incomplete figures, and the warning itself."""
+"""Each service's contribution about what is outstanding, and the fragments that join them."""
 
-from datetime import date
+from collections.abc import Sequence
 
 from flask import Response, request
 
 from shared.office.outstanding.backlogs import Backlog, BacklogReader
 from shared.office.outstanding.schemas import OutstandingArgs
-from shared.office.outstanding.warning import build_headline, list_clauses
+from shared.office.outstanding.units import UnitFigures, list_rows
+from shared.office.outstanding.warning import build_warning
 from shared.pages import Pages, fragment
 from shared.pages.form_data import form_to_json
 from shared.pages.gathering import contribute, gathered
@@ -15,11 +16,10 @@ from shared.security.auth import OutOfScope
 from shared.web import allow, current
 
 
-def pages(service: str, reader: BacklogReader) -> Pages:
-    """Build the service's contribution."""
+def pages(service: str, reader: BacklogReader, topics: Sequence[str] = ("outstanding",)) -> Pages:
+    """Build the service's contribution to each of the gathered ``topics``."""
     routes = Pages("outstanding_part", __name__, url_prefix=f"/{service}/parts")
 
-    @routes.get("/outstanding")
     @allow("organiser")
     def contribute_backlogs() -> Response:
         schema = OutstandingArgs()
@@ -32,11 +32,13 @@ def pages(service: str, reader: BacklogReader) -> Pages:
             # A refusal would be shown as a service that has not responded.
             return contribute([])
 
+    for topic in topics:
+        routes.get(f"/{topic}")(contribute_backlogs)
     return routes
 
 
 def gathered_pages() -> Pages:
-    """Build the warning that joins the services' contributions."""
+    """Build the warning, and the same with the table by organisation below it."""
     routes = Pages("gathered_outstanding", __name__)
 
     @routes.get("/parts/gathered/outstanding")
@@ -45,13 +47,23 @@ def gathered_pages() -> Pages:
         contributions, missing, query = gathered()
         shifts = [Backlog(*row) for row in contributions.get("activities", ())]
         batches = [Backlog(*row) for row in contributions.get("hours", ())]
-        first = date.fromisoformat(query["from"])
-        last = date.fromisoformat(query["to"])
+        warning = build_warning(query, shifts, batches, is_unchecked=bool(missing))
+        return fragment("outstanding/warning.html", warning=warning)
+
+    @routes.get("/parts/gathered/units")
+    @allow("coordinator")
+    def show_units() -> Response:
+        contributions, missing, query = gathered()
+        figures: UnitFigures | None = contributions.get("hours")
+        if figures is None:
+            return fragment("outstanding/units.html", figures=None)
+        shifts = [Backlog(*row) for row in contributions.get("activities", ())]
+        batches = [Backlog(*row) for row in figures["batches"]]
         return fragment(
-            "outstanding/warning.html",
-            headline=build_headline(first, last),
-            clauses=[*list_clauses(query["organisation_id"], shifts, batches)],
-            is_unchecked=bool(missing),
+            "outstanding/units.html",
+            figures=figures,
+            warning=build_warning(query, shifts, batches, is_unchecked=bool(missing)),
+            rows=list_rows(figures, shifts, batches, is_unchecked=bool(missing)),
         )
 
     return routes

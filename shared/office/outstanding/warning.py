@@ -1,6 +1,6 @@
 """Word the warning that a period's figures are incomplete."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 
@@ -19,6 +19,27 @@ class Clause(NamedTuple):
     href: str
 
 
+class IncompleteFigures(NamedTuple):
+    """The warning. ``is_unchecked`` means that a service has not responded."""
+
+    headline: str
+    clauses: list[Clause]
+    is_unchecked: bool
+
+
+def build_warning(
+    query: Mapping[str, str],
+    shifts: Sequence[Backlog],
+    batches: Sequence[Backlog],
+    *,
+    is_unchecked: bool,
+) -> IncompleteFigures:
+    """Word the warning for the organisation and the period in ``query``."""
+    headline = _build_headline(date.fromisoformat(query["from"]), date.fromisoformat(query["to"]))
+    clauses = [*_list_clauses(query["organisation_id"], shifts, batches)]
+    return IncompleteFigures(headline, clauses, is_unchecked)
+
+
 def format_hours(minutes: int) -> str:
     """Format minutes as hours with at most one decimal: 150 is "2.5", and 120 is "2"."""
     return f"{minutes / 60:,.1f}".removesuffix(".0")
@@ -28,14 +49,14 @@ def describe_shifts(count: int) -> str:
     return t(f"{count}个班次未确认", agree(f"{count} unconfirmed shift[s]", count))
 
 
-def build_headline(first: date, last: date) -> str:
+def _build_headline(first: date, last: date) -> str:
     is_month = first.day == 1 and last == last_day(f"{first:%Y-%m}")
     if is_month:
         return t(f"{first.month}月的数据还不完整。", f"The figures for {first:%B} are incomplete.")
     return t("这段时间的数据还不完整。", "The figures for this period are incomplete.")
 
 
-def list_clauses(
+def _list_clauses(
     organisation_id: str, shifts: Sequence[Backlog], batches: Sequence[Backlog]
 ) -> Iterator[Clause]:
     """Yield a clause for each of the largest backlogs, and one for the rest of each kind.

@@ -22,7 +22,7 @@ from services.hours.handovers.domain.services import Service, count_activities, 
 from services.hours.handovers.operations.cells import SUMMED, CellSource
 from services.hours.handovers.operations.templates import list_headings
 from services.hours.handovers.store import Template
-from services.hours.person_totals.views.tables import Tables, read_tables
+from services.hours.person_totals.views.tables import Profiles, Tables, choose_table, read_tables
 from shared.ids import new_id
 from shared.parsing.text import clean_text
 from shared.people.shared_names import is_left_off
@@ -68,14 +68,9 @@ def check_file_count(template: Template, services: Sequence[Service]) -> None:
 def read_hosted_table(
     template: Template, days: DateRange, *, by: Identity, context: Context
 ) -> Tables:
-    return read_tables(
-        template["organisation_id"],
-        days,
-        "hosted",
-        by=by,
-        context=context,
-        places_everyone=template["row_unit"] == "village",
-    )
+    choice = choose_table(template["organisation_id"], days, "hosted", by=by, context=context)
+    profiles: Profiles = "year" if template["row_unit"] == "village" else "served"
+    return read_tables(choice, by=by, context=context, profiles=profiles)
 
 
 def lists_services(template: Template) -> bool:

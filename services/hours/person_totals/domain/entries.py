@@ -12,10 +12,9 @@ Times are minutes since 1970. The *year so far* runs from 1 January to the perio
 month or year is *whole* if it lies inside the period, and *cut* if it lies only partly inside.
 """
 
-from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from datetime import tzinfo
-from typing import Any
+from typing import NamedTuple
 
 from services.hours.certificates.domain.period import DateRange
 from services.hours.ledger.domain.times import to_epoch_minute
@@ -23,6 +22,13 @@ from services.hours.person_totals.domain.periods import bounds, split_imprecise_
 from services.hours.person_totals.domain.table import Sums
 from services.hours.statistics.domain.counts import DATED
 from shared.time.periods import is_day
+
+
+class _Effect(NamedTuple):
+    """The fields of ``Sums`` that an entry adds to, or the shift in the period that it counts."""
+
+    fields: tuple[str, ...] = ()
+    shift: str = ""
 
 
 class EntrySums:
@@ -33,39 +39,37 @@ class EntrySums:
         self._first = str(days.first)
         self._last = str(days.last)
         self._is_last_year = is_last_year
-        # Everyone who served on a day has the same entries for it, so each is parsed only once.
-        self._fields: dict[str, tuple[str, ...]] = {}
         self._whole, self._cut = split_imprecise_dates(days)
         self._whole_in_year, self._cut_by_year = split_imprecise_dates(year_so_far(days))
+        # Everyone who served at a shift has the same entries for it, so each is parsed only once.
+        self._effects: dict[str, _Effect] = {}
 
-    def sum(self, entries: Mapping[str, int]) -> Sums:
-        """Sum one volunteer's entries at one place."""
-        totals: defaultdict[str, Any] = defaultdict(int)
-        credits_: defaultdict[str, int] = defaultdict(int)
+    def add(self, entries: Mapping[str, int], sums: Sums) -> None:
+        """Add one volunteer's entries at one place to her ``sums``."""
+        effects = self._effects
+        net_credits: dict[str, int] = {}
         for entry, amount in entries.items():
-            fields = self._fields.get(entry)
-            if fields is None:
-                name, slot, thing = entry.split("|")
-                if name == "attendances":  # "<shift>:<day>", which few people share
-                    if self._start <= int(thing.rpartition(":")[2]) < self._end:
-                        credits_[thing] += amount
-                    continue
-                fields = self._list_fields(name, slot, thing)
-                self._fields[entry] = fields
+            if entry not in effects:
+                effects[entry] = self._parse(entry)
+            fields, shift = effects[entry]
+            if shift:
+                net_credits[shift] = net_credits.get(shift, 0) + amount
             for field in fields:
-                totals[field] += amount
-        totals["attendances"] += len([net for net in credits_.values() if net > 0])
-        if not self._is_last_year:
-            totals["year_minutes"] = 0
-        return Sums(**totals)
+                setattr(sums, field, getattr(sums, field) + amount)
+        for net in net_credits.values():
+            sums.attendances += net > 0
 
-    def _list_fields(self, name: str, slot: str, thing: str) -> tuple[str, ...]:
-        """Return the fields of ``Sums`` to which an entry's amount is added."""
+    def _parse(self, entry: str) -> _Effect:
+        name, slot, thing = entry.split("|")
+        if name == "attendances" and self._start <= int(thing.rpartition(":")[2]) < self._end:
+            return _Effect(shift=thing)
         if name != DATED:
-            return ()
+            return _Effect()
         if slot.startswith("imported"):
-            return tuple(self._list_imported_fields(slot, thing))
-        return tuple(self._list_served_fields(slot, int(thing)))
+            fields = self._list_imported_fields(slot, thing)
+        else:
+            fields = self._list_served_fields(slot, int(thing))
+        return _Effect(tuple(key for key in fields if self._is_last_year or key != "year_minutes"))
 
     def _list_served_fields(self, slot: str, began: int) -> Iterator[str]:
         """Yield the fields for a shift's minutes. ``slot`` is "minutes" or "back_minutes"."""

@@ -68,6 +68,10 @@ def period_key(days: DateRange) -> str:
     return next((key for key in keys if parse_period(key) == days), f"{days.first}_{days.last}")
 
 
+def is_month(days: DateRange) -> bool:
+    return period_key(days) == f"{days.first:%Y-%m}"
+
+
 def bounds(days: DateRange, zone: tzinfo) -> tuple[datetime, datetime]:
     """Return the first instant of the days, and the first after them."""
     start = datetime.combine(days.first, time(), zone)

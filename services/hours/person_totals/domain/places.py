@@ -7,10 +7,10 @@ from today's if it has moved since.
 """
 
 from collections.abc import Iterable, Mapping
+from functools import cached_property
 from typing import Any, NamedTuple
 
 _LOCAL_LEVELS = ("village", "grid")
-_LEVELS_WITH_TABLES = ("town", "county", "city")
 
 
 class Village(NamedTuple):
@@ -41,11 +41,18 @@ class Tree:
         self.organisations = {
             row["_id"]: row for row in organisations if f"/{root_id}/" in row["year_path"]
         }
-        self._chains: dict[str, list[str]] = {  # the ids from the root down to each
+
+    @cached_property
+    def _chains(self) -> dict[str, list[str]]:
+        """The ids from the root down to each organisation."""
+        return {
             key: [above for above in row["year_path"].split("/") if above in self.organisations]
             for key, row in self.organisations.items()
         }
-        self.villages = {key: self._find_village(key) for key in self.organisations}
+
+    @cached_property
+    def villages(self) -> dict[str, Village]:
+        return {key: self._find_village(key) for key in self.organisations}
 
     @property
     def root(self) -> Mapping[str, Any]:
@@ -54,12 +61,6 @@ class Tree:
     @property
     def has_villages(self) -> bool:
         return any(not village.is_root for village in self.villages.values())
-
-    @property
-    def has_towns(self) -> bool:
-        """Whether offices below make tables of their own."""
-        below = (row for key, row in self.organisations.items() if key != self.root_id)
-        return any(row.get("level") in _LEVELS_WITH_TABLES for row in below)
 
     def unit_of(self, organisation_id: str) -> str:
         """Return the root's child that contains the organisation, or the root for itself."""

@@ -5,9 +5,11 @@ volunteers' service anywhere. A *guest* served there but belongs to an organisat
 table. ``year_minutes`` run from 1 January to the period's last day.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, fields
 from datetime import datetime
+from functools import cached_property
+from operator import attrgetter
 from typing import Literal, NamedTuple
 
 from services.hours.person_totals.domain.places import Tree, Village
@@ -57,11 +59,14 @@ class Sums:
         return bool(self.minutes or self.attendances)
 
 
-def add_up(parts: Iterable[Sums]) -> Sums:
-    total = Sums()
-    for part in parts:
-        total.add(part)
-    return total
+_AMOUNTS = [field.name for field in fields(Sums) if field.name != "notice_due"]
+
+
+def add_up(parts: Collection[Sums]) -> Sums:
+    """Add up column by column, which for thousands of people is much quicker than ``Sums.add``."""
+    amounts = {name: sum(map(attrgetter(name), parts)) for name in _AMOUNTS}
+    notice_ends = filter(None, map(attrgetter("notice_due"), parts))
+    return Sums(**amounts, notice_due=max(notice_ends, default=None))
 
 
 def tenths_of_hours(minutes: int) -> int:
@@ -107,23 +112,41 @@ class Group(NamedTuple):
 
     @property
     def total(self) -> Sums:
-        return add_up(row.sums for row in self.rows)
+        return add_up([row.sums for row in self.rows])
 
 
-class Table(NamedTuple):
+@dataclass(frozen=True)
+class Table:
+    """An organisation's sums by volunteer id. Only ``rows`` needs ``people``."""
+
     tree: Tree
-    rows: list[Row]
-    total: Sums
-    """The sum of the rows."""
-    everyone: Sums
-    """The same with those who have no row, because they did not serve in the period."""
+    sums: Mapping[str, Sums]
+    people: Mapping[str, Person]
 
+    @cached_property
+    def served(self) -> dict[str, Sums]:
+        """The sums of those who served in the period, and not only earlier in the year."""
+        return {key: own for key, own in self.sums.items() if own.has_service}
 
-def build_table(tree: Tree, sums: Mapping[str, Sums], people: Mapping[str, Person]) -> Table:
-    """List by village and volunteer number those who served. ``sums`` is by volunteer id."""
-    rows = [_build_row(people[key], own, tree) for key, own in sums.items() if own.has_service]
-    rows.sort(key=_row_order)
-    return Table(tree, rows, add_up(row.sums for row in rows), add_up(sums.values()))
+    @cached_property
+    def rows(self) -> list[Row]:
+        """Those who served, by village and volunteer number."""
+        by_village: dict[Village | None, list[Row]] = {}
+        for key, own in self.served.items():
+            row = _build_row(self.people[key], own, self.tree)
+            by_village.setdefault(row.village, []).append(row)
+        villages = [*sorted(filter(None, by_village)), None]  # guests come last
+        return [row for key in villages for row in sorted(by_village.get(key, ()), key=_row_order)]
+
+    @cached_property
+    def total(self) -> Sums:
+        """The sum of the rows."""
+        return add_up(self.served.values())
+
+    @cached_property
+    def everyone(self) -> Sums:
+        """The same with those who have no row, because they did not serve in the period."""
+        return add_up(self.sums.values())
 
 
 def _build_row(person: Person, sums: Sums, tree: Tree) -> Row:
@@ -134,15 +157,14 @@ def _build_row(person: Person, sums: Sums, tree: Tree) -> Row:
 
 
 def _row_order(row: Row) -> tuple[object, ...]:
-    """Sort by village, with guests last, and then by volunteer number.
+    """Sort the rows of a village by volunteer number.
 
     People who may not be named come last in their village, because their position among the numbers
     would identify them.
     """
     person = row.person
     number = person.number if person.is_named else ""
-    place = (row.village is None, row.village or ())
-    return (*place, not person.is_named, number, -row.sums.minutes, person.volunteer_id)
+    return not person.is_named, number, -row.sums.minutes, person.volunteer_id
 
 
 def group_rows(rows: Sequence[Row], grouping: Grouping) -> list[Group]:

@@ -2,7 +2,7 @@
 
 An example is ``?period=2026-Q4&scope=members&group_by=team``. ``by_unit`` asks for a table for each
 organisation directly below. ``return_id`` names the return (报送) to which the user wants to attach
-the table.
+the table. On Totals, ``view`` chooses between the organisations and the people.
 """
 
 from dataclasses import dataclass
@@ -10,16 +10,22 @@ from datetime import date
 from urllib.parse import urlencode
 
 from flask import request
-from marshmallow import fields
+from marshmallow import fields, validate
 
 from services.hours.certificates.domain.period import DateRange
 from services.hours.page_components.pages.office import OfficeContext
-from services.hours.person_totals.domain.periods import parse_period, period_key
+from services.hours.person_totals.domain.periods import EARLIEST, is_month, parse_period, period_key
 from services.hours.person_totals.domain.table import Grouping, TableTooLong
 from services.hours.person_totals.schemas import TableChoices
 from services.hours.person_totals.views.labels import period_label
-from services.hours.person_totals.views.tables import TableDeferred, Tables, read_tables
-from shared.pages import Form, t
+from services.hours.person_totals.views.tables import (
+    TableChoice,
+    TableDeferred,
+    Tables,
+    choose_table,
+    read_tables,
+)
+from shared.pages import Form, now, t, zone
 from shared.pages.form_data import load_query
 from shared.pages.navigation import Link
 from shared.time.dates import add_months
@@ -28,6 +34,8 @@ from shared.web.problems import language
 from shared.web.schemas import Id, QueryNumber
 
 Options = list[tuple[str, str]]
+UNITS = "units"
+PEOPLE = "people"
 _MONTHS_OFFERED = 15
 
 
@@ -35,6 +43,7 @@ class _Args(TableChoices):
     organisation_id = Id(load_default=None)
     return_id = Id(load_default=None)
     by_unit = fields.Boolean(load_default=False)
+    view = fields.String(load_default=None, validate=validate.OneOf((UNITS, PEOPLE)))
     page = QueryNumber(load_default=1, min=1, max=100_000)
 
 
@@ -45,10 +54,13 @@ class Filters:
     ``obstacle`` is the message for a table that is too long, or "". ``query`` has the parameters
     that links keep. ``Options`` are (value, label) pairs for a drop-down list.
     ``deferred_period`` is the month of a large table that is offered instead of shown, or "".
+    ``view`` is "" unless the organisation has towns. The view of the units reads its own tables.
     """
 
     form: Form
+    choice: TableChoice | None
     tables: Tables | None
+    view: str
     obstacle: str
     deferred_period: str
     grouping: Grouping | None
@@ -72,13 +84,40 @@ class Filters:
         ]
 
     @property
+    def shows_units(self) -> bool:
+        return self.view == UNITS and self.choice is not None
+
+    def view_links(self, path: str) -> list[Link]:
+        """Return the chips that switch between the organisations and the people."""
+        if not self.view:
+            return []
+        period = self.form.value("period")
+        labels = {UNITS: t("按单位", "By organisation"), PEOPLE: t("按个人", "By person")}
+        return [
+            Link(
+                self.url(path, view=key, period=period),
+                label,
+                bool(self.choice) and key == self.view,
+            )
+            for key, label in labels.items()
+        ]
+
+    def month_url(self, path: str, keep: dict[str, object], step: int) -> str:
+        """Return the address of an adjacent month, or "" if there is none to show."""
+        if not (self.choice and is_month(self.choice.days)):
+            return ""
+        first = add_months(self.choice.days.first, step)
+        is_shown = EARLIEST <= first <= now().astimezone(zone()).date()
+        return self.url(path, **keep, period=f"{first:%Y-%m}") if is_shown else ""
+
+    @property
     def scopes(self) -> Options:
         """The choices of whose hours count. The top organisation has none.
 
         Until the user chooses, the scope in use has the value "". Switching to another organisation
         then applies that one's default.
         """
-        if not (self.tables and self.tables.tree.root.get("parent_id")):
+        if not (self.choice and self.choice.organisation.get("parent_id")):
             return []
         labels = {
             "hosted": t("本单位组织的服务", "Organised here"),
@@ -86,11 +125,13 @@ class Filters:
         }
         if self.query["scope"]:
             return [*labels.items()]
-        return [("" if key == self.tables.scope else key, text) for key, text in labels.items()]
+        return [("" if key == self.choice.scope else key, text) for key, text in labels.items()]
 
     @property
     def groupings(self) -> Options:
         """The groupings that have something to group by."""
+        if self.shows_units:
+            return []
         options = []
         if self.tables and self.tables.tree.has_villages:
             options.append(("village", t("按村小计", "By village")))
@@ -105,20 +146,22 @@ def load_filters(
     role: str = "coordinator",
     *,
     is_strict: bool = False,
-    may_defer: bool = False,
+    is_totals: bool = False,
 ) -> Filters:
     """Read the filters, and load the tables that they select.
 
     An invalid period becomes a form error, and a table that is too long a message in ``obstacle``.
     With ``is_strict``, both are raised instead. The organisations to choose from are those where
-    the user has ``role``. With ``may_defer``, a large table is read only for a chosen period.
+    the user has ``role``. With ``is_totals``, an organisation that has towns can be shown by unit,
+    and a large table is read only for a chosen period.
     """
     by = current()
     args = load_query(_Args())
     organisations, key = context.select_organisation(by, role, args["organisation_id"])
     form = Form({name: request.args.get(name, "") for name in ("from", "to")})
+    view = _choose_view(key, args["view"], context) if is_totals else ""
     days = None
-    tables = None
+    choice = None
     obstacle = ""
     deferred_period = ""
     if is_strict or form.attempt(_read_period):
@@ -127,18 +170,26 @@ def load_filters(
         form = Form()
         days = _read_period()
         try:
-            tables = read_tables(
-                key, days, args["scope"], by=by, context=context, may_defer=may_defer
+            choice = choose_table(
+                key,
+                days,
+                args["scope"],
+                by=by,
+                context=context,
+                may_defer=is_totals,
+                is_by_unit=view == UNITS,
             )
-            days = tables.days
+            days = choice.days
         except TableDeferred as deferred:
             deferred_period = period_key(deferred.days)
         except TableTooLong as refusal:
             if is_strict:
                 raise
             obstacle = refusal.text(language())
+    tables = read_tables(choice, by=by, context=context) if choice and view != UNITS else None
     query = {
         "organisation_id": key,
+        "view": view,
         "period": period_key(days) if days else "",
         "scope": args["scope"] or "",
         "group_by": args["group_by"] or "",
@@ -149,7 +200,9 @@ def load_filters(
         form.first["period"] = deferred_period
     return Filters(
         form=form,
+        choice=choice,
         tables=tables,
+        view=view,
         obstacle=obstacle,
         deferred_period=deferred_period,
         grouping=args["group_by"],
@@ -160,6 +213,15 @@ def load_filters(
         organisations=organisations,
         periods=_list_periods(context.today, query["period"]),
     )
+
+
+def _choose_view(organisation_id: str, requested: str | None, context: OfficeContext) -> str:
+    """Return the view of an organisation that has towns, which opens on them, or else ""."""
+    path = context.store.copies.known_organisation(organisation_id)["path"]
+    if not context.store.person_totals.has_towns(path):
+        return ""
+    # A link that names only a period, such as that of a figure on Today, leads to its people.
+    return requested or (PEOPLE if request.args.get("period") else UNITS)
 
 
 def _read_period() -> DateRange | None:

@@ -10,12 +10,12 @@ from typing import NamedTuple, cast
 from flask import Response, request
 
 from services.hours.page_components.pages.office import OfficeContext
-from services.hours.person_totals.pages.filters import Filters, load_filters
+from services.hours.person_totals.pages.filters import UNITS, Filters, load_filters
 from services.hours.person_totals.views import labels
 from services.hours.person_totals.views.papers import Paper, build_papers
 from services.hours.person_totals.views.tables import Tables, log_rows
 from services.hours.person_totals.views.workbook import XLSX, file_name, write_workbook
-from shared.office.hours_table_links import PAPER_URL, RETURNS_URL
+from shared.office.hours_table_links import PAPER_URL, RETURNS_URL, TOTALS_URL
 from shared.office.listed_people import ADULTS_URL
 from shared.pages import Pages, carried_files, show, t
 from shared.pages.carried_files import CarriedFile
@@ -44,7 +44,10 @@ def pages(context: OfficeContext) -> Pages:
         filters = load_filters(context)
         tables = filters.tables
         papers = _release_papers(tables, filters, context) if tables else []
-        back = (filters.url("/office/reports"), t("时长统计", "Totals"))
+        back = (
+            filters.url(TOTALS_URL, view=UNITS if filters.by_unit else ""),
+            t("时长统计", "Totals"),
+        )
         carried = None
         if filters.return_id:
             back = (f"{RETURNS_URL}/{filters.return_id}", t("返回填报", "Back to the answer"))
@@ -93,11 +96,8 @@ def _carry(papers: Sequence[Paper], tables: Tables, context: OfficeContext) -> C
 def list_reminders(tables: Tables) -> list[Reminder]:
     """Say which hours and names the table lacks."""
     reminders = []
-    if tables.waiting_minutes:
-        text = t(
-            "另有约{}小时待审核或暂缓计入，不在表内。",
-            "About {} more hours are held or await a decision, and are not in the table.",
-        ).format(labels.format_hours(tables.waiting_minutes))
+    if tables.held_minutes:
+        text = labels.describe_held(tables.held_minutes)
         reminders.append(Reminder(text, "/office/hours", t("查看待审核", "Review hours")))
     if count := sum(row.person.is_age_unknown for row in tables.whole.rows if row.village):
         text = t(

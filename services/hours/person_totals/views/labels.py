@@ -3,7 +3,7 @@
 import re
 
 from services.hours.certificates.domain.period import DateRange
-from services.hours.person_totals.domain.periods import period_key
+from services.hours.person_totals.domain.periods import is_month, period_key
 from services.hours.person_totals.domain.places import Village
 from services.hours.person_totals.domain.table import Group, Scope, Team, tenths_of_hours
 from shared.pages.words import full_date, t
@@ -33,8 +33,7 @@ def period_label(days: DateRange) -> str:
 
 
 def hours_heading(days: DateRange) -> str:
-    is_month = period_key(days) == f"{days.first:%Y-%m}"
-    return t("本月时长" if is_month else "本期时长", "Hours")
+    return t("本月时长" if is_month(days) else "本期时长", "Hours")
 
 
 def year_heading(days: DateRange) -> str:
@@ -67,6 +66,31 @@ def group_label(group: Group) -> str:
 
 def count_people(count: int) -> str:
     return t(f"{count:,}人", "1 person" if count == 1 else f"{count:,} people")
+
+
+def name_own_share(name: str) -> str:
+    return t(f"{name}（本级）", f"{name} (its own)")
+
+
+def explain_people_total() -> str:
+    return t(
+        "在多个单位服务的，合计人数只计一次。",
+        "Someone who served in several organisations is one person in the total.",
+    )
+
+
+def explain_rounding() -> str:
+    return t(
+        "合计按分钟计算，各行因四舍五入，相加后可能略有出入。",
+        "Totals are exact to the minute, so the rounded rows may not add up.",
+    )
+
+
+def describe_held(minutes: int) -> str:
+    return t(
+        "另有约{}小时待审核或暂缓计入，不在表内。",
+        "About {} more hours are held or await a decision, and are not in the table.",
+    ).format(format_hours(minutes))
 
 
 def scope_sentence(scope: Scope) -> str:

@@ -67,7 +67,10 @@ def build_papers(
     """Return the organisation's paper or, ``by_unit``, an overview and that of each unit."""
     writer = PaperWriter(tables, grouping, context)
     if by_unit:
-        return [writer.overview(), *(writer.people(table) for table in tables.units if table.rows)]
+        return [
+            writer.overview(),
+            *(writer.people(table) for table in tables.units if table.served),
+        ]
     return [writer.people(tables.whole)]
 
 
@@ -117,19 +120,18 @@ class PaperWriter:
         """Word a line for each unit. Its year so far is that of everyone, listed or not."""
         whole = self._tables.whole
         lines = [
-            Line(number, (self._name(unit), labels.count_people(len(unit.rows))), unit.everyone)
+            Line(
+                number,
+                (self._name(unit), labels.count_people(len(unit.served))),
+                unit.everyone,
+            )
             for number, unit in enumerate(self._tables.units, 1)
         ]
-        people = ("", labels.count_people(len(whole.rows)))
+        people = ("", labels.count_people(len(whole.served)))
         lines.append(Line(t("合计", "Total"), people, whole.everyone, "total"))
         notes = _explain_rounding(lines)
-        if sum(len(table.rows) for table in self._tables.units) > len(whole.rows):
-            notes.append(
-                t(
-                    "在多个单位服务的，合计人数只计一次。",
-                    "Someone who served in several organisations is one person in the total.",
-                )
-            )
+        if sum(len(table.served) for table in self._tables.units) > len(whole.served):
+            notes.append(labels.explain_people_total())
         headings = [t("单位", "Organisation"), t("服务人数", "Volunteers")]
         subject = t("巾帼志愿服务时长汇总表", "Volunteer hours by organisation")
         paper = self._build(whole, subject, headings, lines, notes)
@@ -138,7 +140,7 @@ class PaperWriter:
     def _name(self, table: Table) -> str:
         name: str = table.tree.root["name"]
         if table is not self._tables.whole and table.tree.root_id == self._tables.tree.root_id:
-            return t(f"{name}（本级）", f"{name} (its own)")
+            return labels.name_own_share(name)
         return name
 
     def _list_people(self, table: Table) -> Iterator[Line]:
@@ -230,12 +232,7 @@ def _explain_rounding(lines: Sequence[Line]) -> list[str]:
         elif _adds_up(rows if line.kind == "total" else group, line.sums):
             group = []
         else:
-            return [
-                t(
-                    "合计按分钟计算，各行因四舍五入，相加后可能略有出入。",
-                    "Totals are exact to the minute, so the rounded rows may not add up.",
-                )
-            ]
+            return [labels.explain_rounding()]
     return []
 
 

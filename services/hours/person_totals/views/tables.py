@@ -1,6 +1,6 @@
 """Read the table of hours by person for an organisation and each of its units.
 
-``read_tables`` is the entry point, and reads all hours from one snapshot. The *scope* decides whose
+Call ``choose_table`` and then ``read_tables``, which reads one snapshot. The *scope* decides whose
 hours count. Say that a volunteer of village A serves at an activity of village B. In their town's
 tables, those hours appear under B with the scope "hosted", and under A with "members".
 
@@ -12,8 +12,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field
 from datetime import date
-from functools import cached_property
-from typing import Any
+from functools import cache, cached_property
+from typing import Any, Literal, NamedTuple
 
 from services.hours.access.views import COORDINATOR, get_authorised_organisation, log_read
 from services.hours.certificates.domain.period import DateRange
@@ -21,6 +21,7 @@ from services.hours.context import Context
 from services.hours.ledger.domain.account_types import IssuedTotal
 from services.hours.person_totals.domain.entries import EntrySums
 from services.hours.person_totals.domain.periods import (
+    is_month,
     parse_period,
     split_by_year,
     year_so_far,
@@ -35,9 +36,9 @@ from services.hours.person_totals.domain.table import (
     Table,
     TableTooLong,
     Team,
-    build_table,
+    add_up,
 )
-from services.hours.person_totals.store import Part, Selection
+from services.hours.person_totals.store import Selection
 from services.hours.statistics.domain.counts import Amounts, combine
 from shared.people.shared_names import is_left_off, may_be_named
 from shared.precedence import giving_way
@@ -48,6 +49,9 @@ from shared.time.dates import ADULT_AGE
 from shared.time.periods import likely_months
 
 Organisation = Mapping[str, Any]
+Profiles = Literal["none", "served", "year"]
+"""Whose profiles to read. Totals need none, and rows those of the people who served in the period.
+"year" adds those who served only earlier in the year."""
 MAX_UNREQUESTED_ATTENDANCES = 50_000
 """A larger table, such as a city's, would delay every visit to Totals by seconds."""
 
@@ -58,6 +62,14 @@ class TableDeferred(Exception):
     def __init__(self, days: DateRange) -> None:
         super().__init__()
         self.days = days
+
+
+class TableChoice(NamedTuple):
+    """A table that the caller may read."""
+
+    organisation: Organisation
+    days: DateRange
+    scope: Scope
 
 
 @dataclass
@@ -73,13 +85,15 @@ class Tables:
     """An organisation's hours by person in a period.
 
     ``waiting_minutes`` are not credited yet: held attendances, undecided back-entries and hours
-    over a daily limit. ``undated_minutes`` were imported without a date. Neither is in the rows.
+    over a daily limit. ``filed_minutes`` are the back-entries among them. ``undated_minutes`` were
+    imported without a date. None of these is in the rows.
     """
 
     days: DateRange
     scope: Scope
     tree: Tree
     waiting_minutes: int
+    filed_minutes: int
     undated_minutes: int
     author: str
     """The caller's name if the organisation is her own, for the line that she signs."""
@@ -88,11 +102,16 @@ class Tables:
 
     @cached_property
     def whole(self) -> Table:
-        sums = defaultdict[str, Sums](Sums)
+        sums: dict[str, Sums] = {}
         for unit in self._units.values():
-            for key, own in unit.sums.items():
-                sums[key].add(own)
-        return build_table(self.tree, sums, self._people)
+            shared = {key: add_up([sums[key], unit.sums[key]]) for key in unit.sums if key in sums}
+            sums |= unit.sums | shared
+        return Table(self.tree, sums, self._people)
+
+    @property
+    def held_minutes(self) -> int:
+        """The waiting minutes that the warning about the hosts' batches does not mention."""
+        return self.waiting_minutes - (self.filed_minutes if self.scope == "hosted" else 0)
 
     @property
     def unplaced_minutes(self) -> int:
@@ -100,17 +119,18 @@ class Tables:
         return self.undated_minutes + self.whole.everyone.unplaced_minutes
 
     @cached_property
-    def units(self) -> list[Table]:
-        """The table of each unit that is open or has hours. The organisation's own is last."""
+    def all_units(self) -> list[Table]:
+        """The table of each unit. The organisation's own is last."""
         order = sorted(self._units.items(), key=lambda item: item[0] == self.tree.root_id)
-        tables = (
-            build_table(unit.tree.subtree(key), unit.sums, self._people) for key, unit in order
-        )
-        return [table for table in tables if self._is_listed(table)]
+        return [Table(unit.tree.subtree(key), unit.sums, self._people) for key, unit in order]
+
+    @cached_property
+    def units(self) -> list[Table]:
+        return [table for table in self.all_units if self._is_listed(table)]
 
     @cached_property
     def year_minutes_by_village(self) -> dict[Village | None, int]:
-        """The year so far of each open village, and of guests. Needs ``places_everyone``."""
+        """The year so far of each open village, and of guests. Needs the profiles "year"."""
         minutes: dict[Village | None, int] = {
             village: 0
             for key, village in self.tree.villages.items()
@@ -125,13 +145,13 @@ class Tables:
         return minutes
 
     def _is_listed(self, unit: Table) -> bool:
-        if unit.rows or unit.everyone.year_minutes:
+        """Return whether the unit has hours, or is an open organisation below."""
+        if unit.served or unit.everyone.year_minutes:
             return True
         return unit.tree.root_id != self.tree.root_id and unit.tree.root.get("status") == "active"
 
 
-@giving_way()
-def read_tables(
+def choose_table(
     organisation_id: str,
     days: DateRange | None,
     scope: Scope | None,
@@ -139,14 +159,13 @@ def read_tables(
     by: Identity,
     context: Context,
     may_defer: bool = False,
-    places_everyone: bool = False,
-) -> Tables:
-    """Read the tables, by default of the month being reported. Follow with ``log_rows``.
+    is_by_unit: bool = False,
+) -> TableChoice:
+    """Check access and size, and fill in the defaults: the month being reported, and the scope.
 
     A village's default scope is "members", because its town hosts most activities. Raises
     NoSuchOrganisation, OutOfScope, TableTooLong. With ``may_defer`` and no ``days``, a large table
-    raises TableDeferred. ``places_everyone`` also finds the villages of those who served only
-    earlier in the year.
+    raises TableDeferred. A month's totals ``is_by_unit`` are never too large.
     """
     store = context.store
     organisation = get_authorised_organisation(organisation_id, COORDINATOR, by, store=store)
@@ -154,13 +173,31 @@ def read_tables(
     hosts = [row["_id"] for row in store.copies.outline([organisation["path"]])]
     # Members also serve at the levels above, so hours there count when choosing the month.
     above = organisation["path"].strip("/").split("/") if scope == "members" else []
-    if days:
-        _check_size(_read_months(hosts, days, context), days)
-    else:
+    is_any_size = is_by_unit and is_in_series(days, scope)
+    if days is None:
+        days, totals = _choose_month([*hosts, *above], context)
         # The hours of the levels above say nothing about the size of a village's table.
-        days = _choose_month([*hosts, *above], context, may_defer=may_defer and not above)
-    with one_snapshot(store.database):
-        return _Reader(organisation, days, scope, context).read(by, places_everyone=places_everyone)
+        may_defer = may_defer and not above
+    else:
+        totals = [] if is_any_size else _read_months(hosts, days, context)
+        may_defer = False
+    if not is_any_size:
+        _check_size(totals, days, may_defer=may_defer)
+    return TableChoice(organisation, days, scope)
+
+
+def is_in_series(days: DateRange | None, scope: Scope) -> bool:
+    """Return whether the units' totals are stored. Without ``days``, a month will be chosen."""
+    return scope == "hosted" and (days is None or is_month(days))
+
+
+@giving_way()
+def read_tables(
+    choice: TableChoice, *, by: Identity, context: Context, profiles: Profiles = "served"
+) -> Tables:
+    """Read the tables. Follow with ``log_rows``."""
+    with one_snapshot(context.store.database):
+        return _Reader(choice, context).read(by, profiles)
 
 
 def log_rows(rows: Iterable[Row], by: Identity, context: Context) -> None:
@@ -168,20 +205,14 @@ def log_rows(rows: Iterable[Row], by: Identity, context: Context) -> None:
     log_read((row.person.volunteer_id for row in rows), by, context=context)
 
 
-def _choose_month(hosts: Sequence[str], context: Context, *, may_defer: bool) -> DateRange:
-    """Return the likelier month, unless only the other has hours.
-
-    Raises TableTooLong, TableDeferred.
-    """
+def _choose_month(hosts: Sequence[str], context: Context) -> tuple[DateRange, list[IssuedTotal]]:
+    """Return the likelier month, unless only the other has hours, and the totals by month."""
     months = likely_months(context.today)
     both = DateRange(parse_period(min(months)).first, parse_period(max(months)).last)
     totals = _read_months(hosts, DateRange(both.first.replace(month=1), both.last), context)
     with_hours = {row["_id"] for row in totals if row["minutes"]}
     days = parse_period(next((month for month in months if month in with_hours), months[0]))
-    _check_size(totals, days)
-    if may_defer and _count_attendances(totals, days) > MAX_UNREQUESTED_ATTENDANCES:
-        raise TableDeferred(days)
-    return days
+    return days, totals
 
 
 def _first_month(days: DateRange) -> str:
@@ -200,27 +231,26 @@ def _count_attendances(totals: Sequence[IssuedTotal], days: DateRange) -> int:
     return sum(row["attendances"] for row in read)
 
 
-def _check_size(totals: Sequence[IssuedTotal], days: DateRange) -> None:
-    if _count_attendances(totals, days) > MAX_ATTENDANCES:
+def _check_size(totals: Sequence[IssuedTotal], days: DateRange, *, may_defer: bool) -> None:
+    attendances = _count_attendances(totals, days)
+    if attendances > MAX_ATTENDANCES:
         raise TableTooLong(limit=f"{MAX_ATTENDANCES:,}")
+    if may_defer and attendances > MAX_UNREQUESTED_ATTENDANCES:
+        raise TableDeferred(days)
 
 
 class _Reader:
     """The queries for one request. Hours count along the tree of their own year."""
 
-    def __init__(
-        self, organisation: Organisation, days: DateRange, scope: Scope, context: Context
-    ) -> None:
-        self._organisation = organisation
-        self._days = days
-        self._scope = scope
+    def __init__(self, choice: TableChoice, context: Context) -> None:
+        self._organisation, self._days, self._scope = choice
         self._context = context
         self._queries = context.store.person_totals
-        self._tree = self._load_tree(days.last.year)
+        self._tree = self._load_tree(self._days.last.year)
         self._left_off_ids = context.store.left_off_names.ids()
-        self._members = self._load_members() if scope == "members" else {}
+        self._members = self._load_members() if self._scope == "members" else {}
 
-    def read(self, by: Identity, *, places_everyone: bool) -> Tables:
+    def read(self, by: Identity, profiles: Profiles) -> Tables:
         units: dict[str, _Unit] = {}
         left_out = []
         # The latest year comes first, so that ``setdefault`` keeps each unit's latest tree.
@@ -229,31 +259,20 @@ class _Reader:
             for key in tree.units():
                 units.setdefault(key, _Unit(tree))
             selection = self._select(tree)
-            for part in self._list_parts(selection, days):
-                # The volunteer's own organisation in the scope "members"; otherwise the host.
-                place = self._members.get(part.volunteer_id, part.host_id)
-                units[tree.unit_of(place)].sums[part.volunteer_id].add(part.sums)
+            self._add_hours(selection, days, tree, units)
             left_out.append(self._queries.left_out_minutes(selection, days, self._context.zone))
-        served = {
-            key
-            for unit in units.values()
-            for key, own in unit.sums.items()
-            if own.has_service or (places_everyone and own.year_minutes)
-        }
-        replicas = self._queries.people([*served, by.volunteer_id])
-        people = self._load_people({key: replicas.get(key) for key in served})
-        waiting_minutes = sum(minutes.waiting for minutes in left_out)
-        undated_minutes = left_out[0].undated  # along the tree of the period's last year
-        author = self._name_author(by, replicas.get(by.volunteer_id))
+        ids = _select_profiles(units.values(), profiles)
+        replicas = self._queries.people([*ids, by.volunteer_id])
         return Tables(
-            self._days,
-            self._scope,
-            self._tree,
-            waiting_minutes,
-            undated_minutes,
-            author,
-            units,
-            people,
+            days=self._days,
+            scope=self._scope,
+            tree=self._tree,
+            waiting_minutes=sum(minutes.waiting for minutes in left_out),
+            filed_minutes=sum(minutes.filed for minutes in left_out),
+            undated_minutes=left_out[0].undated,  # along the tree of the period's last year
+            author=self._name_author(by, replicas.get(by.volunteer_id)),
+            _units=units,
+            _people=self._load_people(ids, replicas) if ids else {},
         )
 
     def _load_tree(self, year: int) -> Tree:
@@ -283,8 +302,10 @@ class _Reader:
         paths = [row["path"] for row in tree.organisations.values()]
         return Selection("organisation_id", [*tree.organisations], paths)
 
-    def _list_parts(self, selection: Selection, days: DateRange) -> Iterator[Part]:
-        """Yield sums by volunteer and host for ``days``, which lie within one year.
+    def _add_hours(
+        self, selection: Selection, days: DateRange, tree: Tree, units: Mapping[str, _Unit]
+    ) -> None:
+        """Add to the units each volunteer's hours of ``days``, which lie within one year.
 
         ``amounts`` maps a *place* (a year and a host's path, "2026/county/town/") to the
         volunteer's running counts there. The parts from ``on_notice`` add no minutes: they only say
@@ -292,13 +313,19 @@ class _Reader:
         """
         zone = self._context.zone
         summer = EntrySums(days, zone, is_last_year=days.last == self._days.last)
-        hosts = set(selection.ids) if selection.is_of_hosts else None
+        unit_sums = {key: units[tree.unit_of(key)].sums for key in tree.organisations}
+        find_host = cache(host_of)
         for volunteer_id, amounts in self._list_amounts(selection, days.last.year):
+            # Hours count for the volunteer's own organisation in the scope "members". Otherwise
+            # they count for the host, which may be outside the table.
+            home_id = self._members.get(volunteer_id)
             for place, entries in amounts.items():
-                host_id = host_of(place)
-                if hosts is None or host_id in hosts:
-                    yield Part(volunteer_id, host_id, summer.sum(entries))
-        yield from self._queries.on_notice(selection, days, zone, self._context.clock())
+                sums = unit_sums.get(home_id or find_host(place))
+                if sums is not None:
+                    summer.add(entries, sums[volunteer_id])
+        for part in self._queries.on_notice(selection, days, zone, self._context.clock()):
+            owner_id = self._members.get(part.volunteer_id, part.host_id)
+            unit_sums[owner_id][part.volunteer_id].add(part.sums)
 
     def _list_amounts(self, selection: Selection, year: int) -> Iterator[tuple[str, Amounts]]:
         """Yield each volunteer's running counts, with the journals that they do not have yet."""
@@ -317,23 +344,23 @@ class _Reader:
             if key.startswith(prefix):
                 yield key.removeprefix(prefix), amounts
 
-    def _load_people(self, served: Mapping[str, Document | None]) -> dict[str, Person]:
+    def _load_people(self, ids: Set[str], replicas: Mapping[str, Document]) -> dict[str, Person]:
         today = self._context.today
-        ids = list(served)
-        replicas = {key: replica for key, replica in served.items() if replica}
         homes = self._members
         if not homes and self._days.last.year < today.year:
-            homes = self._queries.homes_of(ids, self._days.last.year)
+            homes = self._queries.homes_of([*ids], self._days.last.year)
         team_ids = {key for replica in replicas.values() for key in replica.get("team_ids", ())}
         teams = {
             key: Team(team["name"], key, team["organisation_id"])
             for key, team in self._context.store.copies.teams(team_ids).items()
         }
-        # A volunteer without a replica keeps this nameless entry, so that the hours still count.
-        people = {key: Person(key, "", "", False, False, "", "", ()) for key in ids}
-        for key, replica in replicas.items():
-            home_id = homes.get(key) or replica["organisation_id"]
-            people[key] = _build_person(replica, home_id, teams, self._left_off_ids, today)
+        people = {}
+        for key in ids:
+            if replica := replicas.get(key):
+                home_id = homes.get(key) or replica["organisation_id"]
+                people[key] = _build_person(replica, home_id, teams, self._left_off_ids, today)
+            else:  # her replica has not arrived, but her hours count
+                people[key] = Person(key, "", "", False, False, "", "", ())
         return people
 
     def _name_author(self, by: Identity, own: Document | None) -> str:
@@ -345,6 +372,17 @@ class _Reader:
         return "" if is_left_off(own, self._left_off_ids) else own["name"]
 
 
+def _select_profiles(units: Iterable[_Unit], profiles: Profiles) -> set[str]:
+    if profiles == "none":
+        return set()
+    return {
+        key
+        for unit in units
+        for key, own in unit.sums.items()
+        if own.has_service or (profiles == "year" and own.year_minutes)
+    }
+
+
 def _build_person(
     replica: Document, home_id: str, teams: Mapping[str, Team], left_off_ids: Set[str], today: date
 ) -> Person:
@@ -352,14 +390,19 @@ def _build_person(
     # A name may leave the office only if the person is certainly an adult and is not among
     # ``left_off_ids``, the people whose names are kept off shared lists.
     is_named = not is_erased and may_be_named(replica, left_off_ids, today)
-    is_hidden = is_erased or is_left_off(replica, left_off_ids)
+    is_age_unknown = not (
+        is_named
+        or is_erased
+        or is_left_off(replica, left_off_ids)
+        or age_of(replica, today).is_under(ADULT_AGE)
+    )
     return Person(
         volunteer_id=replica["_id"],
         name="" if is_erased else replica["name"],
         number=replica["number"],
         is_named=is_named,
-        is_age_unknown=not (is_named or is_hidden or age_of(replica, today).is_under(ADULT_AGE)),
+        is_age_unknown=is_age_unknown,
         home_id=home_id,
         path=replica["organisation_path"],
-        teams=tuple(teams[key] for key in replica.get("team_ids", ()) if key in teams),
+        teams=tuple(filter(None, map(teams.get, replica.get("team_ids", ())))),
     )

@@ -1,4 +1,4 @@
-"""Hours › Totals (/office/reports): hours by person, then a year's statistics.
+"""Hours › Totals (/office/reports): hours by organisation or person, then a year's statistics.
 
 ``statistics`` is the dict that ``year_totals`` builds in statistics/views.py. Its ``back_minutes``
 (entered afterwards) and ``imported_minutes`` (absent if 0) are parts of ``minutes``. ``active``
@@ -14,12 +14,14 @@ from flask import Response
 from services.hours.page_components.pages.month_chart import MonthChart, build_month_chart
 from services.hours.page_components.pages.office import OfficeContext
 from services.hours.person_totals.pages.filters import load_filters
+from services.hours.person_totals.pages.paper import DOWNLOAD_URL
 from services.hours.person_totals.pages.section import build_section
 from services.hours.person_totals.views.labels import format_hours
 from services.hours.statistics.views import (
     year_totals,
 )
 from services.hours.time_credits.views import organisation_wallets
+from shared.office.hours_table_links import PAPER_URL
 from shared.office.overview.display import Stat, measure_label
 from shared.office.overview.schemas import OverviewArgs
 from shared.pages import Form, Pages, show, t
@@ -76,17 +78,20 @@ def pages(context: OfficeContext) -> Pages:
         if organisation and by.reaches("coordinator", organisation["path"]):
             # Only coordinators get the table by person. "organiser" selects the organisations to
             # choose from, which must be the same as for the rest of the page.
-            filters = load_filters(context, "organiser", may_defer=True)
+            filters = load_filters(context, "organiser", is_totals=True)
             section = filters.tables and build_section(filters.tables, filters, context)
         year = args["year"] or year_in_review(context.today)
         # Beside the table, which the office opens every month, the year is read only on request.
-        shows_year = bool(args["year"]) or section is None
+        shows_year = bool(args["year"]) or not (filters and filters.choice)
+        by_unit = int(bool(filters and filters.shows_units))
         return show(
             "reports/reports.html",
             title=t("时长统计", "Hour totals"),
             status=filters.form.status if filters else 200,
             filters=filters,
             by_person=section,
+            print_url=filters and filters.url(PAPER_URL, view="", by_unit=by_unit),
+            download_url=filters and filters.url(DOWNLOAD_URL, view="", by_unit=by_unit),
             hours=format_hours,
             # Falsy if the caller has no organisation to show, or the year was not requested.
             totals=key and shows_year and _load_totals(key, year, context),

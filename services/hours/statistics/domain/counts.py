@@ -19,6 +19,9 @@ For example, a credit of 120 minutes in March adds, among others:
 A volunteer also has "dated|measure|when" entries, from which her hours in any period are summed.
 They are in no series. ``when`` is a journal's ``day`` (the shift's start in minutes since 1970), or
 "<date>:<minute of the import>".
+
+The series also count the volunteers who served in each month. Subjects do not store that, because
+it follows from a volunteer's attendances and imported hours.
 """
 
 from collections import Counter, defaultdict
@@ -37,7 +40,9 @@ JOURNAL_FIELDS = (
     *("date", "supplementary", "imported_at"),
 )
 DATED = "dated"
+MONTH_VOLUNTEERS = "month_volunteers"
 _NO_MONTH = "00"
+_IMPORTED = f"{DATED}|imported_minutes|"
 
 CountedJournal = Mapping[str, Any]
 """The JOURNAL_FIELDS of an attendance's or an import's journal."""
@@ -180,7 +185,29 @@ def _by_entry(amounts: Amounts) -> dict[str, dict[str, int]]:
         for entry, amount in entries.items():
             if not entry.startswith(DATED):
                 places.setdefault(entry, {})[place] = amount
+            if month := _find_served_month(entry):
+                served = places.setdefault(f"{MONTH_VOLUNTEERS}|{month}|self", {})
+                served[place] = served.get(place, 0) + amount
     return places
+
+
+def _find_served_month(entry: str) -> str:
+    """Return the month in which an entry shows that a volunteer served, or "".
+
+    >>> _find_served_month("attendances|03:e78eaf|shift:29541660")
+    '03'
+    >>> _find_served_month("dated|imported_minutes|2026-05:29700000")
+    '05'
+    >>> _find_served_month("dated|imported_minutes|2026:29700000")
+    ''
+    """
+    if entry.startswith(_IMPORTED):
+        dated = entry.removeprefix(_IMPORTED).partition(":")[0]
+        return dated[5:7]
+    # An organisation's attendances have no thing, and so end with the separator.
+    if entry.startswith("attendances|") and not entry.endswith("|"):
+        return entry.removeprefix("attendances|")[:2]
+    return ""
 
 
 def _positive_targets(places: Mapping[str, int]) -> Iterable[Target]:

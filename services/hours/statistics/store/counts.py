@@ -167,6 +167,16 @@ class LedgerCounts:
         }
         return self._count(self._journals.find(query, JOURNAL_FIELDS))
 
+    def rebuild_series(self, progress: Progress) -> None:
+        """Derive the series afresh from the subjects. Nothing else may write meanwhile."""
+        self._database[SERIES].delete_many({})
+        years = self.list_years()
+        for done, year in enumerate(years, 1):
+            query = {"_id": {"$regex": f"^{year}[|]"}}
+            rows = self._subjects.find(query, ["amounts"], batch_size=_BATCH_SIZE)
+            self.series.add(tally_changes(({}, row["amounts"]) for row in rows), None)
+            progress(done, len(years))
+
     def rebuild(self, progress: Progress = lambda _, __: None) -> None:
         """Count everything afresh. Nothing else may write meanwhile."""
         for name in (SUBJECTS, POSITIONS, SERIES):

@@ -182,6 +182,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
             "office_notice_repeated": _kind("催办", "Reminder of a notice", _OFFICE_NOTICE),
             "office_notice_extended": _kind("通知延期", "Deadline extended", _OFFICE_NOTICE),
             "office_notice_withdrawn": _kind("通知撤回", "Notice withdrawn", _OFFICE_NOTICE),
+            "records_requested": _kind("提醒登记时长", "Reminder to record hours", _OFFICE_TASKS),
             "return_rejected": _kind("报送被退回", "Answer sent back", _OFFICE_NOTICE),
             "return_changed": _kind("下级报送有变动", "Changed answer from below", _OFFICE_NOTICE),
         },

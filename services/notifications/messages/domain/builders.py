@@ -77,7 +77,7 @@ _VERBATIM_FIELDS = (
     "added_by_name",
     "child_number",
 )
-_DATE_FIELDS = ("last_day", "date", "due", "issued_on")
+_DATE_FIELDS = ("first_day", "last_day", "date", "due", "issued_on")
 
 
 @dataclass(frozen=True)

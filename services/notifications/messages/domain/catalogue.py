@@ -135,7 +135,7 @@ POWER_KINDS = (
     *("hand_over_offered", "hand_over_declined"),
     *("danger_reported", "alert_unanswered", "incident_reported"),
     *("office_notice_sent", "office_notice_repeated", "office_notice_extended"),
-    *("office_notice_withdrawn", "return_rejected", "return_changed"),
+    *("office_notice_withdrawn", "return_rejected", "return_changed", "records_requested"),
     *("tasks_due", "projects_due", "calls_due", "places_unused"),
     *("system_status", "code_not_sent"),
 )

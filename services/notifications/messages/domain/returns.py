@@ -18,6 +18,17 @@ RETURN_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "{organisation} is waiting for you. Answer its notice by {last_day}.",
         ),
     },
+    "records_requested": {
+        "zh": MessageTemplate(
+            "{organisation}提醒您登记服务时长",
+            "请确认{first_day}至{last_day}的考勤，并补录已开展的活动，以便上级汇总。",
+        ),
+        "en": MessageTemplate(
+            "{organisation} asks you to record your hours",
+            "Please confirm the attendance and log the activities from {first_day} to {last_day}, "
+            "so that the totals are complete.",
+        ),
+    },
     "office_notice_extended": {
         "zh": MessageTemplate("通知已延期：{title}", "{organisation}将截止日期延至{last_day}。"),
         "en": MessageTemplate(

@@ -72,3 +72,37 @@ def test_a_stopped_service_is_not_taken_for_a_complete_month(town):
 def test_an_invalid_period_contributes_nothing(town, period):
     query = f"organisation_id={town.county.organisations[0].id}&{period}"
     assert decode(town.browser().get(f"/activities/parts/outstanding?{query}").text) == []
+
+
+def read_town_row(town):
+    browser = town.browser()
+    page = browser.get(f"/office/reports?view=units&period={MONTH}")
+    east_id = town.county.organisation("East Town").id
+    return gather(browser, page, "units").select_one(f"#unit-{east_id}")
+
+
+def appoint_in_town(town, person):
+    east_id = town.county.organisation("East Town").id
+    town.call("POST grants", volunteer_id=person.id, role="coordinator", organisation_id=east_id)
+    town.county.expire_tokens()
+
+
+def test_the_county_sees_the_towns_state_and_reminds_its_coordinator(town):
+    assert "8 unconfirmed shifts, up to 40 h" in read_town_row(town).text
+    assert "Invite" in read_town_row(town).text
+    appoint_in_town(town, town.lan)
+    assert "赵兰" in read_town_row(town).text
+
+    body = {"organisation_id": town.county.organisation("East Town").id}
+    body |= {"from": "2026-03-01", "to": "2026-03-31"}
+    assert [town.call("POST hours/reminders", **body)["is_new"] for _ in "12"] == [True, False]
+    [message] = town.messages("records_requested")
+    assert message["volunteer_id"] == town.lan.id
+    assert "Reminded today" in read_town_row(town).text
+
+    lines = [town.line(day, person) for day in DUTY_DAYS[1:] for person in (town.mei, town.fang)]
+    batch = town.submit(*lines, by=town.lan)
+    assert "1 batch awaiting approval, 40 h" in read_town_row(town).text
+    assert read_town_row(town).select_one(".unit-actions a")["href"] == f"/office/{batch}"
+    town.approve(batch, town.cadre)
+    assert "Nothing outstanding" in read_town_row(town).text

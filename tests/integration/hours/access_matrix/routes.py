@@ -68,6 +68,12 @@ OTHER_ROUTES = {
         f"/api/v1/outstanding/hours?organisation_id={TOWN}&from=2026-05-01&to=2026-05-31",
         [401, 403, 403, 200, 403, 200, 403, 200, 200],
     ),
+    "reminding the town": Route(
+        "POST",
+        "/api/v1/hours/reminders",
+        [401, 403, 403, 403, 403, 409, 403, 409, 409],
+        {"organisation_id": TOWN, "from": "2026-05-01", "to": "2026-05-31"},
+    ),
     "one's own totals": Route(
         "GET",
         f"/api/v1/hours/totals?{MONTHS}&by=organisation",

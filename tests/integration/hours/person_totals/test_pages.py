@@ -129,8 +129,8 @@ def test_a_county_gets_each_towns_own_table(town):
         assert book[name] == town.workbook(key=id_of(path))[name]
     assert "所在村" not in book["邻镇"][2]
     page = town.open(key=COUNTY)
-    assert "镇 东河村" in page.html.select_one("#people .row-line").text
-    assert len(page.click("打印各单位统计表").html.select(".hours-paper")) == 4
+    assert "镇 东河村" in page.click("按个人").html.select_one("#people .row-line").text
+    assert len(page.click("打印统计表").html.select(".hours-paper")) == 4
 
 
 def test_the_paper_carries_its_workbook_to_a_return(town, monkeypatch):

@@ -163,8 +163,11 @@ def test_last_years_table_keeps_its_villages_after_a_move_and_a_merger(town):
     for scope in ("hosted", "members"):
         rows = town.open("/paper", f"period=2026-05&scope={scope}").html.select(".row-line")
         assert [row.text.split() for row in rows] == [["1", "王秀英", "东河村", "1", "2.5", "2.5"]]
-    county = town.open(query="period=2026-05", key=COUNTY).html.select("#units .row-line")
-    assert [row.text.split()[1::3] for row in county] == [["邻镇", "0.0"], ["镇", "2.5"]]
+    county = town.open("/paper", "period=2026-05&by_unit=1", COUNTY).html.select_one(".hours-paper")
+    assert [row.text.split()[1::3] for row in county.select(".row-line")] == [
+        ["邻镇", "0.0"],
+        ["镇", "2.5"],
+    ]
 
 
 def profile_event(contract, number, path, day, **fields):
