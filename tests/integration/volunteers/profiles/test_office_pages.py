@@ -45,7 +45,7 @@ def test_directory_opens_with_people_and_logs_the_list(service: VolunteersServic
 def test_a_chip_removes_only_its_own_filter(shared_service: VolunteersService) -> None:
     page = browser_as(shared_service, "coordinator").get("/office/people?q=wxf&status=left")
     assert "没有找到符合条件的志愿者" in page.text
-    assert "共1人" in page.click("状态：").text
+    assert "共1人" in page.click("状态：", index=0).text
 
 
 @pytest.mark.parametrize(
