@@ -10,30 +10,33 @@ from playwright.sync_api import Browser, Page
 from deploy.example.language import Language
 from deploy.pictures.images import crop_bottom, small_gif, small_png
 
-_WAIT_MS = 90_000  # a check-out has to wait for the next minute
+_WAIT_MS = 30_000
 _SETTLE_MS = 2_000
 _STEP_MS = 3_000
-_NEXT = "#stage-next button:not([aria-disabled])"
+_NEXT = "#stage-lead .btn-primary"
 # Each stage, and what its screens or its strip show once they have caught up.
 _STAGES = {
-    "start": ("organiser", "#start-form"),
-    "sign_up": ("organiser", "#rows"),
+    "publish": ("organiser", "#sheet"),
+    "sign_up": ("organiser", "#group-text"),
     "check_in": ("volunteer", ".hero a[href='/c']"),
-    "check_out": ("organiser", ".day-row[data-state=here] >> nth=3"),
-    "credited": ("volunteer", "#balance"),
+    "check_out": ("organiser", ".day-row[data-state=here]"),
+    "credited": ("organiser", "tbody tr >> nth=0"),
     "roster": ("organiser", "tbody tr >> nth=3"),
 }
 
 
 def record_tour(browser: Browser, url: str) -> Iterator[tuple[str, bytes]]:
-    """Yield file names and pictures. Both languages watch one tour, as she earns one first star."""
+    """Yield file names and pictures. Both languages watch one tour."""
     pages = {language: _start(browser, url, language) for language in get_args(Language)}
     films: dict[str, dict[str, Image.Image]] = {language: {} for language in pages}
     leader = next(iter(pages.values()))
     for stage in _STAGES:
         for language, page in pages.items():
             films[language][stage] = _capture_stage(page, stage)
-        if stage != "roster":
+        if stage == "credited":  # the last step changes no record, so each browser takes it
+            for page in pages.values():
+                page.click(_NEXT)
+        elif stage != "roster":
             leader.click(_NEXT)
     for language, page in pages.items():
         page.goto("/activities/tour?show=jobs")
@@ -54,7 +57,7 @@ def _start(browser: Browser, url: str, language: str) -> Page:
 
 def _capture_stage(page: Page, stage: str) -> Image.Image:
     screen, selector = _STAGES[stage]
-    page.wait_for_selector(f"#stage[data-state={stage}]")
+    page.wait_for_selector(f"#stage[data-state^={stage}]")
     page.frame_locator(f"#screen-{screen}").locator(selector).wait_for()
     page.wait_for_timeout(_SETTLE_MS)
     return _capture(page)

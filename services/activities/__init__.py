@@ -60,7 +60,7 @@ This service's part of the office pages:
 - ``search``: activities in the office search.
 - ``turnout``: fill rates and no-shows for the overview.
 - ``office_fragments``: sections of the organisation, team and volunteer pages.
-- ``tour``: the guided tour, from starting an activity to earning hours.
+- ``tour``: the guided tour, from publishing an activity to reading the roster.
 
 Data from elsewhere:
 

@@ -3,7 +3,7 @@
 The tour follows one volunteer of the example data through an activity. The *strip* lists the events
 that this causes, such as "Her time was credited", with the services that publish and consume them.
 
-A service lists only the events of the tour's activity that concern the example's volunteer or
+A service lists only the events of the tour's activity that concern that volunteer or
 nobody, and of each only the type and time. The consumers come from the queues' bindings.
 """
 
@@ -34,6 +34,7 @@ _SERVICE_LABELS = {
     "registers": Bilingual("台账", "registers"),
 }
 _LABELS = {
+    activities.ActivityPublished.type: Bilingual("活动已发布", "The activity was published"),
     activities.ActivityChanged.type: Bilingual("活动已变更", "The activity changed"),
     activities.ActivityCancelled.type: Bilingual("活动已取消", "The activity was cancelled"),
     activities.ActivityClosed.type: Bilingual("活动已结项", "The activity was closed"),
@@ -67,11 +68,12 @@ class Line(TypedDict):
 
 
 def read_subject() -> Subject:
-    """Return the subject of the current request, whose volunteer is always the example's."""
+    """Return the subject of the current request, by default with the example's volunteer."""
     shift_id = request.args.get("shift", "")
     if not ObjectId.is_valid(shift_id):
         abort(404)
     volunteer_id = require_tour().accounts["volunteer"].volunteer_id
+    volunteer_id = request.args.get("volunteer", volunteer_id)
     return Subject(volunteer_id, request.args.get("activity", ""), shift_id)
 
 
@@ -107,8 +109,6 @@ def list_event_lines(subject: Subject) -> list[Line]:
 
 
 def _describe_change(changes: list[str]) -> str:
-    if not changes:
-        return t("活动已开始", "The activity started")
     return t("活动已结束", "The activity ended") if "endings" in changes else ""
 
 

@@ -1,6 +1,5 @@
 """The short form that starts an activity at once (开始活动)."""
 
-from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
@@ -25,8 +24,7 @@ _USUAL_LENGTH = timedelta(hours=4)
 _USUAL_PLACES = 50
 
 
-def pages(context: Context, propose: Callable[[], JsonDict] = dict) -> Pages:
-    """Build the page. ``propose`` returns further values for the empty form."""
+def pages(context: Context) -> Pages:
     routes = Pages("start_now", __name__)
 
     @routes.route("/organise/now", methods=["GET", "POST"])
@@ -37,7 +35,7 @@ def pages(context: Context, propose: Callable[[], JsonDict] = dict) -> Pages:
         organisations = organisation_options(caller, store)
         kinds = store.organiser_queries.kinds(caller.paths("organiser"))
         organisation_ids = [option[0] for option in organisations]
-        form = Form(_default_values(organisation_ids, context) | propose())
+        form = Form(_default_values(organisation_ids, context))
         if form.sent and _is_over_or_long_begun(form, context):
             # Status 307 makes the browser post the same input to "Log a past activity".
             return redirect(f"{RECORD_URL}?from=now", 307)

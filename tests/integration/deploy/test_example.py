@@ -172,9 +172,9 @@ def test_the_example_is_complete_and_has_no_duplicates_although_workers_are_kill
 
 def test_only_a_local_visitor_can_take_repeat_and_leave_the_tour(folder: Path) -> None:
     run_file = json.loads((folder / "run.json").read_text())
-    assert "earns her first star" in take_tour(run_file["url"], folder / "clock.json", "en")
-    assert "此前已获得第一颗星" in take_tour(run_file["url"], folder / "clock.json", "zh")
-    check_leaving_and_cards(run_file["url"], folder / "clock.json")
+    assert "is credited with" in take_tour(run_file["url"], "en")
+    assert "已计入她的服务时长" in take_tour(run_file["url"], "zh")
+    check_leaving_and_cards(run_file["url"])
     assert offers_tour(run_file["url"])
     for header in ("X-Forwarded-For", "X-Real-IP", "X-Forwarded-Proto", "Forwarded", "Via"):
         assert not offers_tour(run_file["url"], **{header: "127.0.0.1", "X-Direct-Loopback": "1"})

@@ -1,7 +1,5 @@
 """Take the guided tour of a running example, as a browser without JavaScript would."""
 
-import json
-
 import requests
 from bs4 import BeautifulSoup
 
@@ -43,7 +41,7 @@ class Tourist:
 
     @property
     def state(self):
-        return self.page.select_one("#stage")["data-state"]
+        return self.page.select_one("#stage")["data-state"].split()[0]
 
     def look_at(self, screen):
         """Return the text of a screen of the tour, which the tourist is at."""
@@ -64,40 +62,38 @@ class Tourist:
         self.submit("#stage-next")
         assert not self.page.select(".notice"), self.page.select_one(".notice").text
         self.reload_until(lambda: self.state != "crediting", "the credit")
-        assert self.state.split()[0] == state
+        assert self.state == state
 
     def list_events(self):
         return [row["data-type"] for row in self.page.select("#stage-events [data-type]")]
 
 
-def take_tour(url, clock_file, language):
-    """Follow the tour to its cards, and return the sentence about the volunteer's star."""
+def take_tour(url, language):
+    """Follow the tour to its roster without waiting, and return the title of its step on hours."""
     tourist = Tourist(url, language)
     tourist.submit(".tour-offer form")
-    assert not tourist.look_at("organiser").select("[name=people]")
+    assert tourist.look_at("organiser").select_one("#f-title")["value"]
     for state in ("sign_up", "check_in", "check_out"):
         tourist.take_step(state)
-    assert len(tourist.look_at("organiser").select(".day-row[data-state=here]")) == 4
+    assert len(tourist.look_at("organiser").select(".day-row[data-state=here]")) == 1
     checked_in = {"en": "She checked in", "zh": "她已签到"}[language]
     tourist.reload_until(
         lambda: checked_in in tourist.page.select_one("#stage-events").text, "her line"
     )
-    _skip_a_minute(clock_file)
     tourist.take_step("credited")
-    title = {"en": "Carry in the donated books", "zh": "帮忙搬运捐赠图书"}[language]
-    assert title in tourist.look_at("volunteer").text
     tourist.reload_until(lambda: "hours.hours_credited" in tourist.list_events(), "the strip")
-    assert tourist.list_events().count("activities.sign_up_accepted") == 1  # only hers
-    star = tourist.page.select_one("#stage-star").text
-    tourist.take_step("roster")
-    assert len(tourist.look_at("organiser").select("tbody tr")) == 4
+    assert tourist.list_events().count("activities.sign_up_accepted") == 1  # only the leaver's
+    credit = tourist.page.h1.text
+    tourist.open("/activities/tour" + tourist.page.select_one("#stage-lead a")["href"])
+    assert tourist.state == "roster"
+    assert len(tourist.look_at("organiser").select("tbody .person")) >= 5
     tourist.submit(".stage-exits form")
     assert tourist.page.html["lang"].startswith(language)
     assert set(tourist.session.cookies.keys()) == {"csrf", "language"}
-    return star
+    return credit
 
 
-def check_leaving_and_cards(url, clock_file):
+def check_leaving_and_cards(url):
     """A second browser joins the tour, leaving it leaves no task, and each card opens its job."""
     first = Tourist(url, "en")
     second = Tourist(url, "en")
@@ -107,11 +103,10 @@ def check_leaving_and_cards(url, clock_file):
     assert "Another browser" in second.page.select_one(".notice").text
     second.take_step("check_in")
     first.take_step("check_in")  # its button was for the step that the other has taken
-    _skip_a_minute(clock_file)
     first.submit(".stage-exits form")
     second.open(second.path)
     assert second.state == "stopped"
-    second.submit("#stage-lead form")  # she was marked absent, and can be added again
+    second.submit("#stage-lead form")
     second.take_step("sign_up")
     second.take_step("check_in")
     second.submit(".stage-exits form")
@@ -127,10 +122,3 @@ def check_leaving_and_cards(url, clock_file):
 
 def offers_tour(url, **headers):
     return "/session/tour" in requests.get(url, headers=headers, timeout=30).text
-
-
-def _skip_a_minute(clock_file):
-    offset = json.loads(clock_file.read_text())["offset_seconds"] + 60
-    temporary = clock_file.with_suffix(".new")
-    temporary.write_text(json.dumps({"offset_seconds": offset}))
-    temporary.replace(clock_file)

@@ -122,13 +122,9 @@ class Activities(ActivityWriter):
             self.rows.find_one({"shifts.shift_id": shift_id}, {"outbox": 0}, session=session),
         )
 
-    def list_started_by(self, volunteer_id: str, *, since: datetime) -> list[Activity]:
-        """Return this person's "Start now" activities, published after they began, oldest first."""
-        query = {
-            "created_by": volunteer_id,
-            "published_at": {"$gte": since},
-            "$expr": {"$lte": [{"$first": "$shifts.start"}, "$published_at"]},
-        }
+    def list_published_by(self, volunteer_id: str, *, since: datetime) -> list[Activity]:
+        """Return the activities that this person has published, oldest first, without duties."""
+        query = {"created_by": volunteer_id, "published_at": {"$gte": since}, "duty_id": None}
         return cast(list[Activity], list(self.rows.find(query, sort=[("published_at", 1)])))
 
     def existing_ids(self, ids: Sequence[str]) -> set[str]:

@@ -1,6 +1,6 @@
 """The page for creating or copying an activity, and helpers shared with the edit page."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from datetime import date
 from typing import Any
 
@@ -39,14 +39,15 @@ from shared.web import allow, current
 from shared.web.problems import language
 
 
-def pages(context: Context) -> Pages:
+def pages(context: Context, propose: Callable[[], JsonDict] = dict) -> Pages:
+    """Build the page. ``propose`` returns further values for the empty form."""
     routes = Pages("publish", __name__, url_prefix="/organise")
 
     @routes.route("/new", methods=["GET", "POST"])
     @allow("organiser")
     def create_activity() -> Any:
         copied = _load_copy_source(request.values.get("from", ""), context)
-        form = ActivityForm(_initial_values(copied, context))
+        form = ActivityForm(_initial_values(copied, context) | propose())
         # The buttons that add or remove a row also submit the form, but save nothing.
         wants_to_save = form.sent and not form.apply_row_action()
         if wants_to_save and form.attempt(lambda: _create_activity(form, copied, context)):

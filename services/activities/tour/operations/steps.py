@@ -16,19 +16,15 @@ from services.activities.attendance.operations.proofs import PresenceClaim, get_
 from services.activities.attendance.operations.roll_call import Roll, call_roll
 from services.activities.closing.operations.ending import EndActivity, end_activity, list_expected
 from services.activities.context import Context
-from services.activities.day.operations.pasted_list import (
-    AddPastedList,
-    EntryDecision,
-    add_pasted_list,
-)
 from services.activities.programme.domain.records import Activity, required
 from services.activities.publishing.operations.cancellation import CancelActivity, cancel_activity
+from services.activities.publishing.operations.publication import PublishDraft, publish_draft
 from services.activities.sign_ups.domain.rules import has_attendance
-from services.activities.start_now.operations import StartActivity, start_activity
+from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
 from services.activities.tour.operations.progress import (
     Progress,
     Visit,
-    propose_end,
+    propose_times,
     tour_progress,
     whole_minute,
 )
@@ -41,15 +37,14 @@ _OLDEST_UNFINISHED = timedelta(days=30)
 
 @dataclass(frozen=True, slots=True)
 class Script:
-    """The tour's texts, as the example stores them. The volunteer is the first of ``names``.
+    """The tour's texts, as the example stores them.
 
-    ``fields`` are the new activity's values, such as its title. ``consent`` says how the listed
-    people confirmed, and ``leaving_reason`` is the reason given for cancelling or voiding.
+    ``fields`` are the new activity's values, such as its title, and ``role`` is its one role.
+    ``leaving_reason`` is the reason given for cancelling or voiding.
     """
 
-    fields: dict[str, str]
-    names: list[str]
-    consent: str
+    fields: dict[str, str | int]
+    role: dict[str, str | int]
     leaving_reason: str
 
 
@@ -63,17 +58,25 @@ def begin_visit(
     if earlier:
         end_visit(earlier, script, by, context=context)
     since = visit.started - _OLDEST_UNFINISHED
-    for activity in context.store.activities.list_started_by(visit.organiser_id, since=since):
+    for activity in context.store.activities.list_published_by(visit.organiser_id, since=since):
         if activity["title"] != script.fields["title"]:
             continue
         published_at = required(activity["published_at"])
-        if activity["status"] == "published" and visit.started - published_at < _ABANDONED_AFTER:
+        if visit.started - published_at < _ABANDONED_AFTER and _is_under_way(
+            visit._replace(started=published_at), context
+        ):
             # A visit follows the first activity published since its start, so this earlier start
             # joins the tour that is under way.
             return published_at
         _end(activity, script, by, context)
         _free_people(activity, context)
     return visit.started
+
+
+def _is_under_way(visit: Visit, context: Context) -> bool:
+    progress = tour_progress(visit, context=context)
+    is_published = required(progress.activity)["status"] == "published"
+    return is_published and progress.stage not in ("credited", "stopped")
 
 
 def end_visit(visit: Visit, script: Script, by: Identity, *, context: Context) -> None:
@@ -86,49 +89,42 @@ def take_step(
     progress: Progress, visit: Visit, script: Script, by: Identity, *, context: Context
 ) -> None:
     """Do what the stage's screen offers. Raises the refusals of that action."""
-    if progress.stage == "start":
-        _start(visit, script, by, context)
+    if progress.stage == "publish":
+        _publish(visit, script, by, context)
     elif progress.stage == "sign_up":
-        _sign_up(build_list(progress.shift["shift_id"], visit, script, by), context)
-    elif progress.stage in ("check_in", "check_out"):
-        codes = get_check_in_codes(context.settings)
-        # ``shared_day`` would mean that the activity has another shift today. The tour has one.
-        code = codes.at(progress.shift["shift_id"], context.clock(), shared_day=False)
-        scan = check_in if progress.stage == "check_in" else check_out
-        scan(PresenceClaim(by.volunteer_id, token=codes.token(code), by=by), context=context)
-    elif progress.stage == "credited":
-        _end(required(progress.activity), script, by, context)
+        sign_up(SignUpRequest(progress.shift["shift_id"], by.volunteer_id), context=context)
+    elif progress.stage == "check_in":
+        check_in(_scan(progress, by, context), context=context)
+    elif progress.stage == "check_out" and progress.is_own_leaving:
+        check_out(_scan(progress, by, context), context=context)
+    elif progress.stage == "check_out" and progress.leaver:
+        calls = [RollCallEntry("out", sign_up_id=progress.leaver["_id"])]
+        [outcome] = call_roll(Roll(progress.leaver["shift_id"], calls, by), context=context)
+        if outcome.refusal:
+            raise outcome.refusal
 
 
-def build_list(shift_id: str, visit: Visit, script: Script, by: Identity) -> AddPastedList:
-    """Build the request that adds the WeChat group's numbered list."""
-    text = "\n".join(f"{number}. {name}" for number, name in enumerate(script.names, 1))
-    # Tie the first name on the list to the example volunteer's profile.
-    choices = {0: EntryDecision(visit.volunteer_id)}
-    return AddPastedList(shift_id, text, by, script.consent, choices)
-
-
-def _start(visit: Visit, script: Script, by: Identity, context: Context) -> None:
-    end = propose_end(visit.volunteer_id, context=context)
-    message = StartActivity(script.fields, end, len(script.names), by)
-    activity = start_activity(message, context=context)
+def _publish(visit: Visit, script: Script, by: Identity, context: Context) -> None:
+    start, end = propose_times(visit.volunteer_id, context=context)
+    shift = {"start": start, "end": end, "roles": [script.role]}
+    activity = publish_draft(
+        PublishDraft({**script.fields, "shifts": [shift]}, by), context=context
+    )
     if required(tour_progress(visit, context=context).activity)["_id"] != activity["_id"]:
         _end(activity, script, by, context)  # another browser was quicker
 
 
-def _sign_up(message: AddPastedList, context: Context) -> None:
-    """Add the list, and tick everyone but the volunteer as having come."""
-    own, *others = (line.outcome for line in add_pasted_list(message, context=context).lines)
-    if own.refusal:
-        raise own.refusal
-    calls = [RollCallEntry("in", volunteer_id=each.person["_id"]) for each in others if each.person]
-    call_roll(Roll(message.shift_id, calls, message.by), context=context)
+def _scan(progress: Progress, by: Identity, context: Context) -> PresenceClaim:
+    codes = get_check_in_codes(context.settings)
+    # ``shared_day`` would mean that the activity has another shift today. The tour has one.
+    code = codes.at(progress.shift["shift_id"], context.clock(), shared_day=False)
+    return PresenceClaim(by.volunteer_id, token=codes.token(code), by=by)
 
 
 def _end(activity: Activity, script: Script, by: Identity, context: Context) -> None:
-    """End on the whole minute, at which the next tour may start. Cancel what earned nothing.
+    """End an activity that has begun and was attended, and otherwise cancel it.
 
-    If nothing was earned and the shift is already over, the activity is voided instead.
+    If nobody attended and the shift is already over, the activity is voided instead.
     """
     if activity["status"] not in ("published", "ended"):
         return

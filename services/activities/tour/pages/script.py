@@ -1,4 +1,4 @@
-"""The guided tour's made-up activity and people, in the language in which the example is stored."""
+"""The guided tour's made-up activity, in the language in which the example is stored."""
 
 from datetime import UTC, datetime
 
@@ -13,24 +13,27 @@ _FIELDS = {
     "title": Bilingual("帮忙搬运捐赠图书", "Carry in the donated books"),
     "kind": Bilingual("社区服务", "Community service"),
     "address": Bilingual("青禾镇妇女之家", "Qinghe women's centre"),
+    "description": Bilingual(
+        "一批捐赠图书马上送到，请花几分钟帮忙搬进阅览室。",
+        "A delivery of donated books is about to arrive. Help carry it to the reading room.",
+    ),
+    "risks": Bilingual(
+        "注意交通安全和防滑；身体不适请及时告知负责人。",
+        "Watch for traffic and slippery ground. Tell the organiser if you feel unwell.",
+    ),
 }
-# The example books these three for no other shift.
-_COMPANIONS = (
-    Bilingual("周秀英", "Zhou Xiuying"),
-    Bilingual("施惠芳", "Shi Huifang"),
-    Bilingual("马玉珠", "Ma Yuzhu"),
-)
-_CONSENT = Bilingual("本人在群里接龙", "Signed up in the group")
+_ROLE = Bilingual("志愿者", "Volunteer")
+_PLACES = 4
 _LEAVING_REASON = Bilingual("示例导览已退出。", "The guided tour was left.")
 
 
-def build_script(tour: Tour, by: Identity) -> Script:
+def build_script(by: Identity) -> Script:
     """Build the script, for the organisation of the caller's first role."""
-    fields = {name: _stored(text) for name, text in _FIELDS.items()}
+    fields: dict[str, str | int] = {name: _stored(text) for name, text in _FIELDS.items()}
+    fields["withdrawal_minutes"] = 0
     for path in by.paths("organiser")[:1]:
         fields["organisation_id"] = path.strip("/").rpartition("/")[2]
-    names = [tour.accounts["volunteer"].name, *map(_stored, _COMPANIONS)]
-    return Script(fields, names, _stored(_CONSENT), _stored(_LEAVING_REASON))
+    return Script(fields, {"name": _stored(_ROLE), "places": _PLACES}, _stored(_LEAVING_REASON))
 
 
 def build_visit(tour: Tour, started: datetime) -> Visit:

@@ -1,18 +1,19 @@
 """The guided tour's page, which frames the organiser's and the volunteer's screens."""
 
+from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
+from urllib.parse import urlencode
 
 from flask import Response, request
 
 from services.activities.attendance.operations.proofs import get_check_in_codes
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
-from services.activities.sign_ups.domain.roster_rows import valid_intervals
 from services.activities.tour.operations.progress import (
     Progress,
     Stage,
-    are_all_credited,
+    recall_credit,
     tour_progress,
 )
 from services.activities.tour.pages.script import find_visit
@@ -22,14 +23,7 @@ from shared.pages.tour_routes import TourPages
 from shared.pages.tour_screens import SCREENS, STAGE_PATH, screen_cookie, screen_url
 from shared.web import allow
 
-_SUBMIT = "main .btn-primary"
-# Until the volunteer has this shift, her home page would lead with that of an earlier tour.
-_PHONE_PAGES: dict[Stage, str] = {
-    "start": "/activities",
-    "sign_up": "/activities",
-    "credited": "/hours",
-    "roster": "/messages",
-}
+_TAP = ".hero .btn-light, main .btn-primary"
 
 
 class Scene(NamedTuple):
@@ -43,12 +37,12 @@ class Scene(NamedTuple):
 
 
 _SCENES: dict[Stage, Scene] = {
-    "start": Scene(1, "organiser", "organiser", "#start-form .btn-primary"),
-    "sign_up": Scene(2, "organiser", "organiser", "#rows .btn-primary"),
-    "check_in": Scene(3, "volunteer", "volunteer", f".hero .btn-light, {_SUBMIT}"),
-    "check_out": Scene(3, "organiser", "volunteer", f".hero .btn-light, {_SUBMIT}"),
-    "crediting": Scene(4, "volunteer", ""),
-    "credited": Scene(4, "volunteer", "organiser", f"main a[href*='/close'], {_SUBMIT}"),
+    "publish": Scene(1, "organiser", "organiser", "#sheet [value=publish]"),
+    "sign_up": Scene(2, "volunteer", "volunteer", "main .btn-primary"),
+    "check_in": Scene(3, "volunteer", "volunteer", _TAP),
+    "check_out": Scene(3, "organiser", "organiser"),
+    "crediting": Scene(4, "organiser", ""),
+    "credited": Scene(4, "organiser", ""),
     "roster": Scene(5, "organiser", ""),
     "stopped": Scene(0, "organiser", ""),
 }
@@ -77,40 +71,99 @@ def pages(context: Context) -> Pages:
             return render("tour/jobs.html")
         if not (visit and is_signed_in):
             return render("tour/welcome.html")
-        progress = tour_progress(visit, context=context)
+        progress = _go_ahead(tour_progress(visit, context=context), context)
         return render(
             "tour/stage.html",
             progress=progress,
-            scene=_SCENES[progress.stage],
+            scene=_choose_scene(progress),
+            subject=_choose_subject(progress),
+            is_recalled=_is_recalled(progress),
             frames=_choose_frames(progress, context),
             digits=_get_digits(progress, context),
-            intervals=valid_intervals(progress.sign_up) if progress.sign_up else [],
             screen_url=screen_url,
         )
 
     return routes
 
 
+def _go_ahead(progress: Progress, context: Context) -> Progress:
+    """Follow ``?show=hours`` and ``?show=roster``, the steps that change no record."""
+    wanted = request.args.get("show")
+    if wanted not in ("hours", "roster") or progress.stage not in ("check_out", "credited"):
+        return progress
+    if progress.stage == "check_out":
+        progress = recall_credit(progress, context=context)
+    return replace(progress, stage="roster") if wanted == "roster" else progress
+
+
+def _is_recalled(progress: Progress) -> bool:
+    """Return whether the stage shows a credit from before the tour."""
+    if not (progress.attendance and progress.activity):
+        return False
+    return progress.attendance["check_out_at"] < required(progress.activity["published_at"])
+
+
+def _choose_scene(progress: Progress) -> Scene:
+    scene = _SCENES[progress.stage]
+    if progress.is_own_leaving and progress.stage == "check_out":
+        return scene._replace(actor="volunteer", control=_TAP)
+    if progress.is_own_leaving and progress.stage in ("crediting", "credited"):
+        return scene._replace(shown="volunteer")
+    return scene
+
+
+def _choose_subject(progress: Progress) -> dict[str, str]:
+    """Return the query for the events to list: the leaver's once she has left in this tour."""
+    if not progress.activity:
+        return {}
+    row = progress.leaver
+    if row and progress.attendance and not _is_recalled(progress):
+        ids = {"activity": row["activity_id"], "shift": row["shift_id"]}
+        return ids | {"volunteer": row["volunteer_id"]}
+    return {"activity": progress.activity["_id"], "shift": progress.shift["shift_id"]}
+
+
 def _choose_frames(progress: Progress, context: Context) -> dict[str, Frame]:
     """Return the frames by name. The day's page and the code keep themselves up to date."""
     stage = progress.stage
-    phone = _PHONE_PAGES.get(stage, "/")
-    is_same_page = stage in ("start", "sign_up")
-    frames = {"volunteer": Frame(screen_url(phone, "volunteer"), "" if is_same_page else stage)}
-    if stage == "start":
-        return frames | {"organiser": Frame(screen_url("/organise/now", "organiser"))}
-    day = f"/onsite/{progress.shift['shift_id']}"
-    if stage == "sign_up":
-        frames["organiser"] = Frame(screen_url(f"{day}/tour", "organiser"))
-    elif stage == "roster":
-        url = f"/office/rosters?show=1&activity_id={required(progress.activity)['_id']}"
-        version = "final" if are_all_credited(progress, context=context) else ""
-        frames["organiser"] = Frame(screen_url(url, "organiser"), version)
-    else:
-        frames["organiser"] = Frame(screen_url(day, "organiser"))
+    frames = {
+        "volunteer": Frame(screen_url(_choose_phone_page(progress), "volunteer"), stage),
+        "organiser": Frame(
+            screen_url(_choose_office_page(progress, context), "organiser"),
+            stage if progress.attendance else "",
+        ),
+    }
     if stage in ("check_in", "check_out"):
-        frames["code"] = Frame(screen_url(f"{day}/screen", "organiser"))
+        code_url = f"/onsite/{progress.shift['shift_id']}/screen"
+        frames["code"] = Frame(screen_url(code_url, "organiser"))
     return frames
+
+
+def _choose_phone_page(progress: Progress) -> str:
+    # Until the volunteer has this shift, her home page would lead with that of an earlier tour.
+    if progress.stage == "publish":
+        return "/activities"
+    if progress.stage == "sign_up":
+        return f"/activities/{required(progress.activity)['_id']}"
+    return "/hours" if progress.attendance and progress.is_own_leaving else "/"
+
+
+def _choose_office_page(progress: Progress, context: Context) -> str:
+    if progress.stage == "publish":
+        return "/organise/new"
+    if progress.stage == "sign_up":
+        return f"/activities/{required(progress.activity)['_id']}/poster"
+    if progress.stage == "roster":
+        start = progress.shift["start"]
+        first = min(start, progress.leaver["start"]) if progress.leaver else start
+        days = {"from": first, "to": start}
+        query = {name: str(at.astimezone(context.zone).date()) for name, at in days.items()}
+        return "/office/rosters?" + urlencode(
+            query | {"status": "accepted,no_show", "sort": "start"}
+        )
+    if progress.attendance and progress.leaver:
+        return f"/office/rosters?sort=-start&volunteer_id={progress.leaver['volunteer_id']}"
+    return f"/onsite/{progress.shift['shift_id']}"
 
 
 def _get_digits(progress: Progress, context: Context) -> str:

@@ -1,17 +1,15 @@
-"""Handle the guided tour's buttons, and prefill the forms that the tour shows.
+"""Handle the guided tour's buttons, and prefill the form that the tour shows.
 
 The tour has two *screens*: frames in which one browser is signed in as an example organiser and an
 example volunteer (shared/pages/tour_screens.py). A button's request runs as one of these accounts.
 ``leave_screen`` then addresses the response, with its cookies, to the visitor instead of the frame.
 """
 
-from flask import Response, abort, make_response, redirect, request
+from flask import Response, make_response, redirect, request
 
 from services.activities.context import Context
-from services.activities.day.operations.day_list import get_day
-from services.activities.day.pages.paste import preview_list
-from services.activities.tour.operations.progress import propose_end, tour_progress
-from services.activities.tour.operations.steps import begin_visit, build_list, end_visit, take_step
+from services.activities.tour.operations.progress import propose_times, tour_progress
+from services.activities.tour.operations.steps import begin_visit, end_visit, take_step
 from services.activities.tour.pages.script import build_script, build_visit, find_visit
 from shared.json_types import JsonDict
 from shared.pages import Pages, cookies, done, zone
@@ -30,7 +28,7 @@ def pages(context: Context) -> Pages:
     def start_tour() -> Response:
         """Finish what POST /session/tour began."""
         tour = require_tour()
-        script = build_script(tour, current())
+        script = build_script(current())
         visit = build_visit(tour, context.clock())
         started = begin_visit(visit, find_visit(tour), script, current(), context=context)
         leave_screen()
@@ -55,8 +53,8 @@ def pages(context: Context) -> Pages:
         leave_screen()
         if visit and caller:
             progress = tour_progress(visit, context=context)
-            if progress.stage == request.form.get("stage") and not progress.wait_seconds:
-                script = build_script(tour, caller)
+            if progress.stage == request.form.get("stage"):
+                script = build_script(caller)
                 try:
                     take_step(progress, visit, script, caller, context=context)
                 except Refusal as refusal:
@@ -71,28 +69,23 @@ def pages(context: Context) -> Pages:
         visit = find_visit(tour)
         caller = current_or_none()
         if visit and caller:
-            end_visit(visit, build_script(tour, caller), caller, context=context)
+            end_visit(visit, build_script(caller), caller, context=context)
         leave_screen()
         return make_response(redirect("/session/tour/end", 307))
-
-    @routes.get("/onsite/<string:shift_id>/tour")
-    @allow("organiser")
-    def preview_group_list(shift_id: str) -> Response:
-        """Show the page that pasting the group's list into the day's page leads to."""
-        tour = require_tour()
-        visit = find_visit(tour) or abort(404)
-        script = build_script(tour, current())
-        message = build_list(shift_id, visit, script, current())
-        return preview_list(get_day(shift_id, current(), context=context), message, context)
 
     return routes
 
 
 def propose_activity(context: Context) -> JsonDict:
-    """Return the values that prefill Start now in the tour's screen, and otherwise none."""
+    """Return the values that prefill a new activity in the tour's screen, and otherwise none."""
     tour = current_tour()
     if not (tour and tour.screen):
         return {}
-    script = build_script(tour, current())
-    end = propose_end(tour.accounts["volunteer"].volunteer_id, context=context).astimezone(zone())
-    return {**script.fields, "end": f"{end:%Y-%m-%dT%H:%M}", "places": len(script.names)}
+    script = build_script(current())
+    start, end = propose_times(tour.accounts["volunteer"].volunteer_id, context=context)
+    return {
+        **script.fields,
+        "shifts.0.start": f"{start.astimezone(zone()):%Y-%m-%dT%H:%M}",
+        "shifts.0.end": f"{end.astimezone(zone()):%Y-%m-%dT%H:%M}",
+        **{f"shifts.0.roles.0.{name}": value for name, value in script.role.items()},
+    }

@@ -108,6 +108,6 @@
     onLoad(frame);
   });
   window.setInterval(function () {
-    if (!document.hidden && !pending) { load(window.location.pathname); }
+    if (!document.hidden && !pending) { load(window.location.pathname + window.location.search); }
   }, POLL_MS);
 })();

@@ -23,7 +23,6 @@ def pages(context: Context) -> Pages:
         return fragment(
             "statements/tour_star.html",
             balance=get_balance(volunteer_id, context.today, store=context.store),
-            is_credited=request.args.get("stage") == "credited",
             is_new=any(event["type"] == StarReached.type for event in events),
         )
 
