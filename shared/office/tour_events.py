@@ -22,6 +22,7 @@ from shared.pages import Bilingual, fragment, t, zone
 from shared.pages.gathering import contribute, gathered
 from shared.pages.tour import require_tour
 from shared.pages.tour_routes import TourPages
+from shared.pages.words import day, now
 from shared.storage import outbox
 from shared.web import allow
 
@@ -138,6 +139,7 @@ def gathered_pages() -> TourPages:
                 **line,
                 "service": _SERVICE_LABELS[service],
                 "at": datetime.fromisoformat(line["time"]).astimezone(zone()),
+                "is_today": day(datetime.fromisoformat(line["time"])) == day(now()),
                 "consumers": [
                     _SERVICE_LABELS[name]
                     for name in _list_consumers(line["type"])

@@ -33,18 +33,15 @@ def list_presets(today: date) -> dict[str, Preset]:
     month_end = today.replace(day=1) - timedelta(days=1)
     last_month = {"from": str(month_end.replace(day=1)), "to": str(month_end), "sort": "start"}
     return {
+        "no_shows": Preset(
+            Bilingual("上月缺席", "Last month's no-shows"), last_month | {"status": ["no_show"]}
+        ),
         "tomorrow": Preset(
             Bilingual("明天的名单", "Tomorrow's people"),
             {"from": tomorrow, "to": tomorrow, "sort": "start", "status": ["accepted"]},
         ),
         "last_month": Preset(
             Bilingual("上月到场", "Attended last month"), last_month | {"presence": "came"}
-        ),
-        "no_shows": Preset(
-            Bilingual("上月缺席", "Last month's no-shows"), last_month | {"status": ["no_show"]}
-        ),
-        "applications": Preset(
-            Bilingual("待审核", "Pending applications"), {"status": ["applied"]}
         ),
     }
 

@@ -162,7 +162,8 @@ def _choose_office_page(progress: Progress, context: Context) -> str:
             query | {"status": "accepted,no_show", "sort": "start"}
         )
     if progress.attendance and progress.leaver:
-        return f"/office/rosters?sort=-start&volunteer_id={progress.leaver['volunteer_id']}"
+        history = {"volunteer_id": progress.leaver["volunteer_id"], "presence": "came"}
+        return "/office/rosters?" + urlencode(history | {"sort": "-start"})
     return f"/onsite/{progress.shift['shift_id']}"
 
 

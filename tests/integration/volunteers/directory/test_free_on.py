@@ -40,6 +40,7 @@ def find(service, query):
 
 
 def test_only_a_clash_or_another_stated_time_makes_somebody_not_free(service):
+    change(service, "volunteer", availability=[])  # she stated times once, and cleared them
     change(service, "organiser", availability=["mon_morning"])
     change(service, "coordinator", availability=["sat_afternoon"])
     book(service, "administrator", 2, "morning")
