@@ -107,9 +107,10 @@ def recall_credit(progress: Progress, *, context: Context) -> Progress:
     If nobody has ever been credited, return the stage "roster".
     """
     activity = required(progress.activity)
+    own_id = required(progress.sign_up)["volunteer_id"]  # her credits come from earlier tours
     for row in _list_arrivals(activity, context):
         for attendance in valid_intervals(row):
-            if attendance.get("credited"):
+            if attendance.get("credited") and row["volunteer_id"] != own_id:
                 return Progress("credited", activity, progress.sign_up, row, attendance)
     return Progress("roster", activity, progress.sign_up)
 
