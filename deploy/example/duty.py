@@ -1,7 +1,7 @@
 """Create the standing duty of the cadre's town.
 
 Its days since the start of last month wait for their attendance to be confirmed. This month's rota
-is confirmed. Next month has only those who come every week, and waits to be filled.
+is confirmed. Next month has only a draft of those who come every week, so it opens ready filled.
 """
 
 from datetime import date
@@ -82,4 +82,3 @@ def continue_duty(example: ExampleCounty) -> None:
         if name := regulars.pop(weekday, None):
             seat = {"shift_id": shift["shift_id"], "volunteer_id": example.users[name].volunteer_id}
             cadre.post(f"{month}/assignments", seat | {"repeat": "weekly"})
-    cadre.post(f"{month}/confirm", {})

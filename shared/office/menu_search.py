@@ -75,8 +75,8 @@ def find_pages(word: str, user: Identity) -> list[Hit]:
 
 def _named_pages(user: Identity) -> Iterator[tuple[Hit, tuple[str, ...]]]:
     """Yield the user's jobs, menu entries and pages, even hidden ones, each with its names."""
-    for href, (zh, en, *other_names) in _JOBS.items():
-        yield hit(t(zh, en), href), (zh, en, *other_names)
+    for href, (zh, en, *job_names) in _JOBS.items():
+        yield hit(t(zh, en), href), (zh, en, *job_names)
     for section, link in build_navigation("", user).sections():
         yield hit(link.label, link.href), (section.zh, section.en)
     for section in MENU:

@@ -33,6 +33,8 @@ class MonthStep(NamedTuple):
     detail: Sequence[str]
     label: str
     href: str
+    shortcut: str = ""
+    """An address to post to, which does the step without the page at ``href`` and its warnings."""
 
 
 class ClosingMonth(NamedTuple):
@@ -96,6 +98,9 @@ def build_card(steps: Iterable[MonthStep], today: date) -> MonthCard | None:
     steps = list(steps)
     if first is None or all(step.job == "papers" for step in steps):
         return None
+    if any(step.job == "attendance" and step.state != "done" for step in steps):
+        # A paper's own page warns that its figures are incomplete.
+        steps = [step._replace(shortcut="") for step in steps]
     following = add_months(first, 1)
     titles: dict[Job, str] = {
         "attendance": t("确认考勤", "Confirm attendance"),

@@ -94,8 +94,11 @@ def _describe_attendance(days: Sequence[MonthActivity], href: str) -> MonthStep:
     title = days[-1]["title"]
     counts = [shift for day in days for shift in day["counts"]]
     label = t("查看", "View")
-    if submitted := sum(shift["submitted"] for shift in counts):
-        text = t(f"{submitted}人次已提交，待审核", f"{submitted} submitted and awaiting approval")
+    if submitted := sum(shift["submitted"] > 0 for shift in counts):
+        text = t(
+            f"{submitted}个班次已提交，待审核",
+            agree(f"{submitted} shift[s] awaiting approval", submitted),
+        )
         return MonthStep("attendance", "waiting", [title, text], label, href)
     if coming := sum(shift["expected"] > 0 for shift in counts):
         text = t(f"还有{coming}个班次，结束后再确认", agree(f"{coming} shift[s] to come", coming))
@@ -142,12 +145,14 @@ def _list_bulletin_steps(month: ClosingMonth, records: MonthRecords) -> Iterator
             href = f"{BULLETINS_URL}/{bulletin['_id']}"
             yield MonthStep("papers", "done", detail, t("查看", "View"), href)
             return
+    href = f"{BULLETINS_URL}?organisation_id={month.office['_id']}&month={key}"
     yield MonthStep(
         "papers",
         "open" if records.bulletins else "optional",
         [name, t("可按当月记录生成", "written from the month's records")],
         t("生成简报", "Write the bulletin"),
-        f"{BULLETINS_URL}?organisation_id={month.office['_id']}&month={key}",
+        href,
+        shortcut=f"{href}&proposed=1",
     )
 
 

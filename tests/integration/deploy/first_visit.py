@@ -41,7 +41,7 @@ def _check_cadres_month(tourist):
     duty, last_month = tourist.path.split("/attendance?month=")
     next_month = add_months(date.fromisoformat(f"{last_month[:7]}-01"), 2)
     month = _text_of(tourist, f"{duty}?month={next_month:%Y-%m}")
-    assert "Fill the gaps" in month
+    assert "Confirm and notify" in month
     assert "Qiu Wenjuan" in month
     assert "Liu'an Town: work report" in _text_of(tourist, "/desk/report")
     assert tourist.page.select("main a[href*='format=docx']")

@@ -28,6 +28,8 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def choose_activities() -> Response:
         """List the activities, or start a bulletin about the submitted ones."""
+        if request.method == "POST" and "proposed" in request.args:
+            return _start_with_proposed(context)
         form = Form()
         count = len(request.form.getlist("activity_ids"))
         if form.sent and count > MAX_ACTIVITIES:
@@ -43,6 +45,20 @@ def pages(context: Context) -> Pages:
         return _show(form, context)
 
     return routes
+
+
+def _start_with_proposed(context: Context) -> Response:
+    """Start a month's bulletin about the activities that the list would tick, or show the list."""
+    query = load_query(NewBulletin(exclude=["activity_ids"]))
+    issuer = listing.get_issuer(query["organisation_id"], current(), context)
+    month = first_day(query["month"]) if query["month"] else context.today.replace(day=1)
+    candidates = listing.list_candidates(issuer, month, context)
+    ids = [row.activity_id for row in candidates if row.is_proposed]
+    url = f"{LIST_URL}?organisation_id={issuer['_id']}&month={month:%Y-%m}"
+    if 0 < len(ids) <= MAX_ACTIVITIES:
+        bulletin = start_bulletin(ids, issuer["_id"], f"{month:%Y-%m}", current(), context=context)
+        url = f"{LIST_URL}/{bulletin['_id']}"
+    return make_response(redirect(url, 303))
 
 
 def _name_month(first: date) -> str:

@@ -15,7 +15,8 @@ def read_line(town, job):
     """Return a line's text, whether it is done, and where its button leads."""
     line = open_today(town).select_one(f"#month-{job}")
     text = " ".join(line.select_one(".item-text").text.split())
-    return text, bool(line.select(".tone-success")), line.select_one(".buttons a")["href"]
+    button = line.select_one(".buttons a, .buttons form")
+    return text, bool(line.select(".tone-success")), button.get("href") or button["action"]
 
 
 def submit_attendance(town):
@@ -39,7 +40,7 @@ def test_attendance_is_a_calm_line_until_it_is_submitted_and_approved(town):
 
     batch = submit_attendance(town)
     text, is_done, _ = read_line(town, "attendance")
-    assert ("16 submitted and awaiting approval" in text, is_done) == (True, False)
+    assert ("8 shifts awaiting approval" in text, is_done) == (True, False)
 
     town.approve(batch, colleague)
     text, is_done, _ = read_line(town, "attendance")
@@ -73,35 +74,42 @@ def test_next_months_duty_is_arranged_from_its_line(town):
     assert ("places filled" in text, is_done) == (True, True)
 
 
-def test_the_papers_are_done_once_the_form_is_downloaded_and_the_bulletin_issued(town):
-    submit_attendance(town)
-    upload = {"organisation_id": town.county.organisations[0].id, "name": "月报表"}
+def add_monthly_template(town):
+    upload = {"organisation_id": town.county.organisation("East Town").id, "name": "月报表"}
     upload["file"] = (BytesIO("姓名,服务时长\n".encode()), "a.csv")
     key = town.county.send(town.cadre, "POST records/templates", data=upload).data["template_id"]
     columns = town.call(f"GET records/templates/{key}")["columns"]
     settings = {"name": "月报表", "since": "2026-01-01", "row_unit": "person", "period": "month"}
-    town.call(
-        f"PUT records/templates/{key}",
-        columns=[{"holds": row["holds"]} for row in columns],
-        **settings,
-    )
-    _, is_done, href = read_line(town, "papers")
-    assert (is_done, href) == (False, f"/office/reports/templates/{key}?month={MONTH}")
+    settings["columns"] = [{"holds": column["holds"]} for column in columns]
+    town.call(f"PUT records/templates/{key}", **settings)
+    return key
 
-    town.browser().get(f"/office/reports/templates/{key}/month?month={MONTH}", status=200)
-    text, is_done, _ = read_line(town, "papers")
-    assert ("downloaded" in text, is_done) == (True, True)
 
-    href = open_today(town).select_one("#month-papers a[href*='bulletins']")["href"]
-    forms = town.browser().get(href).forms.values()
-    forms = (
-        next(form for form in forms if "activity_ids" in form.fields)
-        .submit()
-        .follow()
-        .forms.values()
-    )
+def test_a_towns_papers_take_one_click_each_once_its_figures_are_complete(town):
+    key = add_monthly_template(town)
+    town_id = town.county.organisation("East Town").id
+    town.call("POST grants", volunteer_id=town.lan.id, role="coordinator", organisation_id=town_id)
+    town.county.expire_tokens()
+    browser = town.browser(town.lan)
+
+    def read_papers():
+        return gather(browser, browser.get("/office"), "tasks").select_one("#month-papers")
+
+    def press(form):
+        return browser.post(form["action"], {row["name"]: row["value"] for row in form("input")})
+
+    line = read_papers()
+    assert not line.select("form")
+    assert line.select_one(".btn")["href"] == f"/office/reports/templates/{key}?month={MONTH}"
+
+    town.approve(submit_attendance(town), town.lan)
+    bulletin_form, download_form = read_papers().select("form")
+    assert "林梅" in press(download_form).text
+    assert read_papers().select(".tone-success")
+
+    forms = press(bulletin_form).follow().forms.values()
     next(form for form in forms if "number" in form.fields).submit("do", value="download")
-    assert "issued as No. 1" in read_line(town, "papers")[0]
+    assert "issued as No. 1" in read_papers().text
 
 
 def test_a_logged_activity_is_on_the_card_and_makes_logging_the_main_button(town):

@@ -30,7 +30,7 @@ def list_seats(duty):
 
 def test_the_offer_is_not_stored_until_it_is_confirmed_and_then_leads_to_both_sheets(duty):
     page = open_january(duty)
-    assert "已按上月排好2人次，另补排2人次" in main_text(page)
+    assert "空位另补排了2人次" in main_text(page)
     shown = [seat.span.text for seat in page.html.select(".seat.drafted")]
     assert shown[:2] == ["李梅", "王兰"]
     assert list_seats(duty) == []
