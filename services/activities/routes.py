@@ -86,8 +86,8 @@ from services.activities.stand_ins import pages as stand_ins_pages
 from services.activities.start_now import api as start_now_api
 from services.activities.start_now import pages as start_now_pages
 from services.activities.store import Store
-from services.activities.today import pages as today_pages
-from services.activities.today.views import list_tasks, list_work
+from services.activities.today.pages import cards as today_cards
+from services.activities.today.pages.tasks import list_tasks, list_work
 from services.activities.tour.pages import code as tour_code
 from services.activities.tour.pages import events as tour_events
 from services.activities.tour.pages import jobs as tour_jobs
@@ -173,10 +173,10 @@ def page_blueprints(context: Context) -> list[Pages]:
         task_pages(
             "activities",
             partial(list_tasks, by_activity=True, context=context),
-            today_pages.cards(context),
+            today_cards.cards(context),
             list_work=partial(list_work, context=context),
         ),
-        today_pages.pages(context),
+        today_cards.pages(context),
         browsing_pages.home_pages(context),
         news_pages.public_pages(context),
         news_pages.office_pages(context),

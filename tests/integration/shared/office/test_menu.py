@@ -104,6 +104,7 @@ def test_every_area_of_the_menu_is_published(county):
     publish_usage(county)
     pages = (page for section in MENU for tab in section.tabs for page in tab.pages)
     areas = {area for page in pages if page.once_used for area, _ in page.once_used.areas}
+    areas |= {"mostly_publishes", "mostly_starts_now"}  # for the main button of Today
     for service in SERVICES:
         assert load_usage(county.db.of(service), ["/"]).tracked == areas
 

@@ -24,6 +24,7 @@ def picture(side: int, kind: str = "JPEG") -> bytes:
 
 
 def menu_links(service: VolunteersService) -> list[str]:
+    """Return the menu's entries and the tabs, without those under More."""
     page = browser_as(service, "coordinator").get("/office/teams")
     links = page.html.select(".office-menu li a, .tabs a")
-    return [link.text.strip() for link in links if not link.find_parent(class_="menu-more")]
+    return [link.text.strip() for link in links if not link.find_parent("details")]

@@ -91,7 +91,7 @@ def test_an_administrator_hides_areas_and_shows_them_again(service: VolunteersSe
     form = settings_form(service)
     form["hidden_areas"] = ["families", "training"]
     form.submit(status=303)
-    assert set(before) - set(menu_links(service)) == {"关爱"}
+    assert set(before) - set(menu_links(service)) == {"关爱", "培训"}
     page = browser_as(service, "coordinator").get("/office/teams").html
     assert [link.text for link in page.select(".menu-more a")] == ["关爱"]
     assert "培训" in page.select_one(".tabs .more").text

@@ -22,7 +22,7 @@ from services.activities.programme.domain.records import Activity, counter_id
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.propagation import FlaggedActivity
-from services.activities.today.month_steps import MonthEnd, read_month_end
+from services.activities.today.pages.month_steps import MonthEnd, read_month_end
 from shared.language.english import agree
 from shared.office.import_tasks import list_import_tasks
 from shared.office.month_end import MonthStep
