@@ -216,9 +216,9 @@
     if (lacking > 0) { last.style.minWidth = last.offsetWidth + lacking + "px"; }
     frame.scrollLeft = stop;
   }
-  /* Bring the cell that needs attention into the frame, without moving the page. */
+  /* Bring the first cell that needs attention into the frame, without moving the page. */
   function revealOpenCell() {
-    var cell = frame.querySelector(".asked") || frame.querySelector(".wrong-cell");
+    var cell = frame.querySelector(".asked, .wrong-cell");
     if (!cell || /^#row-/.test(window.location.hash)) { return; }
     revealColumn(cell);
     var above = cell.parentNode.previousElementSibling || cell.parentNode;

@@ -57,6 +57,15 @@ def reasons(rota):
     return [(row["kind"], item["name"]) for row in rota["unplaced"] for item in row["items"]]
 
 
+def test_a_holiday_is_named_as_the_reason_for_no_shift(service):
+    duty = RotaOffice(service)
+    [group] = duty.paste("1月1日 沈桂芳", JANUARY)["unplaced"]
+    assert group["text"] in (
+        "1月1日是元旦假期，不值班。",
+        "There is no duty on 1 Jan (New Year's Day).",
+    )
+
+
 def test_an_upload_is_drafted_resolved_and_undone_in_the_month(service):
     duty = RotaOffice(service, times=TWO_SHIFTS)
     service.put_volunteer(name="钱红")

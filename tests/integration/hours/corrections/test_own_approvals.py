@@ -42,6 +42,13 @@ def decide(office, action, who=SECOND):
     return office.request("POST", path, {"reason": "已核对签到表"}, by=by)
 
 
+def test_the_entrys_page_names_the_submitter_and_the_approver(office):
+    [journal] = office.service.journals()
+    page = office.open(VOLUNTEER).get(f"/hours/{journal['_id']}")
+    assert "Entered by 李主任, approved by 陈书记" in page.text
+    assert "V111111" not in page.text
+
+
 @pytest.mark.parametrize(("duplicate", "kept"), [(VOLUNTEER, FILER), (FILER, VOLUNTEER)])
 def test_what_she_submitted_and_a_colleague_approved_stays(office, duplicate, kept):
     set_merged(office.service, duplicate, kept)
