@@ -76,7 +76,7 @@ def show_shortcuts(page: Page) -> None:
 
 def choose_filter(chip: Locator, **option: str) -> None:
     """Select an option of a filter chip, and wait for the filtered page."""
-    button = chip.locator("xpath=ancestor::form").locator("[data-apply]").first
+    button = chip.locator("xpath=ancestor::form").locator("[data-apply]").last
     needs_button = button.is_visible()  # without JavaScript
     with chip.page.expect_navigation():
         chip.select_option(**option)

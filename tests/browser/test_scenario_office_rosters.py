@@ -37,7 +37,9 @@ def test_a_coordinator_filters_saves_and_exports_a_roster(
     )
     with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, ROSTERS_URL)
-        expect(page.locator("main .chip[aria-current]")).to_have_text(re.compile("本周|This week"))
+        expect(page.locator(".period-picker > summary")).to_contain_text(
+            re.compile("本周|This week")
+        )
         filter_by_presence(page, office, activity, present)
         assert page_checks.layout(page) == []
         [row] = page.locator("main tbody tr").all()
@@ -71,13 +73,15 @@ def check_in_one_of_two(office: SampleOffice, title: str) -> tuple[Plain, Person
 def filter_by_presence(page: Page, office: SampleOffice, activity: Plain, present: Person) -> None:
     """Filter by organisation, activity, name and presence. Shifts are offered after that."""
     search = page.locator(f"form[action='{ROSTERS_URL}']")
-    search.locator("summary").last.click()
-    search.locator("[name=activity_id]").select_option(activity["activity_id"])
-    search.locator("[name=q]").fill(present.name)
-    search.locator("[name=to]").fill("")
-    search.locator("[name=presence]").select_option("in")
+    search.locator(".period-picker > summary").click()
     with page.expect_navigation():
-        submit_form(search.locator("details[open]"))
+        search.locator(".period-presets a").last.click()  # all dates
+    search.locator("[name=q]").fill(present.name)
+    for name, value in (("activity_id", activity["activity_id"]), ("presence", "in")):
+        field = search.locator(f"[name={name}]")
+        if not field.is_visible():  # with JavaScript, the fold stays open after a choice
+            search.locator("summary").last.click()
+        choose_filter(field, value=value)
     choose_filter(search.locator("[name=organisation_id]"), value=office.organiser.organisation_id)
     search.locator("summary").last.click()
     expect(page.locator("#f-shift_id")).to_be_visible()

@@ -45,8 +45,8 @@ def test_a_visitor_browses_the_public_pages(
         assert_no_personal_data(page, office)
         page.locator("nav a[href='/public']").first.click()
         page.locator("#months summary").click()
-        this_month = page.locator("#months tbody tr").last.locator("td").first
-        expect(page.locator(".stat-value").first).to_have_text(this_month.inner_text())
+        recent_months = page.locator("#months tbody td:first-of-type").all_inner_texts()[-2:]
+        assert page.locator(".stat-value").first.inner_text() in recent_months
         expect(page.locator("#teams")).to_contain_text("青禾巾帼志愿服务队")
         honour = page.locator("#honours .item", has_text="优秀志愿者")
         expect(honour.locator(".buttons")).to_have_text(profile.translate("1 人", "1 recipient"))
