@@ -1,1 +1,1 @@
-"""Log a past activity that was never published (补录活动), or add people to a past shift."""
+"""Log a past activity (补录活动) or training session, or add people to a past shift."""

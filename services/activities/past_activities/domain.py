@@ -227,7 +227,8 @@ def _read_day(match: re.Match[str], today: date) -> date | None:
         return None
     text = match["date"] + (match["weekday"] or "")
     has_year = re.match(r"\d{4}", text)
-    for prefix in [""] if has_year else [f"{today.year}年", f"{today.year - 1}年"]:
+    prefixes = [""] if has_year else [f"{today.year}年", f"{today.year - 1}年"]
+    for prefix in prefixes:
         try:
             day = parse_date(prefix + text)
         except Invalid:  # no such day in that year, or not on that weekday

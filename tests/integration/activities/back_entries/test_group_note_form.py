@@ -114,7 +114,9 @@ def test_trainees_get_a_record_and_helpers_get_hours(town):
     assert learners(town) == [23]
     [activity] = town.county.db.activities["activities"].find({"title": "家政培训班"})
     bulletin = town.call("POST activities/bulletins", activity_ids=[activity["_id"]])
-    assert "23名学员" in str(bulletin) or "23 learners" in str(bulletin)
+    assert "23 learners" in str(bulletin)
+    report = town.browser(language="zh").get("/desk/report/2026").html.main.text
+    assert "参训23人次" in "".join(report.split())
     town.verify()
 
     town.call(f"POST activities/{activity['_id']}/void", reason="重复登记")
