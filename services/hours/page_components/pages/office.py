@@ -1,7 +1,6 @@
 """The context, redirects and downloads that the office pages share."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -10,7 +9,6 @@ from marshmallow import fields
 
 from services.hours.context import Context
 from shared.pages import Bilingual, done
-from shared.people.directory import Directory
 from shared.refusal import Refusal
 from shared.security.auth import Identity
 from shared.web.files import FileName, serve_file
@@ -29,7 +27,7 @@ _TYPES = {
 
 @dataclass(frozen=True, slots=True)
 class OfficeContext(Context):
-    """The service context, extended with organisation and volunteer pickers."""
+    """The service context, extended with the organisation picker."""
 
     def organisation_choices(self, by: Identity, role: str) -> list[tuple[str, str]]:
         """Return (id, label) choices for the organisations where the user holds ``role``."""
@@ -42,11 +40,6 @@ class OfficeContext(Context):
         units = self.organisation_choices(by, role)
         return units, requested_id or (units[0][0] if units else "")
 
-    def directory(self, by: Identity) -> Directory:
-        """Return a directory of the volunteers in the organiser's scope."""
-        people = self.store.copies.kept["people"].rows
-        return Directory(people, by.paths("organiser"), self.today, include_former=True)
-
 
 def get_denial_message(check: Callable[[], object]) -> str | None:
     """Run a permission check and return its localised error message, or None if it passes."""
@@ -55,16 +48,6 @@ def get_denial_message(check: Callable[[], object]) -> str | None:
     except Refusal as error:
         return error.text(language())
     return None
-
-
-@contextmanager
-def rename_error_fields(**names: str) -> Iterator[None]:
-    """Map the field of any domain error to its form field, e.g. ``volunteer_id="number"``."""
-    try:
-        yield
-    except Refusal as error:
-        error.field = names.get(error.field or "", error.field)
-        raise
 
 
 def redirect_to_next(
