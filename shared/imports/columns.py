@@ -23,7 +23,8 @@ from shared.imports.questions import Question, unknown_value
 from shared.imports.quoting import unquote, unquote_list
 from shared.imports.surveys import option_text
 from shared.parsing.cells import UNCALCULATED, split_list
-from shared.parsing.numbers import HOURS, number_in
+from shared.parsing.durations import exact_minutes
+from shared.parsing.numbers import number_in
 from shared.parsing.text import clean_text
 from shared.refusal import Invalid, Refusal
 
@@ -290,12 +291,10 @@ def parse_number(text: str, _formats: Sequence[str] = ()) -> float:
 
 def parse_hours(text: str, _formats: Sequence[str] = ()) -> float:
     """Parse 2.5, 2:30, 1:33:10, 2小时30分 or 90 min into hours. Raises CellUnreadable."""
-    if clock := re.fullmatch(r"(\d{1,3})[:：]([0-5]\d)(?:[:：]([0-5]\d))?", text):
-        return int(clock[1]) + (int(clock[2]) + (int(clock[3] or 0) >= 30)) / 60
-    if "," not in text and (hours := number_in(text, HOURS)) is not None:
-        return float(hours)
+    if "," not in text and (minutes := exact_minutes(text)) is not None:
+        return float(minutes / 60)
     try:
-        return parse_number(text)  # decimal comma, as in 2,5
+        return parse_number(text)  # a decimal comma, a sign or an exponent
     except CellUnreadable:
         raise CellUnreadable(zh="时长，如 2.5", en="a duration such as 2.5") from None
 

@@ -1,131 +1,154 @@
-"""Parse times as people write them: "09:00-12:00", "9am-1pm", "下午2点至5点", "9:00 2小时".
+"""Read times of day as people write them: 09:00-12:00, 9am-1pm, 下午两点到四点, 9:00 2小时.
 
-A text is parsed in full or rejected. Ambiguous input, such as 2:00 or 9:00-5:00, is rejected too.
+>>> for text in ("傍晚5点-7点", "1:00-1:30", "晚上10点-12:30"):
+...     print(*read_times(text).candidates)
+17:00-19:00
+01:00-01:30 13:00-13:30
+22:00-00:30
+>>> read_times("9点一刻-11点 雨天取消").unused  # "cancelled if it rains"
+'雨天取消'
 """
 
 import re
 import unicodedata
-from collections.abc import Sequence
-from datetime import time
+from functools import lru_cache
 from typing import NamedTuple
 
-from shared.parsing.numbers import MINUTES, number_in
-from shared.refusal import Invalid
+from shared.parsing.durations import read_duration
+from shared.parsing.numbers import number_in
+from shared.parsing.readings import Reading
 
+DAY_MINUTES = 24 * 60
 _HALF_DAY = 12 * 60
 _ONE_PM = 13 * 60
-_DAY = 24 * 60
-# The first and last hour of each period of the day. 晚上12点 means 24:00.
-_DAY_PERIODS = {
-    "凌晨": (0, 6), "清晨": (4, 9), "早晨": (4, 10), "早上": (4, 11), "上午": (5, 12),
-    "中午": (11, 14), "下午": (12, 19), "午后": (12, 18), "傍晚": (16, 20), "晚上": (17, 24),
-    "晚间": (17, 24), "早": (4, 11), "晚": (17, 24), "am": (0, 11), "pm": (12, 23),
+_EARLY = 6 * 60  # an earlier time, such as 2:00, may mean the afternoon
+NIGHT_SHIFTS_FROM = 16 * 60
+"""From this start on, an end that is written as an earlier time is probably on the next day."""
+
+_EVENING = range(17, 25)  # 晚上12点 is 24:00
+_NIGHT = (*range(18, 25), *range(1, 6))
+_HOURS_OF_DAY_PARTS = {
+    "凌晨": range(7), "清晨": range(4, 10), "早晨": range(4, 11), "早上": range(1, 12),
+    "上午": range(1, 13), "中午": range(10, 15), "下午": range(12, 24), "午后": range(12, 19),
+    "傍晚": range(16, 21), "晚上": _EVENING, "晚间": _EVENING, "夜间": _NIGHT, "夜里": _NIGHT,
+    "早": range(1, 12), "晚": _EVENING, "夜": _NIGHT, "am": range(12), "pm": range(12, 24),
 }  # fmt: skip
-# One time of day: "9", "9:30", "0930", "9:30 pm" or "下午2点半", but not "noon" or "12345".
+DAY_PART = f"(?:{'|'.join(word for word in _HOURS_OF_DAY_PARTS if not word.isascii())})"
+"""A pattern for the Chinese words that say which part of the day a time is in, such as 下午."""
+
+_NEXT_DAY = "次日|第2天|next day"
+# One time of day: "9", "9:30", "0930", "9:30 pm" or "次日凌晨2点半", but not "noon" or "12345".
 # ``(?!\d)`` stops "0930" from being read as the hour 09 with "30" left over.
 _CLOCK = re.compile(
-    rf"(?P<before>{'|'.join(_DAY_PERIODS)})?\s*"  # 下午
-    r"(?:(?P<hour>\d\d?)(?:\s?[:.]\s?(?P<minute>\d\d)(?::[0-5]\d)?"  # 9:30, 9.30, 9:30:00
-    r"|[点时h]钟?整?(?:(?P<quarters>半|[13]刻)|(?P<minutes>\d\d?)分?)?)?"  # 9点半, 9点30分
-    r"|(?P<compact>\d?\d)(?P<last>\d\d))(?!\d)(?:\s*(?P<after>am|pm))?"  # 0930; then am or pm
+    rf"(?P<next_day>{_NEXT_DAY})?\s*(?P<before>{DAY_PART}|[ap]m)?\s*"
+    r"(?:(?P<hour>\d\d?)(?:\s?[:.]\s?(?P<minute>\d\d)(?::[0-5]\d(?:\.\d+)?)?"  # 9:30, 9.30, 9:30:00
+    r"|[点时h]钟?整?(?:(?P<quarters>半|[13]刻)钟?|(?P<minutes>\d\d?)分?)?)?"  # 9点半, 9点30分
+    r"|(?P<compact>\d?\d)(?P<last>\d\d))(?!\d)(?:\s*(?P<after>[ap]m))?"  # 0930; then am or pm
 )
+_TO = r"\s*(?:[-－‐-―−~～〜]+|至|到|to|until|till)\s*"
 # Joins two times: "9-11", "9至11", "9 to 11". A space does so in "9:00 11:00", but not in "9 11".
-_RANGE_SEPARATOR = re.compile(r"\s*(?:[-‐-―−~〜]+|至|到|to|until|till)\s*|\s+(?=\d\d?:)")
+_RANGE_SEPARATOR = re.compile(rf"(?:起|开始)?(?:{_TO}|\s+(?=\d\d?:))")
+_BEFORE_DURATION = re.compile(r"(?:起|开始)?[\s,;]*(?P<bracket>\()?\s*(?:共|for)?")
 _QUARTERS = {"半": 30, "1刻": 15, "3刻": 45}
-_EARLY = 6 * 60  # an earlier time, such as 2:00, may mean the afternoon
-_NUMERAL = re.compile("[零一二三四五六七八九十百]+")
+_NUMERAL = re.compile("[零一二两三四五六七八九十百]+")
+
+_HOUR = r"(?:2[0-4]|[01]?\d|二?十[一二三四五六七八九]?|[零一二两三四五六七八九])"
+_MINUTE = r"(?:[0-5]\d(?![月日号])|[二三四五]?十[一二三四五六七八九]?|零[一二三四五六七八九])"
+_MARKED_CLOCK = (
+    rf"(?:(?:{_HOUR}[:：][0-5]\d(?::[0-5]\d)?"
+    rf"|{_HOUR}[点时]钟?整?(?:半|[一三13]刻|{_MINUTE}分?|[\d一二三四五六七八九]分)?)"
+    rf"(?: ?[ap]m\b)?|{_HOUR} ?[ap]m\b)"
+)
+TIMES_IN_TEXT = (
+    rf"(?:(?:{DAY_PART} ?)?(?:{_MARKED_CLOCK}|{_HOUR}){_TO}"
+    rf"(?:次日|第二天)?{DAY_PART}?{_MARKED_CLOCK}"
+    # Alone, a time in words needs its part of the day: 下午两点, but not the 一点 of 献一点爱心.
+    rf"|(?:次日)?(?:{DAY_PART} ?|(?=\d)){_MARKED_CLOCK})"
+)
+"""A pattern that finds a time or a range among other words, for ``read_times`` to read."""
 
 
-class NoTimes(Invalid):
-    zh = "无法识别，应为时间，如 09:00-12:00。"
-    en = "Time not recognised. Use a format such as 09:00-12:00."
-
-
-class TimesUnclear(Invalid):
-    zh = "无法确定是上午还是下午：请用24小时制填写，如 14:00-16:00。"
-    en = "This could be am or pm. Use the 24-hour clock, for example 14:00-16:00."
-
-
-class SeveralPeriods(Invalid):
-    zh = "包含多个时间段：每个场次请单独写一行。"
-    en = "This cell has more than one time range. Use one row for each shift."
-
-
-class DayIsOver(Invalid):
-    zh = "开始时间不能为24:00：请填写0:00和次日的日期。"
-    en = "A shift cannot start at 24:00. Enter 0:00 and the next day's date."
-
-
-class _ParsedTime(NamedTuple):
-    """A parsed time in minutes since midnight, with hints for resolving am or pm."""
+class Clock(NamedTuple):
+    """One written time, before the other end of its range is considered."""
 
     minutes: int
-    has_period: bool
-    """Whether a period such as "pm" or 下午 was given."""
-    period_follows: bool
-    """Whether the period follows the time, as in 9-11 pm, and so may apply to the start too."""
-    unambiguous: bool
-    """Whether the time is unambiguous, such as 14:00, 0:30 or 02:00."""
+    """Minutes since midnight, on the 24-hour clock if the part of the day was given."""
+    day_part: str
+    day_part_follows: bool
+    """Whether it follows the time, as in 9-11 pm, and so may apply to the start too."""
+    is_24_hour: bool
+    """Whether the digits show the 24-hour clock, as in 14:00, 0:30 or 02:00."""
+    is_next_day: bool
+    is_marked: bool
+    """Whether the text can only be a time. 9, 0930 and 9.30 may also be numbers or dates."""
 
 
-# Every column parser is called with ``_formats``, which this one does not need.
-def parse_times(text: str, _formats: Sequence[str] = ()) -> list[time]:
-    """Return the start time, and the end time if the text gives an end or a duration.
+class Times(NamedTuple):
+    """A start and perhaps an end, in minutes since the midnight before the start.
 
-    Raises NoTimes, TimesUnclear, SeveralPeriods, DayIsOver.
-
-    >>> for text in ("下午两点半", "9:00 2小时", "晚上7:00-9:00", "9-11 pm", "22:00-6:00"):
-    ...     print(*parse_times(text))
-    14:30:00
-    09:00:00 11:00:00
-    19:00:00 21:00:00
-    21:00:00 23:00:00
-    22:00:00 06:00:00
+    An end on the next day counts on: 22:00-6:00 ends at 30 * 60.
     """
-    normalised = _normalise(text)
-    first = _CLOCK.match(normalised)
-    if first is None:
-        raise NoTimes
-    rest = re.sub(r"^(?:起|开始)", "", normalised[first.end() :])
-    if not rest.strip():
-        return [_to_start_time(_resolve_single(_parse_time(first)))]
-    if 0 < (length := _parse_trailing_duration(rest)) <= _DAY:
-        start = _resolve_single(_parse_time(first))
-        return [_to_start_time(start), _to_time(start + length)]
-    separator = _RANGE_SEPARATOR.match(rest)
-    second = _CLOCK.match(rest, separator.end()) if separator else None
-    if second is None:
-        raise NoTimes
-    start, end = _resolve_range(_parse_time(first), _parse_time(second))
-    suffix = rest[second.end() :]
-    # Only the matching duration may follow a range, as in "9:00-11:00 (2小时)".
-    if suffix.strip() and _parse_trailing_duration(suffix) != (end - start) % _DAY:
-        raise SeveralPeriods if ":" in suffix else NoTimes
-    return [_to_start_time(start), _to_time(end)]
+
+    start: int
+    end: int | None = None
+
+    def __str__(self) -> str:
+        times = (minutes % DAY_MINUTES for minutes in self if minutes is not None)
+        return "-".join(f"{minutes // 60:02}:{minutes % 60:02}" for minutes in times)
 
 
-def _parse_trailing_duration(text: str) -> int:
-    """Parse a trailing duration such as "(2小时)" or ", 90 min" into minutes; 0 if invalid."""
-    return parse_duration(re.sub(r"^[\s,;(]*(?:共|for)?|\)$", "", text))
+@lru_cache(maxsize=4096)
+def read_times(text: str) -> Reading[Times]:
+    """Read the time, the range, or the time and duration at the start of a text."""
+    clocks, rest = split_clocks(text)
+    if not clocks:
+        return Reading(unused=text.strip())
+    if len(clocks) == 1:
+        candidates = [Times(start) for start in _list_starts(clocks[0])]
+    else:
+        candidates = [Times(*minutes) for minutes in list_ranges(*clocks)]
+    length, after_length = _split_length(rest)
+    if length and len(clocks) == 1:
+        return Reading(tuple(Times(start, start + length) for start, _ in candidates), after_length)
+    # A duration after a range is used only if it agrees, as in 9:00-11:00 (2小时).
+    if length and (
+        agreeing := [times for times in candidates if times.end == times.start + length]
+    ):
+        return Reading(tuple(agreeing), after_length)
+    return Reading(tuple(candidates), "" if rest in ("起", "开始") else rest)
 
 
-def is_single_time(text: str) -> bool:
-    """Return whether the text is a single, possibly ambiguous, time."""
-    return bool(_CLOCK.fullmatch(_normalise(text)))
+@lru_cache(maxsize=4096)
+def split_clocks(text: str) -> tuple[tuple[Clock, ...], str]:
+    """Return the one or two times at the start of a text, if any, and the rest in lower case."""
+    text = _normalise(text)
+    first = _CLOCK.match(text)
+    start = _read_clock(first) if first else None
+    if first is None or start is None:
+        return (), text
+    separator = _RANGE_SEPARATOR.match(text, first.end())
+    second = _CLOCK.match(text, separator.end()) if separator else None
+    end = _read_clock(second) if second else None
+    if second is None or end is None:
+        return (start,), text[first.end() :].strip()
+    return (start, end), text[second.end() :].strip()
 
 
-def parse_duration(text: str) -> int:
-    """Parse "2小时", "1个半小时", "90 min" or "2h 30min" into minutes; 0 if not a duration."""
-    # A bare "2" parses without a unit. It could be hours or minutes, and so is no duration.
-    has_unit = number_in(text) is None
-    return round(number_in(text, MINUTES) or 0) if has_unit else 0
+def _split_length(text: str) -> tuple[int, str]:
+    """Read a duration such as "(2小时)" or ", 90 min". Return its minutes or 0, and the rest."""
+    lead = _BEFORE_DURATION.match(text)
+    reading = read_duration(text[lead.end() :] if lead else text)
+    is_time = ":" in text.removesuffix(reading.unused)  # here, 2:30 is another time of day
+    if is_time or len(reading.candidates) != 1 or not 0 < reading.candidates[0] <= DAY_MINUTES:
+        return 0, text
+    rest = reading.unused.removeprefix(")") if lead and lead["bracket"] else reading.unused
+    return round(reading.candidates[0]), rest.strip()
 
 
 def _normalise(text: str) -> str:
     """Convert to lower case and half-width characters, a.m. to am, and 二十 to 20."""
-    normalised = unicodedata.normalize("NFKC", text).casefold().strip().replace("两", "二")
-    normalised = re.sub(r"([ap])\.m\.?", r"\1m", normalised)
-    return _NUMERAL.sub(_numeral_to_digits, normalised)
+    text = unicodedata.normalize("NFKC", text).casefold().strip()
+    return _NUMERAL.sub(_numeral_to_digits, re.sub(r"([ap])\.m\.?", r"\1m", text))
 
 
 def _numeral_to_digits(numeral: re.Match[str]) -> str:
@@ -135,100 +158,101 @@ def _numeral_to_digits(numeral: re.Match[str]) -> str:
     return numeral[0] if number is None else f"{zero}{number}"
 
 
-def _parse_time(match: re.Match[str]) -> _ParsedTime:
-    """Parse one matched time. Raises NoTimes for 25:00, 9:75 or 上午14点."""
+def _read_clock(match: re.Match[str]) -> Clock | None:
+    """Return None for a time that does not exist: 25:00, 9:75, 13pm or 上午14点."""
     hour_text = match["hour"] or match["compact"]
     hour = int(hour_text)
     minute = int(match["minute"] or match["minutes"] or match["last"] or 0)
-    minutes = hour * 60 + minute + _QUARTERS.get(match["quarters"] or "", 0)
-    if minute > 59 or minutes > _DAY:
-        raise NoTimes
-    period = match["before"] or match["after"]
-    if period in ("am", "pm") and not 1 <= hour <= 12:
-        raise NoTimes
-    if period is None:
-        is_24_hour = hour > 12 or hour == 0 or hour_text.startswith("0")
-        return _ParsedTime(minutes, has_period=False, period_follows=False, unambiguous=is_24_hour)
-    return _ParsedTime(
-        _move_into_period(minutes, period),
-        has_period=True,
-        period_follows=match["before"] is None,
-        unambiguous=True,
+    written = hour * 60 + minute + _QUARTERS.get(match["quarters"] or "", 0)
+    day_part = match["before"] or match["after"] or ""
+    is_bad_hour = day_part in ("am", "pm") and not (match["minute"] or 1 <= hour <= 12)
+    if minute > 59 or written > DAY_MINUTES or is_bad_hour:
+        return None
+    minutes = _move_into_day_part(written, day_part) if day_part else written
+    # Both parts must agree if there are two, which they do not in 上午9点pm.
+    if minutes is None or _move_into_day_part(minutes, match["after"] or day_part) != minutes:
+        return None
+    return Clock(
+        minutes,
+        day_part,
+        day_part_follows=not match["before"],
+        is_24_hour=hour > 12 or hour_text.startswith("0"),
+        is_next_day=bool(match["next_day"]),
+        is_marked=bool(day_part or re.search("[:点时]", match[0])),
     )
 
 
-def _move_into_period(minutes: int, period: str) -> int:
-    """Convert a time to the 24-hour clock, given its period of the day. Raises NoTimes.
+def _move_into_day_part(minutes: int, day_part: str) -> int | None:
+    """Convert a time to the 24-hour clock, or return None if that part of the day lacks it.
 
-    >>> _move_into_period(2 * 60, "下午") // 60
-    14
-    >>> [_move_into_period(12 * 60, period) // 60 for period in ("am", "中午", "晚上")]
+    >>> [_move_into_day_part(12 * 60, day_part) // 60 for day_part in ("am", "中午", "晚上")]
     [0, 12, 24]
     """
+    if not day_part:
+        return minutes
     if minutes >= _ONE_PM:  # already on the 24-hour clock
-        candidates = {minutes}
+        candidates = [minutes]
     else:
-        candidates = {minutes % _HALF_DAY, minutes % _HALF_DAY + _HALF_DAY}
-    if minutes == _HALF_DAY:
-        candidates.add(_DAY)
-    first_hour, last_hour = _DAY_PERIODS[period]
-    in_period = [
-        candidate for candidate in candidates if first_hour <= candidate // 60 <= last_hour
-    ]
-    if len(in_period) != 1:
-        raise NoTimes
-    return in_period[0]
+        candidates = [*range(minutes % _HALF_DAY, DAY_MINUTES + 1, _HALF_DAY)]
+    hours = _HOURS_OF_DAY_PARTS[day_part]
+    return next((candidate for candidate in candidates if candidate // 60 in hours), None)
 
 
-def _resolve_single(clock: _ParsedTime) -> int:
-    """Resolve a time that has no end. Raises TimesUnclear for an early hour such as 2:00."""
-    if not clock.has_period and not clock.unambiguous and clock.minutes < _EARLY:
-        raise TimesUnclear
-    return clock.minutes
+def _list_starts(clock: Clock) -> list[int]:
+    """List the meanings of a time that has no end. 2:00 may be 14:00, but 02:00 may not."""
+    if clock.is_next_day:
+        return [clock.minutes + DAY_MINUTES]
+    if not clock.day_part and not clock.is_24_hour and clock.minutes < _EARLY:
+        return [clock.minutes, clock.minutes + _HALF_DAY]
+    return [clock.minutes]
 
 
-def _resolve_range(first: _ParsedTime, second: _ParsedTime) -> tuple[int, int]:
-    """Resolve a range to start and end minutes. Raises TimesUnclear.
-
-    The end may exceed 24:00 or lie before the start. Both mean the next day, as in 22:00-6:00.
-    """
+def list_ranges(first: Clock, second: Clock) -> list[tuple[int, int]]:
+    """List the starts and ends that two times may mean, likeliest first. See ``Times``."""
     start = first.minutes
     end = second.minutes
-    if first.has_period and not second.has_period and end < _ONE_PM:
-        # 晚上7:00-9:00 ends at the first 9:00 after the start, and 晚上10点-12:30 at 0:30.
-        return start, next(
-            candidate for candidate in range(end, 3 * _DAY, _HALF_DAY) if candidate > start
-        )
-    if second.has_period and not first.has_period and start <= _HALF_DAY:
-        return _resolve_start(start, second), end
-    if first.has_period or second.has_period or start >= _ONE_PM:
-        return start, end
-    may_end_after_noon = end <= start  # 9:00-5:00
-    may_be_all_afternoon = start < _EARLY and end <= _HALF_DAY and not first.unambiguous
-    if may_end_after_noon or may_be_all_afternoon:  # the latter: 2:00-4:00, but not 02:00-04:00
-        raise TimesUnclear
-    return start, end
+    if first.is_next_day:
+        ranges = list_ranges(first._replace(is_next_day=False), second._replace(is_next_day=False))
+        return [(start + DAY_MINUTES, end + DAY_MINUTES) for start, end in ranges]
+    if second.is_next_day:
+        return [(start, end + DAY_MINUTES)]
+    if second.day_part and not first.day_part and start < _ONE_PM:
+        return _list_ranges_by_end(first, second)
+    if second.day_part or end >= _ONE_PM:
+        return [(start, end if end > start else end + DAY_MINUTES)]
+    if end > start and not first.day_part:
+        # 2:00-4:00 may be all in the afternoon, but 02:00-04:00 and 5:00-12:30 may not.
+        starts = _list_starts(first) if end <= _HALF_DAY else [start]
+        return [(candidate, candidate + end - start) for candidate in starts]
+    return [(start, candidate) for candidate in _list_ends(first, end)]
 
 
-def _resolve_start(start: int, end: _ParsedTime) -> int:
-    """Choose am or pm for the start of a range in which only the end names a period.
+def _list_ends(first: Clock, end: int) -> list[int]:
+    """List the meanings of an end that is written on the 12-hour clock, or may be.
 
-    "9-1 pm" can only start at 9:00. "9-11 pm" starts at 21:00, because a trailing period covers
-    both times. "9点-晚上11点" could start at either, and raises TimesUnclear.
+    晚上7:00-9:00 ends at the first 9:00 after its start. 9:00-5:00 may end in the afternoon or on
+    the next day, and so may 晚上19:00-8:00, whose start is on the 24-hour clock.
     """
-    morning = start % _HALF_DAY
-    candidates = [minutes for minutes in (morning, morning + _HALF_DAY) if minutes < end.minutes]
-    if len(candidates) == 1 or (candidates and end.period_follows):
-        return candidates[-1]
-    raise TimesUnclear
+    start = first.minutes
+    soonest = next(later for later in range(end, 3 * DAY_MINUTES, _HALF_DAY) if later > start)
+    is_night_shift = first.is_24_hour and start >= NIGHT_SHIFTS_FROM
+    if soonest >= DAY_MINUTES or (first.day_part and not is_night_shift):
+        return [soonest]
+    next_day = end + DAY_MINUTES
+    return [next_day, soonest] if is_night_shift or end == start else [soonest, next_day]
 
 
-def _to_start_time(minutes: int) -> time:
-    """Convert minutes to a start time. Raises DayIsOver for 24:00, as 0:00 would be a day early."""
-    if minutes == _DAY:
-        raise DayIsOver
-    return _to_time(minutes)
+def _list_ranges_by_end(first: Clock, second: Clock) -> list[tuple[int, int]]:
+    """List the meanings of a range in which only the end names its part of the day.
 
-
-def _to_time(minutes: int) -> time:
-    return time(*divmod(minutes % _DAY, 60))
+    "9-1 pm" can only start at 9:00. "9-11 pm" starts at 21:00, because a trailing "pm" covers both
+    times. 9点-晚上11点 and 10点-凌晨2点 may start in the morning or in the evening.
+    """
+    morning = first.minutes % _HALF_DAY
+    end = second.minutes
+    starts = [start for start in (morning, morning + _HALF_DAY) if start < end]
+    if first.minutes >= _HALF_DAY and len(starts) == 2:  # 12点-下午2点 starts at noon
+        return [(first.minutes, end)]
+    if not starts:
+        return [(start, end + DAY_MINUTES) for start in (morning + _HALF_DAY, morning)]
+    return [(start, end) for start in (starts[-1:] if second.day_part_follows else starts)]

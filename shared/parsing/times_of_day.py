@@ -1,13 +1,90 @@
-"""Read a time of day as people type it."""
+"""Require one meaning of a typed time or range, for callers that cannot ask which is meant."""
 
 import re
-import unicodedata
+from collections.abc import Sequence
 from datetime import time
 
-_CLOCK = re.compile(r"([01]?[0-9]|2[0-3]):([0-5][0-9])(?::00)?")
+from shared.parsing.clock_times import (
+    DAY_MINUTES,
+    DAY_PART,
+    NIGHT_SHIFTS_FROM,
+    read_times,
+    split_clocks,
+)
+from shared.refusal import Invalid
+
+
+class NoTimes(Invalid):
+    zh = "无法识别，应为时间，如 09:00-12:00。"
+    en = "Time not recognised. Use a format such as 09:00-12:00."
+
+
+class TimesUnclear(Invalid):
+    zh = "无法确定是上午还是下午：请用24小时制填写，如 14:00-16:00。"
+    en = "This could be am or pm. Use the 24-hour clock, for example 14:00-16:00."
+
+
+class SeveralPeriods(Invalid):
+    zh = "包含多个时间段：每个场次请单独写一行。"
+    en = "This cell has more than one time range. Use one row for each shift."
+
+
+class DayIsOver(Invalid):
+    zh = "开始时间不能为24:00：请填写0:00和次日的日期。"
+    en = "A shift cannot start at 24:00. Enter 0:00 and the next day's date."
+
+
+# Every column parser is called with ``_formats``, which this one does not need.
+def parse_times(text: str, _formats: Sequence[str] = ()) -> list[time]:
+    """Return the start time, and the end time if the text gives an end or a duration.
+
+    Raises NoTimes, TimesUnclear, SeveralPeriods, DayIsOver.
+
+    >>> for text in ("下午两点半", "9:00 2小时", "晚上7:00-9:00", "9-11 pm", "18:00-8:00"):
+    ...     print(*parse_times(text))
+    14:30:00
+    09:00:00 11:00:00
+    19:00:00 21:00:00
+    21:00:00 23:00:00
+    18:00:00 08:00:00
+    """
+    reading = read_times(text)
+    if not reading.candidates:
+        raise NoTimes
+    times, *others = reading.candidates
+    if reading.unused:
+        raise SeveralPeriods if times.end and ":" in reading.unused else NoTimes
+    # Whoever writes 18:00-8:00 would have written 20:00 for the same evening.
+    is_night_shift = times.start >= NIGHT_SHIFTS_FROM and not re.search(f"{DAY_PART}|(?i:m)", text)
+    if others and not is_night_shift:
+        raise TimesUnclear
+    if times.start == DAY_MINUTES:  # 0:00 would be a day early
+        raise DayIsOver
+    # Two times of day cannot express a start on the next day, or more than 24 hours.
+    if times.start > DAY_MINUTES or (times.end or 0) - times.start > DAY_MINUTES:
+        raise NoTimes
+    return [_to_time(minutes) for minutes in times if minutes is not None]
+
+
+def is_single_time(text: str) -> bool:
+    """Return whether the text is a single, possibly ambiguous, time."""
+    clocks, rest = split_clocks(text)
+    return len(clocks) == 1 and not rest
 
 
 def parse_time_of_day(text: str) -> time | None:
-    """Return a time such as 9:30, or None if the text is anything else."""
-    match = _CLOCK.fullmatch(unicodedata.normalize("NFKC", text).strip())
-    return time(int(match[1]), int(match[2])) if match else None
+    """Return the time in a form's field, such as 9:30 or 下午两点, or None for anything else.
+
+    The field uses the 24-hour clock, so 2:00 is at night. 2点 and a bare number are refused.
+    """
+    reading = read_times(text)
+    if not is_single_time(text) or text.strip().isdecimal():
+        return None
+    times, *others = reading.candidates
+    if times.start >= DAY_MINUTES or (others and not re.search("[:：.]", text)):
+        return None
+    return _to_time(times.start)
+
+
+def _to_time(minutes: int) -> time:
+    return time(*divmod(minutes % DAY_MINUTES, 60))

@@ -16,6 +16,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from shared.parsing.clock_times import DAY_PART
 from shared.people.names import is_form_of_address
 from shared.rotas import tokens as kinds
 from shared.rotas.cells import Cell, Row, build_cell
@@ -26,7 +27,7 @@ _DAY = (
     r"(?:\d{2,4}[-/.年])?\d\d?[-/.月]\d\d?日?,?|[今昨前]天|(?:星期|周)[一二三四五六日天]|yesterday"
 )
 _STAMP = (
-    rf"(?P<stamp>(?:(?:{_DAY}) *){{0,2}}(?:(?:[上中下]午|[早晚]上|凌晨|傍晚) ?)?"
+    rf"(?P<stamp>(?:(?:{_DAY}) *){{0,2}}(?:{DAY_PART} ?)?"
     r"\d\d?:(?P<minute>\d\d)(?P<seconds>:\d\d)?(?: ?[ap]m)?)"
 )
 _SENDER_FIRST = re.compile(rf"(?P<sender>.{{1,40}}?):?[ (\[]+{_STAMP}[)\]]?:?")

@@ -8,7 +8,6 @@ holds days and shifts as far as they are known; an unknown year or month is 0.
     NTH_WEEKDAY  第二个周六 (second Saturday)
     WEEK         第3周 (week 3), 下周 (next week), 单周 (odd weeks)
     WEEKDAYS     周一至周五 (Monday to Friday), 周末 (weekend), mon
-    CLOCK        8:30-11:30, 8点半
     SHIFT        上午 (morning), 夜班 (night shift), a班
 
 ``Day`` is (year, month, day, offset). A day without a month lies ``offset`` months after the
@@ -21,8 +20,9 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 
 from shared.imports.dates import numeral_to_digits
+from shared.parsing.clock_times import read_times, split_clocks
 from shared.parsing.text import HAN
-from shared.rotas.records import Day, Slot, list_minutes
+from shared.rotas.records import Day, Slot
 
 WEEKDAY_SIGNS = {sign: number for number, sign in enumerate("一二三四五六日")} | {"天": 6, "七": 6}
 _ENGLISH_WEEKDAYS = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
@@ -66,8 +66,6 @@ WEEKDAYS = (
     r"|每?周末|双休日|工作日|每[天日]"
     r"|\b(?:mon|tues?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?\b"
 )
-_TIME = r"(?:2[0-4]|[01]?\d)(?::[0-5]\d(?::00)?|[点时](?:半|[0-5]?\d分|[0-5]\d(?![月日号]))?)"
-CLOCK = rf"(?:{_TIME}|\d\d?(?={_TO}\d\d?[点时])){_TO}(?:次日|[上中下]午|晚上?|凌晨)?{_TIME}|{_TIME}"
 SHIFT = (
     "[上中下]午班?|早[上晨班]|傍晚|晚[上间班]|夜[间里班]|白[天班]|[日中午]班|[全整][天日]班?|[上放]学"
     rf"|第?[a-d甲乙丙丁一二三四1-4]班|(?<![{HAN}])[早中午晚夜](?![{HAN}])"
@@ -75,7 +73,13 @@ SHIFT = (
     r"|\b(?:morning|afternoon|evening|night|all day|am|pm)\b"
 )
 SHORT_SHIFTS = {"上": "上午", "下": "下午", "全": "全天", "白": "白班", "日": "白班"}
-_LATE = re.compile("下午|晚|夜|放学|afternoon|evening|pm")
+# The part of the day that a shift's name gives to the times after it. The first match wins.
+_DAY_PARTS = {
+    "下午|放学|afternoon|pm": "下午",
+    "夜|night": "夜",
+    "晚|evening": "晚",
+    "^中|^午": "中午",
+}
 # The numeral of a date or hour, but not a weekday's: the 六 of 周六日 (Saturday and Sunday) stays.
 _NUMERAL = re.compile(
     r"(?<![周期拜第一二三四五六])(?:[二三]?十[一二三四五六七八九]?|[一二三四五六七八九])(?=[月日号点])"
@@ -88,7 +92,6 @@ _DOTTED_TIMES = re.compile(
 )
 _EXCEL_EPOCH = date(1899, 12, 30)
 _LONGEST_STEP = 20
-_MINUTES_A_DAY = 24 * 60
 
 
 def write_in_digits(text: str) -> str:
@@ -188,64 +191,43 @@ def read_weekdays(text: str) -> Slot:
     return Slot(weekdays=tuple(sorted(set(days))), is_weekly=is_weekly)
 
 
-def read_clock(text: str) -> Slot:
-    """Read a match of CLOCK. 11:00-1:00 ends at 13:00.
-
-    An end on the next day counts past midnight: 次日6:00 is 30:00 until ``combine_shifts`` has run.
-    """
-    minutes = [
-        60 * int(hour) + int(minute or 0) + 30 * bool(half)
-        for hour, minute, half in re.findall(r"(\d\d?)(?:[:点时](\d\d?)?(?::00)?(半)?)?", text)
-    ]
-    if "次日" in text:
-        minutes[-1] += _MINUTES_A_DAY
-    elif len(minutes) == 2:
-        minutes = _read_range(*minutes)
-    return Slot(shifts=(_write_clock(minutes),))
-
-
-def _read_range(start: int, end: int) -> list[int]:
-    """Return both times. If the start is before 13:00, an earlier end is in the afternoon."""
-    if end < start < 13 * 60:
-        return [start, end + 12 * 60]
-    return [start, end]
-
-
-def _write_clock(minutes: Sequence[int]) -> str:
-    return "-".join(f"{minute // 60:02}:{minute % 60:02}" for minute in minutes)
-
-
 def combine_shifts(shifts: Sequence[str]) -> tuple[str, ...]:
-    """Let times replace the word before them: 下午 and 02:00-04:00 are 14:00-16:00.
+    """Write times as HH:MM, and let them replace the word before them.
 
-    An end that is already after the new start stays: 下午 and 02:00-17:00 are 14:00-17:00.
+    Times with several meanings get the likeliest. The duty's own shifts decide later.
+
+    >>> combine_shifts(["上午", "11:00", "1:00", "晚班", "7点", "全天"])
+    ('11:00-13:00', '19:00', '全天')
     """
     combined: list[str] = []
+    word = ""
     for shift in _join_single_times(shifts):
-        minutes = list_minutes(shift)
-        follows_word = bool(combined) and not list_minutes(combined[-1])
-        if minutes and follows_word:
-            word = combined.pop()
-            if _LATE.match(word) and 60 <= minutes[0] < 12 * 60:
-                start = minutes[0] + 12 * 60
-                minutes = [minute if minute > start else minute + 12 * 60 for minute in minutes]
-        minutes = [minute % _MINUTES_A_DAY for minute in minutes]
-        combined.append(_write_clock(minutes) if minutes else shift)
+        candidates = read_times(shift).candidates if _count_times(shift) else ()
+        if not candidates:
+            combined.append(shift)
+            word = shift
+            continue
+        if word:
+            combined.pop()
+            day_part = next((part for key, part in _DAY_PARTS.items() if re.search(key, word)), "")
+            candidates = read_times(day_part + shift).candidates or candidates
+        combined.append(str(candidates[0]))
+        word = ""
     return tuple(dict.fromkeys(combined))
 
 
 def _join_single_times(shifts: Sequence[str]) -> list[str]:
-    """Join a start and an end that stand in two cells.
-
-    >>> _join_single_times(["上午", "11:00", "01:00", "晚上", "07:00"])
-    ['上午', '11:00-13:00', '晚上', '07:00']
-    """
+    """Join a start and an end that stand in two cells."""
     joined: list[str] = []
     for shift in shifts:
-        end = list_minutes(shift)
-        start = list_minutes(joined[-1]) if joined else []
-        if len(start) == len(end) == 1:
-            joined[-1] = _write_clock(_read_range(start[0], end[0]))
+        if joined and _count_times(joined[-1]) == _count_times(shift) == 1:
+            joined[-1] += f"-{shift}"
         else:
             joined.append(shift)
     return joined
+
+
+def _count_times(shift: str) -> int:
+    """Return 1 for a time, 2 for a range, and 0 for a word such as 上午 or 1班."""
+    clocks, rest = split_clocks(shift)
+    return 0 if rest else len(clocks)

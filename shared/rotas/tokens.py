@@ -9,6 +9,7 @@ import unicodedata
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
+from shared.parsing.clock_times import TIMES_IN_TEXT, read_times
 from shared.parsing.text import HAN
 from shared.people.names import is_form_of_address, is_full_name
 from shared.rotas import dates
@@ -39,7 +40,7 @@ REMARK_KINDS = OFF + INSTEAD + ARROW + CHANGE
 
 NEGATION = re.compile(r"[不没无未别勿停改迟退病除]|有事|可能|临时|半天|\b(?:not?|off|leave|sick)\b")
 _READERS: dict[str, tuple[str, Callable[[str], Slot]]] = {
-    "clock": (SHIFT, dates.read_clock),
+    "clock": (SHIFT, lambda text: Slot(shifts=(text,))),
     "month": (MONTH, dates.read_month),
     "date": (DATE, dates.read_date),
     "nth": (DATE, dates.read_nth_weekday),
@@ -61,7 +62,7 @@ _APART = rf"(?:(?<![{HAN}])|(?<=[日号午天]))"  # before a word of one letter
 _PATTERNS = {
     NAME: DITTO.pattern,
     DIGITS: r"(?:\+?86)?1[3-9]\d[ -]?[\d*]{4}[ -]?\d{4}(?!\d)|0\d{2,3}-\d{7,8}",
-    "clock": dates.CLOCK,
+    "clock": TIMES_IN_TEXT,
     "month": dates.MONTH,
     "date": dates.DATE,
     "nth": dates.NTH_WEEKDAY,
@@ -162,6 +163,8 @@ def _scan(text: str) -> Iterator[Token]:
         if lone and is_full_name(lone[0]) and not re.search("[上下]午|[全白]天|晚上", lone[0]):
             match = lone  # the 代 in the name 李代玉 does not mean "stands in for"
             yield Token(NAME, match[0])
+        elif group == "clock" and read_times(match[0]).unused:  # no such time: 上午14点
+            yield Token(WORD, match[0])
         elif group in _READERS:
             kind, read = _READERS[group]
             yield Token(kind, match[0], read(match[0]))

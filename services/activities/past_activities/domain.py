@@ -21,9 +21,10 @@ from datetime import date, time
 
 from shared.imports.dates import parse_date
 from shared.parsing.cells import strip_list_marker
-from shared.parsing.clock_times import parse_times
+from shared.parsing.clock_times import DAY_PART, TIMES_IN_TEXT
 from shared.parsing.numbers import head_count_in
 from shared.parsing.personal_numbers import has_personal_number
+from shared.parsing.times_of_day import parse_times
 from shared.people.details import is_emoji
 from shared.people.emoji import TEXT_EMOJI
 from shared.refusal import Invalid
@@ -50,17 +51,11 @@ _RELATIVE_DAY = re.compile(
 # A clause about the deadline for signing up: "12月26日前报名" or "截止周五中午".
 _DEADLINE = re.compile("截[止至]|报名时间|前.{0,4}(?:报名|接龙)")
 
-_PERIOD = "(?:凌晨|清晨|早晨|早上|上午|中午|下午|傍晚|晚上|晚间)"
-_CLOCK = (
-    rf"(?:\d\d?[:：]\d\d|{_NUMBER}[点时](?:钟|整|半|[一三]刻|\d\d?分?|[零一二三四五十]+分)?)"
-    r"(?:\s?[ap]m)?"
-)
+_PERIOD = rf"(?:(?![早晚夜][^晨上间里]){DAY_PART})"  # 早餐 and 晚会 name no part of the day
 _DOTTED_CLOCK = r"\d\d?\.\d\d"
 _TIMES = re.compile(
-    rf"(?<![\d.])(?:(?:{_PERIOD}|[早晚])?\s*(?:{_CLOCK}|{_NUMBER}){_UNTIL}{_PERIOD}?{_CLOCK}"
-    rf"|{_PERIOD}\s*{_DOTTED_CLOCK}(?:{_UNTIL}{_DOTTED_CLOCK})?"
-    # Alone, a time in words needs its period: 下午两点, but not the 一点 of 献一点爱心.
-    rf"|(?:{_PERIOD}\s*|[早晚]?(?=\d)){_CLOCK}(?!半?(?:课堂|学校)))"
+    rf"(?<![\d.])(?:{_PERIOD}\s*{_DOTTED_CLOCK}(?:{_UNTIL}{_DOTTED_CLOCK})?"
+    rf"|{TIMES_IN_TEXT}(?!半?(?:课堂|学校)))"  # 四点半课堂 is an after-school class
     r"(?:\s*(?:准时)?(?P<event>开始|集合|出发|签到|结束)(?!地))?",
     re.IGNORECASE,
 )

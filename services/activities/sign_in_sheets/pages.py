@@ -38,6 +38,7 @@ from services.activities.sign_in_sheets.web import pdf_response
 from services.activities.store import Store
 from shared.json_types import JsonDict
 from shared.pages import Form, Pages, show, t
+from shared.parsing.times_of_day import parse_time_of_day
 from shared.refusal import Invalid
 from shared.web import allow, current
 from shared.web.problems import language
@@ -185,15 +186,11 @@ def _read_sheet_rows(
 
 def _parse_time(text: str, after: datetime, zone: ZoneInfo, field: str) -> datetime | None:
     """Parse a time of day as the instant nearest to ``after``, since shifts can span midnight."""
-    normalised = text.strip().replace("：", ":").replace(".", ":")
-    if not normalised:
+    if not text.strip():
         return None
-    if len(normalised.partition(":")[2]) != 2:  # 9.5 may mean 09:05, 09:30 or 09:50
+    clock = parse_time_of_day(text)
+    if clock is None:
         raise NotATime(field=field)
-    try:
-        clock = datetime.strptime(normalised, "%H:%M").time()  # noqa: DTZ007 (a time has no zone)
-    except ValueError:
-        raise NotATime(field=field) from None
     same_day = datetime.combine(after.astimezone(zone).date(), clock, zone)
     days = (timedelta(days=offset) for offset in (-1, 0, 1))
     return min(

@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 
 from services.activities.programme.domain import role_credits
 from services.activities.programme.domain.lifecycle import InThePast
-from shared.parsing.clock_times import is_single_time, parse_times
+from shared.parsing.times_of_day import is_single_time, parse_times
 from shared.refusal import Invalid
 from shared.time.periods import first_day, is_day, last_day, overlaps
 

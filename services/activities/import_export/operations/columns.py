@@ -21,8 +21,8 @@ from shared.imports.organisations import ORGANISATION
 from shared.imports.periods import DAY_PARTS, lacks_year, parse_span
 from shared.imports.units import PEOPLE, looks_like_duration
 from shared.imports.years import YEAR, Yearless
-from shared.parsing.clock_times import is_single_time, parse_times
 from shared.parsing.numbers import HOURS, YUAN
+from shared.parsing.times_of_day import is_single_time, parse_times
 
 # A lower-cased time with a UTC offset, such as "t09:00z" or "09:00:00+08:00".
 _WITH_OFFSET = re.compile(r"(?:t\d\d:\d\d|t?\d\d:\d\d:\d\d(?:\.\d+)?)(?:z|[+-]\d\d:?\d\d)")

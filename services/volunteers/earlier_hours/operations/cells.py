@@ -7,7 +7,7 @@ is a sheet's name or a title.
 
 import re
 from collections.abc import Sequence
-from decimal import ROUND_HALF_UP, Decimal
+from decimal import Decimal
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -16,10 +16,12 @@ from shared.imports.columns import CellUnreadable, Parse, normalise_code, parse_
 from shared.imports.dates import DayUnreadable, numeral_to_digits
 from shared.imports.periods import YearMissing, parse_span
 from shared.imports.units import looks_like_duration
+from shared.parsing.clock_times import DAY_MINUTES, DAY_PART, Clock, list_ranges, split_clocks
+from shared.parsing.durations import read_minutes
 from shared.parsing.numbers import HOURS, number_in
 from shared.refusal import Invalid
 
-DAY_MINUTES = 24 * 60
+_LONGEST_UNCONFIRMED = 6 * 60  # of a span that passes noon or midnight without saying so
 # The value of a cell with one of TICKS. It means attendance, whose length is decided elsewhere.
 TICK = "tick"
 TICKS = frozenset(("√", "✓", "✔", "☑", "✅", "是", "参加", "到", "○", "●", "y", "yes", "v"))
@@ -39,23 +41,10 @@ _SIGN = re.compile("^[-−–+] ?")
 _POINTS_UNIT = re.compile(" ?(?:积分|[个枚]?(?:时间|爱心)?币|点)$")
 # Matches "2019", "2019.0", "2019年度"; not "2019.3".
 _YEAR = re.compile(r"([0-9]{4})(?:\.0)? ?(?:年度?|年?全年)?")
-# Groups: 1 the part of the day, 2 the hour, 3 or 4 the minute, 5 "half past", 6 am or pm.
-# Matches "14:30", "下午2点半", "2:30 pm"; not "2.5".
-_CLOCK = re.compile(
-    r"(早上?|[上中下]午|晚上?)? ?t?(\d\d?)(?::(\d\d)(?::\d\d(?:\.\d+)?)?"
-    r"|[点时](?:(\d\d?)分?|(半))?)"
-    r" ?([ap]m)?"
-)
 _TO = " ?[-–—~至到]+ ?"
-# The text that may follow a date. Matches "上午" (morning), "9:00-11:30"; not "探访" (a visit).
-_TIME_OF_DAY = re.compile(
-    rf"(?:[上中下]午|晚上?|全天)? ?(?:{_CLOCK.pattern}(?:{_TO}{_CLOCK.pattern})?)?"
-)
-# Matches "9:00", "9点", "9 am"; not "9".
-_CLOCK_MARK = re.compile(r"\d(?:[:：]\d|点| ?[ap]m)", re.I)
-_NEXT_DAY = re.compile("^(?:次日|第二天|next day) ?")
-# Matches "8:30-11:30 14:00-16:30" (at the space); not "8:30 - 11:30".
-_BETWEEN_RANGES = re.compile(r"\s*[,;、/和及\n]\s*|(?<=[\d点半分m]) +(?=[\d上中下晚])")
+# Matches "9:00", "九点", "9 am"; not "9".
+_CLOCK_MARK = re.compile(r"\d[:：]\d|[\d一二两三四五六七八九十]点|\d ?[ap]m", re.I)
+_BETWEEN_RANGES = re.compile(r"^[\s,;、/和及]*")
 # A Chinese numeral in a date. Matches "三月" (March); not "三八节" (Women's Day).
 _NUMERAL = re.compile(r"[〇零一二三四五六七八九十]+(?=[年月日号])")
 _MONTH_NAMES = (
@@ -141,10 +130,14 @@ UNKNOWN = When()
 
 
 class Moment(NamedTuple):
-    """A time of day in minutes, on a day that may be UNKNOWN."""
+    """A time of day, on a day that may be UNKNOWN."""
 
     when: When
-    minute: int
+    clock: Clock
+
+    @property
+    def minute(self) -> int:
+        return self.clock.minutes + DAY_MINUTES * self.clock.is_next_day
 
     def __str__(self) -> str:
         return f"{self.minute // 60}:{self.minute % 60:02}"
@@ -193,21 +186,6 @@ def duration_in(unit: str) -> Parse:
         return minutes
 
     return parse
-
-
-@lru_cache(maxsize=4096)
-def read_minutes(text: str, unit: str = HOURS) -> int | None:
-    """Return a duration in whole minutes, or None. ``unit`` applies to a bare number.
-
-    >>> [read_minutes(text) for text in ("2.5", "2:30", "150分钟", "请假")]
-    [150, 150, 150, None]
-    """
-    clock = re.fullmatch(r"(\d{1,5}):([0-5]\d)(?::([0-5]\d))?", normalise_code(text))
-    if clock and unit == HOURS:
-        return int(clock[1]) * 60 + int(clock[2]) + (int(clock[3] or 0) >= 30)
-    if (amount := number_in(re.sub(r"(?<=\d) ?时", HOURS, text), unit)) is None:
-        return None
-    return int((amount * (60 if unit == HOURS else 1)).quantize(Decimal(1), ROUND_HALF_UP))
 
 
 def is_tick(text: str) -> bool:
@@ -305,14 +283,27 @@ def parse_when(text: str, formats: Sequence[str] = ()) -> When:
         first, last, rest = parse_span(text, formats)
     except (DayUnreadable, YearMissing):
         when, rest = split_when(text)
-        if not (when.month or when.months) or not _TIME_OF_DAY.fullmatch(rest.casefold()):
+        if not (when.month or when.months) or not _is_time_of_day(rest):
             raise DayUnreadable from None
         return when._replace(clock=rest)
     period = common_period([first[:7], last]) if last else first  # 3月5日-7日 is in March
-    if not (period and _TIME_OF_DAY.fullmatch(rest)) or (last and rest):
+    if not (period and _is_time_of_day(rest)) or (last and rest):
         raise DayUnreadable
     day = int(period[8:] or 0)
     return When(int(period[:4]), int(period[5:7] or 0), day, clock=rest if day else "")
+
+
+def _is_time_of_day(text: str) -> bool:
+    """Check the text after a date. It may be empty, 上午 or 9:00-11:30, but not 探访 (a visit)."""
+    if re.fullmatch(f"(?:{DAY_PART}|全天)?", text):
+        return True
+    return bool(_list_clocks(text.removeprefix("全天")))
+
+
+def _list_clocks(text: str) -> tuple[Clock, ...]:
+    """Return the one or two times that are the whole text. A "t" may join them to a date."""
+    clocks, rest = split_clocks(text.casefold().removeprefix("t"))
+    return clocks if not rest and any(clock.is_marked for clock in clocks) else ()
 
 
 def common_period(periods: Sequence[str]) -> str:
@@ -355,40 +346,55 @@ def numeral_or_digits(text: str) -> str:
     return numeral_to_digits(text) if is_numeral else normalise_code(text)
 
 
-def parse_moment(text: str, formats: Sequence[str] = (), day_part: str = "") -> Moment:
+def parse_moment(text: str, formats: Sequence[str] = ()) -> Moment:
     """Read 9:00, 下午2点半, 次日6:00 or 2019-03-05 14:30."""
-    time, days = _NEXT_DAY.subn("", normalise_code(text).casefold())
     when = UNKNOWN
-    clock = _CLOCK.fullmatch(time)
-    if not clock and re.search(r"\d", time):
+    clocks = _list_clocks(text)
+    if not clocks and re.search(r"\d", text):
         when = parse_when(text, formats)
-        clock = _CLOCK.fullmatch(when.clock)
-    if not clock or int(clock[2]) > 24 or int(clock[3] or clock[4] or 0) > 59:
+        clocks = _list_clocks(when.clock)
+    if len(clocks) != 1:
         raise CellUnreadable(zh="时刻，如 14:30", en="a time such as 14:30")
-    return Moment(when, _minute_of_day(clock, "" if days else day_part) + days * DAY_MINUTES)
+    return Moment(when, clocks[0])
 
 
 def parse_time_ranges(text: str, _formats: Sequence[str] = ()) -> list[tuple[Moment, Moment]]:
     """Read the starts and ends in 下午2点至4点 or 8:30-11:30，14:00-16:30."""
-    ranges = []
-    for part in _BETWEEN_RANGES.split(normalise_code(text).casefold()):
-        first, *others = re.split(_TO, part)
-        if len(others) != 1 or not (clock := _CLOCK.fullmatch(first)):
+    ranges: list[tuple[Moment, Moment]] = []
+    rest = text.casefold().removeprefix("t")
+    while rest or not ranges:
+        clocks, rest = split_clocks(_BETWEEN_RANGES.sub("", rest))
+        if len(clocks) != 2 or not any(clock.is_marked for clock in clocks):
             raise CellUnreadable(zh="起止时刻，如 9:00-14:30", en="two times such as 9:00-14:30")
-        start = parse_moment(first)
-        # The end shares the start's part of the day, such as 下午, unless that puts it before the
-        # start.
-        end = parse_moment(others[0], (), clock[1] or "")
-        ranges.append((start, end if end.minute >= start.minute else parse_moment(others[0])))
+        ranges.append((Moment(UNKNOWN, clocks[0]), Moment(UNKNOWN, clocks[1])))
     return ranges
 
 
 def parse_length(text: str, formats: Sequence[str] = ()) -> int:
     """Read the minutes of a duration, or of one range such as 12:00-13:00."""
     match parse_time_ranges(text) if is_time_range(text) else []:
-        case [(start, end)] if start.minute <= end.minute and end.when == UNKNOWN:
-            return end.minute - start.minute
+        case [(start, end)] if span := find_certain_span(start.clock, end.clock):
+            return span[1] - span[0]
     return int(duration_in(HOURS)(text, formats))
+
+
+def find_certain_span(start: Clock, end: Clock) -> tuple[int, int] | None:
+    """Return the start and end in minutes, or None if the user has to confirm the length.
+
+    2:00-4:00 lasts two hours whichever is meant. 22:00-6:00 needs confirming, as the two may have
+    been swapped, but 晚上10点-12:30 and 22:00-次日6:00 do not.
+    """
+    if start == end:  # she signed in and out at once
+        return start.minutes, end.minutes
+    ranges = list_ranges(start, end)
+    first, last = ranges[0]
+    if any(other_last - other_first != last - first for other_first, other_last in ranges):
+        return None
+    # 下午1:00-8:00 is in order on the clock's face, although its end is written as 8:00.
+    face_start = start.minutes % (DAY_MINUTES // 2) if start.day_part else start.minutes
+    is_in_order = end.is_next_day or end.minutes > (start.minutes if end.day_part else face_start)
+    is_short = bool(start.day_part) and last - first <= _LONGEST_UNCONFIRMED
+    return (first, last) if is_in_order or is_short else None
 
 
 def parse_service_count(text: str, _formats: Sequence[str] = ()) -> int:
@@ -422,15 +428,6 @@ def is_amount(text: str) -> bool:
 
 def is_count(text: str) -> bool:
     return len(text) < 5 and looks_like_duration(text) and can_read(parse_service_count, text)
-
-
-def _minute_of_day(clock: re.Match[str], day_part: str = "") -> int:
-    day_part = clock[1] or day_part
-    hour = int(clock[2])
-    minute = int(clock[3] or clock[4] or 0) + 30 * bool(clock[5])
-    is_late = day_part[:1] in ("下", "晚") or clock[6] == "pm" or (day_part == "中午" and hour < 3)
-    hour = 0 if clock[6] == "am" and hour == 12 else hour
-    return (hour + 12 * (is_late and hour < 12)) * 60 + minute
 
 
 def stated_day(text: str) -> str | None:

@@ -8,11 +8,11 @@ from services.volunteers.earlier_hours.operations.cells import (
     BALANCE,
     UNKNOWN,
     When,
-    read_minutes,
     split_when,
 )
 from shared.imports.columns import normalise_code
 from shared.imports.layout import Heading
+from shared.parsing.durations import DURATION_IN_TEXT, read_minutes
 
 _UNIT = r"个?小时|分钟|\b(?:hours?|hrs?|minutes?|mins?|h)\b"
 # A word for a duration. Matches "服务时长", "Hours"; not "服务时间" (which may be a date).
@@ -41,9 +41,7 @@ _TOTAL = re.compile(
     r"[合总小共]计|汇总|全年|总(?=时|服务|志愿|工时|小时|数|$)|\b(?:sub)?total\b", re.I
 )
 # The length of an activity. Matches "每次2小时" (2 hours each); not "时长(小时)" (in hours).
-_LENGTH = re.compile(
-    r"(?:每[次场])? ?((?:\d+(?:\.\d+)?|[一两三四半])(?:个半?)? ?(?:小时|分钟|h\b))", re.I
-)
+_LENGTH = re.compile(rf"(?:每[次场])? ?({DURATION_IN_TEXT})", re.I)
 # Generic words. Matches "志愿服务时长", "本月" (this month); not "河道清理" (a clean-up).
 _FILLER = re.compile(
     rf"(?:志愿者?)?(?:服务)?(?:时长|时数|时间|工时|{_UNIT})数?|单位:?|^(?:志愿者?)?服务|[本当][次月期日]"

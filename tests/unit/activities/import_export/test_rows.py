@@ -31,7 +31,7 @@ from services.activities.import_export.operations.columns import (
 )
 from services.activities.programme.domain.lifecycle import InThePast
 from shared.imports.columns import CellUnreadable
-from shared.parsing.clock_times import TimesUnclear
+from shared.parsing.times_of_day import TimesUnclear
 
 ZONE = ZoneInfo("Asia/Shanghai")
 NOW = datetime(2026, 11, 21, 1, 0, tzinfo=UTC)

@@ -7,12 +7,11 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from shared.parsing.clock_times import (
+from shared.parsing.times_of_day import (
     DayIsOver,
     NoTimes,
     SeveralPeriods,
     TimesUnclear,
-    parse_duration,
     parse_times,
 )
 from shared.refusal import Invalid
@@ -77,21 +76,6 @@ def test_common_time_formats_are_parsed(text: str, times: str) -> None:
 def test_invalid_or_ambiguous_times_are_refused(text: str, refusal: type[Invalid]) -> None:
     with pytest.raises(refusal):
         parse_times(text)
-
-
-@pytest.mark.parametrize(
-    ("text", "minutes"),
-    [
-        ("2小时", 120),
-        ("两个半小时", 150),
-        ("半小时", 30),
-        ("2h 30min", 150),
-        ("90分钟", 90),
-        ("long", 0),
-    ],
-)
-def test_durations_are_parsed_to_minutes(text: str, minutes: int) -> None:
-    assert parse_duration(text) == minutes
 
 
 @settings(max_examples=300, deadline=None, derandomize=True)

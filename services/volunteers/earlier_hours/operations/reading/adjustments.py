@@ -29,6 +29,7 @@ from shared.imports.reading.defaults import is_twin, list_free
 from shared.imports.reading.meanings import units_in_heading
 from shared.imports.reading.proposals import offer_column
 from shared.imports.units import looks_like_duration
+from shared.parsing.durations import read_minutes
 from shared.parsing.numbers import HOURS, MINUTES
 
 # Matches "加班" (overtime), "延时" (extension); not "参加" (took part).
@@ -107,4 +108,4 @@ def _size(text: str, may_be_range: bool) -> float:
     if may_be_range and cells.is_time_range(text):
         # A range such as 12:00-13:00 only needs to count as a small, non-zero size.
         return 1
-    return (cells.read_minutes(text.strip("+-−×%")) or 0) / 60 if looks_like_duration(text) else 0
+    return (read_minutes(text.strip("+-−×%")) or 0) / 60 if looks_like_duration(text) else 0

@@ -50,6 +50,7 @@ from shared.imports.headings import normalise_heading
 from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.questions import Option, Question, Tick, answer
 from shared.imports.years import propose_own_years
+from shared.parsing.durations import read_minutes
 
 # The user's answer that the year is unknown, after which the hours are imported without a date.
 UNDATED = "undated"
@@ -143,7 +144,7 @@ def _fits(layout: Layout, hours: int, rows: Sequence[int] | None = None) -> bool
     lines = layout.data if rows is None else [layout.data[index] for index in rows]
     columns = [item for name in DURATION_FIELDS for item in layout.headings_of(name)][:1]
     is_in_minutes = any("分" in text for text in (*layout.titles, *(item.name for item in columns)))
-    amounts = (cells.read_minutes(item.text_in(line)) or 0 for item in columns for line in lines)
+    amounts = (read_minutes(item.text_in(line)) or 0 for item in columns for line in lines)
     # Bare numbers were read as hours, so those of a table in minutes are 60 times too large.
     return all(amount <= hours * 60 * (60 if is_in_minutes else 1) for amount in amounts)
 

@@ -37,6 +37,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question, answer
 from shared.imports.units import is_unit, size_of, with_unit
+from shared.parsing.durations import read_minutes
 from shared.parsing.numbers import HOURS
 
 _ADD = "add"
@@ -198,7 +199,7 @@ def _list_unused_hours(layout: Layout, meanings: Meanings) -> list[Heading]:
         for item in unchosen(layout)
         if meanings[item].may_be_hours and not meanings[item].is_balance
         # Under 时长 (duration), any cell that can be read as minutes will do.
-        if holds(layout, item, cells.read_minutes if "长" in item.name else cells.is_amount)
+        if holds(layout, item, read_minutes if "长" in item.name else cells.is_amount)
     ]
 
 

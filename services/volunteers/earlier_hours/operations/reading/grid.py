@@ -71,6 +71,7 @@ from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question, Tick, answer, ask_to_choose
 from shared.imports.reading.defaults import is_twin
 from shared.imports.units import split_unit
+from shared.parsing.durations import read_minutes
 
 _KINDS = ("信用", "荣誉")  # credit hours and honorary hours
 # Money and scores. This never decides: it turns a proposal into a question, or unticks it.
@@ -474,8 +475,8 @@ class GridFinder:
         table.
         """
         typed = self._layout.answers.get(f"length of {heading.name}", "")
-        common = cells.read_minutes(self._layout.answers.get(self._tick_key, "")) or 0
-        return cells.read_minutes(typed) or self.meanings[heading].tick_minutes or common
+        common = read_minutes(self._layout.answers.get(self._tick_key, "")) or 0
+        return read_minutes(typed) or self.meanings[heading].tick_minutes or common
 
     def _is_period(self, heading: Heading) -> bool:
         return self.meanings[heading].is_dated and not self.meanings[heading].title
@@ -586,9 +587,7 @@ def _ask_for_length(
 ) -> Question:
     name = label(asked)
     # Only a multiple of three minutes is an exact decimal number of hours.
-    noted = [
-        f"{n / 60:g}" for n in map(cells.read_minutes, noted_lengths(layout)) if n and not n % 3
-    ]
+    noted = [f"{n / 60:g}" for n in map(read_minutes, noted_lengths(layout)) if n and not n % 3]
     options = [
         Option(
             f"所有打勾的都是 {hours} 小时",

@@ -19,6 +19,8 @@ from services.volunteers.earlier_hours.operations.reading.table import Meanings,
 from shared.imports.choices import Choices
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question
+from shared.parsing.clock_times import DAY_MINUTES
+from shared.parsing.durations import DURATION_IN_TEXT, read_minutes
 from shared.rotas.marks import Key
 from shared.rotas.records import list_minutes
 
@@ -27,7 +29,6 @@ _TICK = "√"
 _CIRCLES = ("○", "●")
 _MARK = re.compile(r"\D{1,2}")
 _WEEKDAY = re.compile("(?:星期|礼拜|周)[一二三四五六日天]")
-_HOURS = re.compile(r"[\d.一两二三四五六七八半个]+ ?(?:小时|分钟|h\b)")
 _MAX_MARKS = 12
 
 
@@ -93,8 +94,8 @@ def _translate(mark: str, key: Key) -> str:
         return "0"
     if meaning.kind == "unknown":
         return ""
-    if stated := _HOURS.search(meaning.words):
-        return stated[0] if cells.read_minutes(stated[0]) else ""
+    if stated := re.search(DURATION_IN_TEXT, meaning.words):
+        return stated[0] if read_minutes(stated[0]) else ""
     # Each shift gives [start, end] in minutes, or fewer times if it is only named or has no end.
     # The modulo below handles a shift past midnight.
     spans = [list_minutes(shift) for shift in meaning.shifts]
@@ -102,7 +103,7 @@ def _translate(mark: str, key: Key) -> str:
         return _TICK
     if any(len(span) != 2 for span in spans):
         return ""
-    return f"{sum((end - start) % cells.DAY_MINUTES for start, end in spans)}分钟"
+    return f"{sum((end - start) % DAY_MINUTES for start, end in spans)}分钟"
 
 
 def _ask_about(mark: str, words: str) -> Question:

@@ -53,6 +53,7 @@ from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.masking import mask_ids
 from shared.imports.questions import Option, Question
 from shared.imports.reading.meanings import ColumnsMissing
+from shared.parsing.durations import read_minutes
 from shared.refusal import Invalid
 
 Way = dict[Heading, str]
@@ -113,7 +114,7 @@ class SourceFinder:
         are_used_empty = bool(self._used) and not any(map(layout.sample, self._used))
         is_blank = are_used_empty and any(self._span_ways())
         length = layout.answers.get(self._length_key, "")
-        if (is_missing or is_counted) and cells.read_minutes(length):
+        if (is_missing or is_counted) and read_minutes(length):
             layout.stated["service_length"] = [Statement("", length)]
         elif is_counted:
             self._ask_for_length()

@@ -11,15 +11,19 @@ column that an error names.
 from collections.abc import Sequence
 from datetime import date
 
-from services.volunteers.earlier_hours.operations.cells import DAY_MINUTES, Moment
+from services.volunteers.earlier_hours.operations.cells import Moment, find_certain_span
 from shared.imports.dates import DayUnreadable
 from shared.imports.importer import ParsedRow
 from shared.imports.questions import Question, answer
+from shared.parsing.clock_times import DAY_MINUTES, Times, list_ranges
+from shared.parsing.times_of_day import TimesUnclear
 from shared.refusal import Invalid
 
 Span = tuple[Moment | None, Moment | None]
 _NEXT_DAY = "next day"
+_MORNING = "morning"
 _AFTERNOON = "afternoon"
+_LABELS = {_AFTERNOON: ("当天下午或晚上", "Later that day"), _NEXT_DAY: ("次日", "The next day")}
 _ONCE = "once"
 _ADD = "add"
 
@@ -64,14 +68,13 @@ def _locate(span: Span, row: ParsedRow, field: str) -> tuple[int, int]:
     if start is None or end is None:
         raise HalfSpan(field="end" if start else "start", time=str(start or end))
     if not (start.when.day and end.when.day):
-        delay = _delay_end(start, end, row, field) if end.minute < start.minute else 0
-        return start.minute, end.minute + delay
+        return find_certain_span(start.clock, end.clock) or _choose_span(start, end, row, field)
     # Only the difference matters. 2000 is a leap year, so 29 February is valid in it.
     year = start.when.year or end.when.year or 2000
     try:
         first, last = (
             date(when.year or year, when.month, when.day).toordinal() * DAY_MINUTES + minute
-            for when, minute in (start, end)
+            for when, minute in ((start.when, start.minute), (end.when, end.minute))
         )
     except ValueError:
         raise DayUnreadable(field=field) from None
@@ -80,21 +83,30 @@ def _locate(span: Span, row: ParsedRow, field: str) -> tuple[int, int]:
     return first, last
 
 
-def _delay_end(start: Moment, end: Moment, row: ParsedRow, field: str) -> int:
-    """Return how much later an end that precedes its start is meant, or ask."""
+def _choose_span(start: Moment, end: Moment, row: ParsedRow, field: str) -> tuple[int, int]:
+    """Return the meaning that the user chose for two times, or ask."""
     key = f"end of {start}-{end}"
+    spans = sorted(list_ranges(start.clock, end.clock))
+    is_start_unclear = spans[0][0] != spans[-1][0]
     options = []
-    for value, delay, zh, en in (
-        (_AFTERNOON, DAY_MINUTES // 2, "当天下午或晚上", "Later that day"),
-        (_NEXT_DAY, DAY_MINUTES, "次日", "The next day"),
-    ):
-        hours = round((end.minute + delay - start.minute) / 60, 2)
-        # The afternoon is possible only for an end up to 12:00 that then follows the start. So
-        # 22:00-6:00 is offered only the next day, and still has to be confirmed.
-        if hours > 0 and end.minute <= delay:
-            if row.answers.get(key) == value:
-                return delay
-            options.append(answer(key, value, f"{zh} → {hours:g} 小时", f"{en} → {hours:g} h"))
+    for first, last in spans:
+        if is_start_unclear:
+            value = _MORNING if first < DAY_MINUTES // 2 else _AFTERNOON
+            zh = en = str(Times(first, last))
+        elif last < DAY_MINUTES or (last == DAY_MINUTES and end.minute):
+            value = _AFTERNOON
+            zh, en = _LABELS[value]
+        else:
+            value = _NEXT_DAY
+            zh, en = _LABELS[value]
+        if row.answers.get(key) == value:
+            return first, last
+        hours = round((last - first) / 60, 2)
+        options.append(answer(key, value, f"{zh} → {hours:g} 小时", f"{en} → {hours:g} h"))
+    if is_start_unclear:
+        zh = f"{start}–{end} 是什么时候开始的？"
+        en = f"When does {start}–{end} start?"
+        raise TimesUnclear(field=field).asking(Question(key, zh, en, options))
     zh = f"{start}–{end} 是什么时候结束的？"
     en = f"When does {start}–{end} end?"
     # A ``group`` lets the page answer all such questions at once with their first option.

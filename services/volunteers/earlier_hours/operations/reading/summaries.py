@@ -13,7 +13,6 @@ from collections import Counter, defaultdict
 from collections.abc import Sequence
 
 from services.volunteers.earlier_hours.domain import Amount, enclosing_periods
-from services.volunteers.earlier_hours.operations.cells import read_minutes
 from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.operations.reading.plan import Note, TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import (
@@ -26,6 +25,7 @@ from shared.imports.extraction import SheetSkipped
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Question, answer
 from shared.imports.reading.lines import TOTAL_ROW
+from shared.parsing.durations import read_minutes
 from shared.parsing.identity_numbers import redact
 from shared.parsing.numbers import HOURS, MINUTES
 

@@ -18,6 +18,7 @@ from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.questions import Tick
 from shared.imports.rows import mask_long_numbers
 from shared.imports.units import split_unit
+from shared.parsing.durations import DURATION_IN_TEXT, read_minutes
 from shared.parsing.numbers import HOURS, MINUTES
 from shared.spreadsheets.number_formats import Money
 
@@ -28,9 +29,7 @@ DURATION_FIELDS = ("recognised", "hours", "minutes", "total", "credit", "honorar
 SPAN_FIELDS = ("start", "end", "times")
 SAMPLE_SIZE = 200
 # Matches "每次2小时" (2 hours each); not "每次不超过2小时" (at most 2 hours each).
-_NOTED_LENGTH = re.compile(
-    r"[每一][次场班天][^\d，。；不最超]{0,6}?([\d.一两二三四半个]+ ?(?:小时|分钟))"
-)
+_NOTED_LENGTH = re.compile(rf"[每一][次场班天][^\d，。；不最超]{{0,6}}?({DURATION_IN_TEXT})")
 _OFFERED = {
     "name": ("时长记给此人", "gets the hours"),
     "date": ("服务日期", "Date"),
@@ -105,7 +104,7 @@ def offer_title(layout: Layout, text: str, field: str, value: str, *, is_on: boo
 def noted_lengths(layout: Layout) -> list[str]:
     """List the lengths of one service that titles and notes state, as texts such as "2小时"."""
     texts = _NOTED_LENGTH.findall("；".join([*layout.titles, *layout.notes]))
-    return [text for text in dict.fromkeys(texts) if cells.read_minutes(text)]
+    return [text for text in dict.fromkeys(texts) if read_minutes(text)]
 
 
 def is_in_minutes(heading: Heading) -> bool:
@@ -116,7 +115,7 @@ def is_in_minutes(heading: Heading) -> bool:
 def column_minutes(layout: Layout, heading: Heading) -> list[int | None]:
     """Read a column for comparison with others, ignoring a unit that captions give to all."""
     unit = MINUTES if is_in_minutes(heading) else HOURS
-    return [cells.read_minutes(text, unit) if text else None for text in layout.texts(heading)]
+    return [read_minutes(text, unit) if text else None for text in layout.texts(heading)]
 
 
 def holds(layout: Layout, heading: Heading, is_kind: Callable[[str], object]) -> bool:

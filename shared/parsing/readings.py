@@ -1,0 +1,40 @@
+"""The result that every grammar returns."""
+
+import re
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from typing import Generic, TypeVar
+
+Meaning = TypeVar("Meaning")
+_MAX_LENGTH = 60
+_INSEPARABLE = re.compile(r"\d\d|[a-z][a-z]", re.I)
+
+
+@dataclass(frozen=True, slots=True)
+class Reading(Generic[Meaning]):
+    """The possible meanings of the start of a text, likeliest first, and the rest of the text.
+
+    A text that was not understood has no candidates, and is unused as a whole.
+    """
+
+    candidates: tuple[Meaning, ...] = ()
+    unused: str = ""
+
+    @property
+    def certain(self) -> Meaning | None:
+        """The meaning, if there is only one and it accounts for the whole text."""
+        return self.candidates[0] if len(self.candidates) == 1 and not self.unused else None
+
+
+def read_longest_start(
+    text: str, list_meanings: Callable[[str], Iterable[Meaning | None]]
+) -> Reading[Meaning]:
+    """Read as much of a text as ``list_meanings`` accepts, without cutting a number or a word."""
+    text = text.strip()
+    for end in range(min(len(text), _MAX_LENGTH), 0, -1):
+        if _INSEPARABLE.fullmatch(text, end - 1, end + 1):
+            continue
+        meanings = [meaning for meaning in list_meanings(text[:end]) if meaning is not None]
+        if meanings:
+            return Reading(tuple(dict.fromkeys(meanings)), text[end:].strip())
+    return Reading(unused=text)
