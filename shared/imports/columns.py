@@ -24,6 +24,7 @@ from shared.imports.quoting import unquote, unquote_list
 from shared.imports.surveys import option_text
 from shared.parsing.cells import UNCALCULATED, split_list
 from shared.parsing.durations import exact_minutes
+from shared.parsing.marks import read_answer
 from shared.parsing.numbers import number_in
 from shared.parsing.text import clean_text
 from shared.refusal import Invalid, Refusal
@@ -31,13 +32,14 @@ from shared.refusal import Invalid, Refusal
 Parse = Callable[[str, Sequence[str]], Any]
 OWN_SOURCE = "Kindhours"  # the source of rows that another installation exported
 _MAX_COUNT = 100_000
-_YES = ("yes", "y", "true", "1", "是", "有", "同意", "已同意", "已签", "√", "✓", "✔", "☑")
-_NO = ("no", "n", "false", "0", "否", "无", "不同意", "未同意", "未签", "×", "x", "✗", "☐")
 # Only dashes, slashes or dots, or a survey tool's (空) (empty) and (跳过) (skipped).
 _PLACEHOLDER = re.compile(r"[-‐-―－/／\\、.·\s]+|[(（](?:空|跳过)[)）]")
 _NONE = re.compile(r"(?:暂?无|暂?没有|空|未填写?|不适用|n/a|none)[。.]?", re.I)
-# A sentence such as 本人已阅读并同意 (I have read and agree). The group captures 不 (not).
-_AGREEMENT = re.compile(r"是的|(?:我|本人)?(?:已经?(?:阅读|知晓|知悉|了解)[并且]?)?(不)?同意")
+# A consent, such as 已签 (signed) or 本人已阅读并同意 (I have read and agree).
+# The groups capture the words for "not".
+_AGREEMENT = re.compile(
+    r"(?:已|(未))(?:签|同意)|(?:我|本人)?(?:已经?(?:阅读|知晓|知悉|了解)[并且]?)?(不)?同意"
+)
 _FORMULA_ERROR = re.compile(r"#(?:N/A|DIV/0!|REF!|VALUE!|NAME\?|NUM!|NULL!|SPILL!|CALC!|#+)")
 _EXACT_DIGITS = 15  # numeric precision of spreadsheets
 
@@ -348,5 +350,5 @@ def parse_yes_no(text: str, _formats: Sequence[str] = ()) -> bool:
 
 def _is_yes(text: str) -> bool | None:
     if agreement := _AGREEMENT.fullmatch(text):
-        return not agreement[1]
-    return text in _YES if text in _YES + _NO else None
+        return not any(agreement.groups())
+    return read_answer(text).certain

@@ -11,14 +11,14 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import Literal, NamedTuple
 
+from shared.parsing.marks import CIRCLES, CROSSES, TICKS, read_attendance, unify_mark
 from shared.rotas import tokens as kinds
 from shared.rotas.dates import SHORT_SHIFTS
 from shared.rotas.names import KnownNames
 from shared.rotas.slots import build_slots
 from shared.rotas.tokens import normalise, select, tokenise
 
-_TICKS = "√✓✔☑✅"
-_SYMBOL = r"[√✓✔☑✅×✗✘❌○◯〇●◎⊙△▲▽▼☆★□■◇◆※#*]"
+_SYMBOL = f"[{TICKS}{CROSSES}{CIRCLES}◎⊙△▲▽▼☆★□■◇◆※#*]"
 # The word or sign for "means".
 _SAYS = r"(?:[=:—→]+|-(?!\d)|表示|代表|即|为|是|指)"
 # A mark of one or two characters and its meaning, up to the next entry: "a=上午 b=下午".
@@ -38,10 +38,9 @@ _ON = re.compile(
     r"出勤|值[班勤守]|[到在上]岗|参加|上班|[已签]到|到场|正常|服务|排班|\b(?:on|present)\b"
 )
 _SHORT_SHIFTS = SHORT_SHIFTS | {"早": "早", "中": "中", "午": "中午", "晚": "晚", "夜": "夜"}
-_USUAL_ON = re.compile(rf"[{_TICKS}vy值是到班]|yes|志愿者|volunteer|{_ON.pattern}")
-_USUAL_OFF = re.compile(
-    r"[×✗✘❌x否无0]|no|(?:请?[事病]?假|[调轮公]?休息?|休假|缺[勤席岗]?|未到|旷工?)"
-)
+# Words that only a rota uses as marks.
+_USUAL_ON = re.compile(f"[值班]|志愿者|volunteer|{_ON.pattern}")
+_USUAL_OFF = ("无", "0")
 _BLANK = re.compile(r"[-—–/\\.·_\s]*")
 _NOBODY = KnownNames(())
 
@@ -65,7 +64,7 @@ class Key:
                 plain = re.sub("[“”\"'‘’「」]", "", _LEAD.sub("", line)).strip()
                 for mark, words in (*_explain_symbols(plain), *_EXPLAINED.findall(plain)):
                     if words := words.strip(" )"):
-                        self._words.setdefault(_unify(mark), words[:30])
+                        self._words.setdefault(unify_mark(mark), words[:30])
 
     def explain(self, mark: str) -> Meaning | None:
         """Return the meaning that the key gives.
@@ -73,7 +72,7 @@ class Key:
         The order matters: 请假半天 (half a day's leave) is "unknown" rather than "off", and 未到岗
         (did not attend) is "off" although it contains 到岗. None means that the key lacks the mark.
         """
-        plain = _unify(mark)
+        plain = unify_mark(mark)
         words = self._words.get(plain) or self._words.get(f"{plain}班")
         if words is None:
             return None
@@ -94,12 +93,13 @@ class Key:
         return self._meanings[mark]
 
     def _read_usual(self, mark: str) -> Meaning:
-        text = _unify(mark)
+        text = unify_mark(mark)
         if _BLANK.fullmatch(text):
             return Meaning("blank")
-        if _USUAL_OFF.fullmatch(text):
+        is_present = read_attendance(text).certain
+        if is_present is False or text in _USUAL_OFF:
             return Meaning("off")
-        if _USUAL_ON.fullmatch(text):
+        if is_present or _USUAL_ON.fullmatch(text):
             return Meaning("on")
         # Abbreviated shifts: 上/下 and 上下午 both mean morning and afternoon.
         signs = re.sub(r"[+/、,]|午$(?<=上下午)", "", text)
@@ -110,12 +110,6 @@ class Key:
         if select(tokens, kinds.SHIFT) and all(token.kind in "S ,()" for token in tokens):
             return Meaning("on", build_slots(tokens)[0].shifts)
         return Meaning("unknown")
-
-
-def _unify(mark: str) -> str:
-    """Give marks that look alike one spelling: ✓ and ✔ become √."""
-    text = re.sub(f"[{_TICKS}]", "√", "".join(normalise(mark).split()))
-    return re.sub("[✗✘❌]", "×", re.sub("[◯〇]", "○", text))
 
 
 def _read_shifts(words: str) -> tuple[str, ...]:

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from shared.parsing.clock_times import TIMES_IN_TEXT, read_times
+from shared.parsing.marks import CROSSES
 from shared.parsing.text import HAN
 from shared.people.names import is_form_of_address, is_full_name
 from shared.rotas import dates
@@ -80,7 +81,7 @@ _PATTERNS = {
     "|(?:统计|汇总)(?:人|(?=:))|记录人|签[字名章]|盖章"
     "|联系人?|联络[人员]|咨询|(?:例如?|示例|格式)(?=[: ])",
     ARROW: f"→|->|=>|[改换][为成由]|{_APART}改(?![{HAN}])",
-    CHANGE: r"对调|互换|调[换整]|(?:[换调][班岗]?|[?×✗✘❌])(?!休)|待定|取消|暂停"
+    CHANGE: rf"对调|互换|调[换整]|(?:[换调][班岗]?|[?{CROSSES}])(?!休)|待定|取消|暂停"
     rf"|(?<![{HAN}])(?:原定?|现)(?![{HAN}])",
     OFF: "请(?:[事病个]|一?[天下])?假|[事病休年产放]假|[调轮公]休|休息"
     "|[来去]不了|缺[勤席岗]|未到岗?|[没不]来|未参加|旷工"

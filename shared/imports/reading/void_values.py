@@ -23,6 +23,7 @@ from typing import NamedTuple
 
 from shared.imports.columns import Column
 from shared.imports.headings import normalise_heading
+from shared.parsing.marks import CROSSES, TICKS
 from shared.parsing.numbers import HOURS, MINUTES
 
 
@@ -111,18 +112,21 @@ _CONFIRMING = _compile("[审复][核批]|审定|核[实查]|认定|考勤|出[�
 
 # Values
 
+_YES = _compile(f"[{TICKS}是y1]|yes")
 # A status with which a row counts: 正常 (normal), 审核通过 (approved), but not 未通过.
 _FINE = _compile(
     "(?:审[核批])?已?(?:正常(?:运[行营]|开[展放]|使用|服务)?|在[岗册队任职用世营]|现任|健在|有效|活跃"
     "|存续|开业|启用|[运经][行营]中?|使用中|服务中|进行中|通过|合格|同意|属实|无误|审[核批]|[认核确]定|确认"
     "|核实|当选|连任|留任|完成|结束|办结|开展|举办|参[加与]|出[勤席]|全勤|签到|到[场岗]?|注册|登记|报名"
     "|录[取用]|结对|新[增任进]|新加入|正式|转正|愿意|继续|准时)",
-    "[是1√✓✔y]|yes|ok|active|approved|valid|present|attended|completed|done",
+    f"{_YES.pattern}|ok|active|approved|valid|present|attended|completed|done",
 )
 # A value that shows its column to be a status, whatever the heading: 在册 (enrolled).
 _ON_THE_LIST = _compile("在[岗册队任]|存续|active")
-_NO = _compile("[否×✗xn]|no|暂?不(?:愿意?|同意|考虑|参加|加入|在[岗册队任]?|合格|属实)|inactive")
-_YES = _compile("[是√✓✔y1]|yes")
+_DENIAL = f"[{CROSSES}否]|no"
+_NO = _compile(
+    f"{_DENIAL}|[xn]|暂?不(?:愿意?|同意|考虑|参加|加入|在[岗册队任]?|合格|属实)|inactive"
+)
 # Left, died, moved or dissolved: 退出, 去世, 迁出, 解散, but not 退出现役 (left the army).
 _LEAVING = (
     "退[出队会](?!现役)|离[队任职世岗]|[去过逝]世|[病已身亡]故|死亡|[迁搬][出走离]|外迁|调[离走出]"
@@ -183,7 +187,10 @@ _DENIED = _compile("(?:[未不没无非勿]|没有|不[会能要得]|避免|防�
 _RETURNED = _compile("归队|恢复|复[任职岗]|重新(?:加入|入队)|又(?:加入|回)|[迁搬调]回")
 _CLAUSE_END = re.compile(r"[,，;；。、!！()（）:：\n]|(?<![a-z])\s+(?![a-z])", re.I)
 _ANY_WORD = _compile(
-    _LEAVING, _MISTAKE, *(words.pattern for words in (_VOID, _NEGATIVE, _ABSENT)), "^(?:否|×|no)$"
+    _LEAVING,
+    _MISTAKE,
+    *(words.pattern for words in (_VOID, _NEGATIVE, _ABSENT)),
+    f"^(?:{_DENIAL})$",
 )
 """A quick test, as every value of every unused column is judged."""
 _MAX_READ = 300
@@ -259,7 +266,7 @@ class ColumnJudge(NamedTuple):
         is_verdict = _VERDICT.fullmatch(self.name)
         if _NEGATIVE.fullmatch(value):
             return bool(_VOID.fullmatch(value) or _ABOUT_ROW.fullmatch(self.name) or is_verdict)
-        return value.casefold() in ("否", "×", "no") and bool(is_verdict)
+        return bool(is_verdict and re.fullmatch(_DENIAL, value.casefold()))
 
 
 @lru_cache(maxsize=256)

@@ -65,6 +65,7 @@ from shared.imports.reading.other_people import quote_column
 from shared.imports.store.changes import ChangeLog
 from shared.imports.undo.reverser import Reverser
 from shared.parsing.cells import split_list
+from shared.parsing.marks import TICKS
 from shared.parsing.phones import parse_phone
 from shared.parsing.text import HAN
 from shared.refusal import Conflict, Invalid, Refusal
@@ -79,7 +80,7 @@ _POST_HEADINGS = ("妇联职务", "执委会职务", "妇联任职", "担任职�
 # The upper heading, if any, of columns that tick a post:
 # 妇联职务 or 任职情况(打√), but not 原任职务.
 _ABOVE_TICKS = re.compile(
-    r"(?:妇联|执委会)?(?:现任|担任|当选)?(?:职务|任职|身份)?(?:情况)?(?:\(.*[√✓勾].*\))?"
+    rf"(?:妇联|执委会)?(?:现任|担任|当选)?(?:职务|任职|身份)?(?:情况)?(?:\(.*[{TICKS}勾].*\))?"
 )
 # The text around a post in a title: 妇联副主席名单(共2人) leaves 副主席.
 _HEAD_COUNT = re.compile(r"^妇联|(?:名单)?:?\(?(?:共?[\d一二两三四五六七八九十]+[人名])?\)?:?$")

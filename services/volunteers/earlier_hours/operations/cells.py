@@ -18,13 +18,13 @@ from shared.imports.periods import YearMissing, parse_span
 from shared.imports.units import looks_like_duration
 from shared.parsing.clock_times import DAY_MINUTES, DAY_PART, Clock, list_ranges, split_clocks
 from shared.parsing.durations import read_minutes
+from shared.parsing.marks import read_attendance
 from shared.parsing.numbers import HOURS, number_in
 from shared.refusal import Invalid
 
 _LONGEST_UNCONFIRMED = 6 * 60  # of a span that passes noon or midnight without saying so
-# The value of a cell with one of TICKS. It means attendance, whose length is decided elsewhere.
+# The value of a ticked cell. It means attendance, whose length is decided elsewhere.
 TICK = "tick"
-TICKS = frozenset(("√", "✓", "✔", "☑", "✅", "是", "参加", "到", "○", "●", "y", "yes", "v"))
 # Earlier hours. Matches "上年结转", "2018年以前" (before 2018); not "去年同期" (a year ago).
 BALANCE = re.compile(
     r"结转|转入|期初|承前|接上[页年]|往年|历年(?:累计|时)|[上去]年(?!度?同期)|以往|此前|原有|历史累计"
@@ -35,7 +35,6 @@ BALANCE = re.compile(
 )
 # Matches "活动日期:2019-03-05" (date of the activity); not "填表日期:2019-03-05" (filled in on).
 LABELLED_DAY = re.compile(r"(?:活动|服务)(?:日期|时间) ?: *(.+?)(?=[\s,;]+\D+:|$)")
-_ABSENT = frozenset(("×", "✗", "x", "否", "请假", "缺", "缺勤", "缺席", "未参加"))
 _SIGN = re.compile("^[-−–+] ?")
 # Matches "30积分" (points), "5个时间币" (time coins); not "30分钟" (minutes).
 _POINTS_UNIT = re.compile(" ?(?:积分|[个枚]?(?:时间|爱心)?币|点)$")
@@ -189,11 +188,13 @@ def duration_in(unit: str) -> Parse:
 
 
 def is_tick(text: str) -> bool:
-    return text.casefold().rstrip("\ufe0f") in TICKS
+    """Check for a mark that may mean attendance. A circle counts unless the sheet's key objects."""
+    reading = read_attendance(text)
+    return True in reading.candidates and not reading.unused
 
 
 def is_absence(text: str) -> bool:
-    return text.casefold() in _ABSENT
+    return read_attendance(text).certain is False
 
 
 def parse_grid_cell(text: str, formats: Sequence[str]) -> int | str:

@@ -45,12 +45,13 @@ from shared.imports.surveys import option_text
 from shared.imports.units import amount_in
 from shared.imports.years import YEAR, Yearless, parse_period_or_yearless
 from shared.language.numerals import chinese_numeral
+from shared.parsing.marks import CROSSES, TICKS
 
 _NONE = re.compile("暂?无|没有|不适用|(?i:none|n/a)")
 _DAY_OF_EVENT = re.compile(
     r"(?:发放|慰问|活动|培训|捐赠|救助)(?:日期|时间): *(\d{4})[年./-](\d\d?)[月./-](\d\d?)"
 )
-_SAME_ANSWERS = {"是": ("√", "✓", "✔", "有", "Y"), "否": ("×", "✗", "X", "N")}
+_SAME_ANSWERS = {"是": (*TICKS, "有", "Y"), "否": (*CROSSES, "X", "N")}
 _SPANS = ("小时", "天", "周", "年")
 _MAX_FRACTION = 20
 

@@ -10,11 +10,13 @@ from collections.abc import Sequence
 from services.registers.custom_registers.cases.reading import vocabulary as words
 from services.registers.custom_registers.domain.definitions import RegisterColumn
 from shared.imports.place_names import level_of, name_key, place_of, without_level
+from shared.parsing.marks import read_answer
 
 YES = "是"
 NO = "否"
 _QUOTES = "\"'“”‘’「」『』《》。"
-_MARKS = {YES: "√|✓|✔|☑|有|y|yes|是的|需要|已", NO: "×|✗|✘|x|n|no|不是|不需要?|不用|无需|未"}
+# Answers to 是否需要… (is it needed?) and 是否已… (was it done?).
+_REPLIES = {"需要": YES, "已": YES} | dict.fromkeys(("不需", "不需要", "不用", "无需", "未"), NO)
 # Extra words that change the meaning: 未脱贫 is not 脱贫, and 疑似两癌 is not 两癌.
 _NEGATION = re.compile("[未不非无否]|疑似|待|取消|退出")
 
@@ -36,7 +38,9 @@ def find_option(text: str, column: RegisterColumn) -> str:
             return YES
         if words.unify(re.sub("^[未不无非]", "", key)) == subject:
             return NO
-        return next((answer for answer, marks in _MARKS.items() if re.fullmatch(marks, key)), "")
+        if (is_yes := read_answer(key).certain) is not None:
+            return YES if is_yes else NO
+        return _REPLIES.get(key, "")
     # An option is a place if it ends in a level such as 村. ``place_of`` drops a final 妇联, and
     # ``without_level`` drops the level.
     places = (item for item in choices if level_of(item))

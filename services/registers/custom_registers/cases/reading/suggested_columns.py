@@ -26,6 +26,7 @@ from services.registers.custom_registers.domain.definitions import MAX_CHOICES, 
 from shared.imports.layout import Heading
 from shared.imports.place_names import name_key
 from shared.imports.units import amount_in, is_money, is_unit, size_of, stated_units
+from shared.parsing.marks import unify_mark
 from shared.parsing.numbers import YUAN
 from shared.people.names import is_full_name
 
@@ -39,7 +40,7 @@ _UNITS_IN_NAMES = ("人次", "户次", "学时", "课时", "期", "次", "天", 
 # By measure, the units to look for in titles and notes. "lessons" stands for any duration.
 _CAPTION_UNITS = {"area": ("亩", "平方米"), "weight": ("公斤",), "lessons": ("小时",)}
 _PAIRS = (["是", "否"], ["女", "男"])
-_TICKS = set("是否√✓✔×✗")
+_YES_OR_NO = set("是否√×")
 _MAX_CHOICE_LENGTH = 12
 _MAX_UNNAMED_CHOICES = 6
 
@@ -167,7 +168,7 @@ def _suggest_choices(subject: str, texts: Sequence[str]) -> list[str]:
     counts = Counter(texts)
     # Of the spellings of one option, keep the most frequent.
     values = [*{name_key(text): text for text, _ in reversed(counts.most_common())}.values()][::-1]
-    if values and set(values) <= _TICKS:
+    if values and set(map(unify_mark, values)) <= _YES_OR_NO:
         return [*_PAIRS[0]]
     for pair in _PAIRS:
         if values and set(values) <= set(pair):

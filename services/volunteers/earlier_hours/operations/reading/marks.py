@@ -21,12 +21,12 @@ from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question
 from shared.parsing.clock_times import DAY_MINUTES
 from shared.parsing.durations import DURATION_IN_TEXT, read_minutes
+from shared.parsing.marks import CIRCLES, unify_mark
 from shared.rotas.marks import Key
 from shared.rotas.records import list_minutes
 
 _FIELD = "amounts"
 _TICK = "√"
-_CIRCLES = ("○", "●")
 _MARK = re.compile(r"\D{1,2}")
 _WEEKDAY = re.compile("(?:星期|礼拜|周)[一二三四五六日天]")
 _MAX_MARKS = 12
@@ -77,7 +77,7 @@ def settle_marks(layout: Layout, served: Sequence[Heading], marked: Sequence[Hea
         is_explained = key.explain(mark) is not None
         is_readable = cells.can_read(cells.parse_grid_cell, mark)
         # A circle beside ticks may mean something else. Only an import on the page asks.
-        is_doubtful = mark in _CIRCLES and _TICK in texts and layout.is_on_page
+        is_doubtful = mark in CIRCLES and _TICK in map(unify_mark, texts) and layout.is_on_page
         if (is_explained or mark in under_days) and (value := _translate(mark, key)):
             values[mark] = value
         elif is_explained or is_doubtful or (mark in under_days and not is_readable):
