@@ -8,7 +8,8 @@ from datetime import date
 from typing import NamedTuple
 
 from shared.imports.columns import normalise_code
-from shared.imports.dates import DayUnclear, numeral_to_digits, possible_dates, resolve_date
+from shared.parsing.date_words import numeral_to_digits
+from shared.parsing.dates import DayUnclear, possible_dates, resolve_date
 from shared.time.births import is_full_date
 
 _AGE = re.compile(r"(\d{1,3}) ?(?:[周虚]?岁|years?(?: old)?)?")

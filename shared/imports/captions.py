@@ -7,7 +7,7 @@ month 3. A date that only says when the list was made, as in 填报日期：2020
 import re
 import unicodedata
 
-from shared.imports.dates import numeral_to_digits
+from shared.parsing.date_words import write_numerals_as_digits
 
 SHEET_NAME = "(sheet name)"
 TITLE = "(title)"
@@ -45,7 +45,6 @@ _FILING_DATE = re.compile(
 _YEAR_RANGE = re.compile(r"\d{4}年?[-–—~至到/](?:1[3-9]|[2-9]\d)(?![\d月])|\d\d[-–—~至到]\d{4}")
 # 3月 or 2019.03, but not 三月风, nor 2019.1, which a spreadsheet also makes of 2019.10.
 _MONTH = re.compile(r"(?<!\d)(1[0-2]|0?[1-9]) ?月(?![花风])|^\d{4}[-/.](1[0-2]|0[1-9]|[2-9])$")
-_NUMERAL = re.compile(r"[〇零一二三四五六七八九]{4}(?=年)|[一二三四五六七八九十]{1,2}(?=月)")
 _BARE_MONTH = re.compile(r"\(?(?:(?:\d{4}年)?\d\d?月份?|\d{4}[-/.]\d\d?)\)?")
 
 
@@ -83,7 +82,7 @@ def is_bare_month(text: str) -> bool:
 def _period_text(text: str) -> str:
     """Normalise a caption, or return "" if a date in it is not the period of the rows."""
     text = unicodedata.normalize("NFKC", text).strip()
-    text = _NUMERAL.sub(lambda match: numeral_to_digits(match[0]), text)
+    text = write_numerals_as_digits(text)
     text = _FILING_DATE.sub("", text)
     label, colon, _ = text.partition(":")
     is_other_label = colon and not (_PERIOD_LABEL.search(label) or _YEAR.search(label))

@@ -16,7 +16,8 @@ from decimal import Decimal
 from itertools import pairwise
 
 from shared.imports.place_names import name_key
-from shared.parsing.numbers import HOURS, MINUTES, YUAN, number_in, number_in_own_unit
+from shared.parsing.amounts import amount_in, is_money, is_plain_number, split_multiplier
+from shared.parsing.numbers import HOURS, MINUTES, YUAN, number_in
 from shared.spreadsheets.number_formats import Money
 
 PEOPLE = "人"
@@ -61,20 +62,6 @@ _ANY_AMOUNT = re.compile(
     r"|各[月年项列]|[累合]计|活动|实际"
 )
 _ONLY_UNIT = re.compile(rf"\(?{_LABEL}?({_UNIT}|{_MEASURES})\)?")
-# A multiplier and a unit: 万元, 千人, but not 千克 (kilogram).
-_SCALED = re.compile("(亿|[百千]?万|千(?![克米瓦]))(.+)")
-_SCALES = {"亿": 10**8, "千万": 10**7, "百万": 10**6, "万": 10**4, "千": 1000}
-# Units that convert into each other, as whole multiples of a common part.
-_CONVERSIONS = (
-    {"公顷": 30_000, "亩": 2_000, "平方米": 3},
-    {"吨": 10**6, "公斤": 1_000, "千克": 1_000, "kg": 1_000, "斤": 500, "克": 1},
-    {"年": 12, "个月": 1, "月": 1},
-    {"周": 7, "天": 1},
-    {"课时": 1, "学时": 1},
-)
-# A column of attendances (人次) also accepts a cell such as 5人, but not the other way round.
-_ATTENDANCES = {"人次": PEOPLE, "户次": "户"}
-_PLAIN_NUMBER = re.compile(r"[-+−]?[\d,]*\.?\d+|[零一二两三四五六七八九十百]+")
 # From 6:00 to 23:59. 2:30 is taken for a duration.
 _TIME_OF_DAY = re.compile(r"(?:0?[6-9]|1\d|2[0-3])(?:[:：][0-5]\d){1,2}")
 _LABELS = {
@@ -90,12 +77,6 @@ def unit_options(native: str) -> tuple[tuple[str, str], ...]:
         own = () if native in dict(_LABELS[YUAN]) else ((native, native),)
         return _LABELS[YUAN] + own
     return _LABELS.get(HOURS if native == MINUTES else native, ((native, native),))
-
-
-def is_money(unit: str) -> bool:
-    """Check for yuan or a multiple of it."""
-    scaled = _SCALED.fullmatch(unit)
-    return (scaled[2] if scaled else unit) == YUAN
 
 
 def is_unit(text: str) -> bool:
@@ -170,46 +151,18 @@ def size_of(unit: str, native: str) -> Decimal | None:
     """Return how many of the ``native`` unit make one ``unit``, or None if that is not known."""
     if re.fullmatch(_SPANS, unit) or (unit in ("千", "万") and native in (HOURS, MINUTES)):
         return None
-    if scaled := _SCALED.fullmatch(native):
-        size = size_of(unit, scaled[2])
-        return size and size / _SCALES[scaled[1]]
+    multiplier, base = split_multiplier(native)
+    if multiplier > 1:
+        size = size_of(unit, base)
+        return size and size / multiplier
     text = f"1{_spelling(unit).removeprefix('人民币')}"
     return number_in(text, native) if native == PEOPLE else amount_in(text, native)
-
-
-def amount_in(text: str, native: str) -> Decimal | None:
-    """Read a cell in the ``native`` unit: 3.5, 3.5万, 3.5w and ¥35,000 are all 3.5 万元.
-
-    Return None unless the whole text is one amount in a unit that converts.
-    """
-    text = re.sub(r"(?<=\d) ?[wW]$", "万", text.strip())
-    text = "6个月" if text == "半年" else re.sub(r"(?<=\d)年半$", ".5年", text)
-    if scaled := _SCALED.fullmatch(native):
-        if _PLAIN_NUMBER.fullmatch(text) or not re.search(r"[^\W\d]|[¥￥]", text):
-            return number_in(text)
-        # In a column of 万元, 3千 may mean 3,000 or 0.3.
-        amount = None if text.endswith(("千", "百")) else amount_in(text, scaled[2])
-        return amount and amount / _SCALES[scaled[1]]
-    if (amount := number_in_own_unit(text, native)) is not None:
-        return amount
-    if native in _ATTENDANCES:
-        return number_in_own_unit(text, _ATTENDANCES[native])
-    for sizes in (sizes for sizes in _CONVERSIONS if native in sizes):
-        for unit, size in sizes.items():
-            if (amount := number_in_own_unit(text, unit)) is not None:
-                return amount * size / sizes[native]
-    return None
-
-
-def is_plain_number(text: str) -> bool:
-    """Check for a number without a unit of its own."""
-    return bool(_PLAIN_NUMBER.fullmatch(unicodedata.normalize("NFKC", text).strip()))
 
 
 def with_unit(text: str, unit: str) -> str:
     """Append the unit to a plain number. A cell that has its own unit keeps it."""
     number = unicodedata.normalize("NFKC", text).strip()
-    return number + _spelling(unit) if _PLAIN_NUMBER.fullmatch(number) else text
+    return number + _spelling(unit) if is_plain_number(number) else text
 
 
 def _spelling(unit: str) -> str:

@@ -8,11 +8,11 @@ from typing import Any, NamedTuple
 from shared.imports.captions import stated_year
 from shared.imports.choices import KEEP, SKIP, Choices
 from shared.imports.columns import Column, Parse, blaming, normalise_code
-from shared.imports.dates import DayUnclear, fits_format
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Heading, Layout
-from shared.imports.periods import YearMissing, lacks_year, parse_last_period
 from shared.imports.questions import Option, Question, answer
+from shared.parsing.dates import DayUnclear, fits_format
+from shared.parsing.periods import YearMissing, lacks_year, parse_last_period
 
 YEAR = Column(
     "year",

@@ -1,70 +1,26 @@
-"""The patterns of the days, weekdays and times that rotas write, and their values.
+"""Turn the days, weeks and shifts that rotas write into slots.
 
-tokens.py finds these patterns in a text. A ``read_…`` function turns a match into a ``Slot``, which
-holds days and shifts as far as they are known; an unknown year or month is 0.
+tokens.py finds the patterns of this module and of shared/parsing in a text. A ``read_…`` function
+turns a match into a ``Slot``.
 
-    DATE         11月2日, 2026-11-02, 2日, 2-6日, 20261102, or Excel's five-digit day number
-    MONTH        2026年11月, 10-12月, 第四季度 (fourth quarter)
     NTH_WEEKDAY  第二个周六 (second Saturday)
     WEEK         第3周 (week 3), 下周 (next week), 单周 (odd weeks)
-    WEEKDAYS     周一至周五 (Monday to Friday), 周末 (weekend), mon
     SHIFT        上午 (morning), 夜班 (night shift), a班
-
-``Day`` is (year, month, day, offset). A day without a month lies ``offset`` months after the
-title's. A slot's first arguments are its first day, its last day if it is a range, and its
-weekdays, with 0 for Monday. A shift is a word or a time, such as "上午" or "08:30-11:30".
 """
 
 import re
 from collections.abc import Sequence
-from datetime import date, timedelta
 
-from shared.imports.dates import numeral_to_digits
 from shared.parsing.clock_times import read_times, split_clocks
+from shared.parsing.date_words import numeral_to_digits
+from shared.parsing.days_in_text import Day, read_days, read_months
 from shared.parsing.text import HAN
-from shared.rotas.records import Day, Slot
+from shared.parsing.weekdays import SIGN_IN_TEXT, WEEK_WORD, WEEKDAY_SIGNS, list_weekdays
+from shared.rotas.records import Slot
 
-WEEKDAY_SIGNS = {sign: number for number, sign in enumerate("一二三四五六日")} | {"天": 6, "七": 6}
-_ENGLISH_WEEKDAYS = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
-_ENGLISH_MONTHS = (
-    *("jan(?:uary)?", "feb(?:ruary)?", "mar(?:ch)?", "apr(?:il)?", "may", "june?", "july?"),
-    *("aug(?:ust)?", "sep(?:t|tember)?", "oct(?:ober)?", "nov(?:ember)?", "dec(?:ember)?"),
-)
-_TO = r" ?(?:[-–—~至到]+|to) ?"
-_Y = r"20\d\d"
-_M = r"(?:1[0-2]|0?[1-9])"
-_D = r"(?:3[01]|[12]\d|0?[1-9])(?!\d)"
-# What follows a number that is no day: 8点 (o'clock), 3人 (people), 2号门 (gate 2).
-_NOT_A_DAY = r"(?![:点时月人名次个]|小时|号[门岗楼线]|\.\d)"
-_WEEK = "(?:星期|礼拜|周)"
-# A weekday's character, unless exactly one more character ends the word: 周三妹 is a name, and the
-# 天 of 周一天气 is no Sunday. Characters that go with weekdays are exempt, as 晚 is in 周三晚.
-_SIGN = (
-    rf"[一二三四五六日天](?![^\W\d一二三四五六日上下早晚全白夜中休至到和及值起周a-z](?![{HAN}]))"
-)
-_FULL_DAY = (
-    rf"(?:(?:{_Y} ?年 ?)?{_M} ?月 ?{_D}{_NOT_A_DAY}|{_Y}[-./]{_M}[-./]{_D}"
-    rf"|{_M}[./]{_D}{_NOT_A_DAY}|{_M}-{_D}(?![日号]){_NOT_A_DAY}) ?[日号]?(?<! )"
-)
-_BARE_DAY = rf"{_D}{_NOT_A_DAY} ?[日号]"
-_NOTED = rf"(?: ?\({_WEEK}?{_SIGN}\))"
-DATE = (
-    rf"(?:{_FULL_DAY}|{_BARE_DAY})(?:{_NOTED}?{_TO}(?:{_FULL_DAY}|{_D}{_NOT_A_DAY}[日号]?){_NOTED}?)?"
-    rf"|{_D}{_TO}{_BARE_DAY}|{_Y}(?:0[1-9]|1[0-2])[0-3]\d(?!\d)|^4\d{{4}}$|^5[0-4]\d{{3}}$"
-)
-MONTH = (
-    rf"(?:{_Y} ?年度? ?)?(?:{_M}月?(?:{_TO}|、)(?:{_Y}年)?{_M} ?月份?(?! ?\d)|{_M} ?月份?(?!\d)"
-    rf"|第?[一二三四1-4]季度)|{_Y}[-./]{_M}(?![-./]?\d)|{_Y} ?年度?"
-)
-NTH_WEEKDAY = rf"第[一二三四五1-5]个{_WEEK}{_SIGN}"
+NTH_WEEKDAY = rf"第[一二三四五1-5]个{WEEK_WORD}{SIGN_IN_TEXT}"
 WEEK = (
     r"第[\d一二三四五六七八九十]{1,3}周|[本这下单双隔]周(?![一二三四五六日])|[本这下单双隔](?=周)"
-)
-WEEKDAYS = (
-    rf"每?{_WEEK}(?:{_SIGN}|[1-7](?![\d:月日号]))"
-    rf"(?:(?:{_TO}|[、,/和及])?(?:{_WEEK}{_SIGN}|(?!日班|一起|[一二三四]班|天[气天]){_SIGN}))*"
-    r"|每?周末|双休日|工作日|每[天日]"
-    r"|\b(?:mon|tues?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?\b"
 )
 SHIFT = (
     "[上中下]午班?|早[上晨班]|傍晚|晚[上间班]|夜[间里班]|白[天班]|[日中午]班|[全整][天日]班?|[上放]学"
@@ -80,84 +36,17 @@ _DAY_PARTS = {
     "晚|evening": "晚",
     "^中|^午": "中午",
 }
-# The numeral of a date or hour, but not a weekday's: the 六 of 周六日 (Saturday and Sunday) stays.
-_NUMERAL = re.compile(
-    r"(?<![周期拜第一二三四五六])(?:[二三]?十[一二三四五六七八九]?|[一二三四五六七八九])(?=[月日号点])"
-    r"|二[〇零○0o][〇零○一二三四五六七八九]{2}(?=年)"
-)
-_FIRST_MONTH = re.compile(rf"(?:(?<![{HAN}])|(?<=年))元月|元月(?=\d+[日号]|份|值班[表安]|排班)")
-# 8.30-11.30 are times. Minutes must be 00 or 30 and the hours differ, so 11.2-11.6 stay dates.
-_DOTTED_TIMES = re.compile(
-    rf"(?<![\d.])(\d\d?)\.([03]0)({_TO})(?!\1\.)(\d\d?)\.([03]0)(?![\d日号])"
-)
-_EXCEL_EPOCH = date(1899, 12, 30)
-_LONGEST_STEP = 20
-
-
-def write_in_digits(text: str) -> str:
-    """Rewrite 十一月二日, 元月, Nov 2 and 8.30-11.30 in the forms that the patterns read."""
-    text = _FIRST_MONTH.sub("1月", text)
-    text = _NUMERAL.sub(lambda match: numeral_to_digits(re.sub("[○o]", "0", match[0])), text)
-    if re.search("[a-z]{3}", text):
-        for number, name in enumerate(_ENGLISH_MONTHS, 1):
-            text = re.sub(rf"\b{name}\.? (20\d\d)\b", rf"\1年{number}月", text)
-            text = re.sub(rf"\b(\d\d?) {name}\b", rf"{number}月\1日", text)
-            text = re.sub(rf"\b{name}\.? (\d\d?)\b", rf"{number}月\1日", text)
-    return _DOTTED_TIMES.sub(r"\1:\2\3\4:\5", text)
 
 
 def read_date(text: str) -> Slot:
-    """Read a match of DATE."""
-    if text.isdecimal() and len(text) == 5:
-        day = _EXCEL_EPOCH + timedelta(days=int(text))
-        return Slot(Day(day.year, day.month, day.day))
-    if text.isdecimal():
-        return Slot(Day(int(text[:4]), int(text[4:6]), int(text[6:])))
-    start = re.match(f"{_FULL_DAY}|{_D}", text)
-    cut = start.end() if start else 0
-    first = _read_day(text[:cut])
-    if not re.search(r"\d", text[cut:]):
-        return Slot(first)
-    last = _read_day(text[cut:])
-    if not first.month and last.day < first.day <= 12:  # 11-2日 is 2 November, not a range
-        return Slot(Day(0, first.day, last.day))
-    return Slot(first, continue_day(last, first, is_later=True))
-
-
-def _read_day(text: str) -> Day:
-    numbers = [0, 0, *map(int, re.findall(r"\d+", text))]
-    return Day(*numbers[-3:])
-
-
-def continue_day(day: Day, before: Day, *, is_later: bool = False) -> Day:
-    """Give a bare day the month of the one before it: 11月30日、1日 ends in December.
-
-    A lower day starts the next month if it is lower by more than ``_LONGEST_STEP``, or by any
-    amount if it ``is_later`` for certain, as the end of a range is.
-    """
-    if day.month:
-        is_next_year = day.month < before.month
-        return day._replace(year=day.year or (before.year and before.year + is_next_year))
-    turns = before.day - day.day > (0 if is_later else _LONGEST_STEP)
-    if not before.month:
-        return day._replace(offset=before.offset + (turns and is_later))
-    years, month = divmod(before.month - 1 + turns, 12)
-    return Day(before.year and before.year + years, month + 1, day.day)
+    """Read a match of DAYS_IN_TEXT."""
+    return Slot(*read_days(text))
 
 
 def read_month(text: str) -> Slot:
-    """Read a match of MONTH."""
-    year = int(text[:4]) if re.match(_Y, text) else 0
-    rest = re.sub(_Y, "", text)
-    if quarter := re.search("(.)季度", rest):
-        last = 3 * int(numeral_to_digits(quarter[1]))
-        return Slot(year=year, months=(last - 2, last - 1, last))
-    months = [int(number) for number in re.findall(r"\d+", rest)]
-    if len(months) == 2 and "、" not in rest:
-        months = [
-            (months[0] + step - 1) % 12 + 1 for step in range((months[1] - months[0]) % 12 + 1)
-        ]
-    return Slot(year=year, months=tuple(months))
+    """Read a match of MONTHS_IN_TEXT."""
+    year, months = read_months(text)
+    return Slot(year=year, months=months)
 
 
 def read_week(text: str) -> Slot:
@@ -175,20 +64,8 @@ def read_nth_weekday(text: str) -> Slot:
 
 
 def read_weekdays(text: str) -> Slot:
-    """Read a match of WEEKDAYS."""
-    is_weekly = text.startswith("每")
-    if text.isascii():
-        return Slot(weekdays=(_ENGLISH_WEEKDAYS.index(text[:3]),))
-    for pattern, named in (("末|双休", range(5, 7)), ("工作", range(5)), ("每[天日]", range(7))):
-        if re.search(pattern, text):
-            return Slot(weekdays=tuple(named), is_weekly=is_weekly)
-    days: list[int] = []
-    for joiner, sign in re.findall(rf"({_TO})?{_WEEK}?([一二三四五六日天1-7])", text):
-        day = int(sign) - 1 if sign.isdecimal() else WEEKDAY_SIGNS[sign]
-        while joiner and (days[-1] + 1) % 7 != day:
-            days.append((days[-1] + 1) % 7)
-        days.append(day)
-    return Slot(weekdays=tuple(sorted(set(days))), is_weekly=is_weekly)
+    """Read a match of WEEKDAYS_IN_TEXT."""
+    return Slot(weekdays=list_weekdays(text), is_weekly=text.startswith("每"))
 
 
 def combine_shifts(shifts: Sequence[str]) -> tuple[str, ...]:

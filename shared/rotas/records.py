@@ -7,7 +7,9 @@ and the sheet's *key* is its legend.
 
 import re
 from dataclasses import dataclass, replace
-from typing import Literal, NamedTuple
+from typing import Literal
+
+from shared.parsing.days_in_text import Day
 
 Role = Literal["", "leader", "signer", "hidden", "note", "unread"]
 """Why a name may not be on duty: it is a supervisor's (带班领导), that of someone who signed the
@@ -15,18 +17,6 @@ sheet (制表人), in a hidden cell, or in a note. An ordinary turn has "".
 
 An "unread" turn has words in place of a name, such as a 同上 that is unclear.
 """
-
-
-class Day(NamedTuple):
-    """A written day. An unknown year or month is 0.
-
-    A day without a month lies ``offset`` months after the title's, as the 1 after a calendar's 31.
-    """
-
-    year: int
-    month: int
-    day: int
-    offset: int = 0
 
 
 @dataclass(frozen=True, slots=True)

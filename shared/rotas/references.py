@@ -21,8 +21,9 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 
-from shared.rotas.dates import WEEKDAY_SIGNS
-from shared.rotas.records import Day, Slot, Turn, list_minutes
+from shared.parsing.days_in_text import Day
+from shared.parsing.weekdays import WEEKDAY_SIGNS
+from shared.rotas.records import Slot, Turn, list_minutes
 from shared.rotas.tokens import DITTO
 
 # Morning, afternoon and evening, each with a pattern for the start of a shift's name.

@@ -10,10 +10,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise
 
+from shared.parsing.days_in_text import Day, continue_day
 from shared.rotas import tokens as kinds
 from shared.rotas.cells import Row
-from shared.rotas.dates import continue_day
-from shared.rotas.records import Day
 from shared.rotas.tokens import Token, select
 
 _MONTH_TURN = 14  # a day that is this much lower than the one before it is in the next month

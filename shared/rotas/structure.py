@@ -18,9 +18,10 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
+from shared.parsing.weekdays import WEEKDAY_SIGNS
 from shared.rotas import tokens as kinds
 from shared.rotas.cells import Cell, Row
-from shared.rotas.dates import WEEKDAY_SIGNS, read_week
+from shared.rotas.dates import read_week
 from shared.rotas.records import Slot
 from shared.rotas.tokens import AXIS_KINDS, make_day, make_weekday, promote_words, select
 

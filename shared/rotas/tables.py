@@ -23,10 +23,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
+from shared.parsing.days_in_text import continue_day
 from shared.rotas import tokens as kinds
 from shared.rotas.cells import Cell, Row
 from shared.rotas.clauses import says_leave
-from shared.rotas.dates import continue_day
 from shared.rotas.headers import Headers
 from shared.rotas.lines import LineReader
 from shared.rotas.marks import Key

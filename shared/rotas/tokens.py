@@ -10,12 +10,20 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from shared.parsing.clock_times import TIMES_IN_TEXT, read_times
+from shared.parsing.days_in_text import (
+    DAYS_IN_TEXT,
+    MONTHS_IN_TEXT,
+    Day,
+    continue_day,
+    write_in_digits,
+)
 from shared.parsing.marks import CROSSES
 from shared.parsing.text import HAN
+from shared.parsing.weekdays import WEEKDAY_SIGNS, WEEKDAYS_IN_TEXT
 from shared.people.names import is_form_of_address, is_full_name
 from shared.rotas import dates
 from shared.rotas.names import KnownNames, cut_into_names
-from shared.rotas.records import Day, Slot
+from shared.rotas.records import Slot
 
 NAME = "N"
 DATE = "D"
@@ -64,11 +72,11 @@ _PATTERNS = {
     NAME: DITTO.pattern,
     DIGITS: r"(?:\+?86)?1[3-9]\d[ -]?[\d*]{4}[ -]?\d{4}(?!\d)|0\d{2,3}-\d{7,8}",
     "clock": TIMES_IN_TEXT,
-    "month": dates.MONTH,
-    "date": dates.DATE,
+    "month": MONTHS_IN_TEXT,
+    "date": DAYS_IN_TEXT,
     "nth": dates.NTH_WEEKDAY,
     "week": dates.WEEK,
-    "weekdays": dates.WEEKDAYS,
+    "weekdays": WEEKDAYS_IN_TEXT,
     "shift": dates.SHIFT,
     LEADER: "(?:带[班队]|值班|分管|责任|联村|驻村)(?:领导|干部)|带[班队](?:人员?)?|领导"
     "|值班长|总值班|负责人|责任人|督[查导](?:人员?)?|(?:备[班岗勤用]|机动|[候替]补)(?:人员?)?",
@@ -139,7 +147,7 @@ def tokenise(text: str, names: KnownNames) -> list[Token]:
         if is_name:
             tokens.append(Token(NAME, piece, is_known=True))
         elif piece:
-            tokens += _scan(dates.write_in_digits(piece))
+            tokens += _scan(write_in_digits(piece))
     tokens = [part for token in _join_letters(tokens) for part in _classify_word(token)]
     shape = shape_of(tokens)
     tokens = tokens[len(shape) - len(shape.lstrip()) : len(shape.rstrip())]
@@ -226,8 +234,8 @@ def _find_listed_days(tokens: list[Token]) -> None:
     for token in select(tokens, DATE):
         first = token.slot.first
         if first and before and before.month and not first.month:
-            first = dates.continue_day(first, before)
-            last = token.slot.last and dates.continue_day(token.slot.last, first, is_later=True)
+            first = continue_day(first, before)
+            last = token.slot.last and continue_day(token.slot.last, first, is_later=True)
             token.slot = replace(token.slot, first=first, last=last)
         before = first
 
@@ -241,7 +249,7 @@ def make_day(token: Token) -> None:
 
 def make_weekday(token: Token) -> None:
     """Read 一 to 日, or 1 to 7, as a weekday."""
-    if token.text in dates.WEEKDAY_SIGNS or token.text in list("1234567"):
+    if token.text in WEEKDAY_SIGNS or token.text in list("1234567"):
         token.kind = WEEKDAY
         token.slot = dates.read_weekdays(f"周{token.text}".replace("七", "日"))
 

@@ -19,12 +19,13 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, time
 
-from shared.imports.dates import parse_date
 from shared.parsing.cells import strip_list_marker
 from shared.parsing.clock_times import DAY_PART, TIMES_IN_TEXT
+from shared.parsing.dates import parse_date
 from shared.parsing.numbers import head_count_in
 from shared.parsing.personal_numbers import has_personal_number
 from shared.parsing.times_of_day import parse_times
+from shared.parsing.weekdays import WEEKDAY
 from shared.people.details import is_emoji
 from shared.people.emoji import TEXT_EMOJI
 from shared.refusal import Invalid
@@ -34,17 +35,16 @@ _CLAUSE_END = re.compile(r"[\n\t，,。；;！!？?【】\[\]|]")
 _NUMBER = r"[\d一二三四五六七八九十两]{1,3}"
 _UNTIL = r"\s*(?:[-－–—~～]+|至|到)\s*"
 
-_WEEKDAY = "(?:星期|礼拜|周)[一二三四五六日天]"
 _FULL_DATE = r"\d{4}\s?[-/.年]\s?\d\d?\s?[-/.月]\s?\d\d?[日号]?"
 # "12.28" is a date only if no other word is attached: not in 3.8妇女节 or 2.5小时.
 _SHORT_DATE = r"(?<![\d.:：-])\d\d?[./]\d\d?(?:[日号]|(?=[\s(（周星上中下早晚]|$))"
 _DATE = re.compile(
     rf"(?P<date>{_FULL_DATE}|{_NUMBER}月{_NUMBER}[日号]?|{_SHORT_DATE})"
-    rf"(?:\s*[(（]?[本这]?(?P<weekday>{_WEEKDAY})[)）]?)?"
+    rf"(?:\s*[(（]?[本这]?(?P<weekday>{WEEKDAY})[)）]?)?"
     rf"(?P<further>(?:{_UNTIL}|、)(?:{_NUMBER}月)?{_NUMBER}[日号])?"  # "12月28日至30日"
 )
 _RELATIVE_DAY = re.compile(
-    rf"[本这上下每]?个?(?:{_WEEKDAY}|周末)|[明后昨前][天晚]|明[日早]"
+    rf"[本这上下每]?个?(?:{WEEKDAY}|周末)|[明后昨前][天晚]|明[日早]"
     r"|(?<![\d月至到、-])\d\d?[日号](?![楼院线门])"
     rf"|(?:农历|[腊正]月)[初廿月\d一二三四五六七八九十]*|(?P<today>今[天日晚早])"
 )

@@ -48,11 +48,11 @@ from shared.imports.jobs import pending_names, record_outdated
 from shared.imports.layout import Layout
 from shared.imports.own_rows import check_own_row, waive_own_row
 from shared.imports.people import PeopleOfImport
-from shared.imports.periods import parse_last_period
 from shared.imports.questions import Question, answer
 from shared.imports.store.changes import ChangeLog
 from shared.imports.undo.reverser import Reverser
 from shared.imports.years import forget_unneeded_years, get_year, read_with_year
+from shared.parsing.periods import parse_last_period
 from shared.people.directory import Directory
 from shared.refusal import Invalid
 from shared.replicas.volunteers import number_variants

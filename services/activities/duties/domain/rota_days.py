@@ -21,7 +21,8 @@ from datetime import date, timedelta
 
 from services.activities.duties.domain.pattern import add_months, days_of_month, parse_month
 from services.activities.duties.domain.rotas import ALL, HERE, Issue, NotPlaced, Rota, ask
-from shared.rotas.records import Day, Slot
+from shared.parsing.days_in_text import Day
+from shared.rotas.records import Slot
 
 BY_DATE = "date"
 BY_WEEKDAY = "weekday"

@@ -14,8 +14,9 @@ from datetime import date, datetime
 from typing import Literal, TypedDict
 
 from shared.ids import id_from
+from shared.parsing.days_in_text import Day
 from shared.refusal import Conflict, Invalid, NotFound, Refusal
-from shared.rotas.records import Day, Role, Slot, Turn
+from shared.rotas.records import Role, Slot, Turn
 
 MAX_ROTAS = 20
 KEPT_DAYS = 60

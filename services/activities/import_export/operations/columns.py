@@ -16,12 +16,12 @@ from shared.imports.columns import (
     parse_number,
     text_up_to,
 )
-from shared.imports.dates import MIDNIGHT, fits_format
 from shared.imports.organisations import ORGANISATION
-from shared.imports.periods import DAY_PARTS, lacks_year, parse_span
 from shared.imports.units import PEOPLE, looks_like_duration
 from shared.imports.years import YEAR, Yearless
+from shared.parsing.dates import MIDNIGHT, fits_format
 from shared.parsing.numbers import HOURS, YUAN
+from shared.parsing.periods import DAY_PARTS, lacks_year, parse_span
 from shared.parsing.times_of_day import is_single_time, parse_times
 
 # A lower-cased time with a UTC offset, such as "t09:00z" or "09:00:00+08:00".

@@ -51,21 +51,21 @@ from shared.imports.columns import (
     parse_yes_no,
     text_up_to,
 )
-from shared.imports.dates import numeral_to_digits
 from shared.imports.headings import normalise_heading
 from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.jobs import is_strict
 from shared.imports.layout import Heading, Layout
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
 from shared.imports.people import ID_NUMBER
-from shared.imports.periods import parse_last_period, parse_span
 from shared.imports.place_names import level_of, name_key, place_of
 from shared.imports.questions import Question, ask_to_choose, unknown_value
 from shared.imports.reading.other_people import quote_column
 from shared.imports.store.changes import ChangeLog
 from shared.imports.undo.reverser import Reverser
 from shared.parsing.cells import split_list
+from shared.parsing.date_words import numeral_to_digits
 from shared.parsing.marks import TICKS
+from shared.parsing.periods import parse_last_period, parse_span
 from shared.parsing.phones import parse_phone
 from shared.parsing.text import HAN
 from shared.refusal import Conflict, Invalid, Refusal

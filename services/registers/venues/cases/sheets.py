@@ -54,11 +54,11 @@ from shared.imports.organisations import (
     OrganisationNames,
     name_key,
 )
-from shared.imports.periods import parse_last_period
 from shared.imports.questions import Option, Question, answer, unknown_value
 from shared.imports.store.changes import ChangeLog
 from shared.imports.undo.reverser import Reverser
 from shared.parsing.coordinates import MapMissing
+from shared.parsing.periods import parse_last_period
 from shared.people.matching import PersonNotFound
 from shared.refusal import Conflict, Refusal
 from shared.storage.mongo import Document

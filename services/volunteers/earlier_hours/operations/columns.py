@@ -4,7 +4,21 @@ from dataclasses import replace
 
 from services.volunteers.earlier_hours.domain import YEARS
 from services.volunteers.earlier_hours.operations import cells
+from services.volunteers.earlier_hours.operations.date_cells import (
+    parse_day,
+    parse_month,
+    parse_quarter,
+    parse_when,
+    parse_year,
+    stated_day,
+    stated_months,
+)
 from services.volunteers.earlier_hours.operations.headings import is_plain_duration
+from services.volunteers.earlier_hours.operations.time_cells import (
+    parse_length,
+    parse_moment,
+    parse_time_ranges,
+)
 from services.volunteers.registration.operations.columns import COLUMNS as PEOPLE_COLUMNS
 from shared.imports.columns import Column, Parse, text_up_to
 from shared.imports.people import PERSON_COLUMNS, PLACE_COLUMNS
@@ -82,8 +96,8 @@ COLUMNS = (
         "Date",
         "日期、月份或年份；不清楚的可不填。",
         "A day, month or year. Leave blank if unknown.",
-        parse=cells.parse_when,
-        stated_in=cells.stated_day,
+        parse=parse_when,
+        stated_in=stated_day,
         example="2019-03-05",
         also=("活动日期", "日期", "Service date"),
     ),
@@ -91,7 +105,7 @@ COLUMNS = (
         YEAR,
         zh_help="整张表属于同一年时填写。",
         en_help="Use this if the whole file is for one year.",
-        parse=cells.parse_year,
+        parse=parse_year,
         also=("年度", "服务年度", "服务年份", "年", "所属年度"),
     ),
     Column(
@@ -166,34 +180,32 @@ COLUMNS = (
     ),
     *PLACE_COLUMNS[1:],
     replace(
-        _unlisted("month", "月份", "Month", cells.parse_month, "月", "年月", "服务月份", "月度"),
-        stated_in=cells.stated_months,
+        _unlisted("month", "月份", "Month", parse_month, "月", "年月", "服务月份", "月度"),
+        stated_in=stated_months,
     ),
-    _unlisted("quarter", "季度", "Quarter", cells.parse_quarter),
-    _unlisted("day", "日", "Day", cells.parse_day),
+    _unlisted("quarter", "季度", "Quarter", parse_quarter),
+    _unlisted("day", "日", "Day", parse_day),
     _span_column(
         "start",
         "开始时间",
         "Start",
-        cells.parse_moment,
+        parse_moment,
         *("签到时间", "服务开始时间", "起始时间", "到岗时间", "开始", "签到", "Start time"),
     ),
     _span_column(
         "end",
         "结束时间",
         "End",
-        cells.parse_moment,
+        parse_moment,
         *("签退时间", "服务结束时间", "终止时间", "离岗时间", "结束", "签退", "End time"),
     ),
-    _span_column("times", "起止时刻", "From and to", cells.parse_time_ranges),
+    _span_column("times", "起止时刻", "From and to", parse_time_ranges),
     _repeated(
         "service_counts", "次数（乘以每次时长）", "Count (× length)", cells.parse_service_count
     ),
     _amount_column("service_length", "每次时长（乘以次数）", "Length (× count)"),
-    replace(
-        _repeated("deductions", "要扣除的时间", "Time to deduct", cells.parse_length), unit=HOURS
-    ),
-    replace(_repeated("additions", "要加上的时间", "Time to add", cells.parse_length), unit=HOURS),
+    replace(_repeated("deductions", "要扣除的时间", "Time to deduct", parse_length), unit=HOURS),
+    replace(_repeated("additions", "要加上的时间", "Time to add", parse_length), unit=HOURS),
     _unlisted("unit", "时长单位", "Unit of the hours", text_up_to(200)),
     _amount_column("running", "累计数（只核对）", "Running total (only checked)"),
     replace(
@@ -202,7 +214,7 @@ COLUMNS = (
         variants=tuple(f"in_{year}" for year in YEARS),
     ),
     replace(_amount_column("subtotals", "小计（只核对）", "Subtotal (only checked)"), repeats=True),
-    _repeated("amount_dates", "各次的日期", "Date of each service", cells.parse_when),
+    _repeated("amount_dates", "各次的日期", "Date of each service", parse_when),
     _repeated("amount_titles", "各次的活动", "Activity of each service", text_up_to(200)),
     replace(
         _bank_column("change", "存入或支出", "Deposit or withdrawal"), parse=cells.parse_change

@@ -30,7 +30,7 @@ from services.volunteers.earlier_hours.domain import (
     VolunteerRows,
     enclosing_periods,
 )
-from services.volunteers.earlier_hours.operations.cells import BALANCE
+from services.volunteers.earlier_hours.operations.date_cells import BALANCE
 from services.volunteers.earlier_hours.operations.people import MatchedPerson
 from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.store import EarlierGroup, EarlierHours, StoredRow

@@ -4,15 +4,11 @@ import re
 from functools import lru_cache
 from typing import NamedTuple
 
-from services.volunteers.earlier_hours.operations.cells import (
-    BALANCE,
-    UNKNOWN,
-    When,
-    split_when,
-)
+from services.volunteers.earlier_hours.operations.date_cells import BALANCE
 from shared.imports.columns import normalise_code
 from shared.imports.layout import Heading
 from shared.parsing.durations import DURATION_IN_TEXT, read_minutes
+from shared.parsing.partial_dates import UNKNOWN, When, split_when
 
 _UNIT = r"个?小时|分钟|\b(?:hours?|hrs?|minutes?|mins?|h)\b"
 # A word for a duration. Matches "服务时长", "Hours"; not "服务时间" (which may be a date).

@@ -33,7 +33,7 @@ from services.volunteers.earlier_hours.domain import (
     Periods,
     enclosing_periods,
 )
-from services.volunteers.earlier_hours.operations.cells import BALANCE
+from services.volunteers.earlier_hours.operations.date_cells import BALANCE
 from services.volunteers.earlier_hours.operations.headings import WEEKDAY, read_heading
 from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.operations.reading.plan import plan_of

@@ -34,9 +34,9 @@ from shared.imports.importer import Entry, ParsedRow
 from shared.imports.jobs import record_outdated
 from shared.imports.own_rows import check_own_row, waive_own_row
 from shared.imports.people import PERSON_COLUMNS, PeopleOfImport, read_person
-from shared.imports.periods import parse_last_period
 from shared.imports.quoting import OPENING
 from shared.imports.undo.reverser import Reverser
+from shared.parsing.periods import parse_last_period
 from shared.refusal import Invalid, Refusal
 from shared.security.auth import ALONE_REASON
 from shared.security.keyring import KeyRing

@@ -22,10 +22,10 @@ from services.volunteers.registration.operations.register import Registration
 from shared.contracts.volunteer_fields import FIELDS
 from shared.imports.births import BirthCell, parse_birth
 from shared.imports.columns import CellMissing
-from shared.imports.dates import DayUnclear
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Layout
 from shared.imports.questions import Question, answer
+from shared.parsing.dates import DayUnclear
 from shared.parsing.phones import PhoneUnreadable
 from shared.refusal import Invalid, Refusal
 from shared.time.births import is_full_date

@@ -8,6 +8,7 @@ import unicodedata
 from collections.abc import Callable
 from datetime import date
 
+from shared.parsing.dates import read_date
 from shared.refusal import Invalid
 
 MAX_NAME_LENGTH = 50
@@ -21,8 +22,6 @@ _HAN = ((0x3400, 0x4DBF), (0x4E00, 0x9FFF), (0x20000, 0x3FFFF))
 DIGITS = 12
 
 _PERIOD_PATTERN = re.compile(r"([0-9]{4})(?:年|[-/.年]([0-9]{1,2})月?)?")
-_DATE_PATTERN = re.compile(r"(\d{4})(?:[-/.年](\d{1,2})[-/.月](\d{1,2})日?|(\d{2})(\d{2}))")
-_EARLIEST = date(1900, 1, 1)
 
 
 class NameUnreadable(Invalid):
@@ -157,16 +156,8 @@ def parse_birth_date(text: str) -> str:
 
 
 def parse_date(text: str, *, field: str = "birth_date") -> date:
-    """Parse "1980-02-01", "1980/2/1", "1980年2月1日" or "19800201", also in full-width digits."""
-    normalised = unicodedata.normalize("NFKC", text).strip()
-    match = _DATE_PATTERN.fullmatch(normalised)
-    if match is None:
-        raise NoSuchDay(field=field)
-    year, month, day = (int(part) for part in match.groups() if part is not None)
-    try:
-        parsed = date(year, month, day)
-    except ValueError:
-        raise NoSuchDay(field=field) from None
-    if parsed < _EARLIEST:
+    """Parse a date that has one meaning, such as "1980-02-01", "1980年2月1日" or "19800201"."""
+    parsed = read_date(text).certain
+    if parsed is None:
         raise NoSuchDay(field=field)
     return parsed

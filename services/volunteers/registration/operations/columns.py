@@ -31,7 +31,7 @@ from shared.imports.columns import (
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Heading
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
-from shared.imports.periods import parse_last_period
+from shared.parsing.periods import parse_last_period
 
 _DOCUMENT_LABELS = (
     ("居民身份证", "Resident identity card", "身份证", "二代身份证"),

@@ -44,15 +44,8 @@ from shared.imports.layout import Heading, Layout
 from shared.imports.place_names import name_key
 from shared.imports.questions import Option, Question, Tick
 from shared.imports.reading.meanings import units_in_heading
-from shared.imports.units import (
-    PEOPLE,
-    is_money,
-    is_plain_number,
-    is_unit,
-    size_of,
-    stated_units,
-    with_unit,
-)
+from shared.imports.units import PEOPLE, is_unit, size_of, stated_units, with_unit
+from shared.parsing.amounts import is_money, is_plain_number
 from shared.parsing.numbers import YUAN, number_in
 from shared.spreadsheets.number_formats import Money
 

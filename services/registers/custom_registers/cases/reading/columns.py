@@ -37,15 +37,16 @@ from services.registers.custom_registers.domain.rows import clean_value, parse_r
 from services.registers.figures.domain.indicators import Indicator
 from shared.imports.captions import stated_month, stated_year
 from shared.imports.columns import CellUnreadable, Column, normalise_code, text_up_to
-from shared.imports.dates import DayUnclear, numeral_to_digits
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
-from shared.imports.periods import parse_first_period
 from shared.imports.questions import Option
 from shared.imports.surveys import option_text
-from shared.imports.units import amount_in
 from shared.imports.years import YEAR, Yearless, parse_period_or_yearless
 from shared.language.numerals import chinese_numeral
+from shared.parsing.amounts import amount_in
+from shared.parsing.date_words import numeral_to_digits
+from shared.parsing.dates import DayUnclear
 from shared.parsing.marks import CROSSES, TICKS
+from shared.parsing.periods import parse_first_period
 
 _NONE = re.compile("暂?无|没有|不适用|(?i:none|n/a)")
 _DAY_OF_EVENT = re.compile(

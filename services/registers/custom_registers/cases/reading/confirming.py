@@ -27,7 +27,8 @@ from shared.imports.layout import Heading, Layout
 from shared.imports.masking import mask_ids
 from shared.imports.questions import Tick, Words
 from shared.imports.reading.meanings import units_in_heading
-from shared.imports.units import amount_in, size_of, stated_units, with_unit
+from shared.imports.units import size_of, stated_units, with_unit
+from shared.parsing.amounts import amount_in
 
 ASK = "ask"
 """The answer of a declined line, whose subject then becomes a question of its own."""

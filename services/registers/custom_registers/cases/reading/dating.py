@@ -36,11 +36,11 @@ from services.registers.custom_registers.domain.errors import RegisterYearUnclea
 from shared.imports.captions import stated_month, stated_year
 from shared.imports.choices import KEEP, Choices
 from shared.imports.columns import normalise_code
-from shared.imports.dates import DayUnclear
 from shared.imports.layout import Heading, Layout, Statement
-from shared.imports.periods import lacks_year, parse_last_period, parse_whole_span
 from shared.imports.questions import Option, Question, Tick, answer
 from shared.imports.years import YEAR, propose_own_years
+from shared.parsing.dates import DayUnclear
+from shared.parsing.periods import lacks_year, parse_last_period, parse_whole_span
 from shared.refusal import Invalid
 from shared.time.periods import first_day
 

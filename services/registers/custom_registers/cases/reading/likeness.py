@@ -34,7 +34,7 @@ from services.registers.custom_registers.cases.reading.options import (
 from services.registers.custom_registers.domain.definitions import DATES, NUMBERS, RegisterColumn
 from shared.imports.layout import Heading
 from shared.imports.place_names import level_of, name_key
-from shared.imports.units import amount_in, is_plain_number
+from shared.parsing.amounts import amount_in, is_plain_number
 from shared.people.names import is_full_name
 from shared.refusal import Invalid
 

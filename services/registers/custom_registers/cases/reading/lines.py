@@ -18,7 +18,7 @@ from shared.imports.choices import KEEP
 from shared.imports.columns import has_text
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading, Layout
-from shared.imports.units import amount_in
+from shared.parsing.amounts import amount_in
 from shared.spreadsheets import Line
 
 _SIGNATURE = ("备注或签字行", "note or signature")

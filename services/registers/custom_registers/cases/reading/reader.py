@@ -61,12 +61,13 @@ from shared.imports.choices import ABOVE, EMPTY, KEEP, SKIP, Choices
 from shared.imports.columns import CellMissing, blaming
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Layout
-from shared.imports.periods import YearMissing, parse_first_period, parse_last_period
 from shared.imports.place_names import level_of
 from shared.imports.questions import Option, Question, Tick
 from shared.imports.reading.lines import sort_again
-from shared.imports.units import is_money, unit_captions
+from shared.imports.units import unit_captions
 from shared.imports.years import YEAR, Yearless, read_with_year
+from shared.parsing.amounts import is_money
+from shared.parsing.periods import YearMissing, parse_first_period, parse_last_period
 
 # Dates of birth, expiry or repayment, which must not take their year from the table's title.
 _OF_ANOTHER_YEAR = re.compile("出生|生日|到期|还款|截止")

@@ -25,7 +25,8 @@ from services.registers.custom_registers.cases.reading.likeness import (
 from services.registers.custom_registers.domain.definitions import MAX_CHOICES, RegisterColumn
 from shared.imports.layout import Heading
 from shared.imports.place_names import name_key
-from shared.imports.units import amount_in, is_money, is_unit, size_of, stated_units
+from shared.imports.units import is_unit, size_of, stated_units
+from shared.parsing.amounts import amount_in, is_money
 from shared.parsing.marks import unify_mark
 from shared.parsing.numbers import YUAN
 from shared.people.names import is_full_name

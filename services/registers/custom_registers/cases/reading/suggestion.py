@@ -48,7 +48,8 @@ from shared.imports.place_names import name_key
 from shared.imports.reading.cells import remove_merged_copies
 from shared.imports.reading.lines import LineSorter
 from shared.imports.reading.tables import find_tables
-from shared.imports.units import is_money, unit_captions
+from shared.imports.units import unit_captions
+from shared.parsing.amounts import is_money
 from shared.parsing.identity_numbers import has_identity_number
 from shared.parsing.personal_numbers import has_mobile_number
 from shared.people.names import is_full_name

@@ -14,7 +14,8 @@ from collections.abc import Mapping
 
 from shared.imports.headings import normalise_heading
 from shared.imports.place_names import name_key
-from shared.imports.units import amount_in, is_money, is_unit, split_unit
+from shared.imports.units import is_unit, split_unit
+from shared.parsing.amounts import amount_in, is_money
 
 Patterns = Mapping[str, re.Pattern[str]]
 

@@ -34,8 +34,8 @@ from shared.imports.columns import (
     parse_yes_no,
     text_up_to,
 )
-from shared.imports.dates import parse_date
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
+from shared.parsing.dates import parse_date
 from shared.parsing.phones import parse_phone
 
 # Texts such as "unknown" or "deceased" in a relative's cell, which are read as empty.

@@ -45,12 +45,12 @@ from services.registers.families.domain import FAMILY_TYPES
 from shared.imports.births import parse_birth
 from shared.imports.choices import Choices
 from shared.imports.columns import has_text, parse_yes_no
-from shared.imports.dates import numeral_to_digits
 from shared.imports.headings import is_serial_heading, normalise_heading
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question, ask_to_choose
 from shared.imports.reading.lines import sort_again
 from shared.imports.reading.other_people import ask_who, quote_column
+from shared.parsing.date_words import numeral_to_digits
 from shared.refusal import Invalid
 
 # The owner of headings about the person cared for, such as 儿童姓名. HEAD is 户主.

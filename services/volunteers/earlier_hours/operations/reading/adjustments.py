@@ -12,7 +12,6 @@ import re
 from collections.abc import Iterator
 from dataclasses import replace
 
-from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.headings import DEDUCTED, NOT_SERVED
 from services.volunteers.earlier_hours.operations.reading.grid import MONEY
@@ -22,6 +21,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     filled,
     holds_weekdays,
 )
+from services.volunteers.earlier_hours.operations.time_cells import is_time_range
 from shared.imports.choices import Choices
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Tick
@@ -105,7 +105,7 @@ def _repeats_hours(layout: Layout, heading: Heading) -> bool:
 
 def _size(text: str, may_be_range: bool) -> float:
     """Return a cell's plain number without its sign, the hours of its duration, or else 0."""
-    if may_be_range and cells.is_time_range(text):
+    if may_be_range and is_time_range(text):
         # A range such as 12:00-13:00 only needs to count as a small, non-zero size.
         return 1
     return (read_minutes(text.strip("+-−×%")) or 0) / 60 if looks_like_duration(text) else 0

@@ -25,14 +25,8 @@ from services.volunteers.earlier_hours.domain import (
     TotalDiffers,
     YearDiffers,
 )
-from services.volunteers.earlier_hours.operations.cells import (
-    BALANCE,
-    TICK,
-    UNKNOWN,
-    When,
-    common_period,
-    parse_time_ranges,
-)
+from services.volunteers.earlier_hours.operations.cells import TICK
+from services.volunteers.earlier_hours.operations.date_cells import BALANCE
 from services.volunteers.earlier_hours.operations.headings import read_heading
 from services.volunteers.earlier_hours.operations.reading.bank_figures import (
     Figures,
@@ -46,12 +40,14 @@ from services.volunteers.earlier_hours.operations.reading.plan import (
     plan_of,
 )
 from services.volunteers.earlier_hours.operations.reading.spans import Span, sum_spans
+from services.volunteers.earlier_hours.operations.time_cells import parse_time_ranges
 from shared.imports.choices import Choices
 from shared.imports.columns import CellMissing, CellUnreadable
-from shared.imports.dates import DayUnreadable
 from shared.imports.importer import ParsedRow, Part
-from shared.imports.periods import YearMissing
 from shared.imports.questions import Option, Question
+from shared.parsing.dates import DayUnreadable
+from shared.parsing.partial_dates import UNKNOWN, When, common_period
+from shared.parsing.periods import YearMissing
 from shared.refusal import Invalid
 
 TOTAL_COLUMNS = ("recognised", "hours", "minutes", "total")

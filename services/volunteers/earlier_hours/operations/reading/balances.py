@@ -17,10 +17,10 @@ from collections.abc import Sequence
 from itertools import pairwise
 
 from services.volunteers.earlier_hours.domain import YEAR, Amount
-from services.volunteers.earlier_hours.operations.cells import common_period
 from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.operations.reading.workbook import Service, Workbook
 from shared.imports.questions import Question, answer
+from shared.parsing.partial_dates import common_period
 
 RUNNING = "running totals"
 _DIFFERENCES = "differences"

@@ -15,7 +15,6 @@ from collections.abc import Sequence
 from datetime import date
 from itertools import pairwise
 
-from services.volunteers.earlier_hours.operations.cells import When, split_when
 from services.volunteers.earlier_hours.operations.reading.plan import TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import (
     Meanings,
@@ -23,12 +22,13 @@ from services.volunteers.earlier_hours.operations.reading.table import (
 )
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Question, answer
-from shared.rotas.dates import read_weekdays
+from shared.parsing.partial_dates import When, split_when
+from shared.parsing.weekdays import WEEKDAY, list_weekdays
 
 # Matches "2019-03-01", "2019/3/1"; not "2019-03-05".
 _FIRST_OF_MONTH = re.compile(r"\d{4}\D\d\d?\D0?1")
 # Matches "星期一", "周一" (both Monday); not "第一周" (week one).
-_WEEKDAY = re.compile("(?:星期|礼拜|周)[一二三四五六日天]")
+_WEEKDAY = re.compile(WEEKDAY)
 # Matches "本周" (this week), "第3周" (week 3), "3月5日" (a day); not "2019年3月" (a month).
 _ONE_WEEK = re.compile(r"[本这上下]周|第.{1,3}周|\d[日号]|\d\.\d\d? ?[-–—~至]")
 _WEEKLY = "weekly"
@@ -175,7 +175,7 @@ def _is_about_one_week(layout: Layout, weekday_headings: Sequence[str]) -> bool:
 
 
 def _count_weekdays(heading: str, month: When) -> int:
-    weekdays = read_weekdays("".join(_WEEKDAY.findall(heading))).weekdays
+    weekdays = list_weekdays("".join(_WEEKDAY.findall(heading)))
     days = range(1, monthrange(month.year, month.month)[1] + 1)
     return sum(date(month.year, month.month, day).weekday() in weekdays for day in days)
 

@@ -24,8 +24,14 @@ from functools import partial
 from itertools import pairwise
 
 from services.volunteers.earlier_hours.operations import cells
-from services.volunteers.earlier_hours.operations.cells import When, split_when
 from services.volunteers.earlier_hours.operations.columns import FIRST_DATE_HEADINGS
+from services.volunteers.earlier_hours.operations.date_cells import (
+    parse_day,
+    parse_month,
+    parse_quarter,
+    parse_when,
+    stated_day,
+)
 from services.volunteers.earlier_hours.operations.headings import (
     CUMULATIVE,
     OTHER_MEASURE,
@@ -43,6 +49,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     unchosen,
     usable_titles,
 )
+from services.volunteers.earlier_hours.operations.time_cells import is_time_range, parse_time_ranges
 from shared.imports.captions import SHEET_NAME, TITLE
 from shared.imports.choices import ABOVE, EMPTY, Choices
 from shared.imports.columns import Parse, has_text
@@ -51,13 +58,14 @@ from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.questions import Option, Question, Tick, answer
 from shared.imports.years import propose_own_years
 from shared.parsing.durations import read_minutes
+from shared.parsing.partial_dates import UNKNOWN, When, split_when
 
 # The user's answer that the year is unknown, after which the hours are imported without a date.
 UNDATED = "undated"
 _PARSERS: dict[str, Parse] = {
-    "month": cells.parse_month,
-    "quarter": cells.parse_quarter,
-    "day": cells.parse_day,
+    "month": parse_month,
+    "quarter": parse_quarter,
+    "day": parse_day,
 }
 _DATE_PARTS = {"年": "year", "月": "month", "日": "day"}
 # A heading over either dates or times of day. Matches "服务时间" (time of service); not "注册时间".
@@ -102,7 +110,7 @@ def _assign_by_contents(layout: Layout, heading: Heading) -> None:
     last = normalise_heading(heading.parts[-1])
     if field in ("", "date") and last in _DATE_PARTS:
         layout.assign(heading, _DATE_PARTS[last])
-    elif field == "date" and _always(layout, heading, cells.parse_day):
+    elif field == "date" and _always(layout, heading, parse_day):
         layout.assign(heading, "day")
     elif not field and _TIME_HEADING.fullmatch(last):
         if _mostly(layout, heading, _parse_forward_range):
@@ -116,7 +124,7 @@ def _drop_times(layout: Layout) -> None:
     starts = layout.headings_of("start")[:1]
     for heading in layout.headings_of(*SPAN_FIELDS):
         layout.assign(heading, "")
-    is_dated = starts and _always(layout, starts[0], cells.parse_when)
+    is_dated = starts and _always(layout, starts[0], parse_when)
     has_dates = any(map(layout.headings_of, ("date", "year", "month", "total")))
     if is_dated and not has_dates and _fits(layout, 24):  # otherwise it starts a long period
         layout.assign(starts[0], "date")
@@ -125,17 +133,17 @@ def _drop_times(layout: Layout) -> None:
 def _parse_plain_date(text: str, formats: Sequence[str]) -> When | None:
     """Parse a date unless it could be a number of hours, as 3.5 could."""
     is_amount = re.fullmatch(r"\d{1,3}(?:\.\d+)?", text)
-    return None if is_amount else cells.parse_when(text, formats)
+    return None if is_amount else parse_when(text, formats)
 
 
 def _parse_forward_range(text: str, formats: Sequence[str]) -> bool | None:
     """Parse a time range unless it is more likely a date, as 12-5 is."""
-    start, end = cells.parse_time_ranges(text, formats)[0]
-    return start.minute <= end.minute or cells.is_time_range(text) or None
+    start, end = parse_time_ranges(text, formats)[0]
+    return start.minute <= end.minute or is_time_range(text) or None
 
 
 def _parse_full_date(text: str, formats: Sequence[str]) -> When | None:
-    when = cells.parse_when(text, formats)
+    when = parse_when(text, formats)
     return when if when.year and when.month else None
 
 
@@ -244,7 +252,7 @@ def _is_day_of_service(layout: Layout, statement: Statement, *, is_alone: bool) 
     """
     if statement.caption == SHEET_NAME:
         return not is_alone
-    titles = (text for text in layout.titles if cells.stated_day(text) == statement.text)
+    titles = (text for text in layout.titles if stated_day(text) == statement.text)
     return any(split_when(text)[1] for text in titles)
 
 
@@ -275,7 +283,7 @@ def _has_dates(layout: Layout, plan: TableInterpretation) -> bool:
     return (
         bool(layout.headings_of("date", "year", "month", "day", "amount_dates"))
         or "date" in layout.stated
-        or any(slot.when != cells.UNKNOWN for slot in plan.slots.values())
+        or any(slot.when != UNKNOWN for slot in plan.slots.values())
         or any(_mostly(layout, item, _parse_full_date) for item in layout.headings_of("start"))
     )
 
@@ -295,7 +303,7 @@ def _find_title_with_day(layout: Layout) -> str | None:
 def _holds_dates(layout: Layout, heading: Heading) -> bool:
     """Check for dates. 12.1 is one only if its heading says so."""
     is_said = re.search("日期|日子?$|哪天|date", heading.name, re.I)
-    return _mostly(layout, heading, cells.parse_when if is_said else _parse_plain_date)
+    return _mostly(layout, heading, parse_when if is_said else _parse_plain_date)
 
 
 def offer_shortened_days(layout: Layout) -> None:

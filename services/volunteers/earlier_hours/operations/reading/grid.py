@@ -28,8 +28,8 @@ import re
 from collections.abc import Sequence
 
 from services.volunteers.earlier_hours.operations import cells
-from services.volunteers.earlier_hours.operations.cells import When
 from services.volunteers.earlier_hours.operations.columns import CONSENT_HEADINGS
+from services.volunteers.earlier_hours.operations.date_cells import BALANCE
 from services.volunteers.earlier_hours.operations.headings import (
     DEDUCTED,
     NOT_SERVED,
@@ -65,6 +65,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     noted_lengths,
     tick_column,
 )
+from services.volunteers.earlier_hours.operations.time_cells import is_clock_time, is_time_range
 from shared.imports.choices import EACH, Choices
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading, Layout
@@ -72,6 +73,7 @@ from shared.imports.questions import Option, Question, Tick, answer, ask_to_choo
 from shared.imports.reading.defaults import is_twin
 from shared.imports.units import split_unit
 from shared.parsing.durations import read_minutes
+from shared.parsing.partial_dates import When
 
 _KINDS = ("信用", "荣誉")  # credit hours and honorary hours
 # Money and scores. This never decides: it turns a proposal into a question, or unticks it.
@@ -484,7 +486,7 @@ class GridFinder:
     def _has_spans(self) -> bool:
         """Check for end times, or for ranges such as 9:00-11:30."""
         layout = self._layout
-        has_range = any(holds(layout, item, cells.is_time_range) for item in layout.headings)
+        has_range = any(holds(layout, item, is_time_range) for item in layout.headings)
         return has_range or any(map(layout.sample, layout.headings_of("end", "times")))
 
     def _may_be_hours(self, heading: Heading) -> bool:
@@ -543,7 +545,7 @@ class GridFinder:
     def _build_slot(self, heading: Heading) -> Slot:
         meaning = self.meanings[heading]
         if meaning.is_balance:
-            part = next(filter(cells.BALANCE.search, heading.parts), heading.name)
+            part = next(filter(BALANCE.search, heading.parts), heading.name)
             # ``is_undated`` keeps the year of the row or title from dating hours brought forward.
             return Slot(When(label=split_unit(part)[0] or part, is_undated=True))
         return Slot(
@@ -579,7 +581,7 @@ def _names_money_or_score(heading: Heading) -> bool:
 
 
 def _is_time_of_day(text: str) -> bool:
-    return cells.is_clock_time(text) and not cells.is_amount(text)
+    return is_clock_time(text) and not cells.is_amount(text)
 
 
 def _ask_for_length(

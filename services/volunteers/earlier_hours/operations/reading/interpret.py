@@ -20,8 +20,8 @@ checkbox.
 import re
 from collections.abc import Sequence
 
-from services.volunteers.earlier_hours.operations.cells import BALANCE
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
+from services.volunteers.earlier_hours.operations.date_cells import BALANCE
 from services.volunteers.earlier_hours.operations.reading import balances, dating, naming, summaries
 from services.volunteers.earlier_hours.operations.reading.adjustments import offer_adjustments
 from services.volunteers.earlier_hours.operations.reading.bank.accounts import open_accounts

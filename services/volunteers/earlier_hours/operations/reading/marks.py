@@ -22,13 +22,13 @@ from shared.imports.questions import Option, Question
 from shared.parsing.clock_times import DAY_MINUTES
 from shared.parsing.durations import DURATION_IN_TEXT, read_minutes
 from shared.parsing.marks import CIRCLES, unify_mark
+from shared.parsing.weekdays import WEEKDAY
 from shared.rotas.marks import Key
 from shared.rotas.records import list_minutes
 
 _FIELD = "amounts"
 _TICK = "√"
 _MARK = re.compile(r"\D{1,2}")
-_WEEKDAY = re.compile("(?:星期|礼拜|周)[一二三四五六日天]")
 _MAX_MARKS = 12
 
 
@@ -41,7 +41,7 @@ def find_marked_days(layout: Layout, meanings: Meanings) -> list[Heading]:
     days = [
         heading
         for heading, meaning in meanings.items()
-        if meaning.when.day or 0 < meaning.number <= 31 or _WEEKDAY.search(heading.label)
+        if meaning.when.day or 0 < meaning.number <= 31 or re.search(WEEKDAY, heading.label)
         if not layout.fields.get(heading.name) or layout.fields[heading.name] == _FIELD
     ]
     texts = {text for heading in days for text in filled(layout, heading)}

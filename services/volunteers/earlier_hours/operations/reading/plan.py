@@ -10,10 +10,10 @@ from dataclasses import dataclass, field
 from typing import NamedTuple, Protocol
 
 from services.volunteers.earlier_hours.domain import Amount
-from services.volunteers.earlier_hours.operations.cells import UNKNOWN, When
 from services.volunteers.earlier_hours.operations.reading.bank_model import Account, Bank, RowKey
 from shared.imports.importer import ParsedRow
 from shared.imports.questions import Question
+from shared.parsing.partial_dates import UNKNOWN, When
 
 
 class FileAmounts(Protocol):

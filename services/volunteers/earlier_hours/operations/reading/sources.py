@@ -46,6 +46,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     noted_lengths,
     unchosen,
 )
+from services.volunteers.earlier_hours.operations.time_cells import is_clock_time, is_time_range
 from shared.imports.choices import SKIP, Choices
 from shared.imports.extraction import read_on_trial
 from shared.imports.headings import is_serial_heading, normalise_heading
@@ -91,7 +92,7 @@ class SourceFinder:
         columns = [
             item for item in layout.headings_of("", *_FIELDS) if not is_serial_heading(item.name)
         ]
-        self._ranges = [item for item in columns if holds(layout, item, cells.is_time_range)]
+        self._ranges = [item for item in columns if holds(layout, item, is_time_range)]
         self._clocks = [item for item in columns if _holds_clock_times(layout, item)]
         quantities = [item for item in columns if _may_measure_service(layout, item)]
         self._numbers = [item for item in quantities if holds(layout, item, cells.is_amount)]
@@ -312,7 +313,7 @@ class SourceFinder:
 
 def _holds_clock_times(layout: Layout, heading: Heading) -> bool:
     """Check for times of day. Under 时长 (hours), 2:30 is a duration instead."""
-    return not TIME_WORD.search(heading.label) and holds(layout, heading, cells.is_clock_time)
+    return not TIME_WORD.search(heading.label) and holds(layout, heading, is_clock_time)
 
 
 def _may_measure_service(layout: Layout, heading: Heading) -> bool:

@@ -11,11 +11,11 @@ column that an error names.
 from collections.abc import Sequence
 from datetime import date
 
-from services.volunteers.earlier_hours.operations.cells import Moment, find_certain_span
-from shared.imports.dates import DayUnreadable
+from services.volunteers.earlier_hours.operations.time_cells import Moment, find_certain_span
 from shared.imports.importer import ParsedRow
 from shared.imports.questions import Question, answer
 from shared.parsing.clock_times import DAY_MINUTES, Times, list_ranges
+from shared.parsing.dates import DayUnreadable
 from shared.parsing.times_of_day import TimesUnclear
 from shared.refusal import Invalid
 

@@ -11,7 +11,6 @@ or the like, and ``Heading.parts`` are its lines from the top.
 
 from collections.abc import Sequence
 
-from services.volunteers.earlier_hours.operations.cells import UNKNOWN, When
 from services.volunteers.earlier_hours.operations.reading.plan import Subtotal, TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import (
     Meanings,
@@ -19,6 +18,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     lies_in,
 )
 from shared.imports.layout import Heading, Layout
+from shared.parsing.partial_dates import UNKNOWN, When
 
 
 def assign_subtotals(

@@ -8,7 +8,7 @@ takes 120 from the second and 30 from the first.
 from collections.abc import Sequence
 
 from services.volunteers.earlier_hours.domain import Amount
-from services.volunteers.earlier_hours.operations.cells import split_when
+from shared.parsing.partial_dates import split_when
 
 
 def share_correction(minutes: int, text: str, deposits: Sequence[Amount]) -> dict[int, int]:

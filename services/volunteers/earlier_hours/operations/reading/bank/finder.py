@@ -28,6 +28,7 @@ from collections.abc import Sequence
 from decimal import Decimal
 
 from services.volunteers.earlier_hours.operations import cells
+from services.volunteers.earlier_hours.operations.date_cells import BALANCE
 from services.volunteers.earlier_hours.operations.headings import NOT_SERVED
 from services.volunteers.earlier_hours.operations.reading.bank import points
 from services.volunteers.earlier_hours.operations.reading.bank.entry_types import (
@@ -51,6 +52,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     people_in_rows,
     unchosen,
 )
+from services.volunteers.earlier_hours.operations.time_cells import is_clock_time, is_time_range
 from shared.imports.choices import ONCE
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import ask_to_choose
@@ -493,12 +495,12 @@ class BankFinder:
         is_grid = any(meaning.is_dated for meaning in self._meanings.values())
         for heading in self._with(Role.OPENING):
             name = heading.parts[-1]
-            if is_grid and cells.BALANCE.search(name) and not NOT_SERVED.search(name):
+            if is_grid and BALANCE.search(name) and not NOT_SERVED.search(name):
                 continue
             if layout.headings_of("opening"):
                 self._assign(heading, "")
                 continue
-            if cells.BALANCE.search(name):
+            if BALANCE.search(name):
                 self._bank.opening_title = split_unit(name)[0] or name
             self._assign(heading, "opening")
 
@@ -509,10 +511,8 @@ def needs_hours(layout: Layout, bank: Bank | None) -> bool:
         return True
     if layout.headings_of("change"):
         return False
-    clocks = sum(
-        holds(layout, item, cells.is_clock_time) for item in layout.headings_of("", "start")
-    )
-    return clocks > 1 or any(holds(layout, h, cells.is_time_range) for h in layout.headings_of(""))
+    clocks = sum(holds(layout, item, is_clock_time) for item in layout.headings_of("", "start"))
+    return clocks > 1 or any(holds(layout, h, is_time_range) for h in layout.headings_of(""))
 
 
 def settle_service(

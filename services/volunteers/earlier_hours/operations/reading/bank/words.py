@@ -10,9 +10,9 @@ import re
 from enum import Enum, auto
 from typing import NamedTuple
 
-from services.volunteers.earlier_hours.operations.cells import UNKNOWN, split_when
 from shared.imports.columns import normalise_code
 from shared.imports.layout import Heading
+from shared.parsing.partial_dates import UNKNOWN, split_when
 
 # Matches "时间银行台账" (time bank), "爱心存折" (passbook); not "农业银行" (a real bank).
 BANK_CAPTION = re.compile(

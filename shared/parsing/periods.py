@@ -5,17 +5,18 @@
 """
 
 import re
+import unicodedata
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from shared.imports.columns import normalise_code
-from shared.imports.dates import (
+from shared.parsing.clock_times import DAY_PART
+from shared.parsing.date_words import TO, write_numerals_as_digits
+from shared.parsing.dates import (
     MIDNIGHT,
     DayUnclear,
     DayUnreadable,
     fits_format,
-    numeral_to_digits,
-    parse_date_prefix,
+    read_date,
     resolve_date,
 )
 from shared.refusal import Invalid
@@ -25,20 +26,20 @@ DAY_PARTS = {
     "上午": "morning", "早上": "morning", "中午": "noon", "下午": "afternoon",
     "晚上": "evening", "晚": "evening", "全天": "all_day",
 }  # fmt: skip
-_NUMERAL = re.compile(r"[〇零一二三四五六七八九十]+(?=[年月日号])")
-_TO = r" ?(?:[-‐-―~〜]+|至|到|to) ?"
 # A year that is the whole text or starts a range of years: 2019年度, 2018-2019, but not 2019-03.
-_YEAR = re.compile(rf"((?:19|20|21)\d\d)(?:\.0|年度|年?全年|年)?(?=$|{_TO}\d{{4}})")
-_MONTH_RANGE = re.compile(rf"(?<=年)(\d\d?)({_TO}\d\d?月)")  # 2019年3-5月 is not 5 March
+_YEAR = re.compile(rf"((?:19|20|21)\d\d)(?:\.0|年度|年?全年|年)?(?=$|{TO}\d{{4}})")
+_MONTH_RANGE = re.compile(rf"(?<=年)(\d\d?)({TO}\d\d?月)")  # 2019年3-5月 is not 5 March
 # 3月5日, 3/5 or 3.5-3.7.
 _WITHOUT_YEAR = re.compile(
     r"(?:\d\d?|[一二三四五六七八九十]{1,2}) ?月|\d\d?[-/.]\d\d?[日号]?$"
-    rf"|\d\d?\.\d\d?{_TO}\d\d?\.\d\d?$"
+    rf"|\d\d?\.\d\d?{TO}\d\d?\.\d\d?$"
 )
 _MAX_READINGS = 6  # of one day: three orders in two centuries
 # The end of a range without its year: 7日, 4月2日 or 5月. The lookahead excludes 2020 and 11:30.
 _SHORT_END = re.compile(r"(?:(?P<month>\d\d?) ?[-/.月] ?)?(?:(?P<day>\d\d?) ?[日号]?)?(?![\d:])")
-_TIME_OF_DAY = re.compile(rf"\(?(?:{'|'.join(DAY_PARTS)})?\)? ?(?:t?\d\d?[:点].*)?")
+_TIME_OF_DAY = re.compile(
+    rf"\(?(?:{DAY_PART}|全天)?\)? ?(?:t?[\d一二两三四五六七八九十]{{1,3}}[:点].*)?"
+)
 
 
 class YearMissing(Invalid):
@@ -60,7 +61,7 @@ class Span(NamedTuple):
 
 
 def lacks_year(text: str) -> bool:
-    return bool(_WITHOUT_YEAR.match(normalise_code(text)))
+    return bool(_WITHOUT_YEAR.match(_normalise(text)))
 
 
 def parse_span(text: str, formats: Sequence[str] = ()) -> Span:
@@ -69,10 +70,10 @@ def parse_span(text: str, formats: Sequence[str] = ()) -> Span:
     Raises YearMissing, DayUnreadable, DayUnclear, RangeReversed.
     """
     if not fits_format(text, formats):
-        text = _NUMERAL.sub(lambda match: numeral_to_digits(match[0]), normalise_code(text))
+        text = write_numerals_as_digits(_normalise(text))
         text = _MONTH_RANGE.sub(r"\1月\2", text)
     first, rest = _parse_prefix(text, formats)
-    separator = re.match(_TO, rest)
+    separator = re.match(TO, rest)
     if separator is None:
         return Span(first, rest=rest)
     last, rest = _parse_prefix(_complete_end(rest[separator.end() :], first), formats)
@@ -100,12 +101,20 @@ def parse_whole_span(text: str, formats: Sequence[str] = ()) -> Span:
     return span
 
 
+def _normalise(text: str) -> str:
+    return unicodedata.normalize("NFKC", text).strip()
+
+
 def _parse_prefix(text: str, formats: Sequence[str]) -> tuple[str, str]:
     if year := _YEAR.match(text):
         return year[1], text[year.end() :]
     if lacks_year(text) and not fits_format(text, formats):
         raise YearMissing
-    days, rest = parse_date_prefix(text, formats)
+    reading = read_date(text, formats)
+    days = reading.candidates
+    rest = reading.unused
+    if not days:
+        raise DayUnreadable
     months = {day.isoformat()[:7] for day in days}
     if len(months) == 1 < len(days):  # a month without a day comes back as all of its days
         return months.pop(), rest.removeprefix("份")

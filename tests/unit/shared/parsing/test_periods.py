@@ -2,8 +2,8 @@
 
 import pytest
 
-from shared.imports.dates import DayUnclear, DayUnreadable
-from shared.imports.periods import RangeReversed, Span, YearMissing, parse_last_period, parse_span
+from shared.parsing.dates import DayUnclear, DayUnreadable
+from shared.parsing.periods import RangeReversed, Span, YearMissing, parse_last_period, parse_span
 
 
 @pytest.mark.parametrize(

@@ -1,36 +1,35 @@
-"""Parse dates in imported tables, detecting text that could mean more than one date.
+"""Read dates that have their year, and detect text that could mean more than one date.
 
 A text is first expanded to all the dates that it could mean. 2026年3月1日 has one, 01/02/2026 has
 two, and 2026年3月 has all 31 days of the month. ``resolve_date`` then requires a single one.
+
+periods.py reads months, years and ranges with it. Dates that lack a part are read by
+partial_dates.py in headings, and by days_in_text.py in running text.
 """
 
 import re
 import unicodedata
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from itertools import product
 
-from shared.parsing.numbers import number_in
+from shared.parsing.date_words import (
+    read_serial_number,
+    write_english_as_chinese,
+    write_numerals_as_digits,
+)
+from shared.parsing.readings import Reading
+from shared.parsing.weekdays import ENGLISH_WEEKDAY, WEEKDAY, list_weekdays
 from shared.refusal import Invalid
 
 _FIRST_YEAR = 1900
 _LAST_YEAR = 2199
 _PIVOT_YEAR = 1970
 """Two-digit years resolve to the hundred years starting here when a single date is required."""
-_MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
-_MONTH = f"({'|'.join(_MONTHS)})[a-z]*\\.?"
-_DAY_MONTH = re.compile(rf"^(\d\d?)(?:st|nd|rd|th)?[\s-]*{_MONTH}[\s,-]*(\d{{4}}|\d\d)(?!\d)")
-_MONTH_DAY = re.compile(rf"^{_MONTH}[\s-]*(\d\d?)(?:st|nd|rd|th)?[\s,-]+(\d{{4}})(?!\d)")
-_SERIAL_EPOCH = datetime(1899, 12, 30)  # noqa: DTZ001  the spreadsheet epoch
 # A spreadsheet's date as a count of days, with the time as a fraction: 46082.5.
 _SERIAL = re.compile(r"^[1-7]\d{4}(\.\d+)?$")
-_DIGITS = {sign: str(value) for value, sign in enumerate("〇一二三四五六七八九")} | {"零": "0"}
-_NUMERAL = re.compile(r"[〇零一二三四五六七八九十]+(?=[年月日号])")
-_WEEKDAYS = ("一mon", "二tue", "三wed", "四thu", "五fri", "六sat", "日天sun")
-_WEEKDAY = re.compile(
-    r"[\s,(]*(?:(?:星期|礼拜|周)([一二三四五六日天])|(mon|tue|wed|thu|fri|sat|sun)[a-z]*)[\s,)]*"
-)
+_WEEKDAY = re.compile(rf"[\s,(]*({WEEKDAY}|{ENGLISH_WEEKDAY})[\s,)]*")
 # Each form of a date, with the orders in which its numbers can be read. The first match wins.
 _FORMS = {
     re.compile(rf"{form}(?!\d)"): orders
@@ -66,40 +65,40 @@ class DayUnclear(Invalid):
     en = "This could be {first} or {second}. Use the format 2026-03-01."
 
 
-def parse_date_prefix(text: str, formats: Sequence[str] = ()) -> tuple[list[date], str]:
-    """Return the possible dates at the start of ``text``, and the remaining text.
+def read_date(text: str, formats: Sequence[str] = ()) -> Reading[date]:
+    """Read the date at the start of a text. Its candidates are in order of time.
 
     ``formats`` (``strptime``) are tried first and are unambiguous. A weekday in the text narrows
-    the candidates. Raises DayUnreadable.
+    the candidates.
 
-    The remaining text is in lower case. A time that one of the ``formats`` read is returned in it
+    The unused text is in lower case. A time that one of the ``formats`` read is returned in it
     as "t09:30", and a serial date's time as "9:30".
     """
     normalised = _normalise(text)
     for pattern in formats:
         if (parsed := _parse_with_format(normalised, pattern)) is not None:
             clock = f"{parsed:%H:%M}{parsed:%z}" if parsed.hour or parsed.minute else ""
-            return [parsed.date()], f"t{clock}" if clock else ""
+            return Reading((parsed.date(),), f"t{clock}" if clock else "")
     normalised = _to_numeric_date(normalised.casefold())
     if not (match := next(filter(None, (form.match(normalised) for form in _FORMS)), None)):
-        raise DayUnreadable
+        return Reading(unused=text.strip())
     days = [day for order in _FORMS[match.re] for day in _valid_dates(order, match.groups())]
     rest = normalised[match.end() :]
     if weekday := _WEEKDAY.match(rest):
-        name = weekday[1] or weekday[2]
         rest = rest[weekday.end() :]
-        days = [day for day in days if name in _WEEKDAYS[day.weekday()]]
-    if not days:
-        raise DayUnreadable
-    return sorted(set(days)), rest.strip()
+        days = [day for day in days if day.weekday() in list_weekdays(weekday[1])]
+    return Reading(tuple(sorted(set(days))), rest.strip() if days else text.strip())
 
 
 def possible_dates(text: str, formats: Sequence[str] = ()) -> list[date]:
     """Return every date that the whole text could mean. Raises DayUnreadable."""
-    days, rest = parse_date_prefix(text, formats)
-    if rest and not fits_format(text, formats) and not MIDNIGHT.fullmatch(rest):
+    reading = read_date(text, formats)
+    is_whole = (
+        not reading.unused or fits_format(text, formats) or MIDNIGHT.fullmatch(reading.unused)
+    )
+    if not (reading.candidates and is_whole):
         raise DayUnreadable
-    return days
+    return [*reading.candidates]
 
 
 def parse_date(text: str, formats: Sequence[str] = ()) -> date:
@@ -140,23 +139,9 @@ def _parse_with_format(text: str, pattern: str) -> datetime | None:
 def _to_numeric_date(text: str) -> str:
     """Convert month names, Chinese numerals and spreadsheet serial dates to numeric dates."""
     if _SERIAL.match(text):
-        moment = _SERIAL_EPOCH + timedelta(minutes=round(float(text) * 24 * 60))
+        moment = read_serial_number(float(text))
         return f"{moment:%Y-%m-%d} {moment.hour}:{moment:%M}"
-    text = _NUMERAL.sub(lambda match: numeral_to_digits(match[0]), text)
-    text = _DAY_MONTH.sub(lambda match: f"{match[3]}年{_month(match[2])}月{match[1]}日", text)
-    return _MONTH_DAY.sub(lambda match: f"{match[3]}年{_month(match[1])}月{match[2]}日", text)
-
-
-def _month(name: str) -> int:
-    return _MONTHS.index(name) + 1
-
-
-def numeral_to_digits(text: str) -> str:
-    """Convert a Chinese number up to 99, or a year written digit by digit, to digits."""
-    if "十" not in text:
-        return "".join(_DIGITS.get(sign, sign) for sign in text)
-    number = number_in(text)
-    return text if number is None else str(number)
+    return write_english_as_chinese(write_numerals_as_digits(text))
 
 
 def _valid_dates(order: str, numbers: Sequence[str]) -> Iterator[date]:

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from shared.imports.dates import DayUnclear, DayUnreadable, parse_date, possible_dates
+from shared.parsing.dates import DayUnclear, DayUnreadable, parse_date, possible_dates
 from shared.refusal import Invalid
 
 FIRST = date(1899, 12, 30)
