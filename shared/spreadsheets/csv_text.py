@@ -29,8 +29,6 @@ _BINARY = re.compile("[\x00-\x06\x0e-\x19\x1b-\x1d]")
 
 def read_csv(text: str, make_error: ErrorFactory, max_rows: int) -> list[Sheet]:
     """Read a CSV file as one sheet. Raises NotATable (built by ``make_error``), TableTooLarge."""
-    if _BINARY.search(text):
-        raise make_error("含有非文本内容", "it contains binary data")
     first, _, rest = text.partition("\n")
     if first.lower().startswith("sep=") and len(first.strip()) <= 5:
         # Excel's separator hint: a first line such as "sep=;".
@@ -38,6 +36,7 @@ def read_csv(text: str, make_error: ErrorFactory, max_rows: int) -> list[Sheet]:
         text = rest
     else:
         separator = detect_separator(text)
+    _refuse_control_character(text, separator, make_error)
     _refuse_long_text(text, separator, max_rows)
     lines: list[Line] = []
     texts: dict[str, str] = {}  # a register repeats its names and dates: hold each text once
@@ -48,6 +47,23 @@ def read_csv(text: str, make_error: ErrorFactory, max_rows: int) -> list[Sheet]:
             lines.append(Line(number, [texts.setdefault(cell, cell) for cell in cells]))
     check_area(len(lines), max((len(line.cells) for line in lines), default=0))
     return [Sheet("", lines)]
+
+
+def _refuse_control_character(text: str, separator: str, make_error: ErrorFactory) -> None:
+    """Raise NotATable with the row as Excel numbers it, in which a cell may have several lines."""
+    match = _BINARY.search(text)
+    if match is None:
+        return
+    before = io.StringIO(text[: match.end()], newline="")
+    rows = csv.reader(before, delimiter=separator, skipinitialspace=True)
+    try:
+        number = sum(1 for _ in rows)
+    except csv.Error:
+        number = rows.line_num
+    raise make_error(
+        f"第 {number} 行含有控制字符等非文本内容，请重新输入这一行",
+        f"row {number} contains a control character or other binary data; type that row again",
+    )
 
 
 def _refuse_long_text(text: str, separator: str, max_rows: int) -> None:

@@ -66,6 +66,7 @@ _CHINESE: tuple[tuple[str, str], ...] = (
     (r"Not valid Base64\.", "不是有效的 Base64 内容。"),
     (r"Not a valid id\.", "编号无效，应为 24 位十六进制。"),
     (r"Contains characters that cannot be saved\.", "含有无法保存的字符。"),
+    (r"Line (\d+) contains characters that cannot be saved\.", "第 {0} 行含有无法保存的字符。"),
 )
 
 

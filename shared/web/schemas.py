@@ -88,6 +88,13 @@ class PastedText(Prose):
 
     keeps_indent = True
 
+    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
+        lines = value.split("\n") if isinstance(value, str) else []
+        for number, line in enumerate(lines, 1):
+            if has_control_characters(line):
+                raise ValidationError(f"Line {number} contains characters that cannot be saved.")
+        return super()._deserialize(value, attr, data, **kwargs)
+
 
 class YesNo(fields.Boolean):
     """A strict boolean: only JSON true or false."""

@@ -108,6 +108,7 @@ def test_duplicate_headings_stay_apart_and_an_unnamed_column_gets_its_letter() -
         ("José,Andr\xe9a\n1,2\n".encode("cp1252"), "encoding"),  # GB18030 would take it
         ('姓名,电话\n"李小,1\n王芳,2\n'.encode(), "from line 2"),
         (b"a,b\x00\n1,2\n", "binary data"),
+        (b'a,b\n"two\nlines",1\n\n\x02Li,2\n', "row 4 contains a control character"),
         ("姓名,电话\n李小,王小\n".encode() + b"\xe6\x9d,1\n", "encoding"),  # GB18030 would take it
         (b'a,b\n"' + b"x" * 140_000, "unmatched quote"),
         (b"PK\x03\x04 and then nothing of the kind", "damaged"),

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from marshmallow import ValidationError, fields, validate
 
-from shared.web.schemas import Input, Text
+from shared.web.schemas import Input, PastedText, Text
 
 
 class Word(Text):
@@ -61,6 +61,12 @@ def test_characters_that_documents_cannot_hold_are_refused(sign: str) -> None:
     with pytest.raises(ValidationError) as no:
         Text().deserialize(f"a{sign}b")
     assert no.value.messages == ["Contains characters that cannot be saved."]
+
+
+def test_a_pasted_table_is_refused_with_the_line_of_its_control_character() -> None:
+    with pytest.raises(ValidationError) as no:
+        PastedText().deserialize("3月2日 王芳\r\n3月3日 李\x02梅")
+    assert no.value.messages == ["Line 2 contains characters that cannot be saved."]
 
 
 def test_line_breaks_pasted_from_word_are_kept() -> None:
