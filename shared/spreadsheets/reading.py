@@ -16,12 +16,13 @@ from shared.spreadsheets.sheets import (
     too_large,
 )
 from shared.spreadsheets.workbook import read_workbook
-from shared.spreadsheets.xls import DOCUMENT, read_xls
+from shared.spreadsheets.xls import DOCUMENT, OLD_WORD, read_xls
 from shared.spreadsheets.xml_spreadsheet import read_xml_spreadsheet
 
 _ZIP = b"PK\x03\x04"
 _OLE = b"\xd0\xcf\x11\xe0"
 _XML_WORKBOOK = re.compile(r"<(?:\w+:)?Workbook\s")
+_XML_DOCUMENT = re.compile(r'progid="Word\.Document"')
 _AS_XLSX = (
     "不支持 {} 格式，请打开后另存为 .xlsx",
     "it has the unsupported spreadsheet format {}; open it and save it as .xlsx",
@@ -33,7 +34,7 @@ _SHORTCUT = ("这是快捷方式，请选择文件本身", "it is a shortcut; ch
 # Files uploaded by mistake: how each begins, or which part it has if it is a ZIP file.
 _BY_BEGINNING = (
     (rb"%PDF", DOCUMENT, "PDF"),
-    (rb"\{\\rtf", DOCUMENT, "Word (RTF)"),
+    (rb"\{\\rtf", OLD_WORD, "RTF"),
     (rb"\x89PNG|\xff\xd8\xff|GIF8[79]a|II\*\0|BM.{4}\0{4}|RIFF.{4}WEBP|.{4}ftyphei", _IMAGE, ""),
     (rb"Rar!|7z\xbc\xaf|\x1f\x8b", _ARCHIVE, ""),
     (rb"L\0\0\0\x01\x14\x02|\[InternetShortcut]", _SHORTCUT, ""),
@@ -43,7 +44,6 @@ _BY_PART = (
     ("xl/workbook.bin", _AS_XLSX, ".xlsb"),
     ("content.xml", _AS_XLSX, ".ods"),
     ("index/", _AS_XLSX, ".numbers"),
-    ("word/", DOCUMENT, "Word"),
     ("ppt/", DOCUMENT, "PowerPoint"),
     ("ofd.xml", DOCUMENT, ".ofd"),
 )
@@ -73,10 +73,20 @@ def iter_sheets(name: str, data: bytes, max_rows: int = MAX_ROWS) -> Iterator[Sh
         raise make_error("工作簿已损坏", "the workbook is damaged") from error
 
 
+def is_word_file(data: bytes) -> bool:
+    """Return whether the file is a .docx document. Raises BadZipFile."""
+    paths = Package(data, "word").paths if data.startswith(_ZIP) else []
+    return any(path.startswith("word/") for path in paths)
+
+
 def _read_by_content(data: bytes, make_error: ErrorFactory, max_rows: int) -> Iterable[Sheet]:
     if len(data) > MAX_BYTES:
         raise too_large(zh="超过 10 MB", en="it is larger than 10 MB")
     if data.startswith(_ZIP):
+        if is_word_file(data):
+            from shared.spreadsheets.word_tables import read_word  # python-docx is large
+
+            return read_word(Package(data, "word"), make_error, max_rows)
         _refuse_other_zip(Package(data, "xl").paths, make_error)
         return read_workbook(data, max_rows)
     if data.startswith(_OLE):
@@ -90,6 +100,8 @@ def _read_by_content(data: bytes, make_error: ErrorFactory, max_rows: int) -> It
         return read_csv(text, make_error, max_rows)
     if _XML_WORKBOOK.search(text, 0, 2_000):
         return read_xml_spreadsheet(text, max_rows)
+    if _XML_DOCUMENT.search(text, 0, 2_000):
+        raise make_error(*(reason.format("XML") for reason in OLD_WORD))
     return read_html(text, make_error, max_rows)
 
 

@@ -24,6 +24,10 @@ from shared.spreadsheets.sheets import (
 
 _DECODING = threading.Lock()  # one decoder at a time bounds the memory
 DOCUMENT = ("这是 {} 文档，请把表格复制到 Excel", "it is a {} document; copy its table into Excel")
+OLD_WORD = (
+    "这是 {} 格式的 Word 文档，请用 Word 或 WPS 打开，另存为 .docx",
+    "it is a Word document in the format {}; open it in Word or WPS and save it as .docx",
+)
 _PASSWORD = ("文件有密码保护，请去掉密码后再上传", "it is password-protected; remove the password")
 
 
@@ -91,9 +95,10 @@ def _run_decoder(
             raise make_error(*_PASSWORD)
     if b"ModuleNotFoundError" in result.stderr:
         raise ImportError("xlrd is not installed")
-    for stream, name in (("WordDocument", "Word"), ("PowerPoint Document", "PowerPoint")):
-        if _has_stream(data, stream):
-            raise make_error(*(text.format(name) for text in DOCUMENT))
+    if _has_stream(data, "WordDocument"):
+        raise make_error(*(text.format(".doc/.wps") for text in OLD_WORD))
+    if _has_stream(data, "PowerPoint Document"):
+        raise make_error(*(text.format("PowerPoint") for text in DOCUMENT))
     raise make_error(
         "工作簿已损坏或版本太旧，请打开后另存为 .xlsx",
         "the workbook is damaged or too old; open it and save it as .xlsx",

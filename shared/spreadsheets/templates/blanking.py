@@ -17,7 +17,7 @@ from xml.parsers.expat import ExpatError
 from zipfile import BadZipFile
 
 from shared.parsing.cells import clean_cell
-from shared.spreadsheets.reading import read_sheets
+from shared.spreadsheets.reading import is_word_file, read_sheets
 from shared.spreadsheets.templates.book import WORKBOOK, Book, Worksheet
 from shared.spreadsheets.templates.csv_file import CsvFile
 from shared.spreadsheets.templates.errors import MAX_MEGABYTES, too_large, unusable
@@ -72,6 +72,11 @@ def make_blank(name: str, data: bytes, vocabulary: Vocabulary, hints: Hints) -> 
     if len(data) > MAX_MEGABYTES * 1_000_000:
         raise too_large()
     read_sheets(name, data)  # names the cause if this is no table at all
+    if is_word_file(data):
+        raise unusable(
+            "Word 文档无法填写。请把表格复制到 Excel，保存为 .xlsx 再上传",
+            "a Word document cannot be filled. Copy its table into Excel and save it as .xlsx",
+        )
     is_markup = data.replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xff\xfe \t\r\n").startswith(b"<")
     if data.startswith(_OLE) or is_markup:
         raise unusable(
