@@ -22,10 +22,12 @@ from shared.imports.layout import Heading
 from shared.imports.questions import Question, unknown_value
 from shared.imports.quoting import unquote, unquote_list
 from shared.imports.surveys import option_text
+from shared.parsing.amounts import read_amount
 from shared.parsing.cells import UNCALCULATED, split_list
 from shared.parsing.durations import exact_minutes
 from shared.parsing.marks import read_answer
-from shared.parsing.numbers import number_in
+from shared.parsing.numbers import COUNT, number_in
+from shared.parsing.readings import Reading
 from shared.parsing.text import clean_text
 from shared.refusal import Invalid, Refusal
 
@@ -309,8 +311,16 @@ def parse_count(text: str, _formats: Sequence[str] = ()) -> int:
     except CellUnreadable:
         number = -1
     if not 0 <= number <= _MAX_COUNT or not number.is_integer():
-        raise CellUnreadable(zh="非负整数", en="a whole number, 0 or more")
+        zh, en = describe_unused(read_amount(text, COUNT))
+        raise CellUnreadable(zh=f"非负整数{zh}", en=f"a whole number, 0 or more{en}")
     return int(number)
+
+
+def describe_unused(reading: Reading[Any]) -> tuple[str, str]:
+    """Name the words that follow a readable value, for the end of a refusal in each language."""
+    if not (reading.candidates and reading.unused):
+        return "", ""
+    return f"，后面不带“{reading.unused}”", f", without “{reading.unused}”"
 
 
 def count_between(low: int, high: int, unit: str = "") -> Parse:

@@ -20,6 +20,7 @@ from shared.parsing.readings import Reading
 
 DAY_MINUTES = 24 * 60
 _HALF_DAY = 12 * 60
+_ONE_AM = 60
 _ONE_PM = 13 * 60
 _EARLY = 6 * 60  # an earlier time, such as 2:00, may mean the afternoon
 NIGHT_SHIFTS_FROM = 16 * 60
@@ -57,7 +58,7 @@ _MINUTE = r"(?:[0-5]\d(?![月日号])|[二三四五]?十[一二三四五六七�
 _MARKED_CLOCK = (
     rf"(?:(?:{_HOUR}[:：][0-5]\d(?::[0-5]\d)?"
     rf"|{_HOUR}[点时]钟?整?(?:半|[一三13]刻|{_MINUTE}分?|[\d一二三四五六七八九]分)?)"
-    rf"(?: ?[ap]m\b)?|{_HOUR} ?[ap]m\b)"
+    rf"(?: ?[ap]m(?![a-z]))?|{_HOUR} ?[ap]m(?![a-z]))"
 )
 TIMES_IN_TEXT = (
     rf"(?:(?:{DAY_PART} ?)?(?:{_MARKED_CLOCK}|{_HOUR}){_TO}"
@@ -218,7 +219,7 @@ def list_ranges(first: Clock, second: Clock) -> list[tuple[int, int]]:
         return [(start, end + DAY_MINUTES)]
     if second.day_part and not first.day_part and start < _ONE_PM:
         return _list_ranges_by_end(first, second)
-    if second.day_part or end >= _ONE_PM:
+    if second.day_part or end >= _ONE_PM or end < _ONE_AM <= start:  # the end has one meaning
         return [(start, end if end > start else end + DAY_MINUTES)]
     if end > start and not first.day_part:
         # 2:00-4:00 may be all in the afternoon, but 02:00-04:00 and 5:00-12:30 may not.
@@ -235,10 +236,10 @@ def _list_ends(first: Clock, end: int) -> list[int]:
     """
     start = first.minutes
     soonest = next(later for later in range(end, 3 * DAY_MINUTES, _HALF_DAY) if later > start)
-    is_night_shift = first.is_24_hour and start >= NIGHT_SHIFTS_FROM
-    if soonest >= DAY_MINUTES or (first.day_part and not is_night_shift):
-        return [soonest]
     next_day = end + DAY_MINUTES
+    is_night_shift = first.is_24_hour and start >= NIGHT_SHIFTS_FROM and soonest < DAY_MINUTES
+    if soonest == next_day or (first.day_part and not is_night_shift):
+        return [soonest]
     return [next_day, soonest] if is_night_shift or end == start else [soonest, next_day]
 
 

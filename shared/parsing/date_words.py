@@ -18,11 +18,12 @@ _MONTH_NAMES = (
     *("jan(?:uary)?", "feb(?:ruary)?", "mar(?:ch)?", "apr(?:il)?", "may", "june?", "july?"),
     *("aug(?:ust)?", "sep(?:t|tember)?", "oct(?:ober)?", "nov(?:ember)?", "dec(?:ember)?"),
 )
-MONTH_NAME = rf"(?<![a-z])(?P<month>{'|'.join(_MONTH_NAMES)})(?![a-z])\.?"
+_ANY_MONTH = "|".join(_MONTH_NAMES)
+MONTH_NAME = rf"(?<![a-z])(?P<month>{_ANY_MONTH})(?![a-z])\.?"
 _ORDINAL_DAY = r"(?P<day>\d\d?)(?!\d)(?:st|nd|rd|th)?"
-# Four digits, or two that start no time: there is no year in 2 Nov 10:00 or 2 Nov 10-12am.
-_ANY_YEAR = r"(?P<year>\d{4}(?!\d)|\d\d(?![\d:]| ?(?:[-点]|[ap]m)))"
-# 2-Nov-26, Nov 2026, "Nov 2, 2026" and Nov 2. The first form that fits wins.
+# Four digits, or two that start nothing else: there is no year in 2 Nov 10:00 or 2 Nov 16 Nov.
+_ANY_YEAR = rf"(?P<year>\d{{4}}(?!\d)|\d\d(?![\d:]| ?(?:[-点]|[ap]m|{_ANY_MONTH})))"
+# 2-Nov-26, Nov 2026, "Nov 2, 2026" and Nov 2. Of those that start equally early, the first wins.
 _ENGLISH_DATES = tuple(
     re.compile(form)
     for form in (
@@ -59,9 +60,11 @@ def write_english_as_chinese(text: str) -> str:
     >>> [write_english_as_chinese(text) for text in ("2-nov-26", "nov 2nd 9:00", "may 2026")]
     ['26年11月2日', '11月2日 9:00', '2026年5月']
     """
-    if re.search("[a-z]{3}", text):
-        for form in _ENGLISH_DATES:
-            text = form.sub(_write_english_date, text)
+    if not re.search("[a-z]{3}", text):
+        return text
+    while matches := [match for form in _ENGLISH_DATES if (match := form.search(text))]:
+        first = min(matches, key=lambda match: match.start())
+        text = text[: first.start()] + _write_english_date(first) + text[first.end() :]
     return text
 
 

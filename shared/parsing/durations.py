@@ -9,16 +9,14 @@ from shared.parsing.numbers import HOURS, MINUTES, number_in
 from shared.parsing.readings import Reading, read_longest_start
 
 _NUMBER = r"(?:\d+(?:\.\d+)?|[一二两三四五六七八九十]+)"
-_IN_MINUTES = rf"{_NUMBER} ?(?:分钟|min(?:ute)?s?\b)"
+_IN_MINUTES = rf"{_NUMBER} ?(?:分钟|min(?:ute)?s?(?![a-z]))"
 DURATION_IN_TEXT = (
-    rf"(?:(?:{_NUMBER}(?:个半?)?|半个?) ?(?:小时|钟头|h(?:ou)?rs?\b|h\b)"
+    rf"(?:(?:{_NUMBER}(?:个半?)?|半个?) ?(?:小时|钟头|h(?:ou)?rs?(?![a-z])|h(?![a-z]))"
     rf"(?:半(?![天日])| ?{_IN_MINUTES}|{_NUMBER}分(?!\w))?|{_IN_MINUTES})"
 )
 """A pattern that finds a duration with its unit among other words, as in 每次1小时30分钟."""
 
 _STOPWATCH = re.compile(r"(\d{1,5}):([0-5]\d)(?::([0-5]\d))?")
-# 2,5 is two and a half, but 1,234 may be a thousand.
-_DECIMAL_COMMA = re.compile(r"\d+,\d\d?")
 
 
 def read_duration(text: str, unit: str = "") -> Reading[Decimal]:
@@ -39,8 +37,6 @@ def exact_minutes(text: str, unit: str = HOURS) -> Decimal | None:
     if stopwatch and unit == HOURS:
         hours, minutes, seconds = (int(part or 0) for part in stopwatch.groups())
         return Decimal(hours * 60 + minutes + (seconds >= 30))
-    if _DECIMAL_COMMA.fullmatch(text):
-        text = text.replace(",", ".")
     amount = number_in(re.sub(r"(?<=\d) ?时", HOURS, text), unit)
     if amount is None or unit == MINUTES:
         return amount

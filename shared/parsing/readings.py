@@ -7,6 +7,9 @@ from typing import Generic, TypeVar
 
 Meaning = TypeVar("Meaning")
 _MAX_LENGTH = 60
+_AMOUNT_START = re.compile(
+    r"[\d.¥￥半〇零一二两三四五六七八九十壹贰貳兩叁參肆伍陆陸柒捌玖拾]|人民币|rmb|cny", re.I
+)
 _INSEPARABLE = re.compile(r"\d\d|[a-z][a-z]", re.I)
 
 
@@ -29,8 +32,10 @@ class Reading(Generic[Meaning]):
 def read_longest_start(
     text: str, list_meanings: Callable[[str], Iterable[Meaning | None]]
 ) -> Reading[Meaning]:
-    """Read as much of a text as ``list_meanings`` accepts, without cutting a number or a word."""
+    """Read as much of an amount as ``list_meanings`` accepts, without cutting a number or word."""
     text = text.strip()
+    if not _AMOUNT_START.match(text):  # this spares most other texts the loop
+        return Reading(unused=text)
     for end in range(min(len(text), _MAX_LENGTH), 0, -1):
         if _INSEPARABLE.fullmatch(text, end - 1, end + 1):
             continue

@@ -9,9 +9,15 @@ from decimal import Decimal
 from functools import lru_cache
 from typing import NamedTuple
 
-from shared.imports.columns import CellUnreadable, Parse, normalise_code, parse_count
+from shared.imports.columns import (
+    CellUnreadable,
+    Parse,
+    describe_unused,
+    normalise_code,
+    parse_count,
+)
 from shared.imports.units import looks_like_duration
-from shared.parsing.durations import read_minutes
+from shared.parsing.durations import read_duration, read_minutes
 from shared.parsing.marks import read_attendance
 from shared.parsing.numbers import HOURS, number_in
 from shared.refusal import Invalid
@@ -59,9 +65,10 @@ def duration_in(unit: str) -> Parse:
 
     def parse(text: str, _formats: Sequence[str]) -> int:
         if (minutes := read_minutes(text, unit)) is None:
+            zh, en = describe_unused(read_duration(text, unit))
             raise CellUnreadable(
-                zh="不小于 0 的时长，如 2.5、2小时30分或 150分钟",
-                en="a duration of 0 or more, such as 2.5, 2 h 30 min or 150 min",
+                zh=f"不小于 0 的时长，如 2.5、2小时30分或 150分钟{zh}",
+                en=f"a duration of 0 or more, such as 2.5, 2 h 30 min or 150 min{en}",
             )
         return minutes
 

@@ -69,15 +69,17 @@ def find_certain_span(start: Clock, end: Clock) -> tuple[int, int] | None:
     2:00-4:00 lasts two hours whichever is meant. 22:00-6:00 needs confirming, as the two may have
     been swapped, but 晚上10点-12:30 and 22:00-次日6:00 do not.
     """
-    if start == end:  # she signed in and out at once
+    is_instant = start.minutes == end.minutes and start.is_next_day == end.is_next_day
+    if is_instant:  # the volunteer signed in and out at once
         return start.minutes, end.minutes
     ranges = list_ranges(start, end)
     first, last = ranges[0]
     if any(other_last - other_first != last - first for other_first, other_last in ranges):
         return None
-    # 下午1:00-8:00 is in order on the clock's face, although its end is written as 8:00.
-    face_start = start.minutes % (DAY_MINUTES // 2) if start.day_part else start.minutes
-    is_in_order = end.is_next_day or end.minutes > (start.minutes if end.day_part else face_start)
+    # 下午1:00-8:00 is in order on the clock's face, although 8:00 is before 13:00.
+    is_on_face = start.day_part and not end.day_part and start.minutes >= 13 * 60
+    written_start = start.minutes - DAY_MINUTES // 2 if is_on_face else start.minutes
+    is_in_order = end.is_next_day or (end.minutes > written_start and last <= DAY_MINUTES)
     is_short = bool(start.day_part) and last - first <= _LONGEST_UNCONFIRMED
     return (first, last) if is_in_order or is_short else None
 
