@@ -9,6 +9,7 @@ proposals    questions for which it has assumed the first option
 unconfirmed  true if --strict stopped the import, because proposals are unanswered
 mistakes     the errors in rows
 left_out     notes on what was not read, such as hidden rows and totals
+unused_text  the words of sheet names, titles and notes that nothing used
 summary      the totals of an import of hours
 
 A mapping is a file of corrections and answers that is uploaded with the spreadsheet.
@@ -294,6 +295,8 @@ def _report(client: "Client", kind: str, job: dict[str, Any], problems: Path) ->
         click.echo(f"assumed: {proposal[client.language]} {reading}")
     for problem in job["left_out"]:
         click.echo(f"not read: {problem[client.language]}")
+    for text in job.get("unused_text", ()):
+        click.echo(f"unused text: {text[client.language]}")
     for problem in job["mistakes"][:_MAX_ERRORS_SHOWN]:
         click.echo(f"row {problem['rows']}, {problem['column']}: {problem[client.language]}")
     if job["refused"]:

@@ -63,6 +63,8 @@ def check_file(
     # Drop the other references to the file's content, so that each row's cells are freed as soon
     # as the row is validated.
     del upload
+    unused_text = table.describe_unused_text()
+    table.unused_text.clear()
     table.layouts.clear()
 
     validation = ImportValidation(importer, job, recorder)
@@ -74,6 +76,7 @@ def check_file(
 
     outcome = validation.outcome() | {"unmapped": True if table.problem else None}
     outcome["ignored"] = table.ignored  # a register may have gained a column since the upload
+    outcome["unused_text"] = unused_text
     outcome["skipped_by_choice"] = skipped_by_choice
     outcome["unconfirmed"] = True if table.proposals and jobs.is_strict(job) else None
     if not importer.confidential:

@@ -37,13 +37,23 @@ from shared.imports.reading.cells import edit_cells, remove_merged_copies
 from shared.imports.reading.defaults import propose_home, review_defaults
 from shared.imports.reading.facets import is_settled_name, keep_counted, list_facets
 from shared.imports.reading.filling import RowBuilder
-from shared.imports.reading.foregone import leave_out_masked_numbers
+from shared.imports.reading.forms import refuse_form
 from shared.imports.reading.lines import ABOVE_HEADER, BY_CHOICE, HIDDEN_SHEET, LineSorter
+from shared.imports.reading.masked_numbers import leave_out_masked_numbers
 from shared.imports.reading.name_lists import split_rows
 from shared.imports.reading.other_people import ask_about_other_people
-from shared.imports.reading.proposals import list_proposals, propose_name
+from shared.imports.reading.proposals import list_guesses, list_proposals, propose_name
 from shared.imports.reading.remarks import find_remarks
 from shared.imports.reading.tables import find_tables
+from shared.imports.reading.unused_text import (
+    UnusedText,
+    ask_about_unused_text,
+    find_unused_text,
+    is_declined,
+    offer_qualified_columns,
+    report_unused_text,
+)
+from shared.imports.reading.void_values import find_subject
 from shared.imports.rows import (
     CellProblem,
     Row,
@@ -98,8 +108,12 @@ class ExtractedTable:
     proposals: list[Question] = field(default_factory=list)
     defaults: dict[str, Reason] = field(default_factory=dict)
     unused: dict[str, str] = field(default_factory=dict)
+    unused_text: list[UnusedText] = field(default_factory=list)
     # Positions in ``left_out``, by sheet, row numbers, quoted text and reason.
     _noted: dict[tuple[str, str, str, Reason], int] = field(default_factory=dict)
+
+    def describe_unused_text(self) -> list[Document]:
+        return [*report_unused_text(self.unused_text)] if self.quotes_cells else []
 
     def record_skipped(
         self,
@@ -202,7 +216,15 @@ def _add_defaults_and_proposals(
         defaults = dict(review_defaults(layout, rows, columns, places))
         table.defaults = defaults | table.defaults  # an earlier table's example stays
         table.defaults |= layout.assumed
-    table.proposals = list_proposals([layout for layout, _ in inferred], columns)
+    layouts = [layout for layout, _ in inferred]
+    guesses = list_guesses(layouts, columns)
+    table.unused_text = find_unused_text(inferred, columns)
+    if layouts and layouts[0].is_on_page:
+        offers = (tick for layout in layouts for tick in offer_qualified_columns(layout, columns))
+        guesses += {str(tick.on): tick for tick in offers}.values()
+        choices = layouts[0].choices
+        guesses += ask_about_unused_text(table.unused_text, choices, find_subject(columns))
+    table.proposals = list_proposals(layouts, columns, guesses)
     table.proposals += list_facets(inferred, columns)
 
 
@@ -307,12 +329,14 @@ class _Reader:
                 layout.is_verbatim = is_own_export(sheet, layout)
                 layout.is_on_page = on_page
                 LineSorter(layout, self._columns).run()
-                if SKIP in map(self._choices.sheets.get, (sheet.name, layout.key)):
+                is_skipped = SKIP in map(self._choices.sheets.get, (sheet.name, layout.key))
+                if is_skipped or is_declined(layout):
                     layout.problem = SheetSkipped(field="file")
                 elif tuple(sheet.lines[0].cells) in GUIDE.values():
                     layout.problem = SheetIsGuide(field="file")
                 elif not (self._rules or layout.is_verbatim):
                     meanings.propose_statements(layout, self._columns)
+                    refuse_form(layout, self.index)
                 yield layout
 
     def settle(

@@ -119,6 +119,11 @@ class Job(Input):
         fields.Dict(),
         metadata={"description": "skipped sheets, hidden rows and totals, as {zh, en}"},
     )
+    unused_text = fields.List(
+        fields.Dict(),
+        dump_default=list,
+        metadata={"description": "unused words of sheet names, titles and notes, as {zh, en}"},
+    )
     problems = fields.Function(lambda job: job["problems"][:100])
     mistakes = fields.Function(
         lambda job: sheets.group_problems(job["problems"])[:100],

@@ -21,6 +21,7 @@ A job's document:
     problems           [{row, column, value, zh, en, sheet?, cell}], at most MAX_PROBLEMS
     ignored            [str], unused columns of the file
     left_out           [{zh, en}], skipped sheets, hidden rows and totals
+    unused_text        [{zh, en}], words of titles and notes that nothing used; none if confidential
     confirms_names     True for an upload on a page: see ``is_from_page``
     preview            True for a dry run that awaits confirmation
     kept_until         when the file of an unconfirmed preview is deleted
@@ -255,6 +256,7 @@ def build_job(
         "problems": [],
         "ignored": table.ignored,
         "left_out": table.left_out,
+        "unused_text": table.describe_unused_text(),
         "request_id": request_id.get(),
         "created_at": now,
         "finished_at": None,

@@ -41,6 +41,8 @@ _ENDING = re.compile(
     rf"(?:[(\[【]{_LABEL}?({_UNIT})(?:计算?)?[)\]】]|(?:[/_,-]|单位:?)({_UNIT})"
     rf"|(?:in)?({_DURATIONS}|万元|(?<=[额值款金费入价])[千亿]?元)数?)[*:]?$"
 )
+# Minutes elsewhere in a heading: "minutes credited", 分钟数(实际), but not 15分钟生活圈.
+_MINUTES_INSIDE = re.compile(r"(?<![\d十五几每])(?<!\d )(?:分钟数?|\b(?:minutes|mins)\b)", re.I)
 # Blocks of time that are recognised but never converted: 半小时 (half-hours), 45分钟, 天数 (days).
 _SPANS = r"半个?小时|\d+分钟|天数"
 # Up to three short unknown words before a known unit, such as 匹 in 单位:匹、元.
@@ -91,10 +93,12 @@ def looks_like_duration(text: str) -> bool:
 
 def split_unit(heading: str) -> tuple[str, str]:
     """Split 时长（单位：min） into 时长 and min. Either may be empty."""
-    heading = name_key(heading)
-    if match := _ONLY_UNIT.fullmatch(heading) or _ENDING.search(heading):
-        return heading[: match.start()], next(filter(None, match.groups()))
-    return heading, ""
+    compact = name_key(heading)
+    if match := _ONLY_UNIT.fullmatch(compact) or _ENDING.search(compact):
+        return compact[: match.start()], next(filter(None, match.groups()))
+    if (match := _MINUTES_INSIDE.search(heading)) and not re.search("小时|hour", compact):
+        return name_key(_MINUTES_INSIDE.sub("", heading)), match[0].casefold().removesuffix("数")
+    return compact, ""
 
 
 def unit_captions(texts: Iterable[str]) -> list[str]:

@@ -15,7 +15,8 @@ from shared.storage.inventory import Report
 from shared.storage.mongo import Document
 
 IMPORT_JOBS = Report(
-    jobs.COLLECTION, ("problems", "left_out", "edits", "ignored", "summary", "file_name")
+    jobs.COLLECTION,
+    ("problems", "left_out", "unused_text", "edits", "ignored", "summary", "file_name"),
 )
 REMOVED = {
     "zh": "因有人注销账号，为保护其个人信息，此处内容已删除。",

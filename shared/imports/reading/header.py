@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading
+from shared.imports.reading.lines import is_total
 from shared.imports.units import is_unit
 from shared.spreadsheets import Merge, Sheet
 from shared.spreadsheets.columns import unique_name
@@ -214,11 +215,12 @@ class HeaderFinder:
         line = self._lines[header.last + 1]
         merges = [merge for item in lines for merge in self._merges[item.number].values()]
         texts = [text for text in line.cells if text]
-        if any(merge.bottom >= line.number for merge in merges):
-            return True
-        key = self._key_position(header)
         # Records fill the first known column or one before it. Subheadings leave those empty.
-        if any(line.cells[: key + 1]) or not texts:
+        starts_like_record = any(line.cells[: self._key_position(header) + 1])
+        if any(merge.bottom >= line.number for merge in merges):
+            # A heading may be merged down into a total or a record: 总合计 | | 12 | 84.
+            return not (starts_like_record and _has_amounts(texts))
+        if starts_like_record or not texts:
             return False
         is_repeated = len(texts) > 1 == len(set(texts)) and self._field_of(texts[0])
         if is_repeated or all(map(is_unit, texts)):  # such as 时长 under each month
@@ -250,6 +252,12 @@ def _has_blanks(cells: Sequence[str]) -> bool:
     """Check whether a line starts with a form's label, such as 填报单位： or 日期：."""
     first = next(filter(None, cells), "")
     return bool(re.match(r"[^:：]{0,8}(?:单位|人|日期|时间)[^:：]{0,4}[:：]", first))
+
+
+def _has_amounts(texts: Sequence[str]) -> bool:
+    """Check for amounts. After the label of a total, a number that looks like a year is one."""
+    is_total_row = is_total(texts[0]) and all(map(_NUMBER.fullmatch, texts[1:]))
+    return not _are_labels(texts) or (is_total_row and len(texts) > 1)
 
 
 def _are_labels(texts: Sequence[str]) -> bool:

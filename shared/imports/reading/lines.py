@@ -116,6 +116,11 @@ def is_form_line(texts: Sequence[str]) -> bool:
     return len(texts) <= len(labels) + value_cells + spare_cells
 
 
+def list_note_lines(layout: Layout) -> list[Line]:
+    """List the notes and signatures between and under the records."""
+    return [line for line in layout.below if layout.skipped.get(line.number) in (_NOTE, _BELOW)]
+
+
 def sort_again(layout: Layout, columns: Sequence[Column]) -> None:
     """Sort the lines after ``interpret`` found more columns, which may make a line a record."""
     layout.data = []

@@ -53,14 +53,24 @@ _KINDS = {
 """By field, the look of its values and what its heading must contain."""
 
 
-def list_proposals(layouts: Sequence[Layout], columns: Sequence[Column]) -> list[Question]:
-    """List the proposals of a file, adding to the layouts' ``offers`` on the way.
-
-    A guessed column whose values do not fit becomes a blocking question of its layout instead.
-    """
+def list_proposals(
+    layouts: Sequence[Layout], columns: Sequence[Column], guesses: Sequence[Tick]
+) -> list[Question]:
+    """List the proposals of a file. The first one has a checkbox for each of the ``guesses``."""
     proposals = {item.key: item for layout in layouts for item in layout.proposals}
     for layout in (item for item in layouts if not item.is_on_page):
         proposals |= {item.key: item for item in propose_noted_phones(layout, columns)}
+    inferred = ask_with_ticks(
+        "meanings", "表格内容这样理解对吗？", "Is this read correctly?", guesses
+    )
+    return [inferred] * bool(guesses) + [q._replace(is_proposal=True) for q in proposals.values()]
+
+
+def list_guesses(layouts: Sequence[Layout], columns: Sequence[Column]) -> list[Tick]:
+    """List the readings to confirm, adding to the layouts' ``offers`` on the way.
+
+    A guessed column whose values do not fit becomes a blocking question of its layout instead.
+    """
     ticks: dict[tuple[str, str], Tick] = {}
     for column in columns:
         for layout in layouts:
@@ -75,10 +85,7 @@ def list_proposals(layouts: Sequence[Layout], columns: Sequence[Column]) -> list
                 ticks[caption, column.name] = tick
     for tick in (tick for layout in layouts for tick in layout.offers):
         ticks.setdefault(("", str(tick.on)), tick)
-    inferred = ask_with_ticks(
-        "meanings", "表格内容这样理解对吗？", "Is this read correctly?", [*ticks.values()]
-    )
-    return [inferred] * bool(ticks) + [q._replace(is_proposal=True) for q in proposals.values()]
+    return [*ticks.values()]
 
 
 def propose_name(layouts: Sequence[Layout], columns: Sequence[Column]) -> None:

@@ -12,9 +12,10 @@ from shared.imports.captions import CAPTIONS
 from shared.imports.choices import ABOVE, EACH, EMPTY, HEADER, KEEP, ONCE, SECTION, SKIP, Choices
 from shared.imports.columns import Column
 from shared.imports.extraction import ExtractedTable
-from shared.imports.masking import mask_secret
+from shared.imports.masking import mask_numbers, mask_secret
 from shared.imports.reading.facets import label_value
 from shared.imports.reading.proposals import UNUSUAL
+from shared.imports.reading.unused_text import KEY_PREFIX, list_texts_by_key
 from shared.imports.review.model import ListedChoice, Text
 from shared.imports.review.open_questions import OpenQuestion
 from shared.imports.review.sheet import masked_text
@@ -98,13 +99,18 @@ def list_choices(
     by_name = {column.name: column for column in columns}
     secret = secret_cells(table, columns)
     twins = _label_repeated_headings(table)
+    texts_by_key = {k: v for item in table.layouts for k, v in list_texts_by_key(item).items()}
     seen: set[str] = set()  # an answer that confirms several things is quoted once
     for path, value in choices.items():
         part, key = path[:2]
         if part == "counted":
             continue  # listed last, once for each column
         label = labels.get(label_key(path, value))
-        if part == "cells":
+        if part == "confirmed" and key.startswith(KEY_PREFIX):
+            if key not in texts_by_key:
+                continue  # remembered for a text that this file lacks
+            zh, en = _word_unused_text(texts_by_key[key], value)
+        elif part == "cells":
             texts = [table.replaced.get(key, ""), value]
             old, new = map(mask_secret, texts) if key in secret else texts
             zh, en = (f"{key}: {old or blank} → {new or blank}" for blank in _BLANK)
@@ -120,6 +126,12 @@ def list_choices(
         yield {"path": list(path), "zh": text["zh"][:300], "en": text["en"][:400]}
     for name, values in choices.counted.items():
         yield {"path": ["counted", name], **_describe_filter(table, name, values)}
+
+
+def _word_unused_text(text: str, answer: str) -> tuple[str, str]:
+    quoted = mask_numbers(text)[:80]
+    zh, en = _WORDS[SKIP if answer == SKIP else KEEP]
+    return f"“{quoted}”：相关各行{zh}", f"“{quoted}”: its rows are {en}"
 
 
 def _label_repeated_headings(table: ExtractedTable) -> dict[str, str]:

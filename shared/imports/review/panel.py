@@ -24,6 +24,7 @@ from shared.imports.columns import Column
 from shared.imports.display import word_rows
 from shared.imports.masking import mask_ids
 from shared.imports.reading.facets import label_value
+from shared.imports.reading.unused_text import KEY_PREFIX
 from shared.imports.review.cards import Card
 from shared.imports.review.model import Concern, tick_subject
 from shared.imports.review.open_questions import OpenOption, OpenTick
@@ -124,7 +125,8 @@ class CardWriter:
     def _write_tick(self, card: Card) -> CardView:
         tick = card.question["ticks"][card.ticks[0]]
         field = f"tick_{card.number}_{card.ticks[0]}"
-        is_about_rows = bool(card.column or tick["off"].get("rows"))
+        is_about_text = any(key.startswith(KEY_PREFIX) for key in tick["on"].get("confirmed", ()))
+        is_about_rows = bool(card.column or tick["off"].get("rows") or is_about_text)
         is_about_blanks = bool(tick["on"].get("blanks"))
         if is_about_rows:
             labels = {"on": t("导入", "Import"), "off": t("不导入", "Leave out")}

@@ -113,8 +113,9 @@ class Review:
         Raises PreviewReplaced, PreviewConfirmed, StillExamined and PreviewGone.
         """
         job_id = self.job["_id"]
+        quoting_cells = ("problems", "edits", "left_out", "unused_text")
         update = {
-            "$set": {"discarded_at": self.now, "problems": [], "edits": [], "left_out": []},
+            "$set": {"discarded_at": self.now, **{name: [] for name in quoting_cells}},
             "$unset": {**jobs.WITHOUT_FILES, "kept_until": "", "review": ""},
         }
         is_open = {"_id": job_id, "kept_until": {"$gt": self.now}}

@@ -20,8 +20,10 @@ checkbox.
 import re
 from collections.abc import Sequence
 
+from services.volunteers.earlier_hours.operations.cells import parse_figure
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.date_cells import BALANCE
+from services.volunteers.earlier_hours.operations.headings import TIME_WORD
 from services.volunteers.earlier_hours.operations.reading import balances, dating, naming, summaries
 from services.volunteers.earlier_hours.operations.reading.adjustments import offer_adjustments
 from services.volunteers.earlier_hours.operations.reading.bank.accounts import open_accounts
@@ -52,8 +54,10 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     usable_titles,
 )
 from services.volunteers.earlier_hours.operations.reading.workbook import Workbook
+from services.volunteers.earlier_hours.operations.time_cells import is_time_range
 from shared.ids import id_from
 from shared.imports.layout import Layout, Statement
+from shared.imports.reading.defaults import list_free
 from shared.imports.reading.meanings import ColumnsMissing
 from shared.imports.reading.proposals import propose_name
 from shared.storage.names import normalise_name
@@ -151,6 +155,22 @@ def _interpret_table(layout: Layout, plan: TableInterpretation, *, is_alone: boo
     if has_durations(layout) or "service_length" in layout.stated:
         layout.offers += offer_adjustments(layout, meanings)
     summaries.check_total_rows(layout, plan)
+    if layout.is_on_page:
+        _offer_unreadable_hours(layout, meanings)
+
+
+def _offer_unreadable_hours(layout: Layout, meanings: Meanings) -> None:
+    """Offer a column that is headed as hours, but was left out for cells such as 100（待核）."""
+    for heading in list_free(layout):
+        says_hours = meanings[heading].is_balance or TIME_WORD.search(heading.label)
+        if says_hours and not meanings[heading].is_other and holds(layout, heading, _is_garbled):
+            layout.offers.append(tick_column(layout, heading, "amounts", is_on=False))
+
+
+def _is_garbled(text: str) -> bool:
+    """Check for a number with words that make it neither a duration nor a range of times."""
+    has_number = any(map(str.isdecimal, text))
+    return has_number and parse_figure(text).minutes is None and not is_time_range(text)
 
 
 def _find_hours(layout: Layout, plan: TableInterpretation, *, is_alone: bool) -> Meanings:

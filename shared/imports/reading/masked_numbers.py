@@ -1,6 +1,7 @@
-"""Give on a page the answers that are the only ones, and list them with the defaults instead.
+"""Leave out phone and ID numbers with hidden digits, without asking on the review page.
 
-A program is still asked, since nobody reads that list for it.
+The only possible answer is to leave them out, so the page applies it and shows it among the
+defaults. The API still asks, because a program does not read the defaults.
 """
 
 from collections.abc import Sequence

@@ -1,0 +1,229 @@
+"""Find the text around a table that reading did not use, and have the uploader settle it.
+
+A sheet's name, a title, a section title and a note about the rows each *govern* rows. If such a
+text has words that nothing used, the rows are doubtful: a sheet named 原表（作废） (former table,
+void) must not be imported unseen, although no rule here understands those words. The review page
+asks whether to import the rows, and the answer is remembered for the same text with any other date.
+The API and the command are only told.
+
+Other text, such as a signature or a slogan, governs nothing and is only listed.
+"""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from typing import NamedTuple
+
+from shared.imports.captions import CAPTIONS, SECTION_TITLE, SHEET_NAME, TITLE
+from shared.imports.choices import KEEP, SKIP, Choices, digest
+from shared.imports.columns import Column, has_text
+from shared.imports.headings import normalise_heading
+from shared.imports.layout import Heading, Layout
+from shared.imports.masking import mask_numbers
+from shared.imports.questions import Tick, Words
+from shared.imports.reading.defaults import list_free
+from shared.imports.reading.lines import list_note_lines
+from shared.imports.reading.notes import find_questioned_texts
+from shared.imports.reading.ordinary_words import DATE, find_unknown_words
+from shared.imports.reading.other_people import ANOTHERS
+from shared.imports.reading.proposals import offer_column
+from shared.imports.reading.void_values import Subject, Verdict, find_subject, judge_text
+from shared.imports.rows import Row
+from shared.refusal import Invalid
+
+KEY_PREFIX = "unused text "
+"""The start of an answer's key in the ``confirmed`` of a mapping. Its value is KEEP or SKIP."""
+_NOTE = "(note)"
+_KIND_LABELS = CAPTIONS | {_NOTE: ("备注", "Note")}
+_MAX_QUOTED = 80
+_MAX_READ = 500
+_MAX_LISTED = 100
+# A note about the rows starts with a label, refers to the table, or names a unit.
+_ABOUT_ROWS = re.compile(
+    r"^[(（]?(?:备?注|(?:填[表写报])?说明|notes?\b|[*※])|以[上下](?!空白)|上述|[本此上下]表|其中"
+    r"|小时|分钟|[学课]时|[\d千万:：(（]元|\b(?:hours|minutes)\b",
+    re.I,
+)
+# A form's entry for a person, a place or an office: 填表人：王芳, 活动地点：河边, 填报单位：妇联.
+_FORM_ENTRY = re.compile(
+    r"[^\s:：，；。]{0,5}(?:[人员席导]|[队组]长|地[点址]|电话|签[字名]|(?:[填申上]报|主办|[制填]表)单位)"
+    r"(?:[(（]\w+[)）])?[:：]\s*[^\s，；。(（]*"
+)
+_LIST_NAME = re.compile("[表册]|名单|台[账帐]")
+# Two phrases of four to seven characters, or an exclamation: 巾帼心向党，奉献新时代.
+_SLOGAN = re.compile(r"[^\W\d]{4,7}[，, ]+[^\W\d]{4,7}[！!]?|.*[！!]")
+
+Tables = Sequence[tuple[Layout, Sequence[Row]]]
+
+
+class UnusedText(NamedTuple):
+    """A text with the ``words`` that nothing used. ``kind`` is a caption's name or a note's."""
+
+    kind: str
+    text: str
+    words: tuple[str, ...]
+    is_governing: bool
+    rows: Sequence[Row] = ()
+    """The rows under a section title. Any other kind of text governs its whole table."""
+
+    @property
+    def key(self) -> str:
+        return _key_of(self.kind, self.text)
+
+    def describe(self) -> Words:
+        kind_zh, kind_en = _KIND_LABELS[self.kind]
+        text = _quote(self.text)
+        words = _quote(" ".join(self.words))
+        if words == text:
+            return f"{kind_zh}“{text}”未能识别", f"{kind_en} “{text}” was not understood"
+        return (
+            f"{kind_zh}“{text}”中的“{words}”未能识别",
+            f"{kind_en} “{text}” has words that were not understood: “{words}”",
+        )
+
+
+def find_unused_text(tables: Tables, columns: Sequence[Column]) -> list[UnusedText]:
+    """List the texts of a file that have unused words, in the order of its tables."""
+    return [text for layout, rows in tables for text in _find_in_table(layout, rows, columns)]
+
+
+def is_declined(layout: Layout) -> bool:
+    """Check whether the uploader left out the tables under one of this table's texts."""
+    choices = layout.choices
+    if SKIP not in choices.confirmed.values() or choices.sheets.get(layout.key) == KEEP:
+        return False
+    return any(choices.confirmed.get(key) == SKIP for key in list_texts_by_key(layout))
+
+
+def list_texts_by_key(layout: Layout) -> dict[str, str]:
+    """Return the texts around a table, each under the key of the answer about it."""
+    return {_key_of(kind, text): text for kind, text, _ in _list_texts(layout)}
+
+
+def ask_about_unused_text(
+    unused: Sequence[UnusedText], choices: Choices, subject: Subject
+) -> Iterator[Tick]:
+    """Yield one checkbox for all the unsettled texts that have the same unused words."""
+    by_words: dict[tuple[bool, tuple[str, ...]], list[UnusedText]] = defaultdict(list)
+    for text in unused:
+        if text.is_governing and text.key not in choices.confirmed:
+            by_words[text.kind == SECTION_TITLE, text.words].append(text)
+    for texts in by_words.values():
+        first = texts[0]
+        keys = [text.key for text in texts]
+        keep = Choices(confirmed=dict.fromkeys(keys, KEEP))
+        leave_out = Choices(confirmed=dict.fromkeys(keys, SKIP))
+        if first.kind == SECTION_TITLE:
+            leave_out = Choices(rows={row.reference: SKIP for text in texts for row in text.rows})
+        zh, en = first.describe()
+        # No answer is suggested if the words are known to speak against rows.
+        is_open = judge_text(" ".join(first.words), subject) is not Verdict.HARMLESS
+        zh += "，相关各行按表中所写导入"
+        en += ". Its rows are imported as they stand"
+        yield Tick(zh, en, keep, leave_out, is_open=is_open)
+
+
+def offer_qualified_columns(layout: Layout, columns: Sequence[Column]) -> Iterator[Tick]:
+    """Offer an unused column whose heading is a field's but for unknown words: 特长（自填）."""
+    provided = {*layout.fields.values(), *layout.stated, *layout.choices.constants}
+    missing = [c for c in columns if c.listed and c.name not in provided | layout.covered]
+    for heading in list_free(layout):
+        line = layout.sample(heading)
+        if line is None or ANOTHERS.search(heading.label):
+            continue
+        text = heading.text_in(line)
+        for column in missing:
+            if _is_qualified(heading, column) and _can_parse(column, text):
+                yield offer_column(layout, heading, column, text)._replace(is_on=False)
+                break
+
+
+def report_unused_text(unused: Sequence[UnusedText]) -> list[dict[str, str]]:
+    """Word each governing text once, and all the others together in a last line."""
+    lines = [*dict.fromkeys(text.describe() for text in unused if text.is_governing)][:_MAX_LISTED]
+    others = [*dict.fromkeys(_quote(text.text) for text in unused if not text.is_governing)]
+    if listed := " · ".join(others[:_MAX_LISTED]):
+        lines.append((f"与各行无关的文字：{listed}", f"Text that is about no row: {listed}"))
+    return [{"zh": zh, "en": en} for zh, en in lines]
+
+
+def _find_in_table(
+    layout: Layout, rows: Sequence[Row], columns: Sequence[Column]
+) -> Iterator[UnusedText]:
+    used = _list_used_words(layout, columns)
+    questioned = find_questioned_texts(layout, rows, columns)
+    subject = find_subject(columns)
+    for kind, text, is_caption in _list_texts(layout):
+        own_part = _FORM_ENTRY.sub(" ", text[:_MAX_READ])
+        words = tuple(find_unknown_words(own_part, used))
+        if text in questioned or not (words or own_part != text):
+            continue
+        is_read = kind == TITLE and any(c.stated_in and c.stated_in(text) for c in columns)
+        is_about_rows = _ABOUT_ROWS.search(own_part) or judge_text(own_part, subject)
+        is_governing = bool(words and (is_caption or is_read or is_about_rows))
+        governed = _list_section_rows(rows, text) if kind == SECTION_TITLE else ()
+        if governed or kind != SECTION_TITLE:
+            yield UnusedText(kind, text, words, is_governing, governed)
+
+
+def _list_texts(layout: Layout) -> Iterator[tuple[str, str, bool]]:
+    """Yield the kind of each text around a table, the text, and whether it names the rows."""
+    yield SHEET_NAME, layout.sheet_name, True
+    for line in layout.above:
+        texts = [text for text in line.cells if text]
+        for text in texts:
+            is_bare = len(texts) == 1 and not (_SLOGAN.fullmatch(text) or re.search("[:：]", text))
+            yield TITLE, text, is_bare or bool(_LIST_NAME.search(_FORM_ENTRY.sub("", text)))
+    for text in [*dict.fromkeys(layout.sections.values())][:_MAX_LISTED]:
+        yield SECTION_TITLE, text, True
+    for text in _list_notes(layout):
+        yield _NOTE, text, False
+
+
+def _list_notes(layout: Layout) -> list[str]:
+    notes = (" ".join(filter(has_text, line.cells)) for line in list_note_lines(layout))
+    return [*dict.fromkeys(notes)][-_MAX_LISTED:]
+
+
+def _list_section_rows(rows: Sequence[Row], title: str) -> list[Row]:
+    sections = {section for section in {row.section for row in rows} if _is_under(section, title)}
+    return [row for row in rows if row.section in sections]
+
+
+def _is_under(section: str, title: str) -> bool:
+    """Check a row's section, which joins nested titles with " / " and may lack their numbers."""
+    return any(part and title.endswith(part) for part in section.split(" / "))
+
+
+def _list_used_words(layout: Layout, columns: Sequence[Column]) -> set[str]:
+    """Return the words that the table itself has, and the values taken from the text around it."""
+    words = {part for heading in layout.headings for part in heading.parts}
+    words.update(layout.data[0].cells if layout.data else ())
+    words.update(layout.units.values())
+    words.update(item.text for statements in layout.stated.values() for item in statements)
+    words.update(value for tick in layout.offers for value in tick.on.answers.values())
+    for column in columns:
+        if column.name in layout.stated or column.name in layout.section_fields:
+            words.update(*column.choices.values(), *column.suggestions)
+    return {word for word in words if len(word) > 1 or word in layout.units.values()}
+
+
+def _is_qualified(heading: Heading, column: Column) -> bool:
+    title = normalise_heading(heading.name)
+    names = (name for name in (column.zh, *column.also) if len(name) > 1 and name in title)
+    return any(find_unknown_words(title, [name]) for name in names)
+
+
+def _can_parse(column: Column, text: str) -> bool:
+    with suppress(Invalid):
+        return column.value(text, ()) is not None
+    return False
+
+
+def _key_of(kind: str, text: str) -> str:
+    return KEY_PREFIX + digest(kind, DATE.sub("", text))
+
+
+def _quote(text: str) -> str:
+    return mask_numbers(text)[:_MAX_QUOTED]
