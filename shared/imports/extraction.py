@@ -16,7 +16,7 @@ text.
 
 import re
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from heapq import nsmallest
 from itertools import chain, groupby
@@ -68,6 +68,7 @@ from shared.memory import release_free_memory
 from shared.people.names import is_full_name
 from shared.refusal import Invalid
 from shared.spreadsheets import NotATable, Sheet, iter_sheets
+from shared.spreadsheets.packing import SheetPacker, unpack_sheets
 from shared.spreadsheets.sheets import MAX_ROWS, too_long
 from shared.storage.mongo import Document
 
@@ -109,6 +110,8 @@ class ExtractedTable:
     defaults: dict[str, Reason] = field(default_factory=dict)
     unused: dict[str, str] = field(default_factory=dict)
     unused_text: list[UnusedText] = field(default_factory=list)
+    packed_sheets: bytes = b""
+    """The file's sheets before any edit, from which it can be extracted again quickly."""
     # Positions in ``left_out``, by sheet, row numbers, quoted text and reason.
     _noted: dict[tuple[str, str, str, Reason], int] = field(default_factory=dict)
 
@@ -157,15 +160,24 @@ def extract_table(
     for_review: bool = False,
     on_page: bool = False,
     places: KnownPlaces | None = None,
+    packed_sheets: bytes = b"",
 ) -> ExtractedTable:
     """Read the rows of every table that has the required columns.
 
     Raises NotATable, TableTooLarge and BadMapping. Unless it is ``for_review``, it also raises
     FileAmbiguous, or ColumnsMissing if no table is usable. For ``on_page``, see ``Layout``.
+    With the ``packed_sheets`` of an earlier result, the file is not parsed again.
     """
     table = ExtractedTable(quotes_cells=quotes_cells)
     reader = _Reader(columns, mapping)
-    sheets = _read_within_limit(file, max_rows, reader.has_columns)
+    packer = SheetPacker()
+    if packed_sheets:
+        source = unpack_sheets(packed_sheets)
+    else:
+        source = packer.record(iter_sheets(*file, max_rows))
+    sheets = _read_within_limit(source, max_rows, reader.has_columns)
+    table.packed_sheets = packed_sheets or packer.pack()
+    del packer
     release_free_memory()  # the reader's buffers are as large as the rows built from here on
     for sheet in filter(lambda sheet: sheet.hidden, sheets):
         table.record_skipped(sheet.name, HIDDEN_SHEET)
@@ -268,7 +280,7 @@ def is_own_export(sheet: Sheet, layout: Layout) -> bool:
 
 
 def _read_within_limit(
-    file: tuple[str, bytes], max_rows: int, is_wanted: Callable[[Sheet], bool]
+    source: Iterable[Sheet], max_rows: int, is_wanted: Callable[[Sheet], bool]
 ) -> list[Sheet]:
     """Read the sheets, but raise TableTooLarge as soon as the wanted ones are far too long."""
     sheets: list[Sheet] = []
@@ -276,7 +288,7 @@ def _read_within_limit(
     lines = 0
     checked = 0
     wanted_lines = 0
-    for sheet in iter_sheets(*file, max_rows):
+    for sheet in source:
         sheets.append(sheet)
         lines += len(sheet.lines)
         # ``is_wanted`` has to find a sheet's tables, so it runs only once the file is long.

@@ -9,7 +9,8 @@ A job's document:
     _id, name, state   state: waiting | writing | done | refused (invalid rows, nothing imported)
                        | failed
     by                 the uploader's id; {organisation_id, organisation_path}: its scope
-    file, mapping      bytes, encrypted if personal (file compressed); removed after validation
+    file, mapping      bytes, encrypted if personal; removed after validation. The file is
+                       compressed, and followed by its parsed sheets: see ``_pack_file``
     dry_run, accept_valid   bool
     done, total        rows validated, rows in the file
     written            rows imported so far
@@ -73,6 +74,7 @@ from shared.imports.store import remembered, reviews, same_file
 from shared.memory import release_free_memory
 from shared.refusal import Conflict, Forbidden, NotFound
 from shared.security.auth import Identity
+from shared.spreadsheets.sheets import MAX_BYTES
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
@@ -104,6 +106,7 @@ class Upload(NamedTuple):
     file: tuple[str, bytes]
     mapping: bytes | None
     labels: Mapping[str, list[str]] = MappingProxyType({})
+    packed_sheets: bytes = b""
 
 
 class ColumnsNotChosen(Conflict):
@@ -183,7 +186,7 @@ def start(
             # The uploaded mapping's choices win over the remembered ones.
             choices = recalled | read_rules(mapping, importer.columns)[1]
             with suppress(BadMapping):  # they were made for an earlier release's columns
-                candidate = Upload(file, add_choices(None, choices))
+                candidate = Upload(file, add_choices(None, choices), {}, table.packed_sheets)
                 table = extract(importer, candidate, on_page)
                 upload = candidate
                 facts |= {"remembered": True}
@@ -193,7 +196,7 @@ def start(
         raise table.problem
     job = build_job(importer, upload, table, facts, now)
     del table
-    release_free_memory()  # before the worker reads the same file
+    release_free_memory()  # before the worker builds the same rows
     database[COLLECTION].update_one({"_id": job["_id"]}, {"$setOnInsert": job}, upsert=True)
     return get(database, importer.name, job["_id"])
 
@@ -232,6 +235,7 @@ def extract(
         for_review=True,
         on_page=on_page,
         places=places,
+        packed_sheets=upload.packed_sheets,
     )
 
 
@@ -246,7 +250,7 @@ def build_job(
         "name": importer.name,
         "state": "waiting",
         "file_name": upload.file[0][:200],
-        "file": importer.seal(zlib.compress(upload.file[1]), job_id),
+        "file": importer.seal(_pack_file(upload.file[1], table.packed_sheets), job_id),
         "mapping": upload.mapping and importer.seal(upload.mapping, job_id),
         "labels": importer.seal(reviews.pack(upload.labels), job_id) if upload.labels else None,
         **dict.fromkeys(
@@ -263,13 +267,26 @@ def build_job(
     }
 
 
+def _pack_file(data: bytes, packed_sheets: bytes) -> bytes:
+    """Compress a file, and append its sheets if the job's document has room for them.
+
+    In one field, the two are encrypted, rotated and deleted together.
+    """
+    compressed = zlib.compress(data)
+    has_room = len(compressed) + len(packed_sheets) <= MAX_BYTES
+    return compressed + packed_sheets if has_room else compressed
+
+
 def unseal_upload(importer: Importer, job: Document) -> Upload:
     """Return the files in a job's complete document."""
     job_id = job["_id"]
+    decompressor = zlib.decompressobj()
+    data = decompressor.decompress(importer.unseal(job["file"], job_id))
     return Upload(
-        (job["file_name"], zlib.decompress(importer.unseal(job["file"], job_id))),
+        (job["file_name"], data),
         job["mapping"] and importer.unseal(job["mapping"], job_id),
         reviews.unpack(importer.unseal(job["labels"], job_id)) if job.get("labels") else {},
+        packed_sheets=decompressor.unused_data,
     )
 
 

@@ -182,8 +182,9 @@ class Review:
         checked only when it is opened, so that it sees the records that this job creates.
         """
         job = self.job
-        (file, mapping, _) = self._upload()
-        made = read_rules(mapping, self.importer.columns)[1]
+        uploaded = self._upload()
+        file = uploaded.file
+        made = read_rules(uploaded.mapping, self.importer.columns)[1]
         mapping = add_choices(None, Choices(cells=made.cells, counted=made.counted))
         table = jobs.extract(to, jobs.Upload(file, mapping), False)
         unused = set(job["ignored"])
