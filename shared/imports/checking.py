@@ -16,7 +16,7 @@ from itertools import chain
 from shared.ids import new_id
 from shared.imports import jobs
 from shared.imports.choices import SKIP, Choices
-from shared.imports.extraction import ExtractedTable
+from shared.imports.extracted_table import ExtractedTable
 from shared.imports.importer import Entry, Importer
 from shared.imports.mapping import read_rules
 from shared.imports.masking import mask_ids

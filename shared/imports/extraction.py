@@ -4,30 +4,23 @@
 which field each column holds, and builds the rows. Their cells are still text: ``validation``
 parses them afterwards.
 
-A *line* is a row of the sheet, and a *row* is a record made from it. A column's *meaning* is the
-field that it holds. A *question* must be answered before reading can go on, whereas a *proposal* is
-a guess that is already applied and only needs confirming (questions.py).
-
-A table is *mapped* if a mapping file names its columns, and *verbatim* if Kindhours exported it.
-``interpret`` is the importer's hook for correcting meanings. ``places`` are the known
-organisations. Without ``quotes_cells``, as for a confidential file, notes on skipped rows quote no
-text.
+``interpret`` is the importer's hook for correcting which column holds which field. ``places`` are
+the known organisations.
 """
 
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, field, replace
-from heapq import nsmallest
-from itertools import chain, groupby
+from dataclasses import replace
+from itertools import chain
 
 from shared.imports.choices import SKIP, Choices
-from shared.imports.columns import OWN_SOURCE, Column, has_text
-from shared.imports.headings import HeadingIndex, is_serial_heading
+from shared.imports.columns import OWN_SOURCE, Column
+from shared.imports.extracted_table import ExtractedTable, report_left_out
+from shared.imports.headings import HeadingIndex
 from shared.imports.importer import ParsedRow
-from shared.imports.layout import Heading, Interpret, Layout, Reason
+from shared.imports.layout import Interpret, Layout
 from shared.imports.mapping import FieldMap, check_header, read_rules, variant_fields
-from shared.imports.masking import mask_numbers
 from shared.imports.organisations import KnownPlaces, drop_report_places
 from shared.imports.parsing import RowParser
 from shared.imports.questions import FileAmbiguous, Option, Question
@@ -35,10 +28,10 @@ from shared.imports.reading import meanings
 from shared.imports.reading.addresses import read_addresses
 from shared.imports.reading.cells import edit_cells, remove_merged_copies
 from shared.imports.reading.defaults import propose_home, review_defaults
-from shared.imports.reading.facets import is_settled_name, keep_counted, list_facets
+from shared.imports.reading.facets import keep_counted, list_facets
 from shared.imports.reading.filling import RowBuilder
 from shared.imports.reading.forms import refuse_form
-from shared.imports.reading.lines import ABOVE_HEADER, BY_CHOICE, HIDDEN_SHEET, LineSorter
+from shared.imports.reading.lines import BY_CHOICE, HIDDEN_SHEET, LineSorter
 from shared.imports.reading.masked_numbers import leave_out_masked_numbers
 from shared.imports.reading.name_lists import split_rows
 from shared.imports.reading.other_people import ask_about_other_people
@@ -46,37 +39,27 @@ from shared.imports.reading.proposals import list_guesses, list_proposals, propo
 from shared.imports.reading.remarks import find_remarks
 from shared.imports.reading.tables import find_tables
 from shared.imports.reading.unused_text import (
-    UnusedText,
     ask_about_unused_text,
     find_unused_text,
     is_declined,
     offer_qualified_columns,
-    report_unused_text,
 )
 from shared.imports.reading.void_values import find_subject
 from shared.imports.rows import (
     CellProblem,
     Row,
-    format_ranges,
-    mask_long_numbers,
-    split_label,
-    word_table,
 )
 from shared.imports.sheets import GUIDE
 from shared.imports.units import size_of
 from shared.memory import release_free_memory
-from shared.people.names import is_full_name
 from shared.refusal import Invalid
 from shared.spreadsheets import NotATable, Sheet, iter_sheets
 from shared.spreadsheets.packing import SheetPacker, unpack_sheets
 from shared.spreadsheets.sheets import MAX_ROWS, too_long
-from shared.storage.mongo import Document
 
 # The name of a sheet without records: 填表说明 (instructions), 封面 (cover), 目录 (contents).
 _NOT_DATA = re.compile("说明|封面|目录|guide|instructions|read ?me", re.I)
 _SAMPLE_LINES = 40
-_MAX_EXAMPLES = 3
-_MAX_QUOTED = 40
 _LINES_PER_ROW = 1.4  # allowance for the titles and subtotals of several sheets
 
 
@@ -87,66 +70,6 @@ class SheetSkipped(Invalid):
 class SheetIsGuide(SheetSkipped):
     zh = "这是模板的填写说明，无须导入。"
     en = "These are the template's instructions."
-
-
-@dataclass
-class ExtractedTable:
-    """The data rows of a file.
-
-    ``ignored`` names unused columns, and ``unused`` quotes those for which nothing is proposed.
-    ``left_out`` explains skipped rows and sheets. Only a review keeps ``layouts`` and ``problem``.
-    """
-
-    rows: list[Row] = field(default_factory=list)
-    ignored: list[str] = field(default_factory=list)
-    left_out: list[Document] = field(default_factory=list)
-    quotes_cells: bool = True
-    layouts: list[Layout] = field(default_factory=list)
-    replaced: dict[str, str] = field(default_factory=dict)
-    """The former texts of edited cells, by address."""
-    problem: Invalid | None = None
-    """Why nothing can be imported yet. Its ``questions`` lead out of that."""
-    proposals: list[Question] = field(default_factory=list)
-    defaults: dict[str, Reason] = field(default_factory=dict)
-    unused: dict[str, str] = field(default_factory=dict)
-    unused_text: list[UnusedText] = field(default_factory=list)
-    packed_sheets: bytes = b""
-    """The file's sheets before any edit, from which it can be extracted again quickly."""
-    # Positions in ``left_out``, by sheet, row numbers, quoted text and reason.
-    _noted: dict[tuple[str, str, str, Reason], int] = field(default_factory=dict)
-
-    def describe_unused_text(self) -> list[Document]:
-        return [*report_unused_text(self.unused_text)] if self.quotes_cells else []
-
-    def record_skipped(
-        self,
-        sheet: str,
-        reason: Reason,
-        numbers: Sequence[int] = (),
-        text: str = "",
-        *,
-        has_others: bool = False,
-    ) -> None:
-        """Record skipped rows and their first text, or a whole sheet if ``numbers`` is empty.
-
-        A title or a footer that tables side by side share is listed once. ``has_others`` is whether
-        some of the rows have another text.
-        """
-        rows = format_ranges(numbers)
-        text = mask_numbers(mask_long_numbers(text))[:30]
-        # The label of a table that stands beside another is its sheet's name plus its columns.
-        whole = split_label(sheet)[0]
-        index = len(self.left_out)
-        if text and whole != sheet:
-            index = self._noted.setdefault((whole, rows, text, reason), index)
-        table_zh, table_en = word_table(whole if index < len(self.left_out) else sheet)
-        zh = [table_zh] * bool(table_zh) + [f"第 {rows} 行"] * bool(rows)
-        en = [table_en] * bool(table_en) + [f"row {rows}"] * bool(rows)
-        excerpt = f" “{text}”" if text and self.quotes_cells else ""
-        more_zh, more_en = ("等", " and others") if excerpt and has_others else ("", "")
-        note = {"zh": f"{''.join(zh)}{excerpt}{more_zh}：" * bool(zh) + reason[0]}
-        note["en"] = f"{', '.join(en)}{excerpt}{more_en}: " * bool(en) + reason[1]
-        self.left_out[index : index + 1] = [note]  # appends, or replaces the shared line's note
 
 
 def extract_table(
@@ -198,7 +121,7 @@ def extract_table(
     tables_per_sheet = Counter(layout.sheet for layout in layouts)
     for layout in layouts:
         layout.fields |= find_remarks(layout, columns)
-        _report_unused(table, layout, is_alone=tables_per_sheet[layout.sheet] == 1)
+        report_left_out(table, layout, is_alone=tables_per_sheet[layout.sheet] == 1)
 
     problem = _find_problem(layouts)
     if not (problem or table.rows):
@@ -426,72 +349,6 @@ def _build_field_map(layout: Layout, columns: Sequence[Column], rules: FieldMap 
         findings=layout.findings,
         remarks=frozenset(remarks),
     )
-
-
-def _report_unused(table: ExtractedTable, layout: Layout, *, is_alone: bool) -> None:
-    """Record the parts of a table that are not imported. ``is_alone``: its sheet has no other."""
-    error = layout.problem
-    if not error:
-        _report_skipped_lines(table, layout)
-        _report_unused_columns(table, layout)
-        return
-    lines = [] if is_alone else [*layout.above, *layout.header, *layout.below]
-    is_whole_file = not (layout.label or lines)
-    if is_whole_file and error.questions:
-        return  # the questions say what is wrong
-    reason = error.text("zh"), error.text("en")
-    table.record_skipped(layout.label, reason, [line.number for line in lines])
-
-
-def _report_skipped_lines(table: ExtractedTable, layout: Layout) -> None:
-    """Record the lines above the header, and each run of lines that is skipped for one reason."""
-    if layout.above:
-        numbers = [line.number for line in layout.above]
-        table.record_skipped(layout.label, ABOVE_HEADER, numbers, next(iter(layout.titles), ""))
-    skipped = (line for line in layout.below if line.number in layout.skipped)
-    for reason, group in groupby(skipped, key=lambda line: layout.skipped[line.number]):
-        lines = list(group)
-        first = lines[0]
-        # Quote the person's name, or else the first filled cell. A hidden line is not quoted.
-        names = (heading.text_in(first) for heading in layout.headings_of("name"))
-        cells = (*filter(is_full_name, names), *first.cells)
-        text = "" if first.hidden else next(filter(has_text, cells), "")
-        if text or first.hidden:
-            numbers = [line.number for line in lines]
-            has_others = any(text not in line.cells for line in lines)
-            table.record_skipped(layout.label, reason, numbers, text, has_others=has_others)
-
-
-def _report_unused_columns(table: ExtractedTable, layout: Layout) -> None:
-    """Name the columns without a field, and quote those that the review shows nowhere else."""
-    filters = table.rows[0].field_map.where if table.rows else {}
-    offered = {name for tick in layout.offers for name in tick.on.headings}
-    for heading in layout.headings_of(""):
-        if heading.name in filters:
-            continue  # the mapping file uses it to select rows
-        name = mask_long_numbers(heading.name)
-        is_filled = heading.parts or any(layout.texts(heading))
-        if is_filled and name not in table.ignored:
-            table.ignored.append(name)
-        is_shown = name in table.unused or heading.name in offered
-        if is_shown or is_serial_heading(name) or is_settled_name(layout, heading):
-            continue
-        if values := _quote_rarest(layout, heading):
-            label = mask_long_numbers(heading.label)
-            if heading.parts and heading.parts[-1] != heading.name:  # such as a repeated heading
-                label += f" ({heading.letter})"
-            table.unused[name] = f"{label}: {values}"
-
-
-def _quote_rarest(layout: Layout, heading: Heading) -> str:
-    """Quote the values that most set their rows apart, each with its cell."""
-    counts = Counter(texts := layout.texts(heading))
-    quoted = []
-    rarest = nsmallest(_MAX_EXAMPLES + 1, filter(has_text, counts), counts.__getitem__)
-    for text in rarest[:_MAX_EXAMPLES]:
-        address = layout.address(layout.data[texts.index(text)].number, heading.position)
-        quoted.append(f"{mask_numbers(text)[:_MAX_QUOTED]} ({address})")
-    return " · ".join(quoted) + " …" * (len(rarest) > _MAX_EXAMPLES)
 
 
 def _find_problem(layouts: Sequence[Layout]) -> Invalid | None:

@@ -63,7 +63,8 @@ from pymongo.client_session import ClientSession
 from shared.context import request_id
 from shared.ids import command_id
 from shared.imports.choices import BadMapping
-from shared.imports.extraction import ExtractedTable, extract_table
+from shared.imports.extracted_table import ExtractedTable
+from shared.imports.extraction import extract_table
 from shared.imports.importer import Importer
 from shared.imports.mapping import add_choices, read_rules
 from shared.imports.organisations import KnownPlaces

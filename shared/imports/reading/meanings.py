@@ -6,14 +6,6 @@ rows the year 2025. Such a value is a ``Statement``. A ``Column`` is the definit
 
 ``propose_fields`` and ``propose_statements`` collect the candidates. After the importer has
 corrected them, ``settle_fields`` leaves one for each field, and ``settle_units`` finds the units.
-
-``layout.ask`` holds up the file until it is answered, whereas ``layout.propose`` applies a guess
-that only needs confirming. ``choices.headings`` has the uploader's own assignments, and is also the
-first argument of ``Choices``: {heading or caption: field, or "" for unused}.
-
-A ``Column`` with a ``unit`` is an amount. ``unless`` names the fields that can replace a required
-one, ``same_for_all`` allows one typed value for all rows, and ``further`` is the field for
-additional columns of the same list.
 """
 
 import re

@@ -5,11 +5,6 @@ field and its whole heading is *declared* (listed by the import), *chosen* by th
 *confirmed* earlier. Any other meaning becomes a ``Tick``, a checkbox such as 奖励金 100 → 时长 100
 小时（E3）, whichever rule assigned it. So do units and values that come from a *caption*: a sheet's
 name, title or section title. All ticks form one *proposal*, the question "Is this read correctly?".
-
-A tick's ``on`` and ``off`` are the corrections that yes and no make. ``is_on`` is the guess, and
-``is_open`` preselects neither. A layout's ``covered`` headings and fields already have a proposal,
-its ``disputed`` headings await a question, and its ``uncertain`` ones need confirming even if they
-are declared.
 """
 
 import re

@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 
 from shared.imports.choices import SKIP, Choices
 from shared.imports.columns import Column
-from shared.imports.extraction import ExtractedTable
+from shared.imports.extracted_table import ExtractedTable
 from shared.imports.headings import is_serial_heading
 from shared.imports.masking import mask_ids
 from shared.imports.reading.facets import choice_for, value_of

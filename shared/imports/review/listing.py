@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from shared.imports.captions import CAPTIONS
 from shared.imports.choices import ABOVE, EACH, EMPTY, HEADER, KEEP, ONCE, SECTION, SKIP, Choices
 from shared.imports.columns import Column
-from shared.imports.extraction import ExtractedTable
+from shared.imports.extracted_table import ExtractedTable
 from shared.imports.masking import mask_numbers, mask_secret
 from shared.imports.reading.facets import label_value
 from shared.imports.reading.proposals import UNUSUAL

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence, Set
 from typing import Any
 
 from shared.imports.columns import Column
-from shared.imports.extraction import ExtractedTable
+from shared.imports.extracted_table import ExtractedTable
 from shared.imports.reading.naming import name_row
 from shared.imports.review.model import (
     CONCERNS,

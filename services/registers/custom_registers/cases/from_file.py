@@ -25,7 +25,7 @@ from shared.cases import CaseRepository
 from shared.ids import command_id
 from shared.imports import jobs
 from shared.imports.choices import Choices
-from shared.imports.extraction import ExtractedTable
+from shared.imports.extracted_table import ExtractedTable
 from shared.imports.importer import Importer
 from shared.imports.mapping import add_choices
 from shared.imports.organisations import OrganisationNames

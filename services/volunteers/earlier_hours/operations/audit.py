@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from services.volunteers.earlier_hours.domain import PART_OF_TOTAL
 from services.volunteers.earlier_hours.operations.bank_books import Book
-from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
+from services.volunteers.earlier_hours.operations.reading.stated_hours import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.store import EarlierGroup, EarlierHours
 
 _PEOPLE_PER_QUERY = 500

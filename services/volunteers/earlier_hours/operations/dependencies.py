@@ -32,7 +32,7 @@ from services.volunteers.earlier_hours.domain import (
 )
 from services.volunteers.earlier_hours.operations.date_cells import BALANCE
 from services.volunteers.earlier_hours.operations.people import MatchedPerson
-from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
+from services.volunteers.earlier_hours.operations.reading.stated_hours import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.store import EarlierGroup, EarlierHours, StoredRow
 from shared.refusal import Refusal
 

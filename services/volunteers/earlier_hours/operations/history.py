@@ -35,8 +35,8 @@ from services.volunteers.earlier_hours.domain import (
 )
 from services.volunteers.earlier_hours.operations.date_cells import BALANCE
 from services.volunteers.earlier_hours.operations.headings import WEEKDAY, read_heading
-from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.operations.reading.plan import plan_of
+from services.volunteers.earlier_hours.operations.reading.stated_hours import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.store import EarlierHours, StoredRow
 from shared.ids import id_from
 from shared.imports.columns import normalise_code

@@ -15,7 +15,8 @@ from xlsxwriter import Workbook
 
 from shared.imports.choices import BadMapping
 from shared.imports.columns import Column
-from shared.imports.extraction import ExtractedTable, extract_table
+from shared.imports.extracted_table import ExtractedTable
+from shared.imports.extraction import extract_table
 from shared.imports.reading.meanings import ColumnsMissing
 from shared.refusal import Invalid
 from shared.spreadsheets import NotATable, TableTooLarge, write_csv

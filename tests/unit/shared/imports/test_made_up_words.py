@@ -15,7 +15,8 @@ from services.registers.venues.cases.sheets import COLUMNS as VENUE_COLUMNS
 from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
 from shared.imports.choices import Choices
 from shared.imports.columns import Column
-from shared.imports.extraction import ExtractedTable, extract_table
+from shared.imports.extracted_table import ExtractedTable
+from shared.imports.extraction import extract_table
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Interpret
 from shared.imports.mapping import add_choices

@@ -1,7 +1,8 @@
 """Turn the spreadsheets in which offices keep hours into dated amounts.
 
 ``interpret`` decides what each table's columns mean and leaves a ``TableInterpretation`` with it.
-``amounts.read_amounts`` then applies that plan to each row.
+``amounts.read_amounts`` then applies that plan to each row. A table whose columns a mapping file
+names has no plan, and its ``findings`` are None.
 
 The modules share these terms:
 

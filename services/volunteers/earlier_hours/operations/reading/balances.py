@@ -17,7 +17,7 @@ from collections.abc import Sequence
 from itertools import pairwise
 
 from services.volunteers.earlier_hours.domain import YEAR, Amount
-from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
+from services.volunteers.earlier_hours.operations.reading.stated_hours import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.operations.reading.workbook import Service, Workbook
 from shared.imports.questions import Question, answer
 from shared.parsing.partial_dates import common_period

@@ -3,18 +3,6 @@
 A *caption* is the sheet's name or a title, and ``layout.stated`` holds the dates found in captions.
 Under the title 2019年志愿服务时长 (hours of 2019), a row dated 3月5日 is read as 2019-03-05. A row
 that has its own year keeps it.
-
-``plan.slots`` describes the columns of hours per period or activity. ``is_alone`` says that the
-file has no other table to read. ``layout.is_on_page`` marks an import through the web page, where
-the user confirms every guess, except those about the fields and columns in ``layout.covered``.
-``plan.has_new_dates`` marks a date column whose heading is not among ``FIRST_DATE_HEADINGS``. A
-year that is missing there gives a warning instead of a question.
-
-A ``Layout`` is one table. ``assign`` gives a column a field, where "" means unused, unless the user
-has chosen one. ``ask`` blocks the import until it is answered, and an *offer* (``Tick``) is a
-checkbox. SPAN_FIELDS are the fields for times of day. A date is UNKNOWN if none is given, but
-``is_undated`` if the hours belong to no single year. ``plan.is_cumulative`` says that the hours are
-called 累计.
 """
 
 import re

@@ -3,13 +3,6 @@
 For example, if one person's rows have 2, 3, 4 in one column and 2, 5, 9 in another, the first gets
 the field "hours" and is imported. The second gets "running" and is only checked. Assigning the
 field "" leaves a column out. The package's docstring defines the other terms.
-
-``meanings`` holds what each heading says: ``is_other`` marks another measure, such as a count or
-points. ``layout.is_on_page`` marks an import through the web page, where guesses are confirmed.
-
-"recognised" is the field of approved hours. "amounts" are columns per period or activity, each with
-a ``Slot`` in the plan. SPAN_FIELDS are "start", "end" and "times" (a range), in that order. A
-column is *chosen* if the user gave it its field, which ``layout.assign`` never overrides.
 """
 
 import re
@@ -18,8 +11,8 @@ from itertools import product
 
 from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.headings import CUMULATIVE, THIS_YEAR
-from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.operations.reading.plan import Slot, TableInterpretation
+from services.volunteers.earlier_hours.operations.reading.stated_hours import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
     SPAN_FIELDS,

@@ -12,16 +12,6 @@ months. 年龄 (age) stays unused. A grid may also have a column per *activity*,
 A *tick* in a cell is a mark such as √. The class ``Tick`` and ``tick_column`` are unrelated: they
 offer the user a checkbox, whose guessed answer is ``is_on``. ``layout.is_on_page`` marks an import
 through the web page, where the user confirms every guess, except for columns in ``layout.covered``.
-
-In a heading's ``Meaning``, ``is_time`` says that it speaks of hours, and ``is_other`` of another
-quantity, such as a count. ``title`` is its remaining words, usually an activity, and ``measure`` is
-a word that qualifies the hours, such as 申报 (claimed).
-
-A ``Layout`` is one table. A column is *chosen* if the user gave it its field, which
-``layout.assign`` never overrides; the field "" means unused. ``layout.ask`` blocks the import, and
-the file is read again with the answer. So a method that asks may return no columns, which come back
-as chosen ones. A ``Slot`` is the period and activity of one column, and DURATION_FIELDS are the
-fields of ordinary columns of hours.
 """
 
 import re

@@ -9,12 +9,6 @@ Offices keep hours in many shapes. Both of these say that 王兰 served 2 hours 
 It corrects those fields in place, stores a ``TableInterpretation`` (the *plan*) in
 ``layout.findings``, and adds a question for the user wherever the file is ambiguous. The package's
 docstring defines the other terms.
-
-A *field* is a column's meaning, and "" means unused. "amounts" are columns per period or activity,
-each with a *slot* in the plan. "change" holds both deposits and spending of a *time bank*, where
-volunteers spend their hours on rewards. ``layout.stated`` holds values for all rows, and
-``layout.problem`` leaves a table out. A *question* blocks the import, whereas an *offer* is a
-checkbox.
 """
 
 import re

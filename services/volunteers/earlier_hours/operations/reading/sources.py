@@ -3,16 +3,6 @@
 A *way* is one possible answer: a column of hours, a start and an end (a *span*), or a count times a
 length. Each is shown with a real row, as in 服务次数 12 × 每次时长 2 → 24 h. A *rival* is an unused
 column that may hold hours too.
-
-``layout.ask`` blocks the import until the user answers, whereas ``layout.propose`` has a guess
-confirmed that is already applied. ``layout.covered`` holds the columns that need no further
-proposal, and ``layout.stated`` the values that apply to all rows. ``layout.label`` names the table
-if the file has several sheets or tables side by side, and is otherwise empty.
-
-A ``Layout`` is one table, and a *field* is a column's meaning. SPAN_FIELDS are "start", "end" and
-"times" (a range), in that order. "amounts" are columns that are added up, and "recognised" is
-approved hours. A column is *chosen* if the user gave it its field. In ``meanings``, ``is_time``
-marks a heading that speaks of hours, and ``is_other`` one of counts or points.
 """
 
 import re

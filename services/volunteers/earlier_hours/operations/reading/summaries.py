@@ -13,8 +13,8 @@ from collections import Counter, defaultdict
 from collections.abc import Sequence
 
 from services.volunteers.earlier_hours.domain import Amount, enclosing_periods
-from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.operations.reading.plan import Note, TableInterpretation
+from services.volunteers.earlier_hours.operations.reading.stated_hours import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
     is_in_minutes,

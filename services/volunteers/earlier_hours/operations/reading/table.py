@@ -1,9 +1,4 @@
-"""Read and compare whole columns of a table, before its rows are built.
-
-A *layout* is one table, a *heading* is one of its columns, and a *field* is a column's meaning,
-such as "hours". The field "" means unused. A ``Tick`` is a checkbox that offers the user a meaning.
-In a cell, 同上 and 〃 mean "as above".
-"""
+"""Read and compare whole columns of a table, before its rows are built."""
 
 import re
 from collections.abc import Callable, Sequence

@@ -14,8 +14,10 @@ from typing import NamedTuple
 
 from services.volunteers.earlier_hours.domain import Amount
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
-from services.volunteers.earlier_hours.operations.reading import amounts
+from services.volunteers.earlier_hours.operations.reading.amounts import read_own_amounts
 from services.volunteers.earlier_hours.operations.reading.plan import TableInterpretation
+from services.volunteers.earlier_hours.operations.reading.row_dates import read_when
+from services.volunteers.earlier_hours.operations.reading.stated_hours import total_column
 from shared.imports.extraction import read_on_trial
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Layout
@@ -121,16 +123,16 @@ class Workbook:
 
 def _read_services(layout: Layout) -> Iterator[Service]:
     for row in read_on_trial(layout, COLUMNS):
-        column = amounts.total_column(row)
+        column = total_column(row)
         try:
-            period = amounts.read_when(row).period
+            period = read_when(row).period
             # Keep a row without any duration, since it may share the total of a row above. In a
             # time bank such a row may be spending, so it is blank only if its cell continues one
             # above.
             is_blank = row.values[column] is None and column in row.present and not row.parts
             is_blank = is_blank and not any(map(row.values.get, ("minutes", "credit", "honorary")))
             is_blank = is_blank and (not layout.findings.bank or column in row.inherited)
-            own = None if is_blank else amounts.read_own_amounts(row)
+            own = None if is_blank else read_own_amounts(row)
         except Invalid:
             continue  # a trial run: the import itself reports the error later
         yield Service(

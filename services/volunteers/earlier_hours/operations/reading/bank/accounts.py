@@ -36,8 +36,7 @@ from typing import NamedTuple
 
 from services.volunteers.earlier_hours.domain import Amount, BankAccount, BankLine
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
-from services.volunteers.earlier_hours.operations.reading import amounts
-from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
+from services.volunteers.earlier_hours.operations.reading.amounts import read_own_amounts
 from services.volunteers.earlier_hours.operations.reading.bank.corrections import share_correction
 from services.volunteers.earlier_hours.operations.reading.bank_figures import (
     Figures,
@@ -46,6 +45,10 @@ from services.volunteers.earlier_hours.operations.reading.bank_figures import (
 )
 from services.volunteers.earlier_hours.operations.reading.bank_model import Account, Bank, RowKey
 from services.volunteers.earlier_hours.operations.reading.plan import TableInterpretation
+from services.volunteers.earlier_hours.operations.reading.row_dates import read_when
+from services.volunteers.earlier_hours.operations.reading.stated_hours import (
+    ROUNDING_MINUTES,
+)
 from services.volunteers.earlier_hours.operations.reading.summaries import SummaryLeftOut
 from services.volunteers.earlier_hours.operations.reading.workbook import DETAILS, person_key
 from shared.ids import id_from
@@ -152,9 +155,9 @@ def _read_rows(layout: Layout) -> Iterator[_Row]:
         own: list[Amount] = []
         period = ""
         with suppress(Invalid):  # a trial run: the import itself reports the error later
-            period = amounts.read_when(row).period
+            period = read_when(row).period
             is_adjusted = row.number in layout.findings.adjusted
-            own = [] if problems or is_adjusted else amounts.read_own_amounts(row)
+            own = [] if problems or is_adjusted else read_own_amounts(row)
             is_readable = not (problems or is_shared or figures.is_unknown or find_unreadable(row))
         yield _Row(
             layout=layout,
