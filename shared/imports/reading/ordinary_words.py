@@ -49,7 +49,7 @@ _ORDINARY_ENGLISH = frozenset(_ENGLISH_WORDS.split())
 # A place or a group with up to three characters of its own: 青禾村, 助老组.
 _PLACE = re.compile(r"[^\W\d]{0,3}?(?:社区|街道|网格|[省市县区镇乡村组队])")
 # Characters that mean nothing once the words around them are gone.
-_FILLER = re.compile("[表册簿单的及和与至到各全本注为以年月日站所总]+")
+_FILLER = re.compile("[表册簿单的及和与至到各全本注为以年月日站所总甲乙丙丁]+")
 
 
 def find_unknown_words(text: str, known: Iterable[str] = ()) -> list[str]:

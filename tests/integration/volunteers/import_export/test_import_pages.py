@@ -9,6 +9,8 @@ include "root" (administrator of the whole city 试点市), "coordinator" (of th
 contains the town 东一镇 with its village 东一村; 西区 contains the town 西一镇.
 """
 
+from typing import Any
+
 import pytest
 from webtest import Upload
 
@@ -22,7 +24,8 @@ from tests.integration.volunteers.import_export.import_pages_helpers import (
     table,
     upload,
 )
-from tests.support.import_reviews import accept_proposals, press
+from tests.support.import_reviews import accept_proposals, press, question
+from tests.support.made_up_words import build_workbook
 
 
 def test_list_is_previewed_confirmed_and_imported(service: VolunteersService) -> None:
@@ -56,6 +59,31 @@ def test_pasted_list_is_previewed_like_a_file(service: VolunteersService, text: 
     assert service.store.database["imports"].find_one()["total"] == 2
     form["file"] = Upload("名单.csv", table(row("李春花", "13812340011")))
     form.submit(status=422).mustcontain("只保留一种")
+
+
+def test_unused_text_is_asked_about_once_and_remembered(service: VolunteersService) -> None:
+    browser = browser_as(service, "coordinator")
+
+    def upload_with_void_sheet(person: dict[str, str]) -> Any:
+        void = row("王秋月", "13812340019")
+        sheets = {"名单": [[*person], [*person.values()]], "作废": [[*void], [*void.values()]]}
+        form = form_with(browser.get(IMPORT_PAGE), "file")
+        form["organisation_id"] = service.organisation_id("东区")
+        form["file"] = Upload("名单.xlsx", build_workbook(sheets))
+        return form.submit().follow()
+
+    page = upload_with_void_sheet(row("李春花", "13812340011"))
+    assert question(page) == "这些行是否导入？"
+    page.mustcontain("工作表名称“作废”未能识别", no="/decide")
+    page = press(page, "不导入", "#questions")
+    form_posting_to(page, f"{page.request.path}/decide").submit()
+    run_worker(service)
+    people = service.store.people.collection
+    assert people.distinct("name", {"name": {"$in": ["李春花", "王秋月"]}}) == ["李春花"]
+
+    page = upload_with_void_sheet(row("周夏荷", "13812340012"))
+    assert question(page) == ""
+    page.mustcontain("“作废”：相关各行跳过", "/decide")
 
 
 def test_missing_file_shows_a_field_error(shared_service: VolunteersService) -> None:
