@@ -36,7 +36,7 @@ _WORDS = (
     "花名册 名册 名单 名录 台账 台帐 清单 登记 统计 汇总 明细 一览 记录 信息 情况 基本 通讯录 档案",
     "资料 数据 附件 工作表 表格 模板 导入 导出 公示 摸底 排查 采集 年度 月度 季度 全年 每月 各月",
     "全体 全部 所有 累计 合计 截至 截止 日期 名称 内容 主题 地点 地址 序号 备注 说明 盖章 公章",
-    "填报 填表 制表 表示 打勾 流水 月报 计时 积分 邻里 互助",
+    "填报 填表 制表 表示 打勾 流水 月报 计时 积分 邻里 互助 历年 留守",
 )
 _ENGLISH_WORDS = (
     "sheet table list register roster log report record records data export summary details name "

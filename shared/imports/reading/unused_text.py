@@ -200,7 +200,7 @@ def _list_used_words(layout: Layout, columns: Sequence[Column]) -> set[str]:
     """Return the words that the table itself has, and the values taken from the text around it."""
     words = {part for heading in layout.headings for part in heading.parts}
     words.update(layout.data[0].cells if layout.data else ())
-    words.update(layout.units.values())
+    words.update(layout.units.values(), layout.choices.constants.values())
     words.update(item.text for statements in layout.stated.values() for item in statements)
     words.update(value for tick in layout.offers for value in tick.on.answers.values())
     for column in columns:
