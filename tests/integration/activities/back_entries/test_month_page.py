@@ -119,7 +119,7 @@ def test_faulty_lines_are_named_and_the_other_marks_are_kept(town):
     form[f"by.{town.key(page, 18, '林梅')}"] = "孙桂香"
     form[f"by.{town.key(page, 20, '林梅')}"] = "王芳"
     form[f"to.{late}"] = "12:00"
-    form[f"from.{early}"] = "九点"
+    form[f"from.{early}"] = "九点多"
     form["reason"] = REASON
 
     refused = form.submit(status=422)
