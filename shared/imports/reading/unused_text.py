@@ -3,7 +3,7 @@
 A sheet's name, a title, a section title and a note about the rows each *govern* rows. If such a
 text has words that nothing used, the rows are doubtful: a sheet named 原表（作废） (former table,
 void) must not be imported unseen, although no rule here understands those words. The review page
-asks whether to import the rows, and the answer is remembered for the same text with any other date.
+asks whether to import the rows, and the answer is remembered for the same text in later files.
 The API and the command are only told.
 
 Other text, such as a signature or a slogan, governs nothing and is only listed.
@@ -222,7 +222,8 @@ def _can_parse(column: Column, text: str) -> bool:
 
 
 def _key_of(kind: str, text: str) -> str:
-    return KEY_PREFIX + digest(kind, DATE.sub("", text))
+    """Identify a text. A title's date changes with each file, but a note's is part of its rule."""
+    return KEY_PREFIX + digest(kind, text if kind == _NOTE else DATE.sub("", text))
 
 
 def _quote(text: str) -> str:

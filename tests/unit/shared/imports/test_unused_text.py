@@ -61,8 +61,13 @@ def test_declining_a_section_title_leaves_out_only_its_rows():
 
 
 def test_a_note_about_the_amounts_is_asked_about():
-    _, [tick] = review({"台账": "姓名,时长|王兰,2|注：夜间按双倍计"}, importer=HOURS)
+    def ask(note, *choices):
+        return review({"台账": f"姓名,时长|王兰,2|{note}"}, *choices, importer=HOURS)[1]
+
+    [tick] = ask("注：3月按双倍计")
     assert "双倍" in tick.zh
+    assert ask("注：3月按双倍计", tick.on) == []
+    assert len(ask("注：4月按双倍计", tick.on)) == 1
 
 
 def test_signatures_and_slogans_are_listed_in_one_line():
