@@ -21,6 +21,7 @@ from services.hours.extra_hours import pages as extra_hours_pages
 from services.hours.handovers import api as handovers_api
 from services.hours.handovers.pages import handing_over as handover_pages
 from services.hours.handovers.pages import months as handover_month_pages
+from services.hours.handovers.pages import review as handover_review_pages
 from services.hours.handovers.pages import setup as handover_setup_pages
 from services.hours.health.api import clock, status
 from services.hours.health.pages import clock as clock_pages
@@ -189,7 +190,7 @@ def _office_blueprints(context: OfficeContext) -> list[Pages]:
         reminder_pages.pages(context),
         export.pages(context),
         handover_setup_pages.upload_pages(context),
-        handover_setup_pages.settings_pages(context),
+        handover_review_pages.review_pages(context),
         handover_pages.correction_pages(context),
         handover_pages.template_pages(context),
         handover_pages.handover_pages(context),

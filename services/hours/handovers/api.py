@@ -9,7 +9,9 @@ from services.hours.handovers.operations import handing_over, templates
 from services.hours.handovers.operations.comparison import compare
 from services.hours.handovers.operations.corrections import describe_corrections, mark_corrections
 from services.hours.handovers.operations.months import preview_month
-from services.hours.handovers.operations.pending import needs_ticket, preview
+from services.hours.handovers.operations.pending import describe_pending, needs_ticket, preview
+from services.hours.handovers.operations.samples import review_settings
+from services.hours.handovers.operations.settings import save_settings
 from services.hours.handovers.store import Handover, Template
 from shared.imports.http import Routes
 from shared.json_types import JsonDict
@@ -25,6 +27,21 @@ _TEMPLATES = "/api/v1/records/templates"
 
 def _serialise(template: Template) -> JsonDict:
     return {"period": "new", **template, "columns": web.list_columns(template)}
+
+
+def _serialise_with_hints(template: Template, context: Context) -> JsonDict:
+    review = review_settings(template, by=current(), context=context)
+    body = _serialise(template)
+    columns = zip(body["columns"], review.writer.columns, review.demands.columns, strict=True)
+    for row, column, demands in columns:
+        row |= {"hints": demands.hints, "options": column.options}
+    return body | {"unused_text": review.unused_text}
+
+
+def _serialise_handover(contents: handing_over.Contents, context: Context) -> JsonDict:
+    filled = handing_over.describe_handover(contents, by=current(), context=context)
+    unused_text = web.list_unused_text(contents.template, filled, context)
+    return {**contents.handover, "unused_text": unused_text}
 
 
 def template_blueprint(context: Context) -> Routes:
@@ -57,7 +74,7 @@ def template_blueprint(context: Context) -> Routes:
         template = templates.add_template(
             body["organisation_id"], body["name"], upload, by=current(), context=context
         )
-        return _serialise(template)
+        return _serialise_with_hints(template, context)
 
     @routes.get("")
     @allow("coordinator")
@@ -73,7 +90,7 @@ def template_blueprint(context: Context) -> Routes:
     def get_template(template_id: str) -> Tagged:
         """Get a template."""
         template = load(template_id)
-        return _serialise(template), etag(template)
+        return _serialise_with_hints(template, context), etag(template)
 
     @routes.put("/<string:template_id>")
     @allow("coordinator")
@@ -82,9 +99,14 @@ def template_blueprint(context: Context) -> Routes:
     @if_match(load)
     def put_template(body: JsonDict, template_id: str) -> Tagged:
         """Confirm or change what each column holds, and the template's other settings."""
-        settings = web.to_settings(body)
-        template = templates.confirm_template(template_id, settings, by=current(), context=context)
-        return _serialise(template), etag(template)
+        template = save_settings(
+            template_id,
+            web.to_settings(body),
+            accepts_unused_text=body.get("accepts_unused_text"),
+            by=current(),
+            context=context,
+        )
+        return _serialise_with_hints(template, context), etag(template)
 
     @routes.post("/<string:template_id>/file")
     @allow("coordinator", secret=True)
@@ -94,9 +116,8 @@ def template_blueprint(context: Context) -> Routes:
         """Replace the template's file and keep its history. Confirm its columns again."""
         lock_for_edit(template_id)
         upload = web.to_upload(body)
-        return _serialise(
-            templates.replace_file(template_id, upload, by=current(), context=context)
-        )
+        template = templates.replace_file(template_id, upload, by=current(), context=context)
+        return _serialise_with_hints(template, context)
 
     @routes.delete("/<string:template_id>")
     @allow("coordinator")
@@ -126,6 +147,7 @@ def handover_blueprint(context: Context) -> Routes:
         template = templates.get_template(template_id, by=current(), context=context)
         comparison = compare(template, context)
         pending = preview(template, comparison, args["last"], by=current(), context=context)
+        contents = describe_pending(template, pending, by=current(), context=context)
         return {
             "last": pending.last,
             "volunteer_ids": list_people(pending.ready),
@@ -134,6 +156,7 @@ def handover_blueprint(context: Context) -> Routes:
             "needs_identity_ticket": pending.needs_ticket,
             "fingerprint": pending.fingerprint,
             "waiting": web.list_waiting(pending.waiting, pending.people),
+            "unused_text": web.list_unused_text(template, contents, context),
         }
 
     @routes.get("/templates/<string:template_id>/month")
@@ -154,6 +177,7 @@ def handover_blueprint(context: Context) -> Routes:
             "omitted_minutes": found.omitted_minutes,
             "needs_identity_ticket": found.needs_ticket,
             "unnamed": web.list_waiting(found.unnamed, found.people),
+            "unused_text": web.list_unused_text(template, found.contents, context),
         }
 
     @routes.post("/templates/<string:template_id>/month/file")
@@ -170,13 +194,15 @@ def handover_blueprint(context: Context) -> Routes:
     @allow("coordinator", secret=True)
     @routes.arguments(schemas.NewHandover())
     @routes.response(201, schemas.HandoverRecord())
-    def post_handover(body: JsonDict, template_id: str) -> Handover:
+    def post_handover(body: JsonDict, template_id: str) -> JsonDict:
         """Record the new services as handed over. Then download the file.
 
         The hours of people whom the ticket lacks stay new, unless the template includes them.
         """
         wanted = web.to_request(body, context)
-        return handing_over.hand_over(template_id, wanted, by=current(), context=context)
+        handover = handing_over.hand_over(template_id, wanted, by=current(), context=context)
+        contents = handing_over.get_contents(handover["_id"], by=current(), context=context)
+        return _serialise_handover(contents, context)
 
     @routes.get("/templates/<string:template_id>/handovers")
     @allow("coordinator")
@@ -196,7 +222,7 @@ def handover_blueprint(context: Context) -> Routes:
         contents = handing_over.get_contents(handover_id, by=current(), context=context)
         people = contents.people
         return {
-            **contents.handover,
+            **_serialise_handover(contents, context),
             "volunteer_ids": sorted(people),
             "needs_identity_ticket": needs_ticket(contents.template, people.values(), current()),
         }

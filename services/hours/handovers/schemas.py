@@ -1,15 +1,21 @@
 """Request and response schemas for templates, hand-overs and corrections."""
 
+from typing import get_args
+
 from marshmallow import Schema, fields, validate
 
 from services.hours.handovers.domain.contents import CONTENTS, DATE_STYLES, PERIODS, ROW_UNITS
+from services.hours.handovers.domain.unused_text import Reason
 from shared.imports.http import File
 from shared.spreadsheets.templates.errors import MAX_TEMPLATE_COLUMNS
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, QueryNumber, YesNo
 
 MAX_MARKED = 200
+MAX_VALUES = 100
+MAX_VALUE_LENGTH = 200
 _MAX_NAME_LENGTH = 40
 _TIMES_ABSENT = "Absent for 0 minutes, for a visit to a family, or if it is unknown."
+_NOT_IN_LISTS = {"description": "Absent in a list."}
 _TICKET = "From POST /api/v1/volunteers/identity-tickets, with the purpose handover."
 
 
@@ -31,11 +37,27 @@ class NewHandoverTemplate(HandoverTemplateUpload):
     name = Prose(required=True, max=_MAX_NAME_LENGTH)
 
 
+class HandoverValueChoice(Input):
+    """The receiver's word for one of our values. An empty `theirs` chooses none."""
+
+    ours = Prose(required=True, max=MAX_VALUE_LENGTH)
+    theirs = Prose(required=True, min=0, max=MAX_VALUE_LENGTH)
+
+
 class HandoverColumnChoice(Input):
-    """The content of one column. `text` is for a column that holds `fixed`."""
+    """The content of one column. `text` is for a column that holds `fixed`.
+
+    If `format` or `values` is left out, it stays as long as `holds` does.
+    """
 
     holds = fields.String(required=True, validate=validate.OneOf(tuple(CONTENTS)))
     text = Prose(load_default="", min=0, max=200)
+    format = Prose(
+        min=0, max=40, metadata={"description": "Such as yyyy/MM/dd HH:mm, or 0.0 for hours."}
+    )
+    values = fields.List(
+        fields.Nested(HandoverValueChoice()), validate=validate.Length(max=MAX_VALUES)
+    )
 
 
 class HandoverTemplateSettings(Input):
@@ -62,6 +84,26 @@ class HandoverTemplateSettings(Input):
     includes_unidentified = YesNo(
         load_default=False, metadata={"description": "Hand them over with an empty ID number."}
     )
+    accepts_unused_text = YesNo(
+        metadata={"description": "Stop reporting the present texts that only a person can judge."}
+    )
+
+
+class UnusedTemplateText(Schema):
+    """A hint, list or note that the file does not follow. A note has an empty `letter`."""
+
+    reason = fields.String(metadata={"description": ", ".join(get_args(Reason))})
+    letter = fields.String()
+    heading = fields.String()
+    text = fields.String()
+    values = fields.List(fields.String(), metadata={"description": "Some that do not comply."})
+
+
+class HandoverValue(Schema):
+    """The receiver's word for one of our values."""
+
+    ours = fields.String()
+    theirs = fields.String()
 
 
 class HandoverColumn(Schema):
@@ -72,6 +114,10 @@ class HandoverColumn(Schema):
     has_formula = fields.Boolean(metadata={"description": "It stays if the column holds empty."})
     holds = fields.String()
     text = fields.String()
+    format = fields.String()
+    values = fields.List(fields.Nested(HandoverValue()))
+    hints = fields.List(fields.String(), metadata=_NOT_IN_LISTS)
+    options = fields.List(fields.String(), metadata=_NOT_IN_LISTS)
 
 
 class HandoverTemplate(Schema):
@@ -94,6 +140,7 @@ class HandoverTemplate(Schema):
     date_style = fields.String()
     includes_minors = fields.Boolean()
     includes_unidentified = fields.Boolean()
+    unused_text = fields.List(fields.Nested(UnusedTemplateText()), metadata=_NOT_IN_LISTS)
 
 
 class HandoverTemplates(Schema):
@@ -132,6 +179,7 @@ class PendingHours(Schema):
     needs_identity_ticket = fields.Boolean()
     fingerprint = fields.String()
     waiting = fields.List(fields.Nested(WaitingVolunteer()))
+    unused_text = fields.List(fields.Nested(UnusedTemplateText()))
 
 
 class HandoverFileRequest(Input):
@@ -169,6 +217,7 @@ class TemplateMonth(Schema):
     )
     needs_identity_ticket = fields.Boolean()
     unnamed = fields.List(fields.Nested(WaitingVolunteer()))
+    unused_text = fields.List(fields.Nested(UnusedTemplateText()))
 
 
 class HandoverUndoing(Schema):
@@ -192,6 +241,10 @@ class HandoverRecord(Schema):
     minutes = fields.Integer()
     waiting_people = fields.Integer(metadata={"description": "People who were left for later."})
     undone = fields.Nested(HandoverUndoing(), metadata={"description": "Absent unless undone."})
+    unused_text = fields.List(
+        fields.Nested(UnusedTemplateText()),
+        metadata={"description": "Absent in a list, and in the answer to an undo."},
+    )
 
 
 class HandoverDetails(HandoverRecord):

@@ -63,6 +63,7 @@ class Template(TemplateFile, TemplateSettings):
     by: str
     at: datetime
     revision: int
+    accepted_text: NotRequired[list[str]]  # see ``unused_text.acceptance_key``
     locks: NotRequired[int]  # counts the hand-overs and settlements; see ``Templates.lock``
 
 

@@ -10,7 +10,9 @@ from typing import TypedDict, cast
 from flask import Response, current_app
 
 from services.hours.context import Context
-from services.hours.handovers.operations.files import FilledFile
+from services.hours.handovers.domain.contents import ValueChoice
+from services.hours.handovers.domain.unused_text import UnusedText
+from services.hours.handovers.operations.files import FileContents, FilledFile
 from services.hours.handovers.operations.handing_over import (
     HandoverRequest,
     Numbers,
@@ -19,6 +21,7 @@ from services.hours.handovers.operations.handing_over import (
 )
 from services.hours.handovers.operations.months import download_month
 from services.hours.handovers.operations.pending import Waiting
+from services.hours.handovers.operations.review import review_file
 from services.hours.handovers.operations.templates import Upload
 from services.hours.handovers.store import Template, TemplateSettings
 from shared.json_types import JsonDict
@@ -42,6 +45,8 @@ class ColumnRow(TypedDict):
     has_formula: bool
     holds: str
     text: str
+    format: str
+    values: list[ValueChoice]
 
 
 class WaitingRow(TypedDict):
@@ -58,7 +63,8 @@ def to_upload(body: JsonDict) -> Upload:
 
 
 def to_settings(body: JsonDict) -> TemplateSettings:
-    return cast("TemplateSettings", {**body, "since": body["since"].isoformat()})
+    settings = {name: value for name, value in body.items() if name != "accepts_unused_text"}
+    return cast("TemplateSettings", {**settings, "since": body["since"].isoformat()})
 
 
 def to_request(body: JsonDict, context: Context) -> HandoverRequest:
@@ -83,9 +89,17 @@ def list_columns(template: Template) -> list[ColumnRow]:
             has_formula=place["has_formula"],
             holds=choice["holds"],
             text=choice["text"],
+            format=choice.get("format", ""),
+            values=choice.get("values", []),
         )
         for place, choice in zip(template["layout"]["columns"], template["columns"], strict=True)
     ]
+
+
+def list_unused_text(
+    template: Template, contents: FileContents, context: Context
+) -> list[UnusedText]:
+    return review_file(template, contents, by=current(), context=context).unused_text
 
 
 def list_waiting(waiting: Iterable[Waiting], people: Mapping[str, Document]) -> list[WaitingRow]:

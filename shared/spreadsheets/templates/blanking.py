@@ -22,7 +22,8 @@ from shared.spreadsheets.templates.book import WORKBOOK, Book, Worksheet
 from shared.spreadsheets.templates.csv_file import CsvFile
 from shared.spreadsheets.templates.errors import MAX_MEGABYTES, too_large, unusable
 from shared.spreadsheets.templates.filling import fill
-from shared.spreadsheets.templates.first_row import skip_uncounted_rows
+from shared.spreadsheets.templates.first_row import find_stated_first_row, skip_uncounted_rows
+from shared.spreadsheets.templates.guidance import read_guidance
 from shared.spreadsheets.templates.layout import (
     Layout,
     SheetText,
@@ -93,6 +94,7 @@ def make_blank(name: str, data: bytes, vocabulary: Vocabulary, hints: Hints) -> 
         # Fill two rows and discard the result, so that a file that cannot be filled fails now.
         trial = {column["position"]: "0" for column in blank.layout["columns"]}
         fill(blank.extension, blank.content, blank.layout, [trial, trial], trial)
+        read_guidance(blank.extension, blank.content, blank.layout)
     except (LookupError, ValueError, ExpatError, BadZipFile, csv.Error) as error:
         raise unusable(
             "文件已损坏。请用 Excel 或 WPS 打开，另存为 .xlsx 再上传",
@@ -141,7 +143,13 @@ def _blank_csv(file: CsvFile, vocabulary: Vocabulary, hints: Hints) -> Blank:
         for number, row in enumerate(file.rows, 1)
         if (cells := {at: text for at, text in enumerate(map(clean_cell, row)) if text})
     }
-    layout, examples = _choose_table([SheetText("", rows)], vocabulary, hints)
+    texts = SheetText("", rows)
+    table = _choose_table([texts], vocabulary, hints)
+    layout, examples = table
+    head = file.rows[: layout["first_row"] - 1]
+    for _ in range(layout["first_row"], find_stated_first_row(texts, table)):
+        head.append([""] * (layout["last_position"] + 1))
+    layout["first_row"] = len(head) + 1
     foot = file.rows[layout["foot_row"] - 1 :] if layout["foot_row"] else []
     if layout["foot_row"]:  # the blank has no body
         if layout["total_row"]:
@@ -149,8 +157,7 @@ def _blank_csv(file: CsvFile, vocabulary: Vocabulary, hints: Hints) -> Blank:
             total[:] = ["" if re.fullmatch(r"[\d.]+", text) else text for text in total]
             layout["total_row"] -= layout["foot_row"] - layout["first_row"]
         layout["foot_row"] = layout["first_row"]
-    kept = file.rows[: layout["first_row"] - 1] + foot
-    file.rows = [list(map(mask_identity_numbers, row)) for row in kept]
+    file.rows = [list(map(mask_identity_numbers, row)) for row in head + foot]
     content = file.to_bytes()
     return Blank("csv", content, _masked(layout), len(examples), len(content))
 
@@ -175,8 +182,7 @@ def _blank_workbook(name: str, book: Book, vocabulary: Vocabulary, hints: Hints)
             removed += len(own.example_rows)
         if is_target:
             _prepare_body(sheet, table)
-            # If the template's total leaves out an example's row, begin filling below that row.
-            skip_uncounted_rows(book, sheet, table)
+            skip_uncounted_rows(book, sheet, texts[sheet.name], table)
     remove_traces(book)
     return Blank("xlsx", book.to_bytes(), _masked(table.layout), removed, book.size)
 
@@ -184,6 +190,8 @@ def _blank_workbook(name: str, book: Book, vocabulary: Vocabulary, hints: Hints)
 def _masked(layout: Layout) -> Layout:
     for column in layout["columns"]:
         column["heading"] = mask_identity_numbers(column["heading"])
+        if "example" in column:
+            column["example"] = mask_identity_numbers(column["example"])
     return layout
 
 

@@ -8,6 +8,7 @@ import io
 import posixpath
 import re
 from collections.abc import Iterator
+from functools import cached_property
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from shared.spreadsheets.columns import column_index, column_name
@@ -18,6 +19,7 @@ from shared.spreadsheets.templates.xml_tree import Node, parse, serialise
 
 WORKBOOK = "xl/workbook.xml"
 _CONTENT_TYPES = "[Content_Types].xml"
+_WORKBOOK_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.main+xml"
 _LETTERS = re.compile("[A-Za-z]+")
 
 
@@ -57,6 +59,21 @@ class Worksheet:
         if position not in self.cells[number]:
             self.cells[number][position] = self.root.new("c")
         return self.cells[number][position]
+
+    def style_of(self, number: int, position: int) -> str:
+        """Return a cell's style, which a missing cell takes from its row or else its column."""
+        row = self.row(number)
+        if cell := self.cells[number].get(position):
+            return cell.attributes.get("s", "0")
+        if (style := row.attributes.get("s", "0")) != "0":
+            return style
+        listed = self.root.child("cols")
+        if not listed:
+            return "0"
+        for column in listed.children:
+            if int(column.attributes["min"]) <= position + 1 <= int(column.attributes["max"]):
+                return column.attributes.get("style", "0")
+        return "0"
 
     def formulas(self) -> Iterator[tuple[int, int, Node]]:
         """Yield the row, the column and the element of each formula."""
@@ -137,6 +154,26 @@ class Book:
 
     def workbook_part(self, kind: str) -> Node | None:
         return next(map(self.tree, self.related(WORKBOOK, kind)), None)
+
+    def read_text(self, cell: Node) -> str:
+        """Return a cell's text, or its number as stored."""
+        value = cell.child("v")
+        if value and cell.attributes.get("t") != "s":
+            return value.text
+        if value and value.text.strip() and self._shared_strings:
+            cell = self._shared_strings.children[int(value.text)]
+        return "".join(run.text for run in cell.walk("t"))
+
+    @cached_property
+    def _shared_strings(self) -> Node | None:
+        return self.workbook_part("sharedStrings")
+
+    def declare_as_xlsx(self) -> None:
+        """Drop the content type of an .xltx or .xlsm file, with which Excel refuses an .xlsx."""
+        if _CONTENT_TYPES in self.parts:
+            for node in self.tree(_CONTENT_TYPES).children:
+                if node.attributes.get("ContentType", "").endswith(".main+xml"):
+                    node.attributes["ContentType"] = _WORKBOOK_TYPE
 
     def remove_related(self, path: str, kind: str) -> None:
         for target in self.related(path, kind):

@@ -74,14 +74,15 @@ def fill(
     _calculate_sums(sheet, growth, rows)
     if any(next(sheet.formulas(), None) for sheet in book.sheets):
         _calculate_on_opening(book)
+    book.declare_as_xlsx()
     return book.to_bytes()
 
 
 def _complete_csv(file: CsvFile, layout: Layout, facts: FormFacts) -> None:
     texts = {number: dict(enumerate(row)) for number, row in enumerate(file.rows, 1)}
-    for number, is_title in list_label_rows(texts, layout):
-        for position, text in complete_cells(texts[number], facts, is_title=is_title).items():
-            file.rows[number - 1][position] = str(escape_for_csv(text))
+    for row in list_label_rows(texts, layout):
+        for position, text in complete_cells(row.texts, facts, is_title=row.is_title).items():
+            file.rows[row.number - 1][position] = str(escape_for_csv(text))
 
 
 def _fill_csv(file: CsvFile, layout: Layout, rows: Sequence[Row], totals: Row) -> bytes:
@@ -107,7 +108,7 @@ def _extend_body(sheet: Worksheet, growth: Growth) -> None:
             # Keep each column's last formula. The first may differ, as in a running total.
             formulas[position] = (number, formula.text)
     model = sheet.row(growth.first_row).attributes
-    styles = {position: _style_of(sheet, growth.first_row, position) for position in growth.columns}
+    styles = {position: sheet.style_of(growth.first_row, position) for position in growth.columns}
     for number in range(growth.first_row, growth.last_row + 1):
         row = sheet.row(number)
         if not sheet.cells[number]:
@@ -120,21 +121,6 @@ def _extend_body(sheet: Worksheet, growth: Growth) -> None:
             if position in formulas and number > formulas[position][0]:
                 source, text = formulas[position]
                 cell.children = [cell.new("f", text=copy_formula(text, number - source))]
-
-
-def _style_of(sheet: Worksheet, number: int, position: int) -> str:
-    """Return a cell's style, which a missing cell takes from its row or else its column."""
-    if cell := sheet.cells[number].get(position):
-        return cell.attributes.get("s", "0")
-    if (style := sheet.rows[number].attributes.get("s", "0")) != "0":
-        return style
-    listed = sheet.root.child("cols")
-    if not listed:
-        return "0"
-    for column in listed.children:
-        if int(column.attributes["min"]) <= position + 1 <= int(column.attributes["max"]):
-            return column.attributes.get("style", "0")
-    return "0"
 
 
 def _write_totals(sheet: Worksheet, number: int, totals: Row, writer: CellWriter) -> None:

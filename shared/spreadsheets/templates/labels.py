@@ -1,11 +1,11 @@
 """Complete the labels around a form's table: who reports, for which month, and when.
 
 Only a blank is filled, so a name that the office typed into its template stays. A month or a date
-is always replaced, because a template is often last month's form.
+is replaced, because a template is often last month's form. ``list_kept_periods`` finds those that
+could not be replaced.
 """
 
 import re
-from collections.abc import Iterator
 from datetime import date
 from typing import NamedTuple
 
@@ -40,6 +40,23 @@ _TITLE_MONTH = re.compile(
 )
 _ONLY_A_MONTH = re.compile(rf"[(（]?{_NUMBER}年{_NUMBER}月份?[)）]?")
 _ONLY_A_DATE = re.compile(rf"{_NUMBER}年{_GAP}{{1,12}}月{_GAP}{{1,12}}日")
+# A date that goes on, as in "10月1日至10月31日", is left whole.
+_RANGE_GOES_ON = re.compile(r"\s*[-—–~～至到]")
+_NOT_TEXT = "…"  # stands for a number or a formula, and matches no label
+_PERIOD = re.compile(
+    r"\d\s*年|[\d一二三四五六七八九十]\s*月|季度|[上下]半[年月]|20\d\d[-./]\d|\bQ[1-4]\b|\b20\d\d\b"
+    rf"|(?:{LABELS['month']})[:：\s]*{_NOT_TEXT}|年\s*月"
+)
+# A date in a note, an example or a document's number is not the form's period.
+_OTHER_DATE = re.compile("^备?注|说明|格式|如|。|〔")
+
+
+class LabelRow(NamedTuple):
+    """A row above or below the table, with its texts by position."""
+
+    number: int
+    texts: dict[int, str]
+    is_title: bool
 
 
 class FormFacts(NamedTuple):
@@ -83,7 +100,9 @@ def _find_room(name: str, rest: str) -> int | None:
     """Return how many characters after a label its value replaces, or None if it has a value."""
     is_dated = name in ("month", "filled_on")
     match = (_DATE.match(rest) if is_dated else None) or _BLANK.match(rest)
-    return match.end() if match else None
+    if not match or (is_dated and _RANGE_GOES_ON.match(rest, match.end())):
+        return None
+    return match.end()
 
 
 def _write_title_month(title: str, month: date) -> str:
@@ -116,50 +135,79 @@ def complete_cells(texts: dict[int, str], facts: FormFacts, *, is_title: bool) -
     return {position: text for position, text in changed.items() if text != texts[position]}
 
 
-def list_label_rows(texts: dict[int, dict[int, str]], layout: Layout) -> Iterator[tuple[int, bool]]:
-    """Yield the number of each row above and below the table, and whether it may be the title."""
+def complete_line(row: LabelRow, facts: FormFacts) -> str:
+    """Return a row as the filled file has it, in one line."""
+    return _join_cells(row.texts | complete_cells(row.texts, facts, is_title=row.is_title))
+
+
+def _join_cells(texts: dict[int, str]) -> str:
+    return " ".join(" ".join(texts[position] for position in sorted(texts)).split())
+
+
+def list_kept_periods(rows: list[LabelRow], facts: FormFacts) -> list[str]:
+    """Return the lines that, once completed, still name another time than the file's.
+
+    >>> facts = FormFacts("青山镇妇联", "2026年12月", "2027年1月4日", "周敏", date(2026, 12, 1))
+    >>> titles = ("2026年10月报表", "2026年度报表", "2025年度报表", "第三季度报表")
+    >>> list_kept_periods([LabelRow(1, {0: title}, is_title=True) for title in titles], facts)
+    ['2025年度报表', '第三季度报表']
+    """
+    own = [facts.filled_on, facts.month]
+    if month := facts.title_month:
+        own += [f"{month.year}年{month.month}月", f"{month.month}月", str(month.year)]
+    own_period = re.compile(rf"(?<![\d~至-])(?:{'|'.join(map(re.escape, own))})")
+    kept = (row for row in rows if _PERIOD.search(own_period.sub("#", complete_line(row, facts))))
+    lines = (_join_cells(row.texts) for row in kept)
+    return [line for line in lines if not _OTHER_DATE.search(line)]
+
+
+def list_label_rows(texts: dict[int, dict[int, str]], layout: Layout) -> list[LabelRow]:
+    """Return the rows above and below the table that have any text."""
     headings = {part for column in layout["columns"] for part in column["heading"].split(" / ")}
-    for number, cells in texts.items():
+    rows = []
+    for number, cells in sorted(texts.items()):
         written = {" ".join(text.split()) for text in cells.values()} - {""}
         if not written:
             continue
         if number < layout["heading_row"] and not written <= headings:
-            yield number, len(written) == 1 and not re.search("[:：。]", "".join(written))
+            is_title = len(written) == 1 and not re.search("[:：。]", "".join(written))
+            rows.append(LabelRow(number, cells, is_title))
         elif layout["foot_row"] and number >= layout["foot_row"]:
-            yield number, False
+            rows.append(LabelRow(number, cells, is_title=False))
+    return rows
+
+
+def read_label_rows(book: Book, sheet: Worksheet, layout: Layout) -> list[LabelRow]:
+    """Return a sheet's rows above and below the table, without the cells that a merge covers."""
+    merges = sheet.merges
+    texts = {
+        number: {position: _read_label(book, cell) for position, cell in cells.items()}
+        for number, cells in sheet.cells.items()
+    }
+    rows = []
+    for row in list_label_rows(texts, layout):
+        covered = {
+            position
+            for merge in merges
+            if merge.top <= row.number <= merge.bottom
+            for position in range(merge.left + (merge.top == row.number), merge.right + 1)
+        }
+        # An empty cell may be missing from the file.
+        positions = [position for position in range(max(row.texts) + 2) if position not in covered]
+        visible = {position: row.texts.get(position, "") for position in positions}
+        rows.append(row._replace(texts=visible))
+    return rows
 
 
 def complete_sheet(
     book: Book, sheet: Worksheet, layout: Layout, facts: FormFacts, writer: CellWriter
 ) -> None:
     """Complete the labels of a sheet that has not grown yet."""
-    strings = book.workbook_part("sharedStrings")
-    items = strings.children if strings else []
-    merges = sheet.merges
-    texts = {
-        number: {position: _read_text(cell, items) for position, cell in cells.items()}
-        for number, cells in sheet.cells.items()
-    }
-    for number, is_title in list(list_label_rows(texts, layout)):
-        row = texts[number]
-        covered = {
-            position
-            for merge in merges
-            if merge.top <= number <= merge.bottom
-            for position in range(merge.left + (merge.top == number), merge.right + 1)
-        }
-        # An empty cell may be missing from the file.
-        positions = [position for position in range(max(row) + 2) if position not in covered]
-        visible = {position: row.get(position, "") for position in positions}
-        for position, text in complete_cells(visible, facts, is_title=is_title).items():
-            writer.write_as_typed(sheet.cell(number, position), text)
+    for row in read_label_rows(book, sheet, layout):
+        for position, text in complete_cells(row.texts, facts, is_title=row.is_title).items():
+            writer.write_as_typed(sheet.cell(row.number, position), text)
 
 
-def _read_text(cell: Node, shared_strings: list[Node]) -> str:
-    """Return a cell's text. A number or a formula reads as a sign that no label matches."""
-    value = cell.child("v")
-    if cell.attributes.get("t") == "s" and value:
-        cell = shared_strings[int(value.text)]
-    elif value or cell.child("f"):
-        return "="
-    return "".join(run.text for run in cell.walk("t"))
+def _read_label(book: Book, cell: Node) -> str:
+    is_number = cell.child("v") and cell.attributes.get("t") != "s"
+    return _NOT_TEXT if is_number or cell.child("f") else book.read_text(cell)

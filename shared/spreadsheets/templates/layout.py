@@ -7,7 +7,7 @@ the *body* (empty or example rows), and perhaps a *foot* (a total, signatures an
 import re
 from collections.abc import Callable, Mapping, Sequence, Set
 from dataclasses import dataclass, field
-from typing import NamedTuple, TypedDict
+from typing import NamedTuple, NotRequired, TypedDict
 
 from shared.parsing.identity_numbers import has_identity_number
 from shared.parsing.personal_numbers import replace_mobile_numbers
@@ -20,15 +20,21 @@ _MIN_KNOWN_HEADINGS = 2
 _MIN_NOTE_LENGTH = 8
 _TOTAL = re.compile(r"(?:[合总小共]\s*计|汇\s*总|(?:sub|grand )?totals?\b)", re.I)
 # A signature or note in the foot: 填表人 (filled in by), 盖章 (seal), "注：…", but not 注册日期.
+# A line of counts, such as "共 __ 人次", closes the table too.
 _CLOSING = re.compile(
     r"(?:填[表报写]|制表|负责|审[核批]|经办|联系)(?:人|单位|日期|时间|电话|意见)"
+    r"|^(?:本[月期页表次]|以上)?(?:共有?|累计|其中)(?:服务|志愿者|参[加与])?(?:[\s_＿\d:：]|$)"
     r"|盖\s*章|签\s*[字名章]"
     r"|^(?:备\s*注|注|注意事项|(?:填[表写报])?说\s*明)\s*(?:[:：\d]|$)"
     r"|^(?:notes?|sign\w+|\w+ by)\b",
     re.I,
 )
 # A hint under a heading: 必填 (required), 请选择 (please choose).
-_INSTRUCTION = re.compile(r"[必选]填|填写|请[填输选勿]|格式|不超过|下拉|required|optional", re.I)
+INSTRUCTION = re.compile(
+    r"[必选]填|填写|请[填输选勿]|格式|不超过|下拉|required|optional"
+    r"|单位\s*[:：为]?\s*(?:小时|分钟)|为单位|整数|位小数|yyyy|hh:mm",
+    re.I,
+)
 # Another system's name for a column: idCard, birth_date.
 _FIELD_KEY = re.compile(r"[a-z][A-Za-z_]+")
 # The start of an example: "例：张三", "（示例）", but not 例会 (regular meeting).
@@ -45,6 +51,7 @@ class TableColumn(TypedDict):
     position: int  # from 0
     heading: str  # the lines of a heading of several rows are joined by " / "
     has_formula: bool
+    example: NotRequired[str]  # from the first removed row, if ``Vocabulary.keeps_example``
 
 
 class Layout(TypedDict):
@@ -64,6 +71,8 @@ class Vocabulary(NamedTuple):
 
     is_known: Callable[[str], bool]
     is_personal: Callable[[str], bool]
+    keeps_example: Callable[[str], bool]
+    """True where an example shows a unit or format, and tells nothing about a person."""
 
 
 @dataclass(frozen=True)
@@ -94,7 +103,7 @@ def find_heading_row(sheet: SheetText, vocabulary: Vocabulary) -> int | None:
         if number <= _SEARCHED_ROWS
     }
     for number in list(counts):
-        if counts.get(number - 1, 0) >= _MIN_KNOWN_HEADINGS and _is_instruction(sheet.rows[number]):
+        if counts.get(number - 1, 0) >= _MIN_KNOWN_HEADINGS and is_instruction(sheet.rows[number]):
             counts[number] = 0  # field keys under the headings
     best = max(counts, key=lambda number: counts[number], default=None)
     return best if best and counts[best] >= _MIN_KNOWN_HEADINGS else None
@@ -126,6 +135,11 @@ def find_table(sheet: SheetText, heading_row: int, vocabulary: Vocabulary) -> Ta
         for number, cells in rows.items()
         if number not in foot and not _is_only_numbered(cells)
     ]
+    first_example = rows[examples[0]] if examples else {}
+    for column in columns:
+        text = first_example.get(column["position"])
+        if text and vocabulary.keeps_example(column["heading"]):
+            column["example"] = replace_mobile_numbers(text, "")[:200]
     return Table(layout, examples)
 
 
@@ -142,7 +156,7 @@ def _read_below_headings(sheet: SheetText, start: int, span: range) -> tuple[int
             rows[number] = inside
     # Skip the instructions, each of which may be merged over several rows.
     first_row = start
-    while first_row in rows and _is_instruction(rows[first_row]):
+    while first_row in rows and is_instruction(rows[first_row]):
         merges = (merge for merge in sheet.merges_in(first_row) if merge.left in span)
         first_row = max((merge.bottom for merge in merges), default=first_row) + 1
     return first_row, {number: cells for number, cells in rows.items() if number >= first_row}
@@ -198,7 +212,7 @@ def _has_headings_below(
     # 联系方式 (contact) is merged over 手机 and 邮箱, and the rest of the lower row is empty.
     if len(under_groups) == len(below) and len(below) > len(groups):
         return True
-    return _count_known(below, vocabulary) >= _MIN_KNOWN_HEADINGS and not _is_instruction(below)
+    return _count_known(below, vocabulary) >= _MIN_KNOWN_HEADINGS and not is_instruction(below)
 
 
 def _read_columns(
@@ -247,14 +261,14 @@ def _is_contact(text: str) -> bool:
     )
 
 
-def _is_instruction(cells: Cells) -> bool:
+def is_instruction(cells: Cells) -> bool:
     """Check for a row of hints such as 必填, of field keys such as idCard, or of one note."""
     texts = list(cells.values())
     if any(map(_is_contact, texts)) or any(map(_EXAMPLE_MARK.match, texts)):
         return False
     if len(texts) == 1:
-        return bool(_INSTRUCTION.search(texts[0])) or "说明" in texts[0] or texts[0][0] == "注"
-    hints = sum(bool(_INSTRUCTION.search(text)) for text in texts)
+        return bool(INSTRUCTION.search(texts[0])) or "说明" in texts[0] or texts[0][0] == "注"
+    hints = sum(bool(INSTRUCTION.search(text)) for text in texts)
     return 2 * hints >= len(texts) or all(map(_FIELD_KEY.fullmatch, texts))
 
 

@@ -67,12 +67,16 @@ class CellWriter:
         settings = book.tree(WORKBOOK).child("workbookPr")
         self._is_1904 = bool(settings and is_true(settings.attributes.get("date1904")))
 
+    def format_of(self, style: int) -> str:
+        """Return a style's number format in lower case, without its literal text."""
+        return self._codes[style] if 0 <= style < len(self._codes) else ""
+
     def write(self, cell: Node, value: Value) -> None:
         """Replace a cell's value or formula."""
         clear_cell(cell)
         cell.children = []
         style = int(cell.attributes.get("s", 0))
-        code = self._codes[style] if 0 <= style < len(self._codes) else ""
+        code = self.format_of(style)
         if (number := self._as_number(value, code)) is not None:
             cell.children = [cell.new("v", text=number)]
         elif text := as_text(value):

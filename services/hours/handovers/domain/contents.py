@@ -8,7 +8,7 @@ proposed as "name", "date" and "empty". A coordinator then confirms or changes t
 import re
 import unicodedata
 from collections.abc import Sequence
-from typing import NamedTuple, TypedDict
+from typing import NamedTuple, NotRequired, TypedDict
 
 from services.hours.handovers.domain.refusals import (
     EssentialColumnMissing,
@@ -26,6 +26,14 @@ FIXED = "fixed"
 IDENTITY_NUMBER = "identity_number"
 VILLAGE = "village"
 YEAR_HOURS = "year_hours"
+DURATIONS = {
+    "hours": "hours",
+    "minutes": "minutes",
+    "whole_hours": "hours",
+    "extra_minutes": "minutes",
+    YEAR_HOURS: "hours",
+}
+"""The unit of each content that is a length of time."""
 ROW_UNITS = ("service", "person", "village")
 PERIODS = ("new", "month")
 DATE_STYLES = {
@@ -44,9 +52,18 @@ class Content(NamedTuple):
     headings: str = ""
 
 
+class ValueChoice(TypedDict):
+    """The receiver's word for one of our values."""
+
+    ours: str
+    theirs: str
+
+
 class ColumnChoice(TypedDict):
     holds: str  # a key of CONTENTS
     text: str  # empty unless it holds FIXED
+    format: NotRequired[str]  # see formats.py; without one, dates have the template's date style
+    values: NotRequired[list[ValueChoice]]
 
 
 # Parts of the patterns, which match headings in lower case without spaces: optional prefixes such
@@ -62,8 +79,8 @@ _YEAR_SO_FAR = (
     "|(?:hours)?(?:year(?:sofar|todate)|thisyear)"
 )
 # The keys are stored in templates, and operations/cells.py supplies values under the same keys. If
-# several patterns match a heading, the first wins. "minutes", "start_time" and "end_time" need
-# none: they are derived from a match of "hours", "start" and "end".
+# several patterns match a heading, the first wins. The other units of "hours", and the times
+# without a date, need none: proposals.py derives them.
 CONTENTS = {
     EMPTY: Content("不填", "Leave empty"),
     FIXED: Content("固定文字", "Fixed text"),
@@ -108,6 +125,10 @@ CONTENTS = {
     "end_time": Content("结束时间（不含日期）", "End, time only"),
     "hours": Content("时长（小时，如2.5）", "Hours, such as 2.5", _LENGTH),
     "minutes": Content("时长（分钟）", "Minutes"),
+    "whole_hours": Content("时长的整小时（2小时28分填2）", "Whole hours: the 2 of 2 h 28 min"),
+    "extra_minutes": Content(
+        "时长的零头分钟（2小时28分填28）", "Minutes left: the 28 of 2 h 28 min"
+    ),
     "times": Content(
         "服务次数", "Times served", f"{_PERIOD}(?:参加|参与)?{_WHAT}(?:次数|人次)|times(?:served)?"
     ),
@@ -133,7 +154,7 @@ _HOW_LONG = {"hours", "minutes", "end", "end_time"}
 _TIMES = {"start", "end", "start_time", "end_time"}
 _OF_ONE_SERVICE = {"date", *_TIMES}
 # Text that is dropped before matching: anything in brackets, "required", "optional" and a unit.
-_REMARK = re.compile(r"[(\[【][^()\[\]【】]*[)\]】]|[必选]填项?|/(?:小时|分钟|h)$")
+_REMARK = re.compile(r"[(\[【][^()\[\]【】]*[)\]】]|[必选]填项?|(?:/|单位:)(?:小时|分钟|h)$")
 # Usual headings for which no content is proposed, such as 备注 (remarks).
 _OTHER_HEADING = re.compile("备注|(?:志愿者|项目|活动)(?:编号|号|id)|(?:服务|活动)时间|remarks?")
 # Headings about another person, such as a guardian, or about honorary hours.
@@ -186,18 +207,19 @@ def is_personal(heading: str) -> bool:
     return recognise(heading) in _PERSONAL
 
 
+def keeps_example(heading: str) -> bool:
+    """Check for a column whose example shows a unit, a format or a code, but no person."""
+    return recognise(heading) in {*DURATIONS, *_OF_ONE_SERVICE, "sex", "identity_kind"}
+
+
+def strip_remarks(heading: str) -> str:
+    """Return the name by which a note refers to a column: 服务时长 for "*服务时长（分钟）"."""
+    return _normalise(heading.rpartition(" / ")[2])
+
+
 def _normalise(heading: str) -> str:
     text = unicodedata.normalize("NFKC", heading[:200]).casefold()
     return re.sub(r"[\s*★_.:、/]", "", _REMARK.sub("", text))
-
-
-def propose_columns(headings: Sequence[str]) -> list[ColumnChoice]:
-    """Propose each content once. Beside a column of dates, the start and end are only times."""
-    names = [recognise(heading) or EMPTY for heading in headings]
-    names = [EMPTY if name in names[:at] else name for at, name in enumerate(names)]
-    if "date" in names:
-        names = [f"{name}_time" if name in ("start", "end") else name for name in names]
-    return [ColumnChoice(holds=name, text="") for name in names]
 
 
 def propose_row_unit(columns: Sequence[ColumnChoice]) -> str:
@@ -246,8 +268,9 @@ def validate_columns(
         if has_identity_number(column["text"]):
             raise IdentityNumberInTemplate(field=field)
     held = {column["holds"] for column in columns}
+    has_duration = held & _HOW_LONG or {"whole_hours", "extra_minutes"} <= held
     if row_unit == "village":
         if VILLAGE not in held or held & _OF_ONE_PERSON:
             raise VillageRowsNeedVillage(field="row_unit")
-    elif not (held & _WHO and held & _HOW_LONG):
+    elif not (held & _WHO and has_duration):
         raise EssentialColumnMissing

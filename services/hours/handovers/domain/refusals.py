@@ -40,6 +40,16 @@ class FixedTextUnused(Invalid):
     en = "“{heading}” has a text. Choose “Fixed text”, or delete the text."
 
 
+class ColumnFormatInvalid(Invalid):
+    zh = "这种写法不适用于“{heading}”所填的内容，请另选一种。"
+    en = "This format does not suit what “{heading}” holds. Choose another."
+
+
+class ColumnValueInvalid(Invalid):
+    zh = "“{heading}”不能改写为“{value}”：它不在模板的下拉选项中，或这一列的内容不能改写。"
+    en = "“{heading}” cannot have “{value}”: its list lacks that, or its content cannot be renamed."
+
+
 class IdentityNumberInTemplate(Invalid):
     zh = "模板的名称和固定文字中不能有身份证号。"
     en = "A template's name and fixed texts cannot contain an ID number."

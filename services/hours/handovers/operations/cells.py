@@ -11,22 +11,23 @@ from services.hours.handovers.domain.contents import (
     VILLAGE,
     YEAR_HOURS,
 )
+from services.hours.handovers.domain.formats import apply_format
 from services.hours.handovers.domain.rows import FileRow
 from services.hours.handovers.domain.services import Service, count_activities
 from services.hours.person_totals.views.labels import name_village
-from services.hours.reports.domain import decimal_hours, value_label
+from services.hours.reports.domain import value_label
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from shared.language.stored_texts import localise_address
 from shared.people.document_kinds import DOCUMENT_KINDS
 from shared.people.shared_names import ANONYMOUS_NAME
 from shared.replicas.records import OrganisationReplica
 from shared.security.identity_tickets import IdentityNumber
-from shared.spreadsheets.templates.values import Moment, Value
+from shared.spreadsheets.templates.values import Moment, Value, as_text
 from shared.storage.mongo import Document
 from shared.time.births import is_full_date
 
-# The contents that files.py adds up for the template's totals.
-SUMMED = ("hours", "minutes", "times", "people", YEAR_HOURS)
+RowValues = dict[str, Value]
+"""A row's values by their names in CONTENTS. Hours are exact until a column formats them."""
 
 
 @dataclass(frozen=True)
@@ -43,18 +44,20 @@ class CellSource:
     organisations: Mapping[str, OrganisationReplica]
     language: str
     date_style: str
+    date_format: str  # of the column of dates, for a row that covers several days
     zone: tzinfo
 
-    def describe(self, row: FileRow) -> dict[str, Value]:
-        """Return the contents of a row, by their names in CONTENTS."""
+    def describe(self, row: FileRow) -> RowValues:
         return {
             **(self._describe_person(row.volunteer_id) if row.volunteer_id else {}),
             **(self._describe_services(row.services) if row.services else {}),
             VILLAGE: name_village(row.village, self.language),
-            "hours": Decimal(str(decimal_hours(row.minutes))),
+            "hours": Decimal(row.minutes) / 60,
             "minutes": row.minutes,
+            "whole_hours": row.minutes // 60,
+            "extra_minutes": row.minutes % 60,
             "times": row.times,
-            YEAR_HOURS: Decimal(str(decimal_hours(row.year_minutes))),
+            YEAR_HOURS: Decimal(row.year_minutes) / 60,
             "people": row.people,
             "activities": count_activities(row.services),
         }
@@ -95,10 +98,7 @@ class CellSource:
         """
         first = self._date(min(row["date"] for row in services))
         last = self._date(max(row["date"] for row in services))
-        until = "至" if self.language == "zh" else " to "
-        cells: dict[str, Value] = {
-            "date": first if first == last else first.text + until + last.text
-        }
+        cells: RowValues = {"date": first if first == last else self._period(first, last)}
         if any(row["activity_id"] == VISIT_ACTIVITY_ID for row in services):
             return cells | {"start": first.text, "end": last.text}
         moments: dict[str, datetime] = {
@@ -113,6 +113,10 @@ class CellSource:
             if first == last:
                 cells[f"{name}_time"] = Moment(local.time(), f"{local:%H:%M}")
         return cells
+
+    def _period(self, first: Moment, last: Moment) -> str:
+        until = "至" if self.language == "zh" else " to "
+        return until.join(as_text(apply_format(day, self.date_format)) for day in (first, last))
 
     def _date(self, iso: str) -> Moment:
         day = date.fromisoformat(iso)

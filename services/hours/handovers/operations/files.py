@@ -10,7 +10,14 @@ from zipfile import ZipFile
 
 from services.hours.certificates.domain.period import DateRange
 from services.hours.context import Context
-from services.hours.handovers.domain.contents import DATE_STYLES, EMPTY, FIXED, YEAR_HOURS
+from services.hours.handovers.domain.columns import Column
+from services.hours.handovers.domain.contents import (
+    DATE_STYLES,
+    DURATIONS,
+    EMPTY,
+    YEAR_HOURS,
+    needs_table,
+)
 from services.hours.handovers.domain.refusals import MAX_FILES, TooManyActivityFiles
 from services.hours.handovers.domain.rows import (
     FileRow,
@@ -19,8 +26,8 @@ from services.hours.handovers.domain.rows import (
     list_table_rows,
 )
 from services.hours.handovers.domain.services import Service, count_activities, group_by_activity
-from services.hours.handovers.operations.cells import SUMMED, CellSource
-from services.hours.handovers.operations.templates import list_headings
+from services.hours.handovers.operations.cells import CellSource, RowValues
+from services.hours.handovers.operations.templates import list_headings, load_guidance
 from services.hours.handovers.store import Template
 from services.hours.person_totals.views.tables import Profiles, Tables, choose_table, read_tables
 from shared.ids import new_id
@@ -29,14 +36,15 @@ from shared.people.shared_names import is_left_off
 from shared.security.auth import Identity
 from shared.security.identity_tickets import IdentityNumber
 from shared.spreadsheets.sheets import MAX_UNCOMPRESSED
-from shared.spreadsheets.templates.filling import Row, fill
+from shared.spreadsheets.templates.filling import fill
 from shared.spreadsheets.templates.labels import LABELS, FormFacts
-from shared.spreadsheets.templates.values import Value
+from shared.spreadsheets.templates.values import Moment, Value
 from shared.storage.mongo import Document
 
 _FORBIDDEN_IN_NAME = re.compile(r'[\\/:*?"<>|.\s]+')
 _MAX_TITLE_LENGTH = 40
 _PEOPLE_PER_LOG_ENTRY = 200
+_SUMMED = (*DURATIONS, "times", "people")
 # Each of a person's services repeats these figures, so their sum would count her several times.
 _OF_HER_PERIOD = ("people", YEAR_HOURS)
 
@@ -73,6 +81,25 @@ def read_hosted_table(
     return read_tables(choice, by=by, context=context, profiles=profiles)
 
 
+def describe_services(
+    template: Template,
+    services: Sequence[Service],
+    people: Mapping[str, Document],
+    filled_on: date,
+    *,
+    by: Identity,
+    context: Context,
+    days: DateRange | None = None,
+) -> FileContents:
+    """Return the contents of a hand-over's file, by default for the days of its services."""
+    dates = [date.fromisoformat(service["date"]) for service in services] or [filled_on]
+    days = days or DateRange(min(dates), max(dates))
+    tables = None
+    if needs_table(template["columns"]):
+        tables = read_hosted_table(template, days, by=by, context=context)
+    return FileContents(days, filled_on, services, people, tables)
+
+
 def lists_services(template: Template) -> bool:
     """Return whether every figure of the file belongs to an activity."""
     return template["row_unit"] == "service" or template["file_per_activity"]
@@ -93,6 +120,60 @@ def list_rows(
     return rows
 
 
+class FileWriter:
+    """A writer of a template's files. ``numbers`` are the ID numbers to print, by volunteer id."""
+
+    def __init__(
+        self,
+        template: Template,
+        contents: FileContents,
+        numbers: Mapping[str, IdentityNumber],
+        *,
+        by: Identity,
+        context: Context,
+    ) -> None:
+        self.template = template
+        self.guidance = load_guidance(template)
+        self.columns = list(map(Column, template["columns"], self.guidance.columns))
+        self._source = _load_source(template, contents, numbers, by, context)
+        self.language = self._source.language
+        self.facts = _describe_form(template, contents, self.language, by, context)
+        self._form_values: RowValues = {name: getattr(self.facts, name) for name in LABELS}
+        # The month and the date of filling are text, unless a format is chosen for them.
+        formatted = {column.holds for column in self.columns if column.format}
+        for name, day in (("month", self.facts.title_month), ("filled_on", contents.filled_on)):
+            if day and name in formatted:
+                self._form_values[name] = Moment(day, getattr(self.facts, name))
+
+    def describe(self, file_rows: Sequence[FileRow]) -> list[RowValues]:
+        return [
+            self._source.describe(file_row) | self._form_values | {"serial": serial}
+            for serial, file_row in enumerate(file_rows, 1)
+        ]
+
+    def write(self, file_rows: Sequence[FileRow]) -> bytes:
+        """Return one copy of the template, filled with these rows."""
+        template = self.template
+        layout = template["layout"]
+        columns = {
+            place["position"]: column
+            for place, column in zip(layout["columns"], self.columns, strict=True)
+            if column.holds != EMPTY
+        }
+        values = self.describe(file_rows)
+        rows = [{at: column.write(row) for at, column in columns.items()} for row in values]
+        # An activity that women of two villages attended is in both rows, but counts once.
+        activities = count_activities(service for row in file_rows for service in row.services)
+        totals: dict[int, Value] = {}
+        for position, column in columns.items():
+            is_repeated = template["row_unit"] == "service" and column.holds in _OF_HER_PERIOD
+            if column.holds == "activities":
+                totals[position] = activities
+            elif column.holds in _SUMMED and not is_repeated:
+                totals[position] = _add_up(column, values)
+        return fill(template["extension"], template["content"], layout, rows, totals, self.facts)
+
+
 def build_file(
     template: Template,
     contents: FileContents,
@@ -103,11 +184,10 @@ def build_file(
 ) -> FilledFile:
     """Fill the template. ``numbers`` are the ID numbers to print, by volunteer id."""
     check_file_count(template, contents.services)
-    source = _load_source(template, contents, numbers, by, context)
-    facts = _describe_form(template, contents, source.language, by, context)
+    writer = FileWriter(template, contents, numbers, by=by, context=context)
 
     def fill_with(services: Sequence[Service]) -> bytes:
-        return _fill_one(template, list_rows(template, contents, services), source, facts)
+        return writer.write(list_rows(template, contents, services))
 
     if not template["file_per_activity"]:
         return FilledFile(fill_with(contents.services), template["extension"])
@@ -165,6 +245,7 @@ def _load_source(
     organisation_ids |= {person.get("organisation_id", "") for person in people.values()}
     # Write Chinese values if any heading has a Chinese character.
     is_chinese = re.search("[\u4e00-\u9fff]", "".join(list_headings(template["layout"])))
+    dates = (column for column in template["columns"] if column["holds"] == "date")
     return CellSource(
         people=people,
         numbers=numbers,
@@ -172,6 +253,7 @@ def _load_source(
         organisations=store.copies.organisations(organisation_ids),
         language="zh" if is_chinese else "en",
         date_style=template["date_style"],
+        date_format=next((column.get("format", "") for column in dates), ""),
         zone=context.zone,
     )
 
@@ -199,37 +281,12 @@ def _describe_form(
     )
 
 
-def _fill_one(
-    template: Template, file_rows: Sequence[FileRow], source: CellSource, facts: FormFacts
-) -> bytes:
-    """Return one copy of the template, filled with these rows."""
-    layout = template["layout"]
-    columns = {
-        place["position"]: choice
-        for place, choice in zip(layout["columns"], template["columns"], strict=True)
-        if choice["holds"] != EMPTY
-    }
-    form_cells = {name: getattr(facts, name) for name in LABELS}
-    rows: list[Row] = []
-    for serial, file_row in enumerate(file_rows, 1):
-        cells = source.describe(file_row) | form_cells | {"serial": serial}
-        rows.append(
-            {
-                position: choice["text"] if choice["holds"] == FIXED else cells.get(choice["holds"])
-                for position, choice in columns.items()
-            }
-        )
-    # An activity that women of two villages attended is in both rows, but counts once.
-    activities = count_activities(service for row in file_rows for service in row.services)
-    totals: dict[int, Value] = {}
-    for position, choice in columns.items():
-        is_repeated = template["row_unit"] == "service" and choice["holds"] in _OF_HER_PERIOD
-        if choice["holds"] == "activities":
-            totals[position] = activities
-        elif choice["holds"] in SUMMED and not is_repeated:
-            totals[position] = _add_up([row[position] for row in rows])
-    return fill(template["extension"], template["content"], layout, rows, totals, facts)
+def _add_up(column: Column, rows: Sequence[RowValues]) -> Value:
+    """Add up a column's cells as they are rounded. A duration such as 2:28 is not rounded."""
+    if "H" in column.format:
+        return column.write({column.holds: _sum_numbers([row[column.holds] for row in rows])})
+    return _sum_numbers([column.write(row) for row in rows])
 
 
-def _add_up(values: Sequence[Value]) -> Decimal:
+def _sum_numbers(values: Sequence[Value]) -> Decimal:
     return sum((Decimal(value) for value in values if isinstance(value, int | Decimal)), Decimal())

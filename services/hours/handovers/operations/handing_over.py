@@ -15,7 +15,6 @@ from pymongo.errors import DuplicateKeyError
 
 from services.hours.certificates.domain.period import DateRange
 from services.hours.context import Context
-from services.hours.handovers.domain.contents import needs_table
 from services.hours.handovers.domain.corrections import Line
 from services.hours.handovers.domain.refusals import (
     MAX_SERVICES,
@@ -40,8 +39,8 @@ from services.hours.handovers.operations.files import (
     FilledFile,
     build_file,
     check_file_count,
+    describe_services,
     log_download,
-    read_hosted_table,
 )
 from services.hours.handovers.operations.pending import needs_ticket, preview
 from services.hours.handovers.operations.templates import get_template
@@ -167,6 +166,14 @@ def get_contents(handover_id: str, *, by: Identity, context: Context) -> Content
     return Contents(handover, template, kept, people, len(list_people(lines)) - len(people))
 
 
+def describe_handover(contents: Contents, *, by: Identity, context: Context) -> FileContents:
+    """Return the contents that a new download of a hand-over would have."""
+    handover, template, lines, people, _ = contents
+    days = DateRange(*map(date.fromisoformat, (handover["first_date"], handover["last_date"])))
+    filled_on = handover["at"].astimezone(context.zone).date()
+    return describe_services(template, lines, people, filled_on, by=by, context=context, days=days)
+
+
 def download(
     contents: Contents, numbers: Numbers | None, *, by: Identity, context: Context
 ) -> FilledFile:
@@ -180,12 +187,7 @@ def download(
         raise NobodyLeftInHandover
     if needs_ticket(template, people.values(), by):
         require_numbers(numbers)
-    days = DateRange(*map(date.fromisoformat, (handover["first_date"], handover["last_date"])))
-    tables = None
-    if needs_table(template["columns"]):
-        tables = read_hosted_table(template, days, by=by, context=context)
-    filled_on = handover["at"].astimezone(context.zone).date()
-    filled = FileContents(days, filled_on, lines, people, tables)
+    filled = describe_handover(contents, by=by, context=context)
     file = build_file(template, filled, numbers or {}, by=by, context=context)
     log_download(template, filled, file, by=by, context=context)
     return file

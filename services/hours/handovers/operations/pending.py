@@ -10,6 +10,7 @@ from services.hours.handovers.domain.contents import has_identity_column
 from services.hours.handovers.domain.refusals import HandoverDateInvalid
 from services.hours.handovers.domain.services import Service, fingerprint, list_people
 from services.hours.handovers.operations.comparison import Comparison
+from services.hours.handovers.operations.files import FileContents, describe_services
 from services.hours.handovers.store import Template
 from shared.people.shared_names import is_left_off, may_be_named
 from shared.security.auth import Identity
@@ -68,6 +69,14 @@ def preview(
         needs_ticket=needs_ticket(template, (people[key] for key in list_people(ready)), by),
         fingerprint=fingerprint(ready, template["revision"]),
     )
+
+
+def describe_pending(
+    template: Template, pending: Pending, *, by: Identity, context: Context
+) -> FileContents:
+    """Return the contents that the next hand-over's file would have."""
+    people = {key: pending.people[key] for key in list_people(pending.ready)}
+    return describe_services(template, pending.ready, people, context.today, by=by, context=context)
 
 
 def needs_ticket(template: Template, people: Iterable[Document], by: Identity) -> bool:

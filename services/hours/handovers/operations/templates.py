@@ -1,4 +1,4 @@
-"""Upload, confirm, replace and delete a template.
+"""Upload, replace and delete a template.
 
 A *template* is the spreadsheet in which another platform wants hours reported. Kindhours stores its
 *blank*, the file without its example rows, and proposes what each column holds. A coordinator must
@@ -10,24 +10,23 @@ from typing import NamedTuple
 
 from services.hours.context import Context
 from services.hours.handovers.domain import contents
+from services.hours.handovers.domain.proposals import carry_over, propose_columns
 from services.hours.handovers.domain.refusals import (
     MAX_TEMPLATES,
-    HandoverDateInvalid,
     IdentityNumberInTemplate,
     NoSuchHandoverTemplate,
     TooManyTemplates,
 )
-from services.hours.handovers.store import Template, TemplateFile, TemplateSettings
+from services.hours.handovers.store import Template, TemplateFile
 from shared.ids import command_id
 from shared.parsing.identity_numbers import has_identity_number
 from shared.security.auth import Identity
-from shared.spreadsheets import read_sheets
 from shared.spreadsheets.templates.blanking import Hints, make_blank
+from shared.spreadsheets.templates.guidance import Guidance, read_guidance
 from shared.spreadsheets.templates.layout import Layout, Vocabulary
 from shared.storage.repeats import is_retry
 
-VOCABULARY = Vocabulary(contents.is_known, contents.is_personal)
-_EARLIEST = date(2000, 1, 1)
+VOCABULARY = Vocabulary(contents.is_known, contents.is_personal, contents.keeps_example)
 
 
 class Upload(NamedTuple):
@@ -59,7 +58,7 @@ def add_template(
     template_id = command_id()
     if existing := store.handover_templates.find(template_id):
         return existing
-    _check_name(name)
+    check_name(name)
     if len(store.handover_templates.list_for([organisation_id])) >= MAX_TEMPLATES:
         raise TooManyTemplates(most=MAX_TEMPLATES)
     file = _read_upload(upload)
@@ -72,6 +71,7 @@ def add_template(
         "at": context.clock(),
         "revision": 1,
         "locks": 0,
+        "accepted_text": [],
         "name": name,
         "since": _propose_first_day(context.today).isoformat(),
         "row_unit": contents.propose_row_unit(file["columns"]),
@@ -91,27 +91,25 @@ def replace_file(template_id: str, upload: Upload, *, by: Identity, context: Con
     if is_retry(template):
         return template
     file = _read_upload(upload)
-    if template["is_confirmed"]:
-        earlier = dict(zip(list_headings(template["layout"]), template["columns"], strict=True))
-        proposed = zip(list_headings(file["layout"]), file["columns"], strict=True)
-        file["columns"] = [earlier.pop(heading, column) for heading, column in proposed]
+    earlier = _list_choices(template)
+    proposed = zip(list_headings(file["layout"]), file["columns"], strict=True)
+    file["columns"] = [
+        carry_over(column, earlier.pop(heading, None), template["columns"])
+        for heading, column in proposed
+    ]
     context.store.handover_templates.update(template_id, file)
     return get_template(template_id, by=by, context=context)
 
 
-def confirm_template(
-    template_id: str, settings: TemplateSettings, *, by: Identity, context: Context
-) -> Template:
-    template = get_template(template_id, by=by, context=context)
-    if is_retry(template):
-        return template
-    _check_name(settings["name"])
-    if not _EARLIEST <= date.fromisoformat(settings["since"]) <= context.today:
-        raise HandoverDateInvalid(field="since", first=_EARLIEST, last=context.today)
-    headings = list_headings(template["layout"])
-    contents.validate_columns(settings["columns"], headings, settings["row_unit"])
-    context.store.handover_templates.update(template_id, {**settings, "is_confirmed": True})
-    return get_template(template_id, by=by, context=context)
+def _list_choices(template: Template) -> dict[str, contents.ColumnChoice]:
+    """Return the columns by heading, without mere proposals that nobody has confirmed."""
+    proposals = propose_columns(template["layout"], load_guidance(template))
+    columns = zip(list_headings(template["layout"]), template["columns"], proposals, strict=True)
+    return {
+        heading: column
+        for heading, column, proposal in columns
+        if template["is_confirmed"] or column != proposal
+    }
 
 
 def delete_template(template_id: str, *, by: Identity, context: Context) -> None:
@@ -129,13 +127,15 @@ def list_headings(layout: Layout) -> list[str]:
     return [column["heading"] for column in layout["columns"]]
 
 
+def load_guidance(file: TemplateFile) -> Guidance:
+    return read_guidance(file["extension"], file["content"], file["layout"])
+
+
 def _list_head_texts(file: TemplateFile) -> list[str]:
     """Return the title, the labels and the headings of the sheet that is filled."""
     layout = file["layout"]
-    sheets = read_sheets(f"blank.{file['extension']}", file["content"])
-    sheet = next((sheet for sheet in sheets if sheet.name == layout["sheet"]), sheets[0])
-    head = (line for line in sheet.lines if line.number <= layout["heading_row"])
-    return [text for line in head for text in line.cells]
+    head = (row for row in load_guidance(file).label_rows if row.number < layout["heading_row"])
+    return [*(text for row in head for text in row.texts.values()), *list_headings(layout)]
 
 
 def _propose_first_day(today: date) -> date:
@@ -148,19 +148,20 @@ def _authorise(organisation_id: str, by: Identity, context: Context) -> None:
     by.must_reach("coordinator", context.store.copies.known_organisation(organisation_id)["path"])
 
 
-def _check_name(name: str) -> None:
+def check_name(name: str) -> None:
     if has_identity_number(name):
         raise IdentityNumberInTemplate(field="name")
 
 
 def _read_upload(upload: Upload) -> TemplateFile:
     blank = make_blank(upload.file_name, upload.data, VOCABULARY, upload.hints)
+    guidance = read_guidance(blank.extension, blank.content, blank.layout)
     return TemplateFile(
         extension=blank.extension,
         content=blank.content,
         layout=blank.layout,
         removed_rows=blank.removed_rows,
         unpacked_bytes=blank.unpacked_bytes,
-        columns=contents.propose_columns(list_headings(blank.layout)),
+        columns=propose_columns(blank.layout, guidance),
         is_confirmed=False,
     )

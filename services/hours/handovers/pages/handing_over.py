@@ -14,7 +14,12 @@ from services.hours.handovers.domain.services import count_times, list_people, s
 from services.hours.handovers.operations import handing_over
 from services.hours.handovers.operations.comparison import compare
 from services.hours.handovers.operations.corrections import describe_corrections, mark_corrections
-from services.hours.handovers.operations.pending import Pending, needs_ticket, preview
+from services.hours.handovers.operations.pending import (
+    Pending,
+    describe_pending,
+    needs_ticket,
+    preview,
+)
 from services.hours.handovers.operations.templates import get_template
 from services.hours.handovers.pages.buttons import Button, has_formulas, through_release
 from services.hours.handovers.pages.months import render_month
@@ -123,6 +128,7 @@ def handover_pages(context: OfficeContext) -> Pages:
         href = handover_url(handover_id)
         has_numbers = needs_ticket(template, contents.people.values(), current())
         button = Button(f"{href}/file", {})
+        filled = handing_over.describe_handover(contents, by=current(), context=context)
         return show(
             "handovers/handover.html",
             title=t("报送记录", "Hand-over"),
@@ -130,6 +136,7 @@ def handover_pages(context: OfficeContext) -> Pages:
             href=href,
             record=template,
             handover=contents.handover,
+            unused_text=web.list_unused_text(template, filled, context),
             omitted_people=contents.omitted_people,
             staff=_name_staff([contents.handover], context),
             has_formulas=has_formulas(template),
@@ -174,7 +181,7 @@ def _render_template(template: Template, context: OfficeContext) -> Response:
         view["correction_count"] = len(comparison.corrections)
         view["settled"] = describe_corrections(comparison.settled[-schemas.MAX_MARKED :], context)
         pending = preview(template, comparison, last, by=current(), context=context)
-        view |= _describe_pending(template, pending)
+        view |= _describe_pending(template, pending, context)
     except Invalid as error:
         view["obstacle"] = t(error.text("zh"), error.text("en"))
     return show(
@@ -194,7 +201,7 @@ def _render_template(template: Template, context: OfficeContext) -> Response:
     )
 
 
-def _describe_pending(template: Template, pending: Pending) -> JsonDict:
+def _describe_pending(template: Template, pending: Pending, context: OfficeContext) -> JsonDict:
     view: JsonDict = {"waiting": web.list_waiting(pending.waiting, pending.people)}
     if not pending.ready:
         return view
@@ -202,7 +209,9 @@ def _describe_pending(template: Template, pending: Pending) -> JsonDict:
     people = list_people(pending.ready)
     carry = urlencode({"to": pending.last, "fingerprint": pending.fingerprint})
     button = Button(f"{href}/handovers", {"carry": carry})
+    contents = describe_pending(template, pending, by=current(), context=context)
     return view | {
+        "unused_text": web.list_unused_text(template, contents, context),
         "people_count": len(people),
         "service_count": count_times(pending.ready),
         "ready_minutes": sum_minutes(pending.ready),

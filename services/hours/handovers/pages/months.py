@@ -34,6 +34,10 @@ def month_pages(context: OfficeContext) -> Pages:
         month = request.args.get("month") or likely_months(context.today)[0]
         page = template_url(template_id, month)
         try:
+            if "reviewed" not in request.args:
+                preview = preview_month(template, month, by=current(), context=context)
+                if web.list_unused_text(template, preview.contents, context):
+                    return make_response(redirect(page, 303))
             return web.month_response(template, month, request.form.get(TICKET_FIELD), context)
         except IdentityTicketMissing:
             return make_response(redirect(page, 303))
@@ -49,6 +53,7 @@ def render_month(template: Template, context: OfficeContext) -> Response:
     try:
         view = _describe(preview_month(template, month, by=current(), context=context))
         view["button"] = _choose_button(template, month, view["preview"])
+        view["unused_text"] = web.list_unused_text(template, view["preview"].contents, context)
     except Invalid as error:
         view["obstacle"] = t(error.text("zh"), error.text("en"))
     months = [f"{add_months(context.today, -ago):%Y-%m}" for ago in range(_OFFERED_MONTHS)]
@@ -77,7 +82,7 @@ def _describe(preview: MonthPreview) -> JsonDict:
 
 
 def _choose_button(template: Template, month: str, preview: MonthPreview) -> Button | None:
-    button = Button(month_file_url(template["_id"], month), {})
+    button = Button(month_file_url(template["_id"], month, is_reviewed=True), {})
     if not preview.needs_ticket:
         return button
     page = template_url(template["_id"], month)

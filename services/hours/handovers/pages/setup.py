@@ -1,15 +1,12 @@
-"""The pages that list templates, take an upload and confirm its columns.
+"""The pages that list templates, and upload, replace or delete one.
 
 A *template* is the spreadsheet in which another platform wants hours reported.
 """
-
-from datetime import date
 
 from flask import Response, request
 from marshmallow import Schema
 
 from services.hours.handovers import schemas, web
-from services.hours.handovers.domain.contents import CONTENTS, DATE_STYLES
 from services.hours.handovers.operations import templates
 from services.hours.handovers.pages.urls import TEMPLATES_URL, template_url
 from services.hours.handovers.store import Template
@@ -17,7 +14,7 @@ from services.hours.page_components.pages.office import OfficeContext
 from services.hours.person_totals.domain.periods import parse_period
 from services.hours.person_totals.views.labels import period_label
 from shared.json_types import JsonDict
-from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages import Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json
 from shared.time.periods import likely_months
 from shared.web import allow, current
@@ -80,41 +77,6 @@ def upload_pages(context: OfficeContext) -> Pages:
             form=form,
         )
 
-    return routes
-
-
-def settings_pages(context: OfficeContext) -> Pages:
-    routes = Pages("handover_settings", __name__, url_prefix=TEMPLATES_URL)
-
-    @routes.route("/<string:template_id>/columns", methods=["GET", "POST"])
-    @allow("coordinator")
-    def confirm_columns(template_id: str) -> Response:
-        lock_for_edit(template_id)
-        template = templates.get_template(template_id, by=current(), context=context)
-        schema = schemas.HandoverTemplateSettings()
-        stored = {"period": "new", **template}
-        form = EditForm({name: stored[name] for name in schema.fields}, record=template)
-
-        def submit() -> None:
-            settings = web.to_settings(form.load(schema))
-            templates.confirm_template(template_id, settings, by=current(), context=context)
-
-        if form.sent and form.attempt(submit):
-            return done(template_url(template_id), "模板已保存。", "Template saved.")
-        example = date(context.today.year, 5, 4)
-        return show(
-            "handovers/columns.html",
-            title=t("每一列填什么", "What each column holds"),
-            status=form.status,
-            back=(TEMPLATES_URL, t("按模板报送时长", "Hand hours over")),
-            form=form,
-            record=template,
-            href=template_url(template_id),
-            columns=web.list_columns(template),
-            contents=[(name, t(content.zh, content.en)) for name, content in CONTENTS.items()],
-            date_styles=[(name, _show_date_style(name, example)) for name in DATE_STYLES],
-        )
-
     @routes.post("/<string:template_id>/delete")
     @allow("coordinator")
     def delete_template(template_id: str) -> Response:
@@ -138,8 +100,3 @@ def _ask_to_confirm(template: Template) -> Response:
         "模板已上传，请核对每一列要填的内容。",
         "Uploaded. Check each column.",
     )
-
-
-def _show_date_style(name: str, example: date) -> str:
-    text = DATE_STYLES[name].format(example)
-    return t(text, "In Chinese characters") if name == "chinese" else text

@@ -11,9 +11,13 @@ def template_url(template_id: str, month: str = "") -> str:
     return f"{TEMPLATES_URL}/{template_id}{query}"
 
 
-def month_file_url(template_id: str, month: str) -> str:
-    """Return the download of the template filled with a month such as "2026-12"."""
-    return f"{TEMPLATES_URL}/{template_id}/month?{urlencode({'month': month})}"
+def month_file_url(template_id: str, month: str, *, is_reviewed: bool = False) -> str:
+    """Return the download of the template filled with a month such as "2026-12".
+
+    Unless it ``is_reviewed``, a file that does not follow its template leads to the month's page.
+    """
+    query = {"month": month, "reviewed": "1"} if is_reviewed else {"month": month}
+    return f"{TEMPLATES_URL}/{template_id}/month?{urlencode(query)}"
 
 
 def handover_url(handover_id: str) -> str:

@@ -5,6 +5,7 @@ from typing import Any
 
 from services.hours.handovers.operations import handing_over, templates
 from services.hours.handovers.operations.comparison import compare
+from services.hours.handovers.operations.settings import save_settings
 from services.hours.handovers.store import TemplateSettings
 from services.hours.ledger.operations.reversal import reverse_journal
 from shared.contracts.volunteers import VolunteerRegistered
@@ -48,7 +49,7 @@ def prepare(service: HoursService) -> dict[str, str]:
     upload = templates.Upload("a.csv", SIMPLE, Hints())
     template_id = templates.add_template(TOWN, "省平台", upload, by=CADRE, context=context)["_id"]
     settings = TemplateSettings(**SETTINGS)
-    template = templates.confirm_template(template_id, settings, by=CADRE, context=context)
+    template = save_settings(template_id, settings, by=CADRE, context=context)
     for days in (1, 2):
         serve(service, f"earlier {days}", day=-days)
     request = handing_over.HandoverRequest(at("12:00", -1).date())

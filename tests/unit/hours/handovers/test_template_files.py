@@ -8,12 +8,14 @@ from decimal import Decimal
 
 import pytest
 
-from services.hours.handovers.domain.contents import propose_columns, recognise
+from services.hours.handovers.domain.contents import recognise
+from services.hours.handovers.domain.proposals import propose_columns
 from services.hours.handovers.operations.templates import VOCABULARY, list_headings
 from shared.refusal import Refusal
 from shared.spreadsheets import read_sheets
 from shared.spreadsheets.templates.blanking import Blank, Hints, make_blank
 from shared.spreadsheets.templates.filling import fill
+from shared.spreadsheets.templates.guidance import read_guidance
 from shared.spreadsheets.templates.references import Growth, copy_formula
 from shared.spreadsheets.templates.values import Moment
 from tests.support import form_templates as forms
@@ -43,7 +45,8 @@ def blank_of(data: bytes, **hints) -> Blank:
 
 
 def proposed(blank: Blank) -> list[str]:
-    return [column["holds"] for column in propose_columns(list_headings(blank.layout))]
+    guidance = read_guidance(blank.extension, blank.content, blank.layout)
+    return [column["holds"] for column in propose_columns(blank.layout, guidance)]
 
 
 def filled(data: bytes, count: int, name: str = "王秀英") -> bytes:

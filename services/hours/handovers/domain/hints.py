@@ -1,0 +1,268 @@
+"""Read what a template's hints demand of each column, and return the text that is left unread.
+
+A hint is cut into clauses. "必填，单位：分钟，不含路途" makes the column required, states its unit,
+and leaves "不含路途" unread. A clause counts as read only if all of it is understood.
+"""
+
+import re
+import unicodedata
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from services.hours.handovers.domain import contents
+from services.hours.handovers.domain.formats import (
+    FORMATS,
+    find_example_format,
+    find_format,
+    is_format_of,
+)
+from shared.spreadsheets.templates.first_row import STATED_FIRST_ROW, read_row_number
+from shared.spreadsheets.templates.guidance import ColumnGuidance, Guidance
+from shared.spreadsheets.templates.layout import Layout, TableColumn
+
+_SENTENCE_END = re.compile(r"[。；;\n]|\.\s+(?=[A-Z])|\s(?=\d\d?[.、]\D)")
+_CLAUSE_END = re.compile("[，,]")
+_BRACKETED = re.compile(r"[(\[【（]([^()\[\]【】（）]*)[)\]】）]")
+_FIELD_KEY = re.compile("[a-z][A-Za-z_]+")
+# 30分钟 is an amount, and 精确到分钟 a precision. Neither states the unit.
+_UNITS = {
+    "minutes": re.compile(r"(?<![\d半十到])(?:分钟数?|\b分\b|\bmin(?:ute)?s?\b)", re.I),
+    "hours": re.compile(r"(?<![\d半一到])(?:小时数?|\b时\b|\bh(?:ou)?rs?\b|\bh\b)", re.I),
+}
+# Any other English word in the name of a duration's column may be a unit, as in "服务时长 days".
+_DURATION_WORDS = re.compile(
+    "service|volunteer(?:ing)?|duration|length|time|total|this|year|so far|to date"
+)
+_NEGATION = re.compile(r"[不勿非无]|\bnot?\b", re.I)
+_REQUIRED = re.compile(r"(?<![非不])必[填须需]|不[能得可]为空|(?<!not )required|^[*★]|[*★]$", re.I)
+_WHOLE_NUMBER = re.compile("正?整数|integer|whole numbers?", re.I)
+_MAX_LENGTH = re.compile(r"(?:不超过|最多|限)(\d{1,4})个?(?:字符?|汉字)|(\d{1,4})个?字符?以内")
+# Words that demand nothing by themselves.
+_FILLER = re.compile(
+    r"(?:^\W*|(?<=:))\d\d?[.、)](?!\d)|(?:非必|不必|[必选可])填[项写]?|必须|不[能得可]为空|填[写表报]?说明|说明|备?注"
+    r"|(?:从|在)?下拉(?:列表|菜单|选项|框)?中?|选择|填写|输入|格式|单位|统一|保留|精确到|数字|数值|文本"
+    r"|[示样]?例如?|如|[请须应按以为用均的和及或列项填带标号计]|日期|时间|时长"
+    r"|\b(?:required|optional|please|enter|select|format|unit|in|as|e\.g|example|notes?)\b|[\W_]",
+    re.I,
+)
+# What a content satisfies anyway.
+_SATISFIED = {
+    "name": "真实|姓名|中文|与(?:身份证|证件)(?:件|上)?一致",
+    contents.IDENTITY_NUMBER: "18位|居民|身份证号?码?|证件号码?",
+    "identity_kind": "居民身份证",
+    "phone": "11位|手机号?码?",
+    "sex": "男|女",
+    contents.VILLAGE: "社区|村|居",
+    "serial": "整数",
+    "times": "人?次|整数",
+    "people": "人|名|整数",
+    "activities": "场|次|个|整数",
+    "hours": r"可?(?:以|为|含|带)?小数|(?<![\d.])(?:1?\d|\d+\.\d+)(?![\d.])(?:小时)?$",
+    contents.YEAR_HOURS: r"(?<![\d.])\d+(?:\.\d+)?$",
+    "minutes": r"(?<![\d.])\d+(?:分钟)?$",
+    "whole_hours": r"\d+$",
+    "extra_minutes": r"\d+$",
+    **dict.fromkeys(("start", "end", "start_time", "end_time"), "24小时制|精确到分钟?"),
+}
+# A note may name columns by a part of their heading.
+_SHORT_NAMES = {
+    "时长": contents.DURATIONS,
+    "日期": ("date",),
+    "时间": ("start", "end", "start_time", "end_time"),
+    "身份证": (contents.IDENTITY_NUMBER,),
+    "手机": ("phone",),
+}
+_GROUP_HEADING = re.compile(".{0,6}(?:信息|情况|资料)|本月|当月|.*(?:details|information)", re.I)
+
+
+class Demand(NamedTuple):
+    """A value that the template demands, and the clause that does so."""
+
+    value: str
+    clause: str
+
+
+@dataclass
+class Demands:
+    """The demands on one column, with its ``hints`` as they are shown."""
+
+    hints: list[str] = field(default_factory=list)
+    unit: Demand | None = None  # "hours" or "minutes"
+    format: Demand | None = None
+    max_length: Demand | None = None
+    required: str = ""  # the clause, as in the next field
+    whole_number: str = ""
+    unread: list[str] = field(default_factory=list)
+
+
+class TemplateDemands(NamedTuple):
+    """The demands on each column, and the unread notes that name no column."""
+
+    columns: list[Demands]
+    unread_notes: list[str]
+
+
+def read_demands(layout: Layout, guidance: Guidance, held: Sequence[str]) -> TemplateDemands:
+    """Read the hints for columns with these contents. A column's own hint outranks a note."""
+    names = [contents.strip_remarks(column["heading"]) for column in layout["columns"]]
+    columns = [
+        _read_own_hints(column, own, holds, names)
+        for column, own, holds in zip(layout["columns"], guidance.columns, held, strict=True)
+    ]
+    unread_notes = []
+    for sentence in (part for note in guidance.notes for part in _SENTENCE_END.split(note)):
+        # In "时长必填，单位为分钟", the second clause is about the column that the first names.
+        subjects: list[int] = []
+        for clause in _split_clauses(sentence):
+            if _states_first_row(clause, layout):
+                continue
+            subjects = _find_named(clause, names, held) or subjects
+            governed = subjects or _find_implied(clause, held)
+            for index in governed:
+                columns[index].hints.append(clause)
+                _read_clause(clause, columns[index], held[index], names)
+            if not governed and _FILLER.sub("", _normalise(clause)):
+                unread_notes.append(clause)
+    for column, own, holds, demands in zip(
+        layout["columns"], guidance.columns, held, columns, strict=True
+    ):
+        _read_example(column.get("example", ""), own, demands, holds)
+    return TemplateDemands(columns, unread_notes)
+
+
+def _read_own_hints(
+    column: TableColumn, guidance: ColumnGuidance, holds: str, names: Sequence[str]
+) -> Demands:
+    demands = Demands(hints=list(guidance.hints))
+    heading = column["heading"]
+    # The upper rows of a heading qualify it, as 上月 does in "上月 / 服务时长".
+    *groups, last = heading.split(" / ")
+    remarks = _BRACKETED.findall(heading)
+    if contents.recognise(last):
+        remarks += [group for group in groups if not _GROUP_HEADING.fullmatch(group)]
+    for hint in (*remarks, *guidance.hints):
+        # Another name for the column, such as idCard or a translation.
+        is_known = contents.is_known(hint) and not _BRACKETED.search(hint)
+        is_name = is_known or bool(_FIELD_KEY.fullmatch(hint))
+        for sentence in _SENTENCE_END.split(hint):
+            for clause in _split_clauses(sentence):
+                _read_clause(clause, demands, holds, names, is_name=is_name)
+    _read_clause(_BRACKETED.sub("", last).strip(), demands, holds, names, is_name=True)
+    return demands
+
+
+def _read_example(example: str, guidance: ColumnGuidance, demands: Demands, holds: str) -> None:
+    """Read the cell of a removed example row, which may have been a hint after all."""
+    # The reader has respelled a date in a cell with a date format, so its spelling says nothing.
+    is_respelled = holds != "hours" and re.search("[ydh]", guidance.cell_format)
+    if example and not is_respelled:
+        demands.hints.append(example)
+        for clause in _split_clauses(example):
+            _read_clause(clause, demands, holds, names=())
+
+
+def _read_clause(
+    clause: str, demands: Demands, holds: str, names: Sequence[str], *, is_name: bool = False
+) -> None:
+    """Add a clause's demands. A column's name may state a unit or a format too."""
+    rest = _normalise(clause)
+    if is_name and _FIELD_KEY.fullmatch(rest):
+        rest = re.sub("_|(?=[A-Z])", " ", rest)  # serviceMinutes is two words
+    if _REQUIRED.search(rest):
+        demands.required = demands.required or clause
+    if match := _MAX_LENGTH.search(rest):
+        demands.max_length = Demand(match[1] or match[2], clause)
+        rest = rest.replace(match[0], "")
+    if holds in contents.DURATIONS:
+        rest = _read_unit(rest, clause, demands)
+    rest = _read_format(rest, clause, demands, holds, names)
+    if not is_name:
+        is_unread = bool(_strip_understood(rest, holds, names))
+    else:
+        other_word = re.search("[a-z]", _DURATION_WORDS.sub("", rest.casefold()))
+        is_unread = holds in contents.DURATIONS and bool(other_word)
+    if is_unread and clause not in demands.unread:
+        demands.unread.append(clause)
+
+
+def _read_unit(text: str, clause: str, demands: Demands) -> str:
+    """Note a duration's unit, and return the rest of the text. A second, other unit stays in it."""
+    if _WHOLE_NUMBER.search(text) and not _NEGATION.search(text):
+        demands.whole_number = clause
+        text = _WHOLE_NUMBER.sub("", text)
+    unit = _find_unit(text)
+    if unit is None:
+        return text
+    demands.unit = demands.unit or Demand(unit, clause)
+    return _UNITS[unit].sub("", text) if demands.unit.value == unit else text
+
+
+def _read_format(text: str, clause: str, demands: Demands, holds: str, names: Sequence[str]) -> str:
+    """Note a stated format, or that of an example, and return the rest of the text."""
+    stated = find_format(text)
+    pattern, words = stated or find_example_format(text) or ("", "")
+    if not _can_show(holds, pattern):
+        return text
+    rest = text.replace(words, "")
+    if not stated and _strip_understood(rest, holds, names):
+        return text  # "2026年10月31日前报送" has a date, but is no example
+    demands.format = demands.format or Demand(pattern, clause)
+    is_contradicted = stated and demands.format.value != pattern
+    return text if is_contradicted else rest
+
+
+def _strip_understood(text: str, holds: str, names: Sequence[str]) -> str:
+    text = text.casefold()
+    for name in sorted(names, key=len, reverse=True):
+        text = text.replace(name, "")
+    if holds in _SATISFIED:
+        text = re.sub(_SATISFIED[holds], "", text)
+    return _FILLER.sub("", text)
+
+
+def _find_unit(text: str) -> str | None:
+    units = [unit for unit, pattern in _UNITS.items() if pattern.search(text)]
+    return units[0] if len(units) == 1 and not _NEGATION.search(text) else None
+
+
+def _can_show(holds: str, pattern: str) -> bool:
+    """Check a format against a content, taking a start or an end with or without its date."""
+    with_date = holds.removesuffix("_time")
+    return is_format_of(with_date, pattern) or is_format_of(f"{with_date}_time", pattern)
+
+
+def _find_named(clause: str, names: Sequence[str], held: Sequence[str]) -> list[int]:
+    """Return the indexes of the columns that a clause of a note names."""
+    text = _normalise(clause).casefold()
+    # "备注：" introduces a note, and does not name the column 备注.
+    text = re.sub(r"^\W*备注:", "", text)
+    named = [index for index, name in enumerate(names) if len(name) > 1 and name in text]
+    meant = {holds for word, kinds in _SHORT_NAMES.items() if word in text for holds in kinds}
+    return named or [index for index, holds in enumerate(held) if holds in meant]
+
+
+def _find_implied(clause: str, held: Sequence[str]) -> list[int]:
+    """Return the columns to which a bare "单位：分钟" or "格式：yyyy/MM/dd" applies."""
+    text = _normalise(clause)
+    if _find_unit(text):
+        return [index for index, holds in enumerate(held) if holds in contents.DURATIONS]
+    stated = find_format(text)
+    formatted = ((index, holds) for index, holds in enumerate(held) if holds in FORMATS)
+    return [index for index, holds in formatted if stated and is_format_of(holds, stated[0])]
+
+
+def _states_first_row(clause: str, layout: Layout) -> bool:
+    """Check for a clause that says only to begin in the row in which filling does begin."""
+    match = STATED_FIRST_ROW.search(clause)
+    if not match or read_row_number(match[1]) != layout["first_row"]:
+        return False
+    return _FILLER.sub("", _normalise(clause.replace(match[0], ""))) in ("", "数据", "Data")
+
+
+def _split_clauses(sentence: str) -> list[str]:
+    return [clause.strip() for clause in _CLAUSE_END.split(sentence) if clause.strip()]
+
+
+def _normalise(text: str) -> str:
+    return unicodedata.normalize("NFKC", text)

@@ -1,0 +1,95 @@
+"""Compare what a file will hold with what its template asks for, before anybody downloads it."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from services.hours.context import Context
+from services.hours.handovers.domain.columns import Column
+from services.hours.handovers.domain.hints import TemplateDemands, read_demands
+from services.hours.handovers.domain.refusals import MAX_SERVICES
+from services.hours.handovers.domain.unused_text import (
+    Breach,
+    UnusedText,
+    check_column,
+    describe_breach,
+    describe_note,
+    describe_options,
+    is_accepted,
+)
+from services.hours.handovers.operations.cells import RowValues
+from services.hours.handovers.operations.files import FileContents, FileWriter, list_rows
+from services.hours.handovers.store import Template
+from shared.people.document_kinds import DOCUMENT_KINDS
+from shared.security.auth import Identity
+from shared.security.identity_tickets import IdentityNumber
+from shared.spreadsheets.templates.labels import list_kept_periods
+
+# ID documents are released only for a download. Until then, each is taken as a resident's card.
+_STAND_IN_DOCUMENT = IdentityNumber("resident_card", "0" * 18)
+
+
+@dataclass(frozen=True)
+class Review:
+    """A file's rows without real ID numbers, and the template's text that they do not follow."""
+
+    writer: FileWriter
+    volunteer_ids: list[str]  # one for each row, and empty for a village's
+    rows: list[RowValues]
+    demands: TemplateDemands
+    all_unused: list[UnusedText]
+
+    @property
+    def unused_text(self) -> list[UnusedText]:
+        """The unused text, without the doubts that a coordinator has accepted."""
+        accepted = self.writer.template.get("accepted_text", [])
+        return [unused for unused in self.all_unused if not is_accepted(unused, accepted)]
+
+
+def review_file(
+    template: Template, contents: FileContents, *, by: Identity, context: Context
+) -> Review:
+    """Check the file that these contents would give. This logs nothing."""
+    numbers = {
+        key: _STAND_IN_DOCUMENT
+        for key, person in contents.named_people.items()
+        if person.get("identified") is not False
+        and by.reaches("coordinator", person["organisation_path"])
+    }
+    writer = FileWriter(template, contents, numbers, by=by, context=context)
+    file_rows = list_rows(template, contents, contents.services)[:MAX_SERVICES]
+    rows = writer.describe(file_rows)
+    held = [column.holds for column in writer.columns]
+    demands = read_demands(template["layout"], writer.guidance, held)
+    unused = list(_list_unused(writer, demands, rows))
+    return Review(writer, [row.volunteer_id for row in file_rows], rows, demands, unused)
+
+
+def _list_unused(
+    writer: FileWriter, demands: TemplateDemands, rows: Sequence[RowValues]
+) -> Iterator[UnusedText]:
+    held = {column.holds for column in writer.columns}
+    places = writer.template["layout"]["columns"]
+    for place, column, demanded in zip(places, writer.columns, demands.columns, strict=True):
+        breaches = list(check_column(place, column, demanded, rows))
+        if column.holds == "minutes" and held & {"hours", "whole_hours"}:
+            breaches.append(Breach("counted_twice", place["heading"]))
+        if unlisted := _list_unlisted_documents(column, writer.language):
+            breaches.append(Breach("other_documents", describe_options(column.options), unlisted))
+        yield from (describe_breach(place, column, breach) for breach in breaches)
+    if rows:  # otherwise there is no period yet
+        for line in list_kept_periods(writer.guidance.label_rows, writer.facts):
+            yield describe_note("other_period", line)
+    for note in dict.fromkeys(demands.unread_notes):
+        yield describe_note("not_understood", note)
+
+
+def list_document_names(language: str) -> list[str]:
+    return [labels[language != "zh"] for labels in DOCUMENT_KINDS.values()]
+
+
+def _list_unlisted_documents(column: Column, language: str) -> list[str]:
+    """Return the kinds of ID document for which the column's list has no word."""
+    if column.holds != "identity_kind" or not column.options:
+        return []
+    names = list_document_names(language)
+    return [name for name in names if column.write({column.holds: name}) not in column.options]

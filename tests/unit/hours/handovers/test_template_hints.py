@@ -1,0 +1,212 @@
+"""A template's hints and lists are followed, or reported."""
+
+from datetime import date, datetime
+from decimal import Decimal
+
+import pytest
+
+from services.hours.handovers.domain.columns import Column
+from services.hours.handovers.domain.hints import read_demands
+from services.hours.handovers.domain.proposals import propose_columns
+from services.hours.handovers.domain.unused_text import check_column
+from services.hours.handovers.operations.templates import VOCABULARY
+from shared.spreadsheets import read_sheets
+from shared.spreadsheets.templates.blanking import Hints, make_blank
+from shared.spreadsheets.templates.filling import fill
+from shared.spreadsheets.templates.guidance import read_guidance
+from shared.spreadsheets.templates.labels import FormFacts, LabelRow, list_kept_periods
+from shared.spreadsheets.templates.values import Moment, as_text
+from tests.support.form_templates import build, plain, read_parts, replace_in_part
+
+START = datetime(2026, 5, 4, 9, 2)  # noqa: DTZ001
+VALUES = {
+    "name": "王秀英",
+    "sex": "女",
+    "identity_kind": "居民身份证",
+    "kind": "助老",
+    "date": Moment(date(2026, 5, 4), "2026-05-04"),
+    "start": Moment(START, "2026-05-04 09:02"),
+    "start_time": Moment(START.time(), "09:02"),
+    "hours": Decimal(148) / 60,
+    "minutes": 148,
+    "whole_hours": 2,
+    "extra_minutes": 28,
+}
+HEAD = ["姓名", "服务日期", "服务时长"]
+
+
+def blank_of(*rows, extra=lambda book, sheet: None):
+    def draw(book):
+        sheet = book.add_worksheet("时长")
+        for number, row in enumerate(rows):
+            sheet.write_row(number, 0, row)
+        extra(book, sheet)
+
+    return make_blank("模板", build(draw), VOCABULARY, Hints())
+
+
+def review(*rows, **more):
+    """Return the proposed cells after the name, and each unused text with its reason."""
+    blank = blank_of(*rows, **more)
+    guidance = read_guidance(blank.extension, blank.content, blank.layout)
+    columns = list(map(Column, propose_columns(blank.layout, guidance), guidance.columns))
+    demands = read_demands(blank.layout, guidance, [column.holds for column in columns])
+    unused = [
+        (breach.reason, breach.text)
+        for parts in zip(blank.layout["columns"], columns, demands.columns, strict=True)
+        for breach in check_column(*parts, [VALUES])
+    ]
+    unused += [("note", note) for note in demands.unread_notes]
+    return [as_text(column.write(VALUES)) for column in columns[1:]], unused
+
+
+FOLLOWED = [
+    ([HEAD, ["必填", "必填", "必填，单位：分钟，整数"]], ["2026-05-04", "148"]),
+    ([HEAD, ["", "yyyy/M/d", "保留一位小数"]], ["2026/5/4", "2.5"]),
+    ([HEAD, ["", "如：20240131", "分钟"]], ["20260504", "148"]),
+    ([HEAD, ["张三", "2024.01.05", "3"]], ["2026.05.04", "2.47"]),
+    ([["必填", "格式：YYYY年MM月DD日", "以分钟为单位"], HEAD], ["2026年05月04日", "148"]),
+    ([["时长统计表"], ["填报单位：", "", "单位：分钟"], HEAD], ["2026-05-04", "148"]),
+    ([["说明：1.带*为必填项；2.时长单位为分钟；3.日期格式为yyyyMMdd"], HEAD], ["20260504", "148"]),
+    ([HEAD, [], ["注：服务时长按分钟填写。"]], ["2026-05-04", "148"]),
+    ([["姓名", "服务日期", "服务时长(HH:mm)"]], ["2026-05-04", "02:28"]),
+    ([HEAD, ["name", "date", "serviceMinutes"]], ["2026-05-04", "148"]),
+    ([["姓名", "服务时长\n单位：分钟"]], ["148"]),
+    ([["姓名", "小时", "分钟"]], ["2", "28"]),
+    (
+        [["姓名", "签到时间(yyyy-MM-dd HH:mm:ss)", "服务日期"]],
+        ["2026-05-04 09:02:00", "2026-05-04"],
+    ),
+    ([["姓名", "签到时间(HH:mm)", "服务时长（小时）"]], ["09:02", "2.47"]),
+    ([["Name", "Date (DD/MM/YYYY)", "Duration (minutes)"]], ["04/05/2026", "148"]),
+]
+
+
+@pytest.mark.parametrize(("rows", "cells"), FOLLOWED)
+def test_a_stated_unit_or_format_is_followed_without_a_question(rows, cells):
+    assert review(*rows) == (cells, [])
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        [HEAD, ["必填", "必填", "必填，单位：呣呿分钟"]],
+        [HEAD, ["", "yyyy/M/d呣呿", ""]],
+        [HEAD, ["张三", "", "3呣呿"]],
+        [["姓名", "服务时长（呣呿）"]],
+        [["说明：时长呣呿单位为分钟"], HEAD],
+        [HEAD, [], ["注：呣呿。"]],
+        [["单位：呣呿"], HEAD],
+        [["时长折算成呣呿"], HEAD],
+    ],
+)
+def test_a_made_up_word_in_a_hint_is_reported(rows):
+    assert "呣呿" in str(review(*rows)[1])
+
+
+@pytest.mark.parametrize(
+    ("hint", "cell", "reason"),
+    [
+        ("请勿填写分钟", "2.47", "not_understood"),
+        ("必填，不足30分钟不计", "2.47", "not_understood"),
+        ("必填，以0.5小时为单位", "2.47", "not_understood"),
+        ("请填写整数", "2.47", "outside_limit"),
+    ],
+)
+def test_a_hint_that_is_not_followed_is_reported(hint, cell, reason):
+    cells, unused = review(["姓名", "服务时长"], ["", hint])
+    assert (cells, [found[0] for found in unused]) == ([cell], [reason])
+
+
+def test_an_example_that_looks_like_minutes_is_reported():
+    assert review(["姓名", "服务时长"], ["张三", 120]) == (["2.47"], [("not_understood", "120")])
+
+
+def test_comments_prompts_and_a_sheet_of_notes_are_hints():
+    def add_hints(book, sheet):
+        sheet.write_comment("B1", "张三:\n格式：yyyy/MM/dd")
+        sheet.data_validation("C2:C9", {"validate": "any", "input_message": "单位：分钟"})
+        book.add_worksheet("填写说明").write_row("A1", ["姓名", "不超过2个字"])
+
+    assert review(HEAD, extra=add_hints) == (
+        ["2026/05/04", "148"],
+        [("outside_limit", "不超过2个字")],
+    )
+
+
+@pytest.mark.parametrize(
+    ("source", "cell", "unused"),
+    [
+        (["内地居民身份证", "外国人永久居留身份证"], "内地居民身份证", []),
+        (["护照", "军官证"], "居民身份证", [("outside_list", "护照 / 军官证")]),
+        ("='选 项'!$A$1:$A$2", "01-身份证", []),
+        ("='选 项'!$A:$A", "01-身份证", []),
+        ("=证件", "01-身份证", []),
+        ("=INDIRECT(A2)", "居民身份证", [("not_understood", "INDIRECT(A2)")]),
+    ],
+)
+def test_a_drop_down_list_gives_its_word_or_is_reported(source, cell, unused):
+    def add_list(book, sheet):
+        book.add_worksheet("选 项").write_column("A1", ["01-身份证", "02-护照"])
+        book.define_name("证件", "='选 项'!$A$1:$A$2")
+        sheet.data_validation("B2:B9", {"validate": "list", "source": source})
+
+    assert review(["姓名", "证件类型"], extra=add_list) == ([cell], unused)
+
+
+def test_a_list_in_excels_extension_is_read():
+    extension = (
+        '<extLst><ext xmlns:x14="a" xmlns:xm="b"><x14:dataValidations>'
+        '<x14:dataValidation type="list"><x14:formula1><xm:f>时长!$A$1:$B$1</xm:f></x14:formula1>'
+        "<xm:sqref>B2:B9</xm:sqref></x14:dataValidation></x14:dataValidations></ext></extLst>"
+    )
+    end = "</worksheet>"
+    data = replace_in_part(plain(), "xl/worksheets/sheet1.xml", end, extension + end)
+    blank = make_blank("模板", data, VOCABULARY, Hints())
+    guidance = read_guidance("xlsx", blank.content, blank.layout)
+    assert guidance.columns[1].validation.options == ("序号", "姓名")
+
+
+def test_a_validations_limits_are_checked():
+    def add_limits(_, sheet):
+        sheet.data_validation("B2:B9", {"validate": "date", "criteria": ">", "value": START.date()})
+        sheet.data_validation("C2:C9", {"validate": "decimal", "criteria": "<=", "value": 8})
+
+    assert review(HEAD, extra=add_limits)[1] == [("outside_limit", "> 2026-05-04")]
+
+
+@pytest.mark.parametrize("note", ["填写说明：从第4行开始填写", "说明：示例行请勿删除"])
+def test_filling_begins_below_an_example_that_must_stay(note):
+    rows = [[note], HEAD, ["张三（示例）", "2024-01-01", "2.5"]]
+    text = "\n".join(map(",".join, rows))
+    for blank in (blank_of(*rows), make_blank("a.csv", text.encode(), VOCABULARY, Hints())):
+        data = fill(blank.extension, blank.content, blank.layout, [{0: "王秀英"}], {})
+        lines = read_sheets("", data)[0].lines
+        assert [line.number for line in lines if "王秀英" in line.cells] == [4]
+
+
+@pytest.mark.parametrize("rows", [[["合计"], ["共", "", "人次"]], [["本月共", "", "人次"]]])
+def test_a_line_of_counts_belongs_to_the_foot(rows):
+    assert blank_of(HEAD, [], *rows).layout["foot_row"] == 3
+
+
+def test_a_filled_file_declares_itself_an_ordinary_workbook():
+    types = "[Content_Types].xml"
+    data = replace_in_part(plain(), types, "sheet.main+xml", "template.main+xml")
+    blank = make_blank("模板.xltx", data, VOCABULARY, Hints())
+    assert "sheet.main+xml" in read_parts(fill("xlsx", blank.content, blank.layout, [], {}))[types]
+
+
+@pytest.mark.parametrize(
+    ("text", "is_kept"),
+    [
+        ("统计期间：2026年10月1日至10月31日", True),
+        ("统计月份：十月", True),
+        ("2026年1-12月统计表", True),
+        ("统计月份：2026年10月  填报日期：  年  月  日", False),
+        ("志愿服务月报表", False),
+    ],
+)
+def test_a_period_that_cannot_be_replaced_is_reported(text, is_kept):
+    facts = FormFacts("青山镇妇联", "2026年12月", "2027年1月4日", "周敏", date(2026, 12, 1))
+    assert bool(list_kept_periods([LabelRow(1, {0: text}, is_title=True)], facts)) == is_kept
