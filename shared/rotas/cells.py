@@ -15,11 +15,11 @@ from shared.rotas.tokens import Token, normalise, select, shape_of, tokenise
 from shared.spreadsheets.columns import column_name
 from shared.spreadsheets.sheets import Sheet
 
-_DITTO = ("同上", "同前", "〃", "″")
+_DITTO = ("同上", "同前", "〃", "′′")  # normalised, so ″ is two primes
 # A title, mostly told by its ending: 11月值班表 (duty sheet), 志愿者名单 (list of volunteers).
 _TITLE = re.compile(
     r"[\w)] ?(?:表|名[单册]|安排|月历|日历|接龙|排班|如下)\W*(?:\(.*\))?$"
-    r"|^[【\[].*值班.*[】\]]$|[周月]值班\W*$"
+    r"|^[【\[].*值班.*[】\]]$|[周月]值班\W*$|(?:[值排]班|考勤|安排)表\w{1,4}$"
     r"|\b(?:rota|roster|schedule)\b"
 )
 # The label that starts a note: "备注:" (remarks), "图例:" (legend).
@@ -86,13 +86,9 @@ def build_rows(sheet: Sheet, prefix: str, names: KnownNames) -> list[Row]:
     rows: dict[int, Row] = {}
     for line in sheet.lines:
         row = rows[line.number] = Row(line.number, {})
-        above = rows.get(line.number - 1, row).cells
         for column, text in enumerate(line.cells):
             where = f"{prefix}{column_name(column)}{line.number}"
-            if text in _DITTO and column in above:
-                copies = [replace(token) for token in above[column].tokens]
-                row.cells[column] = replace(above[column], where=where, tokens=copies)
-            elif text:
+            if text:
                 is_hidden = line.hidden or column in sheet.hidden_columns
                 row.cells[column] = build_cell(where, text, names, is_hidden=is_hidden)
     for top, left, bottom, right in sheet.merged:
@@ -101,7 +97,31 @@ def build_rows(sheet: Sheet, prefix: str, names: KnownNames) -> list[Row]:
                 row.cells |= dict.fromkeys(range(left, right + 1), cell)
     for row in rows.values():
         row.cells = dict(sorted(row.cells.items()))
+        if row.number - 1 in rows:
+            _copy_dittos(row, rows[row.number - 1])
     return [row for row in rows.values() if row.cells]
+
+
+def _copy_dittos(row: Row, above: Row) -> None:
+    """Replace each 同上 (as above) with the cell above. A merged one does so in every column."""
+    copies: dict[Cell, Cell] = {}  # a merged cell above stays one cell
+    for column, cell in row.cells.items():
+        source = above.cells.get(column)
+        if source and source is not cell and cell.text in _DITTO:
+            tokens = [replace(token) for token in source.tokens]
+            copy = replace(source, where=cell.where, tokens=tokens)
+            row.cells[column] = copies.setdefault(source, copy)
+
+
+def join_cells(row: Row) -> Cell:
+    """Return a row's cells as one line of text."""
+    first, *others = row.distinct
+    tokens = [*first.tokens]
+    for cell in others:
+        tokens += [Token(" ", " "), *cell.tokens]
+    text = " ".join(cell.text for cell in row.distinct)
+    is_title = any(cell.is_title for cell in row.distinct)
+    return replace(first, text=text, tokens=tokens, is_title=is_title)
 
 
 def split_lines(row: Row, text: str, names: KnownNames) -> Iterator[Row]:

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from shared.rotas import tokens as kinds
-from shared.rotas.cells import Cell, Row
+from shared.rotas.cells import Cell, Row, join_cells
 from shared.rotas.names import KnownNames
 from shared.rotas.tokens import Token, select, tokenise
 
@@ -48,13 +48,16 @@ def _expand_cell(cell: Cell, definitions: dict[str, Row], names: KnownNames) -> 
         if index % 2 == 0:
             tokens += tokenise(piece, names)
         elif piece in definitions:
-            tokens += _list_people(definitions[piece])
+            tokens += _list_members(definitions[piece], names)
         else:
             tokens += tokenise(f"第{piece}组", names)
     cell.tokens = tokens or cell.tokens
     return used
 
 
-def _list_people(row: Row) -> list[Token]:
-    people = [token for cell in row.distinct for token in select(cell.tokens, kinds.NAME)]
-    return [part for person in people for part in (replace(person), Token(" ", " "))]
+def _list_members(row: Row, names: KnownNames) -> list[Token]:
+    """Return a definition's names, after any other words of it, which govern them all."""
+    line = join_cells(row)
+    words = select(tokenise(_GROUP.sub(" ", line.text), names), kinds.WORD)
+    people = select(line.tokens, kinds.NAME)
+    return words + [part for person in people for part in (replace(person), Token(" ", " "))]

@@ -1,6 +1,7 @@
 """The days, shifts and labels that a table's header rows give each column."""
 
 import re
+from collections.abc import Iterator
 from dataclasses import replace
 from itertools import pairwise
 
@@ -21,20 +22,24 @@ class Headers:
 
     def __init__(self, name_columns: set[int]) -> None:
         self._name_columns = name_columns
-        # Kind of token -> column -> tokens.
-        self._layers: dict[str, dict[int, list[Token]]] = {}
+        # Kind of token -> column -> the cells that have such tokens.
+        self._layers: dict[str, dict[int, list[Cell]]] = {}
         self._labels: dict[int, list[Cell]] = {}
         self._slots: dict[int, list[Slot]] = {}
         self.corner = Slot()  # a week or range to the left of the weekdays
+        self._corner_cells: list[Cell] = []
+        self._rows: list[Row] = []  # of the latest header
 
     def add(self, row: Row, *, is_continued: bool) -> None:
         """Apply a header row. It ``is_continued`` from the row above if that is one too."""
         self._slots = {}  # the cache of ``slots``
         if not is_continued:
             self._start_header(row)
+        self._rows.append(row)
         cells = dict(row.cells)
         if self._has_period_in_corner(row):
-            self.corner = build_slots(cells.pop(0).tokens)[0]
+            self._corner_cells = [cells.pop(0)]
+            self.corner = build_slots(self._corner_cells[0].tokens)[0]
         for kind in AXIS_KINDS:
             layer = self._build_layer(cells, kind)
             if not layer:
@@ -51,6 +56,8 @@ class Headers:
         """Forget the earlier labels. A row such as 日期 | 值班人员 ends the earlier days too."""
         self._labels = {}
         self.corner = Slot()
+        self._corner_cells = []
+        self._rows = []
         heading_count = sum(cell.has(kinds.HEADING) for cell in row.distinct)
         if heading_count > 1 and not row.has(kinds.DAY_KINDS):
             self._layers = {}
@@ -66,13 +73,13 @@ class Headers:
             is_period and is_corner and any(cell.has(kinds.DATE + kinds.WEEKDAY) for cell in others)
         )
 
-    def _build_layer(self, cells: dict[int, Cell], kind: str) -> dict[int, list[Token]]:
-        """Map each column to the row's tokens of one kind.
+    def _build_layer(self, cells: dict[int, Cell], kind: str) -> dict[int, list[Cell]]:
+        """Map each column to the row's cell with tokens of one kind.
 
         Pasted cells have lost their merges, so a heading also covers the blanks after it. A date or
         weekday reaches as far as the smallest gap between two of them; others, to the next cell.
         """
-        layer = {at: select(cell.tokens, kind) for at, cell in cells.items() if cell.has(kind)}
+        layer = {at: [cell] for at, cell in cells.items() if cell.has(kind)}
         width = min((right - left for left, right in pairwise(layer)), default=1)
         if kind in (kinds.MONTH, kinds.WEEK, kinds.SHIFT):
             width = max([*cells, *self._name_columns], default=0) + 1
@@ -92,12 +99,35 @@ class Headers:
     def slots(self, column: int) -> list[Slot]:
         """Return the days and shifts that a column's headings state together."""
         if column not in self._slots:
-            tokens = [t for kind in AXIS_KINDS for t in self._layers.get(kind, {}).get(column, ())]
+            tokens = [
+                token
+                for kind in AXIS_KINDS
+                for cell in self._layers.get(kind, {}).get(column, ())
+                for token in select(cell.tokens, kind)
+            ]
             slots = build_slots(tokens)
             if kinds.DATE in self._layers and self.has(column, "W") and not self.has(column, "D"):
                 slots = [replace(slot, weekdays=()) for slot in slots]  # a calendar's empty box
             self._slots[column] = slots
         return self._slots[column]
+
+    def list_cells(self, column: int) -> list[Cell]:
+        """Return every heading that is in force for a column."""
+        layered = [cell for layer in self._layers.values() for cell in layer.get(column, ())]
+        return [
+            *self._corner_cells,
+            *layered,
+            *self._list_spanning(column),
+            *self._labels.get(column, ()),
+        ]
+
+    def _list_spanning(self, column: int) -> Iterator[Cell]:
+        """Yield the labels to the left of a blank heading, as pasted cells lose their merges."""
+        for row in self._rows:
+            left = max((at for at in row.cells if at <= column), default=column)
+            is_blank = left != column and {left, column} <= self._name_columns
+            if is_blank and not row.cells[left].has(AXIS_KINDS):
+                yield row.cells[left]
 
     def label(self, column: int) -> str:
         return "".join("".join(cell.text.split()) for cell in self._labels.get(column, ()))

@@ -13,17 +13,20 @@ be on duty. A ``remark`` holds unclear words, which puts the turn in doubt.
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from shared.rotas import tokens as kinds
-from shared.rotas.cells import Cell, Row
+from shared.rotas import vocabulary
+from shared.rotas.cells import Cell, Row, join_cells
 from shared.rotas.chats import drop_addressee, speaks_of_herself
 from shared.rotas.clauses import says_leave
-from shared.rotas.mentions import ROLES, Mention, quote, read_mentions
-from shared.rotas.records import Slot, Turn, list_minutes
+from shared.rotas.mentions import ROLES, VACANT, Mention, find_unused, read_mentions
+from shared.rotas.notes import Note
+from shared.rotas.records import Slot, Turn, UnusedText, list_minutes
 from shared.rotas.slots import build_slots, combine
-from shared.rotas.tokens import AXIS_KINDS, Token, promote_words, select, shape_of
+from shared.rotas.tokens import AXIS_KINDS, Token, promote_words, quote, select, shape_of
+from shared.rotas.unused import UnusedFinder
 
 _LONGEST_HEADING = 4  # characters of other words
 _DAYS = kinds.DATE + kinds.WEEKDAY
@@ -38,7 +41,12 @@ class LineReader:
     latest heading or line.
     """
 
-    def __init__(self, sheet_name: Cell) -> None:
+    def __init__(self, sheet_name: Cell, finder: UnusedFinder) -> None:
+        self._finder = finder
+        self.notes: list[Note] = []
+        self._title_texts: list[UnusedText] = []
+        # The unused text of the latest heading of each level. See _find_level.
+        self._heading_texts: dict[str, list[UnusedText]] = {}
         # A sheet called 11月 or 周一 dates its lines, unless its name includes a person's.
         is_named = not sheet_name.has(kinds.NAME)
         periods = select(sheet_name.tokens, kinds.MONTH + kinds.WEEK) if is_named else []
@@ -62,11 +70,7 @@ class LineReader:
         if row.sender is not None:
             self._start_message(row.sender)
             return
-        first, *others = row.distinct
-        tokens = [*first.tokens]
-        for cell in others:
-            tokens += [Token(" ", " "), *cell.tokens]
-        line = replace(first, tokens=tokens, is_title=any(cell.is_title for cell in row.distinct))
+        line = join_cells(row)
         if row.number > self._number + 1 and self._is_under_names:
             self._takes_bare_names = False
         self._number = row.number
@@ -76,14 +80,55 @@ class LineReader:
             yield from self._read_own_words(line)
         # After "周一:" or "上午 ", an unknown word may be a name.
         if re.search(r"[DWS]\)?[: ]", line.shape) and not (self._is_in_notes or line.is_title):
-            promote_words(tokens)
+            promote_words(line.tokens)
         self._is_under_names = line.has(kinds.NAME)
         if self._is_under_names:
             yield from self._read_names(line)
         elif self._is_in_notes or line.has(kinds.SIGNER):
             self._note_label(line)
+            self.add_note(line)
         else:
             self._read_heading(line)
+            if not (speaks_of_herself(line) and line.has(_DAYS)):  # which is a turn already
+                self._keep_unused(line)
+                yield from self._list_unread(line)
+
+    def add_note(self, line: Cell, names: Iterable[str] = ()) -> None:
+        self.notes.append(Note(line, self.caption, frozenset(names)))
+
+    def list_unused(self, *, has_own_days: bool) -> list[UnusedText]:
+        """Return the unused text of the titles and headings that govern the next entry."""
+        texts = list(self._title_texts)
+        for level, heading_texts in self._heading_texts.items():
+            if not (has_own_days and level == _DAYS):
+                texts += heading_texts
+        return texts
+
+    def _keep_unused(self, line: Cell) -> None:
+        """File a line without names as a title, as a heading of the next lines, or as a note."""
+        is_opening = not (
+            self.has_names or self._sender or line.has(_DAYS + kinds.SHIFT + kinds.WEEK)
+        )
+        if line.is_title or (is_opening and (line.has(kinds.MONTH) or _is_sentence(line))):
+            self._title_texts += self._finder.find(line, "title")
+        elif self.has_names and line.has(_DAYS) and kinds.NEGATION.search(line.text):
+            self.add_note(line)  # 9日不开门 (closed on the 9th) is about the lines above too
+        elif not _is_sentence(line):
+            level = _find_level(line)
+            texts = self._finder.find(line, "heading")
+            if level or texts:  # a plain 值班人员: does not end the 上半月 above it
+                self._heading_texts[level] = texts
+        elif not self.has_names and line.has(kinds.DAY_KINDS):  # it has dated the lines below
+            self._title_texts += self._finder.find(line, "title")
+        else:
+            self.add_note(line)
+
+    def _list_unread(self, line: Cell) -> Iterator[Turn]:
+        """Yield a turn for a day that has a sentence in place of names: 4日 还是上回那几位."""
+        is_entry = self.has_names and re.match(f"[{_DAYS}]", line.shape) and _is_sentence(line)
+        if is_entry and not (line.has(kinds.REMARK_KINDS) or VACANT.search(line.text)):
+            slot = build_slots(line.tokens)[0].over(self.caption)
+            yield Turn(line.where, quote(select(line.tokens, kinds.WORD)), slot, role="unread")
 
     def _start_message(self, sender: str) -> None:
         """Begin a chat message, and forget the current days if its sender is a different one.
@@ -93,6 +138,7 @@ class LineReader:
         if self._sender and sender != self._sender:
             self.days = []
             self._takes_bare_names = False
+            self._heading_texts.pop("", None)  # her 收到 (noted) heads nobody else's lines
         self._is_in_notes = False
         self._sender = sender
 
@@ -120,8 +166,7 @@ class LineReader:
     def _read_heading(self, line: Cell) -> None:
         if line.is_title:
             self._start_rota(line)
-        words = sum(len(token.text) for token in select(line.tokens, kinds.WORD))
-        is_prose = not line.is_title and (words > _LONGEST_HEADING or line.has(kinds.REMARK_KINDS))
+        is_prose = _is_sentence(line)
         slots = build_slots(line.tokens)
         self._label = next(iter(select(line.tokens, kinds.LEADER)), None)
         # A place that heads the lines under it, as in "服务站:".
@@ -142,6 +187,8 @@ class LineReader:
         if self.has_names:
             self.caption = replace(self._base, year=self._base.year or self.caption.year)
             self.days = []
+            self._title_texts = []
+            self._heading_texts = {}
         self.has_names = False
         self._subheading = ""
         self.place = _join_places(title.tokens) or self._sheet_place
@@ -183,6 +230,7 @@ class LineReader:
         inherited = self.days if self._continues_days(line) and not is_aside else []
         is_prose = self._is_prose(line)
         is_change = line.has(_DAYS) and line.has(kinds.INSTEAD + kinds.ARROW)  # 3日改为吴芳
+        is_note = self._is_in_notes and not any(mention.is_settled for mention in mentions)
         for mention in mentions:
             if self._is_in_notes and not (mention.is_known or is_change):
                 continue
@@ -191,7 +239,18 @@ class LineReader:
                 slots = self._complete(slot, inherited, is_aside=is_aside)
                 if is_prose and not (slots[0].has_days or turn.role or turn.is_off):
                     turn = replace(turn, role="note", remark="")  # mentioned, but not on duty
-                yield from (replace(turn, slot=complete) for complete in slots)
+                is_note |= turn.role in ("note", "signer")
+                texts = self.list_unused(has_own_days=slot.has_days)
+                texts += find_unused(mention, line.where, self._finder)
+                yield from (replace(turn, slot=complete).with_unused(texts) for complete in slots)
+        names = [mention.turn.name for mention in mentions if mention.turn.role != "signer"]
+        # A note about a known person and a day is a doubtful turn of hers already.
+        is_asked = line.has(_DAYS) and any(row.is_known and not row.turn.role for row in mentions)
+        closes = is_aside and vocabulary.CANCELS.search(line.text)
+        # 王芳16日起请假 (on leave from the 16th) also concerns her turns on later days.
+        lasts = line.has(kinds.REMARK_KINDS) and vocabulary.OPEN_ENDED.search(line.text)
+        if (is_note and not is_asked) or closes or lasts:
+            self.add_note(line, names)
         if not is_aside:
             self.has_names = True
             self._pass_days_on(line, mentions[-1].slots)
@@ -217,6 +276,10 @@ class LineReader:
         if re.match(f"[^N]*[{_DAYS}]", line.shape):  # a day before the first name
             self.days = [slot if is_open_ended else replace(slot, shifts=()) for slot in last_slots]
             self._takes_bare_names = is_open_ended
+            before_names = line.tokens[: line.shape.index(kinds.NAME)]
+            self._heading_texts[_DAYS] = self._finder.find(
+                replace(line, tokens=before_names), "heading"
+            )
         elif re.match("[^N]*S", line.shape):  # only a shift before the first name
             shifts = last_slots[0].shifts if is_open_ended else ()
             self.days = [replace(day, shifts=shifts) for day in self.days]
@@ -245,6 +308,20 @@ class LineReader:
         if is_sender or (self._is_in_notes and not mention.is_settled):
             turn = replace(turn, remark=quote(line.tokens))
         return turn
+
+
+def _is_sentence(line: Cell) -> bool:
+    """Tell a sentence without names from a title or a heading."""
+    length = sum(len(token.text) for token in select(line.tokens, kinds.WORD))
+    return not line.is_title and (length > _LONGEST_HEADING or line.has(kinds.REMARK_KINDS))
+
+
+def _find_level(heading: Cell) -> str:
+    """Return the kinds of token that a heading states. It holds until the next one with those."""
+    if any(token.slot.last for token in heading.tokens):  # a range outlasts the days within it
+        return kinds.WEEK
+    levels = (kinds.MONTH, kinds.WEEK, _DAYS, kinds.SHIFT)
+    return next((level for level in levels if heading.has(level)), "")
 
 
 def _starts_anew(line: Cell) -> bool:

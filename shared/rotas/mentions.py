@@ -26,12 +26,12 @@ from itertools import pairwise
 
 from shared.rotas import tokens as kinds
 from shared.rotas.clauses import is_certain, split_shifts
-from shared.rotas.records import Role, Slot, Turn
+from shared.rotas.records import Role, Slot, Turn, UnusedText
 from shared.rotas.slots import build_slots
-from shared.rotas.tokens import AXIS_KINDS, DAY_KINDS, NEGATION, Token, select, shape_of
+from shared.rotas.tokens import AXIS_KINDS, DAY_KINDS, NEGATION, Token, quote, select, shape_of
+from shared.rotas.unused import UnusedFinder, describe
 
 ROLES: dict[str, Role] = {kinds.LEADER: "leader", kinds.SIGNER: "signer"}
-_MAX_REMARK = 60
 _LONGEST_LABEL = 8
 # Shapes whose meaning is certain. The group "on" serves, and "off" does not.
 # Each match uses up its names, so the patterns with two people must come first.
@@ -50,7 +50,7 @@ _SETTLED = tuple(
     )
 )
 _STAND_IN = re.compile(r"N ?R(?![ :]?N)|(?:A ?:?|R:) ?f?N")  # 由李娟代班, 改成李娟
-_VACANT = re.compile("[无缺空没不关停闭谁待暂休假]")
+VACANT = re.compile("[无缺空没不关停闭谁待暂休假]")
 _BRACKET = re.compile(r" ?\([^()]*\)")
 
 
@@ -62,12 +62,8 @@ class Mention:
     is_known: bool
     slots: list[Slot] = field(default_factory=list)
     is_settled: bool = False  # a remark says for certain whether the person serves
-
-
-def quote(tokens: Sequence[Token]) -> str:
-    """Return the text without phone and ID numbers."""
-    words = ("…" if token.kind == kinds.DIGITS else token.text for token in tokens)
-    return " ".join("".join(words).split())[:_MAX_REMARK]
+    sentence: Sequence[Token] = ()
+    remarks: str = ""  # on all the names of the sentence
 
 
 def read_mentions(tokens: Sequence[Token]) -> list[Mention]:
@@ -86,7 +82,7 @@ def _list_unread(clause: Sequence[Token]) -> list[Mention]:
     """Keep a shift that has words in place of names, unless they say that nobody has it."""
     rest = clause[shape_of(clause).find(kinds.SHIFT) :]
     words = quote(select(rest, kinds.WORD))
-    if not words or _VACANT.search(words) or select(rest, kinds.REMARK_KINDS):
+    if not words or VACANT.search(words) or select(rest, kinds.REMARK_KINDS):
         return []
     return [Mention(Turn("", words, Slot(), role="unread"), False, build_slots(clause))]
 
@@ -107,7 +103,22 @@ def _read_sentence(tokens: Sequence[Token]) -> list[Mention]:
     _assign_labels(listed, gaps, brackets)
     _assign_details(listed, gaps, brackets)
     _settle_remarks(mentions, tokens)
+    remarks = " ".join({mention.turn.remark for mention in listed})
+    for mention in listed:
+        mention.sentence = tokens
+        mention.remarks = remarks
     return listed
+
+
+def find_unused(mention: Mention, where: str, finder: UnusedFinder) -> list[UnusedText]:
+    """Return the mention's sentence if it has unused words that are not about somebody else."""
+    own = mention.turn.remark
+    tokens = [
+        Token(" ", " ") if token.text in mention.remarks and token.text not in own else token
+        for token in mention.sentence
+    ]
+    words = finder.list_words(tokens, kinds.WORD)
+    return describe(where, mention.sentence, words, "note" if own else "cell")
 
 
 def _take_bracket(gap: list[Token]) -> list[Token]:
@@ -242,7 +253,7 @@ def _assign_details(
         digits = [re.sub(r"\D", "", token.text)[-4:] for token in select(own, kinds.DIGITS)]
         hints = digits or [token.text for token in select(own, kinds.PLACE)]
         doubtful = words if is_sentence else select(own, kinds.WORD)
-        remark = " ".join(token.text for token in doubtful)[:_MAX_REMARK]
+        remark = " ".join(token.text for token in doubtful)[: kinds.MAX_REMARK]
         mention.turn = replace(mention.turn, hint="".join(hints[:1]), remark=remark)
 
 

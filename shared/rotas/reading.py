@@ -7,30 +7,34 @@ N for a name and H for a heading (tokens.py). The package's docstring says which
 """
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from shared.parsing.cells import read_pasted
 from shared.refusal import TooLarge
 from shared.rotas import structure
 from shared.rotas import tokens as kinds
-from shared.rotas.cells import Row, build_cell, build_rows, split_lines
+from shared.rotas.cells import Cell, Row, build_cell, build_rows, split_lines
 from shared.rotas.chats import mark_senders
 from shared.rotas.groups import expand_groups
 from shared.rotas.lines import LineReader
 from shared.rotas.marks import Key
 from shared.rotas.names import KnownNames
-from shared.rotas.records import Turn
+from shared.rotas.notes import apply_note
+from shared.rotas.records import Reading, Slot, Turn
 from shared.rotas.references import repeat_dittos, seat_stand_ins
 from shared.rotas.sequences import complete_days
 from shared.rotas.tables import TableReader
 from shared.rotas.tokens import DITTO, normalise, shape_of, tokenise
+from shared.rotas.unused import UnusedFinder, describe_rival
 from shared.spreadsheets.sheets import Line, Sheet
 
 MAX_CELLS = 20_000
 MAX_CHARACTERS = 100_000
 MAX_LINE_LENGTH = 1_000
 MAX_TURNS = 10_000
+_MAX_GOVERNED = 200_000  # pairs of a turn and an unused text
 _MAX_ROW_WORK = 300_000
 _MAX_REFERENCE_WORK = 1_000_000
 
@@ -53,7 +57,9 @@ def _too_large() -> RotaTooLarge:
     )
 
 
-def read_pasted_rota(text: str, known_names: Iterable[str]) -> list[Turn]:
+def read_pasted_rota(
+    text: str, known_names: Iterable[str], own_names: Iterable[str] = ()
+) -> Reading:
     """Read a message, or cells that were copied from a table. A message's ``where`` is a line."""
     if len(text) > MAX_CHARACTERS:
         raise _too_large()
@@ -65,33 +71,85 @@ def read_pasted_rota(text: str, known_names: Iterable[str]) -> list[Turn]:
         number = row.number - spanned
         lines.append(Line(number, row.cells))
         spanned += sum(cell.count("\n") for cell in row.cells)
-    turns = read_rota([Sheet("", lines)], known_names)
+    reading = read_rota([Sheet("", lines)], known_names, own_names)
     if any(len(line.cells) > 1 for line in lines):
-        return turns
-    return [replace(turn, where=re.sub(r"\D", "", turn.where)) for turn in turns]
+        return reading
+    texts = {text: text._replace(where=text.where.lstrip("A")) for text in reading.unused}
+    turns = [
+        replace(
+            turn, where=turn.where.lstrip("A"), unused=tuple(map(texts.__getitem__, turn.unused))
+        )
+        for turn in reading.turns
+    ]
+    return Reading(turns, list(texts.values()))
 
 
-def read_rota(sheets: Sequence[Sheet], known_names: Iterable[str]) -> list[Turn]:
-    """Return a turn for each name or mark, in the order of the file. Raises RotaTooLarge."""
+def read_rota(
+    sheets: Sequence[Sheet], known_names: Iterable[str], own_names: Iterable[str] = ()
+) -> Reading:
+    """Return a turn for each name or mark, in the order of the file, and the unused text.
+
+    ``known_names`` are those of the office's people. ``own_names`` are those of the duty, its place
+    and its office, which a title may repeat. Raises RotaTooLarge.
+    """
     sheets = [sheet for sheet in sheets if sheet.lines]
     _check_size(sheets)
     names = KnownNames(known_names)
-    turns: list[Turn] = []
+    finder = UnusedFinder(own_names)
+    readings: dict[Cell, Reading] = {}  # by the sheet's name
     for sheet in sheets:
         prefix = f"{sheet.name}!" if len(sheets) > 1 else ""
-        for turn in _read_sheet(_split_columns(sheet, names), prefix, names):
-            turns.append(turn)
-            if len(turns) > MAX_TURNS:
-                raise _too_large()
+        sheet_name = build_cell(sheet.name, sheet.name, names)
+        readings[sheet_name] = _read_sheet(_split_columns(sheet, names), prefix, names, finder)
+        if sum(len(reading.turns) for reading in readings.values()) > MAX_TURNS:
+            raise _too_large()
+    turns = _apply_sheet_names(readings, finder)
     # Resolving a stand-in or a 同上 (ditto) may search all the turns.
     references = sum(turn.replaces is not None or bool(DITTO.match(turn.name)) for turn in turns)
     if references * len(turns) > _MAX_REFERENCE_WORK:
         raise _too_large()
     # Dittos come first, so that a stand-in can replace someone who is listed only by a ditto.
     turns = repeat_dittos(turns, MAX_TURNS)
-    if len(turns) > MAX_TURNS:
+    if len(turns) > MAX_TURNS or sum(len(turn.unused) for turn in turns) > _MAX_GOVERNED:
         raise _too_large()
-    return list(dict.fromkeys(seat_stand_ins(turns)))
+    turns = list(dict.fromkeys(map(_drop_quoted, seat_stand_ins(turns))))
+    note_texts = [text for reading in readings.values() for text in reading.unused]
+    governing = [text for turn in turns for text in turn.unused]
+    return Reading(turns, list(dict.fromkeys(governing + note_texts)))
+
+
+def _apply_sheet_names(readings: dict[Cell, Reading], finder: UnusedFinder) -> list[Turn]:
+    """Return all turns with the unused text of their sheets' names.
+
+    Sheets that staff the same shifts may be versions of one rota, such as 值班表 and 值班表(新). If
+    such a name has unused words, each of them is asked about, so that any can be left out.
+    """
+    sheets_by_shift: dict[tuple[Slot, str], set[Cell]] = defaultdict(set)
+    for name, reading in readings.items():
+        for turn in reading.turns:
+            if turn.slot.has_days and not turn.role:
+                sheets_by_shift[turn.slot, turn.place].add(name)
+    versions: set[Cell] = set()
+    for sharing in sheets_by_shift.values():
+        if len(sharing) > 1 and any(finder.find(name, "sheet") for name in sharing):
+            versions |= sharing
+    turns: list[Turn] = []
+    for name, reading in readings.items():
+        texts = describe_rival(name, "sheet") if name in versions else finder.find(name, "sheet")
+        turns += (turn.with_unused(texts) for turn in reading.turns)
+    return turns
+
+
+def _drop_quoted(turn: Turn) -> Turn:
+    """Drop the unused text that the question about the turn's remark shows anyway."""
+    if not turn.remark:
+        return turn
+    unquoted = (
+        text
+        for text in turn.unused
+        if text.where != turn.where or any(word not in turn.remark for word in text.words.split())
+    )
+    return replace(turn, unused=tuple(unquoted))
 
 
 def _check_size(sheets: Sequence[Sheet]) -> None:
@@ -136,7 +194,8 @@ def _split_columns(sheet: Sheet, names: KnownNames) -> Sheet:
     return replace(sheet, lines=lines)
 
 
-def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames) -> Iterator[Turn]:
+def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFinder) -> Reading:
+    """Return a sheet's turns, and the unused text of its notes."""
     rows = _mark_lines(build_rows(sheet, prefix, names), sheet, names)
     rows = [row for row in mark_senders(rows, names) if not structure.is_total(row)]
     _check_density(rows)
@@ -147,10 +206,19 @@ def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames) -> Iterator[Turn]:
     for table in tables:
         structure.Classifier(table).run()
         complete_days(table)
-    lines = LineReader(build_cell("", sheet.name, names))
+    lines = LineReader(build_cell("", sheet.name, names), finder)
+    turns: list[Turn] = []
+    governed_count = 0
     for table in tables:
-        for turn in TableReader(table, lines, key).read():
-            yield _apply_key(turn, key)
+        for turn in TableReader(table, lines, key, finder).read():
+            turns.append(_apply_key(turn, key))
+            governed_count += len(turn.unused)
+            if len(turns) > MAX_TURNS or governed_count > _MAX_GOVERNED:
+                raise _too_large()
+    if len(lines.notes) * len(turns) > _MAX_REFERENCE_WORK:
+        raise _too_large()
+    note_texts = [text for note in lines.notes for text in apply_note(note, turns, finder)]
+    return Reading(turns, note_texts)
 
 
 def _may_be_key(row: Row) -> bool:
@@ -167,8 +235,11 @@ def _mark_lines(rows: Sequence[Row], sheet: Sheet, names: KnownNames) -> list[Ro
     marked: list[Row] = []
     # True until a table begins, and again from the next title.
     is_first = True
+    is_in_notes = False
     for row in rows:
-        row.is_line = structure.is_line(row, is_first=is_first)
+        is_lone_text = len(row.distinct) == 1 and not row.has(kinds.NAME + kinds.DAY_KINDS)
+        is_in_notes = row.distinct[0].is_note or (is_in_notes and is_lone_text)
+        row.is_line = is_in_notes or structure.is_line(row, is_first=is_first)
         is_first = row.is_line and (is_first or row.distinct[0].is_title)
         if row.is_line and len(row.distinct) == 1 and "\n" in texts[row.number]:
             marked += split_lines(row, texts[row.number], names)
@@ -182,9 +253,14 @@ def _apply_key(turn: Turn, key: Key) -> Turn:
     beside = key.explain(turn.remark) if turn.remark else None
     if beside and beside.kind != "unknown":
         slot = replace(turn.slot, shifts=beside.shifts or turn.slot.shifts)
-        turn = replace(turn, slot=slot, remark="", is_off=turn.is_off or beside.kind == "off")
+        is_off = turn.is_off or beside.kind == "off"
+        turn = replace(
+            _drop_quoted(turn), slot=slot, remark="", is_off=is_off, mark_words=turn.remark
+        )
     shifts: list[str] = []
     for shift in turn.slot.shifts:
         meaning = key.explain(shift) if shift.endswith("班") else None
         shifts += meaning.shifts if meaning and meaning.shifts else [shift]
+        if meaning and not turn.mark_words:
+            turn = replace(turn, mark_words=shift.upper())
     return replace(turn, slot=replace(turn.slot, shifts=tuple(shifts)))

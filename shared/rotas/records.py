@@ -6,8 +6,9 @@ and the sheet's *key* is its legend.
 """
 
 import re
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from shared.parsing.days_in_text import Day
 
@@ -77,6 +78,21 @@ def _within(day: Day | None, general: Slot) -> Day | None:
     return Day(end.year, end.month, day.day)
 
 
+Source = Literal["cell", "days", "heading", "title", "sheet", "note"]
+"""Where a text stands. "days" is a cell that names days, and "sheet" a sheet's name."""
+
+
+class UnusedText(NamedTuple):
+    """A text with ``words`` that the reader did not use, such as the 除外 of 周末除外."""
+
+    source: Source
+    where: str
+    text: str
+    words: str
+    is_pressing: bool = False  # the words probably change who serves when
+    days: tuple[Slot, ...] = ()  # the only days that it governs, if it is a note that names some
+
+
 @dataclass(frozen=True, slots=True)
 class Turn:
     """One name with its days and shifts."""
@@ -95,3 +111,14 @@ class Turn:
     # Only while reading: the names of which a stand-in replaces one. An empty tuple means anyone in
     # the same slot, and None that this person is no stand-in.
     replaces: tuple[str, ...] | None = None
+    unused: tuple[UnusedText, ...] = ()  # the texts that govern this turn and make it doubtful
+
+    def with_unused(self, texts: Iterable[UnusedText]) -> "Turn":
+        return replace(self, unused=tuple(dict.fromkeys((*self.unused, *texts))))
+
+
+class Reading(NamedTuple):
+    """A rota's turns, and each text with unused words, whether or not it governs a turn."""
+
+    turns: list[Turn]
+    unused: list[UnusedText]

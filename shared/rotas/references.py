@@ -93,7 +93,7 @@ def _repeat(turn: Turn, done: _Turns, *, is_chained: bool) -> list[Turn]:
             remark=turn.remark or row.remark,
             mark=row.mark,
             slot=_take_shifts(turn.slot, row.slot),
-        )
+        ).with_unused(text for text in row.unused if text.source == "cell")
         for row in readings[0]
     ]
 
@@ -183,7 +183,9 @@ def _stand_in(position: int, names: tuple[str, ...], listed: _Turns) -> None:
     # A stand-in who is given only a day takes the shifts of the person whom she replaces.
     shifts = dict.fromkeys(shift for at in replaced for shift in rows[at].slot.shifts)
     slot = replace(turn.slot, shifts=turn.slot.shifts or tuple(shifts))
-    rows[position] = replace(turn, slot=slot, remark="")
+    rows[position] = replace(turn, slot=slot, remark="").with_unused(
+        text for at in replaced for text in rows[at].unused if text.where == rows[at].where
+    )
 
     count_before = len(rows)
     for at in replaced:

@@ -16,7 +16,7 @@ names.
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from itertools import pairwise, takewhile
 
 from shared.parsing.weekdays import WEEKDAY_SIGNS
 from shared.rotas import tokens as kinds
@@ -29,6 +29,7 @@ DAYS = kinds.DATE + kinds.WEEKDAY
 # The heading of a column without names: 地点 (place), 职务 (post), 农历 (lunar date).
 NO_PEOPLE = re.compile("地点|岗位|点位|内容|事项|单位|所[在属]|住址|职务|农历|节日|^村|^社区")
 _DATE_HEADING = re.compile("日期|^[日号]$|^时间$|^date$")
+_DAYS_HEADING = re.compile("^(?:值班)?(?:日期|星期|时间)$")
 _WEEKDAY_HEADING = re.compile("^(?:星期|周|礼拜)几?$")
 _TOTAL = re.compile("人[数次]|[合小总共统]计|[次班]数|汇总|total")
 _WIDE = 3  # the number of columns from which a merged cell spans the table
@@ -68,6 +69,9 @@ def _is_text_between_rows(row: Row) -> bool:
         return True
     # "11月2日 王芳" on one line. On two lines it may be the box of a calendar.
     if re.match("D.*N", cell.shape) and "\n" not in cell.text:
+        return True
+    is_closure = kinds.NEGATION.search(cell.text) or cell.has(kinds.OFF + kinds.CHANGE)
+    if is_closure and cell.has(DAYS) and not cell.has(kinds.NAME):  # 11月9日不开门
         return True
     is_period = cell.has(kinds.MONTH + kinds.WEEK) or any(token.slot.last for token in cell.tokens)
     return is_period and not cell.has(kinds.NAME)  # a subheading: 第二周
@@ -182,6 +186,10 @@ class Classifier:
             if NO_PEOPLE.search(label) and not re.search("人|姓名", label):
                 for token in select(cell.tokens, kinds.NAME):
                     token.kind = kinds.NAME if token.is_known else kinds.PLACE
+            elif _DAYS_HEADING.search(label) and self._name_columns - {column}:
+                # Among the days, what only looks like a name is a word: 单号 (odd days).
+                for token in select(cell.tokens, kinds.NAME):
+                    token.kind = kinds.NAME if token.is_known else kinds.WORD
             elif self._labels and column in self._name_columns and not is_other:
                 promote_words(cell.tokens)
 
@@ -233,10 +241,18 @@ class Classifier:
             return False
         if len(row.distinct) > 1 and all(cell.has(kinds.MONTH) for cell in row.distinct):
             return True
+        if not cells and self._is_above_all_names(row):  # unknown headings: 星期 | 上半月 | 下半月
+            return len(row.distinct) > 1 and not row.has(AXIS_KINDS + kinds.NUMBER)
         is_of_marks = self._dated_columns and row.has(kinds.SHIFT) and not row.has(DAYS)
         if is_of_marks and self._has_body_above(row) and not is_over_names:
             return False
         return is_over_names or len(set(cells.values())) > 1
+
+    def _is_above_all_names(self, row: Row) -> bool:
+        """Check for a row that has text in a column of names, before any row with names or days."""
+        earlier = takewhile(lambda other: other is not row, self._table)
+        is_first = all(other.is_line or other.is_header for other in earlier)
+        return is_first and not self._name_columns.isdisjoint(row.cells)
 
     def _has_body_above(self, row: Row) -> bool:
         above = self._table[self._table.index(row) - 1]

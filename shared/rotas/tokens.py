@@ -47,6 +47,7 @@ DAY_KINDS = DATE + WEEKDAY + WEEK + MONTH
 AXIS_KINDS = DAY_KINDS + SHIFT  # everything that says when
 REMARK_KINDS = OFF + INSTEAD + ARROW + CHANGE
 
+MAX_REMARK = 60
 NEGATION = re.compile(r"[不没无未别勿停改迟退病除]|有事|可能|临时|半天|\b(?:not?|off|leave|sick)\b")
 _READERS: dict[str, tuple[str, Callable[[str], Slot]]] = {
     "clock": (SHIFT, lambda text: Slot(shifts=(text,))),
@@ -85,9 +86,9 @@ _PATTERNS = {
     "|值[班勤守][人员]|姓名|序号|备注|开始|结束"
     "|(?:联系|手机)(?:电话|方式|号码?)|电话(?:号码)?|手机|[组成队]员|副?[组队]长|[合小总]计|农历|月份"
     r"|[出考全满]勤|[应实]到|签到|\b(?:date|day|name|time|shift|phone|volunteers?)\b",
-    SIGNER: "(?:制表|填表|填报|审核|审批|批准|经办|编制|排班(?=人)|复核)[人者]?"
+    SIGNER: "(?:制表|填表|填报|审核|审批|批准|经办|编制|排班(?=人)|复核)(?![岗组台])[人者]?"
     "|(?:统计|汇总)(?:人|(?=:))|记录人|签[字名章]|盖章"
-    "|联系人?|联络[人员]|咨询|(?:例如?|示例|格式)(?=[: ])",
+    rf"|联系人?|联络[人员]|(?<![{HAN}])咨询(?=电话|热线|:)|(?:例如?|示例|格式)(?=[: ])",
     ARROW: f"→|->|=>|[改换][为成由]|{_APART}改(?![{HAN}])",
     CHANGE: rf"对调|互换|调[换整]|(?:[换调][班岗]?|[?{CROSSES}])(?!休)|待定|取消|暂停"
     rf"|(?<![{HAN}])(?:原定?|现)(?![{HAN}])",
@@ -133,6 +134,12 @@ def shape_of(tokens: Sequence[Token]) -> str:
 
 def select(tokens: Sequence[Token], kinds: str) -> list[Token]:
     return [token for token in tokens if token.kind in kinds]
+
+
+def quote(tokens: Sequence[Token], max_length: int = MAX_REMARK) -> str:
+    """Return the text without phone and ID numbers."""
+    words = ("…" if token.kind == DIGITS else token.text for token in tokens)
+    return " ".join("".join(words).split())[:max_length]
 
 
 def normalise(text: str) -> str:

@@ -304,12 +304,14 @@ class DutyRotaAnswer(DutyRotaInput):
     """The `value` of one of a question's options.
 
     A question about a person also takes any volunteer's id, or her name or number as `person`.
-    With neither, a skipped question is asked again.
+    A question that lists `days` also takes those of them that count, without a `value`.
+    With none of these, a skipped question is asked again.
     """
 
     key = Id(required=True)
     value = Text(load_default="", min=0, max=200)
     person = Text(load_default="", min=0, max=200)
+    days = fields.List(fields.Date(), load_default=list, validate=validate.Length(max=31))
 
 
 class DutySheetNameInput(Input):

@@ -190,7 +190,7 @@ INVENTORY = Inventory(
     ),
     erasure_steps=(_erase_reasons, _erase_guardians_responses),
     rebuilds={"activities": renew_search},
-    reports=(Report("duty_rotas", ("turns", "file_name")),),
+    reports=(Report("duty_rotas", ("turns", "file_name", "unused_text")),),
     office=("cases", "duty_rotas", "kiosks", "looks", "news", "photos"),
     exempt=(
         "published_calendar",

@@ -51,6 +51,16 @@ class DutyRotaGroup(Schema):
     is_skipped = fields.Boolean(required=True)
     options = fields.List(fields.Nested(DutyRotaOption()), required=True)
     items = fields.List(fields.Nested(DutyRotaItem()), required=True)
+    days = fields.List(fields.Date(), required=True)
+
+
+class DutyRotaUnusedText(Schema):
+    """A text with `words` that were not used, and how many names and marks it may govern."""
+
+    where = fields.String(required=True)
+    text = fields.String(required=True)
+    words = fields.String(required=True)
+    governs = fields.Integer(required=True)
 
 
 class DutyRota(Schema):
@@ -70,6 +80,7 @@ class DutyRota(Schema):
     placeable = fields.Integer(required=True)
     questions = fields.List(fields.Nested(DutyRotaGroup()), required=True)
     unplaced = fields.List(fields.Nested(DutyRotaGroup()), required=True)
+    unused_text = fields.List(fields.Nested(DutyRotaUnusedText()), required=True)
 
 
 class DutyRotaList(Schema):
@@ -128,7 +139,12 @@ def review_blueprint(context: Context) -> Blueprint:
         """Answer a question, and place what that settles."""
         rota = _name_rota(body, duty_id, month)
         rotas.answer_question(
-            rota, body["key"], body["value"], person=body["person"], context=context
+            rota,
+            body["key"],
+            body["value"],
+            person=body["person"],
+            days=body["days"],
+            context=context,
         )
         return read(duty_id, month)
 

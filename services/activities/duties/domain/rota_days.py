@@ -53,6 +53,15 @@ class Calendar:
             days = _list_range(slot.first, slot.last, slot, month)
         return [day for day in days if not slot.weekdays or day.weekday() in slot.weekdays]
 
+    def may_include(self, slot: Slot, day: date) -> bool:
+        """Check a day against those that a note names. If they are unclear, it may be one."""
+        if slot.first is None:
+            return day.weekday() in slot.weekdays
+        try:
+            return day in self.list_days(slot)
+        except NotPlaced:
+            return True
+
     def check_weekday(self, slot: Slot, day: date) -> date:
         """Return the day that is meant where a weekday contradicts its date. Raises NotPlaced."""
         if not slot.first or slot.last or not slot.weekdays or day.weekday() in slot.weekdays:

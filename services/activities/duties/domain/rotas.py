@@ -11,12 +11,11 @@ For a date in another month, the answer HERE means this month after all, and THE
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
-from typing import Literal, TypedDict
+from typing import Literal, NotRequired, TypedDict
 
 from shared.ids import id_from
-from shared.parsing.days_in_text import Day
 from shared.refusal import Conflict, Invalid, NotFound, Refusal
-from shared.rotas.records import Role, Slot, Turn
+from shared.rotas.records import Role, Source, Turn, UnusedText
 
 MAX_ROTAS = 20
 KEPT_DAYS = 60
@@ -25,9 +24,10 @@ YES = "yes"
 ALL = "all"
 HERE = "here"
 THERE = "there"
+EACH = "each"
 
 QuestionKind = Literal[
-    "month", "months", "week", "weekday", "place", "role", "mark", "shift",
+    "month", "months", "week", "weekday", "place", "role", "text", "texts", "mark", "shift",
     "person", "remark", "replace",
 ]  # fmt: skip
 NoteKind = Literal[
@@ -77,11 +77,19 @@ class StoredSlot(TypedDict):
 
 
 class StoredTurn(TypedDict):
-    texts: list[str]  # all that quotes the file, which an erasure edits; see store_turn
+    texts: list[str]  # all that quotes the file, which an erasure edits; see stored_rotas.py
     slot: StoredSlot
     is_off: bool
     role: Role
     done: list[str]  # ids of the cells that have this person, by this import or before it
+    unused: NotRequired[list[int]]  # positions in the rota's ``unused_text``
+
+
+class StoredText(TypedDict):
+    texts: list[str]  # its cell, the text and its unused words, which an erasure edits
+    source: Source
+    is_pressing: bool
+    slots: list[StoredSlot]
 
 
 class Rota(TypedDict):
@@ -95,6 +103,8 @@ class Rota(TypedDict):
     file_name: str  # empty if it was pasted
     turns: list[StoredTurn]  # none once its list is closed
     answers: dict[str, str]  # by the key of the question
+    unused_text: NotRequired[list[StoredText]]
+    asks_about_all_text: NotRequired[bool]  # as the page does; the API asks only if it is pressing
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,6 +117,8 @@ class Issue:
     key: str = ""
     is_skipped: bool = False
     refusal: Refusal | None = None
+    text: UnusedText | None = None
+    days: tuple[date, ...] = ()  # that staff may tick instead of choosing an option
 
 
 @dataclass(frozen=True, slots=True)
@@ -137,47 +149,3 @@ def ask(
     if answer is None or answer == SKIP:
         raise NotPlaced(Issue(kind, subject, (*options, SKIP), key, is_skipped=answer == SKIP))
     return answer
-
-
-def store_turn(turn: Turn) -> StoredTurn:
-    slot = turn.slot
-    return {
-        "texts": [
-            *(turn.where, turn.name, turn.label, turn.place),
-            *(turn.hint, turn.remark, turn.mark, turn.mark_words),
-        ],
-        "slot": {
-            "days": [list(day) for day in (slot.first, slot.last) if day],
-            "weekdays": list(slot.weekdays),
-            "shifts": list(slot.shifts),
-            "year": slot.year,
-            "months": list(slot.months),
-            "week": slot.week,
-            "week_label": slot.week_label,
-            "is_weekly": slot.is_weekly,
-        },
-        "is_off": turn.is_off,
-        "role": turn.role,
-        "done": [],
-    }
-
-
-def load_turn(stored: StoredTurn) -> Turn:
-    where, name, label, place, hint, remark, mark, mark_words = stored["texts"]
-    fields = stored["slot"]
-    days = [Day(*numbers) for numbers in fields["days"]]
-    slot = Slot(
-        first=days[0] if days else None,
-        last=days[1] if days[1:] else None,
-        weekdays=tuple(fields["weekdays"]),
-        shifts=tuple(fields["shifts"]),
-        year=fields["year"],
-        months=tuple(fields["months"]),
-        week=fields["week"],
-        week_label=fields["week_label"],
-        is_weekly=fields["is_weekly"],
-    )
-    role = stored["role"]
-    return Turn(
-        where, name, slot, stored["is_off"], role, label, place, hint, remark, mark, mark_words
-    )

@@ -18,7 +18,7 @@ An answer is stored under ``question_key(kind, subject, detail)``, whose last tw
 empty. The answer THERE passes turns on to their month, and SKIP leaves them out.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, date
 from typing import NamedTuple
@@ -32,7 +32,9 @@ from services.activities.duties.domain.pattern import parse_month
 from services.activities.duties.domain.records import Entry
 from services.activities.duties.domain.rota_placing import Placement, Placing, RotaChanges
 from services.activities.duties.domain.rota_results import Result, Review, sort_entries
-from services.activities.duties.domain.rotas import Issue, Rota, load_turn, store_turn
+from services.activities.duties.domain.rota_texts import list_remembered_keys, text_key, write_ticks
+from services.activities.duties.domain.rotas import Issue, Rota
+from services.activities.duties.domain.stored_rotas import load_reading, store_reading
 from services.activities.duties.operations.members import build_change, build_entry, enrol
 from services.activities.duties.operations.months import (
     change_month,
@@ -45,6 +47,7 @@ from services.activities.publishing.operations.drafts import UnknownPerson
 from shared.ids import command_id, id_from
 from shared.imports.rows import mask_long_numbers
 from shared.rotas.reading import read_pasted_rota, read_rota
+from shared.rotas.records import Reading
 from shared.security.auth import Identity
 from shared.spreadsheets import read_sheets
 
@@ -67,25 +70,35 @@ class RotaRequest:
 
 
 def import_rota(
-    duty_id: str, first: date, source: str | Upload, by: Identity, *, context: Context
+    duty_id: str,
+    first: date,
+    source: str | Upload,
+    by: Identity,
+    *,
+    asks_about_all_text: bool = False,
+    context: Context,
 ) -> str:
     """Read a pasted text or a file, place what is certain, and return the import's id.
 
+    Unused text holds back the turns that it governs if it is pressing or ``asks_about_all_text``.
     Raises NotATable, TableTooLarge, RotaTooLarge, RotaWithoutNames, TooManyRotas, TooManyMembers.
     """
     seen = load_editable(duty_id, first, by, context)
     names = NameSearch(seen, by, context).directory.list_names()
+    own_names = _list_own_names(seen, context)
     file_name = ""
     if isinstance(source, Upload):
         file_name = mask_long_numbers(source.name)[:_MAX_FILE_NAME]
-        turns = read_rota(read_sheets(file_name, source.content), names)
+        reading = read_rota(read_sheets(file_name, source.content), names, own_names)
     else:
-        turns = read_pasted_rota(source, names)
-    if not turns:
+        reading = read_pasted_rota(source, names, own_names)
+    if not reading.turns:
         raise rotas.RotaWithoutNames()
     rota_id = command_id()
 
     def change(month: Month, session: ClientSession) -> None:
+        turns, unused_text = store_reading(reading)
+        remembered = context.store.duties.get_rota_answers(duty_id, session)
         rota = Rota(
             _id=rota_id,
             duty_id=duty_id,
@@ -94,13 +107,24 @@ def import_rota(
             read_for=month.key,
             at=context.clock(),
             file_name=file_name,
-            turns=[store_turn(turn) for turn in turns],
-            answers={},
+            turns=turns,
+            answers={
+                key: remembered[key] for key in list_remembered_keys(reading) & remembered.keys()
+            },
+            unused_text=unused_text,
+            asks_about_all_text=asks_about_all_text,
         )
         _add(rota, month, by, context, session)
 
     change_month(duty_id, first, by, change, context)
     return rota_id
+
+
+def _list_own_names(month: Month, context: Context) -> list[str]:
+    """Return the names of the duty, its address, its organisation and those above that."""
+    path_ids = month.duty["organisation_path"].strip("/").split("/")
+    organisations = context.store.copies.organisations(path_ids).values()
+    return [month.title, month.duty["address"], *(row["name"] for row in organisations)]
 
 
 def _add(rota: Rota, month: Month, by: Identity, context: Context, session: ClientSession) -> None:
@@ -110,7 +134,7 @@ def _add(rota: Rota, month: Month, by: Identity, context: Context, session: Clie
 
 
 def _plan(rota: Rota, month: Month, search: NameSearch, context: Context) -> RotaChanges:
-    turns = [load_turn(turn) for turn in rota["turns"]]
+    turns = load_reading(rota).turns
     return Placing(rota, turns, month, search.load_people(rota, turns), context.clock()).run()
 
 
@@ -199,15 +223,23 @@ def _change_rota(
 
 
 def answer_question(
-    request: RotaRequest, key: str, value: str, *, person: str = "", context: Context
+    request: RotaRequest,
+    key: str,
+    value: str,
+    *,
+    person: str = "",
+    days: Sequence[date] = (),
+    context: Context,
 ) -> date:
     """Save the answer to question ``key``, place the turns that it decides, and return a month.
 
     The month is the one to show next: the request's, unless the answer passed turns on to another
-    and no question remains. An answer about a name is also remembered for later imports.
+    and no question remains. An answer about a name or a text is remembered for later imports.
 
-    ``person`` is a typed name or number in place of a ``value``. With neither, a skipped question
-    is asked again. Raises NoSuchRota, QuestionClosed, AnswerUnknown, UnknownPerson, PersonNotFound.
+    ``person`` is a typed name or number, and ``days`` are ticked days, in place of a ``value``.
+    With none of them, a skipped question is asked again.
+
+    Raises NoSuchRota, QuestionClosed, AnswerUnknown, UnknownPerson, PersonNotFound.
     """
     by = request.by
     seen = load_editable(request.duty_id, request.first, by, context)
@@ -222,12 +254,15 @@ def answer_question(
 
     def change(rota: Rota, month: Month, session: ClientSession) -> None:
         plan = _plan(rota, month, NameSearch(month, by, context), context)
-        issue = next((row.issue for row in plan.unplaced if row.issue.key == key), None)
-        if issue is None:
+        issues = [row.issue for row in plan.unplaced if row.issue.key == key]
+        if not issues:
             raise rotas.QuestionClosed()
-        _check_answer(issue, value, search)
+        issue = issues[0]
+        answers = _build_answers(issues, value, days, search)
         # An empty value deletes the answer, which opens the question again.
-        rota["answers"] = {k: v for k, v in (rota["answers"] | {key: value}).items() if v}
+        rota["answers"] = {k: v for k, v in (rota["answers"] | answers).items() if v}
+        if answers.keys() <= list_remembered_keys(load_reading(rota)):
+            context.store.duties.remember_rota_answers(request.duty_id, answers, session)
         if other_month:
             copy = _copy_for(rota, issue.subject, plan, context)
             _add(copy, load_month(month.duty, other_month, by, context), by, context, session)
@@ -252,6 +287,21 @@ def _find_other_month(request: RotaRequest, key: str, seen: Month, context: Cont
     return None
 
 
+def _build_answers(
+    issues: Sequence[Issue], value: str, days: Sequence[date], search: NameSearch
+) -> dict[str, str]:
+    """Check an answer, and return what to store by key. ``issues`` are those of one question."""
+    question = issues[0]
+    if days and not value:
+        if not set(days) <= {day for issue in issues for day in issue.days}:
+            raise rotas.AnswerUnknown(field="days")
+        return {question.key: write_ticks(days)}
+    _check_answer(question, value, search)
+    if question.kind == "texts" and value == rotas.YES:
+        return {text_key(issue.text): value for issue in issues if issue.text}
+    return {question.key: value}
+
+
 def _check_answer(issue: Issue, value: str, search: NameSearch) -> None:
     if value in issue.options or (issue.is_skipped and not value):
         return
@@ -263,13 +313,15 @@ def _check_answer(issue: Issue, value: str, search: NameSearch) -> None:
 
 def _copy_for(rota: Rota, month: str, plan: RotaChanges, context: Context) -> Rota:
     """Return another month's part as an import of its own, with the answers so far."""
-    turns = [store_turn(load_turn(rota["turns"][at])) for at in sorted(plan.elsewhere[month])]
+    all_turns = load_reading(rota).turns
+    part = Reading([all_turns[at] for at in sorted(plan.elsewhere[month])], unused=[])
+    turns, unused_text = store_reading(part)
     # Whether to replace people, and whether date or weekday is right, is asked again there.
     own_keys = [rotas.question_key(kind, "", "") for kind in ("replace", "weekday")]
     answers = {key: value for key, value in rota["answers"].items() if key not in own_keys}
     copy = rota.copy()
     copy.update({"_id": id_from(rota["_id"], month), "month": month, "at": context.clock()})
-    copy.update({"turns": turns, "answers": answers})
+    copy.update({"turns": turns, "answers": answers, "unused_text": unused_text})
     return copy
 
 
@@ -286,7 +338,9 @@ def close_list(request: RotaRequest, *, context: Context) -> None:
     """Delete the text of an import. It can still be undone. Raises NoSuchRota."""
 
     def change(rota: Rota, month: Month, session: ClientSession) -> None:
-        context.store.duty_rotas.put(rota | {"turns": [], "answers": {}}, session)
+        context.store.duty_rotas.put(
+            rota | {"turns": [], "answers": {}, "unused_text": []}, session
+        )
 
     _change_rota(request, change, context)
 
@@ -313,7 +367,10 @@ def undo_rota(request: RotaRequest, *, context: Context) -> Result:
         context.store.duty_rotas.delete(rota, session)
         _leave_out_of_source(rota, context, session)
         search = NameSearch(month, request.by, context)
-        for name in {load_turn(turn).name for turn in rota["turns"]}:
+        reading = load_reading(rota)
+        forgotten = dict.fromkeys(list_remembered_keys(reading) & rota["answers"].keys(), "")
+        context.store.duties.remember_rota_answers(request.duty_id, forgotten, session)
+        for name in {turn.name for turn in reading.turns}:
             if rotas.question_key("person", name, "") in rota["answers"]:
                 search.forget(name)
         results.append(result)

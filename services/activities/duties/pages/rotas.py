@@ -39,7 +39,10 @@ def pages(context: Context) -> Pages:
         form = Form()
 
         def submit() -> None:
-            rotas.import_rota(duty_id, first, _read_source(form), current(), context=context)
+            source = _read_source(form)
+            rotas.import_rota(
+                duty_id, first, source, current(), asks_about_all_text=True, context=context
+            )
 
         if form.sent and form.attempt(submit):
             return done(
@@ -89,7 +92,7 @@ def act(duty_id: str, first: date, form: Form, context: Context) -> Response:
     if action == "rota_answer":
         person = "" if body["value"] else body["person"]
         shown = rotas.answer_question(
-            rota, body["key"], body["value"], person=person, context=context
+            rota, body["key"], body["value"], person=person, days=body["days"], context=context
         )
         return done(
             labels.month_url(duty_id, shown), "已按您的回答处理。", "Your answer is applied."

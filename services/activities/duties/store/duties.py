@@ -2,6 +2,7 @@
 
 ``duties`` holds each ``Duty``, and ``duty_entries`` each ``Entry``. ``duty_locks`` has one document
 per duty or series, which every change writes first, so that changes are applied one after another.
+That document also keeps the answers about unused text in the duty's imported rotas, by a hash.
 
 Each *day* of a duty (值班) is a document of ``activities``. Activity lists show one day per duty,
 its *lead*; the others have ``is_folded``. An *entry* is a planning record about one person, such as
@@ -13,7 +14,7 @@ Filters use ``$not`` with ``$lt`` instead of ``$gte``, so that they also match N
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import cast
 
@@ -31,6 +32,7 @@ from shared.storage.names import contains_condition, normalise_name
 from shared.storage.repeats import command_id_field, is_retry, push_command_id
 from shared.storage.subtrees import in_subtrees
 
+_MAX_ROTA_ANSWERS = 500
 _IS_DUTY_DAY: Document = {"duty_id": {"$exists": True}}
 _LONGEST_DAY = timedelta(days=2)  # from its first shift's start to the end of a night shift
 _IS_COMING_DAY = {"status": "published", "series": {"$type": "string"}}
@@ -104,6 +106,20 @@ class Duties:
         # The increment makes this a real write, with which a concurrent transaction conflicts.
         update = {"$inc": {"turn": 1}, **update}
         self._locks.update_one({"_id": duty_id}, update, upsert=True, session=session)
+
+    def get_rota_answers(self, duty_id: str, session: ClientSession) -> dict[str, str]:
+        lock = self._locks.find_one({"_id": duty_id}, ["rota_answers"], session=session) or {}
+        return dict(lock.get("rota_answers", {}))
+
+    def remember_rota_answers(
+        self, duty_id: str, answers: Mapping[str, str], session: ClientSession
+    ) -> None:
+        """Keep these answers for the duty's later rotas. An empty one forgets its question's."""
+        earlier = self.get_rota_answers(duty_id, session)
+        kept = [(key, answer) for key, answer in earlier.items() if key not in answers]
+        kept += [(key, answer) for key, answer in answers.items() if answer]
+        update = {"$set": {"rota_answers": dict(kept[-_MAX_ROTA_ANSWERS:])}}
+        self._locks.update_one({"_id": duty_id}, update, session=session)
 
     def get(self, duty_id: str, session: ClientSession | None = None) -> Duty | None:
         return cast(Duty | None, self.rows.find_one({"_id": duty_id}, session=session))

@@ -1,18 +1,11 @@
-"""Word an imported rota's questions, and list every name and mark that was not placed.
-
-A *rota* is an office's own duty list. A *turn* is one name in it with its day, and a *mark* is a
-sign in its grid, such as √. To *place* a turn is to put that person on the shift. An unplaced turn
-has an ``Issue``: either a question for staff, which has a ``key``, or only a reason.
+"""Build the review of an imported rota: its questions, and every name that was not placed.
 
 Turns with the same issue form one ``Group``, so an unknown name on four days is asked about once.
-The last of a question's ``options`` is always "skip"; ``options[:-1]`` are the real choices.
-
-An issue's ``subject`` depends on its kind. It is a name for "person", YYYY-MM for "month" and
-"moved", and otherwise the sheet's own words. The choices of "person" are the ids of namesakes,
-those of "week" are ISO dates of Mondays, and those of a shift look like "08:30-11:30 志愿者".
+The options of a question about a person are the ids of namesakes, those about a week are ISO dates
+of Mondays, and those about a shift look like "08:30-11:30 志愿者". The last is usually "skip".
 """
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
@@ -22,14 +15,16 @@ from services.activities.context import Context
 from services.activities.duties.domain import rotas
 from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.records import Entry
-from services.activities.duties.domain.rota_days import BY_DATE, BY_WEEKDAY
 from services.activities.duties.domain.rota_results import Review
 from services.activities.duties.domain.rotas import Issue, Unplaced
+from services.activities.duties.domain.stored_rotas import load_reading
+from services.activities.duties.views import rota_wording as wording
 from services.activities.replicas.domain import VolunteerReplica
 from shared.contracts.volunteer_fields import WEEKDAYS
-from shared.pages import Bilingual, t
+from shared.pages import t
 from shared.pages.words import short_date
 from shared.people.namesakes import Namesakes
+from shared.rotas.records import Reading, UnusedText
 from shared.time.public_holidays import holiday_on
 from shared.web.problems import language
 
@@ -41,73 +36,6 @@ _ASIDES = ("leader", "role", "signer", "note", "off", "moved")  # no shift can b
 _SAFER_WITHOUT = ("role", "remark", "mark")  # questions that offer "skip" first
 _MAX_SEARCHED = 30  # names for which similar ones are offered at once
 _MAX_QUOTED_NAMES = 20
-# By kind of issue. {} and {0} are its subject, and {1} the names that it concerns.
-_QUESTIONS = {
-    "months": Bilingual(
-        "表上有几个月份，这些日期没写是哪个月。是本月的吗？",
-        "The rota names several months, and these days name none. Are they in this month?",
-    ),
-    "weekday": Bilingual(
-        "日期和星期对不上，以哪个为准？", "A weekday contradicts its date. Which is right?"
-    ),
-    "place": Bilingual(
-        "表上有几个地点或岗位，哪个是本项值班？",
-        "The rota has several posts. Which one is this duty?",
-    ),
-    "mark": Bilingual("表上的“{}”是什么意思？", "What does “{}” mean?"),
-    "remark": Bilingual(
-        "{1}处写着“{0}”，还算值班吗？", "“{0}” is written beside {1}. Does the turn count?"
-    ),
-    "replace": Bilingual(
-        "导入的值班表与月历不一致：有的班已排了别人，或排了表上请假的人。是否以导入的表为准？",
-        "The imported rota differs from the calendar: some shifts have other people, or "
-        "someone who is off. Follow the imported rota?",
-    ),
-}
-_NOTES = {
-    "no_day": Bilingual(
-        "没有找到这些姓名对应的日期。如需排班，请在月历中添加。",
-        "No day was found for these names. If they are on duty, add them in the calendar.",
-    ),
-    "bad_day": Bilingual("没有这一天，请核对日期。", "There is no such day. Check the date."),
-    "no_shift": Bilingual(
-        "这项值班当天没有这个班次。如需排入，请先“修改值班”；建立值班以前的服务，请用“导入历史时长”。",
-        "The duty has no such shift that day. Edit the duty and place them again. "
-        "Import service from before the duty began as earlier hours.",
-    ),
-    "off": Bilingual(
-        "表上写的是请假、休息或由别人替班，因此未排入。",
-        "Not placed: the rota shows leave, a rest day or a stand-in.",
-    ),
-    "unread": Bilingual(
-        "无法确定这里指的是谁。如需排班或登记请假，请在月历中办理。",
-        "It is unclear whom this means. Add the shift or the leave in the calendar if needed.",
-    ),
-    "leader": Bilingual(
-        "表上写的是带班、负责或备班，且此人不在志愿者名单上，因此未排入。",
-        "Not placed: this person is in charge or on standby, and is not one of your volunteers.",
-    ),
-    "note": Bilingual(
-        "姓名只出现在说明或留言里，因此未排入。",
-        "Not placed: the name appears only in a note or a message.",
-    ),
-    "signer": Bilingual(
-        "此人是制表人、审核人或联系人，因此未排入。",
-        "Not placed: this is a signature or a contact.",
-    ),
-}
-_ANSWERS = {
-    ("weekday", BY_DATE): Bilingual("以日期为准", "The date"),
-    ("weekday", BY_WEEKDAY): Bilingual("以星期为准", "The weekday"),
-    ("week", rotas.ALL): Bilingual("本月每周都一样", "Every week of the month"),
-    ("place", rotas.ALL): Bilingual("都是", "All of them"),
-    ("role", rotas.YES): Bilingual("也值班，排入", "Yes, they serve too"),
-    ("mark", rotas.YES): Bilingual("值班", "On duty"),
-    ("mark", rotas.SKIP): Bilingual("不值班（请假、休息等）", "Not on duty, such as leave"),
-    ("remark", rotas.YES): Bilingual("算，排入", "Yes, place it"),
-    ("replace", rotas.YES): Bilingual("以这张表为准，移出原来的人", "Yes, take the others off"),
-    ("replace", rotas.SKIP): Bilingual("保留原来的安排", "Keep the month as it is"),
-}
 
 
 class Item(NamedTuple):
@@ -133,10 +61,23 @@ class Group(NamedTuple):
     items: list[Item]
     is_skipped: bool
     month: str  # YYYY-MM if the items were imported into another month, or else ""
+    days: list[date]  # that staff may tick instead of choosing an option
 
     @property
     def is_aside(self) -> bool:
         return self.kind in _ASIDES
+
+    @staticmethod
+    def name_day(day: date) -> str:
+        return f"{short_date(day, day)} {t(*list(WEEKDAYS.values())[day.weekday()])}"
+
+
+class UnusedTextView(NamedTuple):
+    where: str
+    text: str
+    words: str
+    governs: int  # the number of turns
+    is_asked: bool  # a question or a reason shows it
 
 
 @dataclass(frozen=True, slots=True)
@@ -153,6 +94,7 @@ class RotaView:
     joined: list[str]  # the names of those whom it added to the duty's people
     questions: list[Group]
     unplaced: list[Group]
+    unused_text: list[UnusedTextView]
 
     @property
     def has_losses(self) -> bool:
@@ -212,6 +154,7 @@ class RotaWording:
             ],
             questions=questions,
             unplaced=[group for group in groups if group not in questions],
+            unused_text=_list_unused_text(load_reading(rota), plan.unplaced),
         )
 
     def _find_holiday(self, row: Unplaced) -> str:
@@ -225,10 +168,13 @@ class RotaWording:
     def _build_group(self, rows: Sequence[Unplaced]) -> Group:
         issue = rows[0].issue
         items = list(dict.fromkeys(map(_build_item, rows)))
+        if issue.kind == "texts":
+            items = _list_texts(rows)
+        days = [] if issue.is_skipped else sorted({day for row in rows for day in row.issue.days})
         options = [] if issue.is_skipped or not issue.key else self._list_options(issue)
         text = self._describe(issue, rows)
         month = issue.subject if issue.kind == "moved" else ""
-        return Group(issue.kind, issue.key, text, options, items, issue.is_skipped, month)
+        return Group(issue.kind, issue.key, text, options, items, issue.is_skipped, month, days)
 
     def _describe(self, issue: Issue, rows: Sequence[Unplaced]) -> str:
         if issue.refusal:
@@ -239,25 +185,27 @@ class RotaWording:
             listed = t("、", ", ").join(short_date(day, day) for day in days)
             zh = zh.removesuffix("放假")  # an office's own day off has no other name
             return t(f"{listed}是{zh}假期，不值班。", f"There is no duty on {listed} ({en}).")
-        if issue.kind in _NOTES:
-            return str(_NOTES[issue.kind])
-        if issue.kind in _QUESTIONS:
+        if issue.kind in wording.NOTES:
+            return str(wording.NOTES[issue.kind])
+        if issue.kind in wording.QUESTIONS:
             names = list(dict.fromkeys(row.turn.name for row in rows))
             quoted = t("、", ", ").join(names[:_MAX_QUOTED_NAMES]) + "…" * bool(
                 names[_MAX_QUOTED_NAMES:]
             )
-            return str(_QUESTIONS[issue.kind]).format(issue.subject, quoted)
+            return str(wording.QUESTIONS[issue.kind]).format(issue.subject, quoted)
+        if issue.text:
+            return wording.describe_text(issue.text)
         if issue.kind == "person":
-            return _describe_person(issue, rows[0].turn.hint)
+            return wording.describe_person(issue, rows[0].turn.hint)
         if issue.kind in ("month", "moved"):
-            name = _name_month(issue.subject)
+            name = wording.name_month(issue.subject)
             if issue.kind == "moved":
                 return t(f"已导入到{name}。", f"Imported into {name}.")
             return t(
                 f"表上这些班次属于{name}，如何处理？",
                 f"These shifts are in {name}. What should happen to them?",
             )
-        return _describe_heading(issue)
+        return wording.describe_heading(issue)
 
     def _list_options(self, issue: Issue) -> list[Option]:
         options = []
@@ -287,12 +235,12 @@ class RotaWording:
         return options
 
     def _label(self, issue: Issue, value: str) -> str:
-        if label := _ANSWERS.get((issue.kind, value)):
+        if label := wording.ANSWERS.get((issue.kind, value)):
             return str(label)
         if value == rotas.SKIP:
             return t("不排入", "Leave out")
         if value in (rotas.HERE, rotas.THERE):
-            name = _name_month(issue.subject if value == rotas.THERE else self._month.key)
+            name = wording.name_month(issue.subject if value == rotas.THERE else self._month.key)
             if value == rotas.THERE:
                 return t(f"导入到{name}", f"Import into {name}")
             return t(f"按{name}排入", f"Read them as {name}")
@@ -324,41 +272,48 @@ def _is_placed(entry: Entry) -> bool:
     return entry["kind"] != "member" and entry.get("listing", "listed") == "listed"
 
 
-def _describe_person(issue: Issue, hint: str) -> str:
-    name = issue.subject
-    if issue.options[:-1]:
-        name += f" ({hint})" if hint else ""
-        return t(f"“{name}”是哪一位？", f"Which “{name}” is meant?")
-    return t(f"名单上没有“{name}”，这是谁？", f"Nobody is called “{name}”. Who is this?")
-
-
-def _describe_heading(issue: Issue) -> str:
-    subject = issue.subject
-    if issue.kind == "week":
-        if subject:
-            return t(f"“{subject}”从哪一周算起？", f"Which week is “{subject}”?")
-        return t(
-            "表上只写了星期，是哪一周的？", "The rota has only weekdays. Which week is it for?"
+def _list_unused_text(reading: Reading, rows: Sequence[Unplaced]) -> list[UnusedTextView]:
+    """List each unused text once, however many cells have it."""
+    asked = {row.issue.text.text for row in rows if row.issue.text}
+    counts = Counter(
+        text
+        for turn in reading.turns
+        if turn.role not in ("signer", "note")
+        for text in {unused.text for unused in turn.unused}
+    )
+    views: dict[str, UnusedTextView] = {}
+    for unused in reading.unused:
+        text = unused.text
+        view = UnusedTextView(
+            _name_position(unused.where), text, unused.words, counts[text], text in asked
         )
-    if issue.kind == "role":
-        if subject:
-            return t(f"“{subject}”也算值班吗？", f"Are those under “{subject}” on duty too?")
-        return t("隐藏的行或列里也有安排，算值班吗？", "Do the hidden rows or columns count?")
-    if subject:
-        return t(f"表上的“{subject}”是哪一班？", f"Which shift is “{subject}”?")
-    return t("这些姓名没写班次，是哪一班？", "These names have no shift. Which one do they take?")
+        views.setdefault(text, view)
+    return list(views.values())
 
 
-def _name_month(key: str) -> str:
-    first = date.fromisoformat(f"{key}-01")
-    return t(f"{first.year}年{first.month}月", f"{first:%B %Y}")
+def _list_texts(rows: Sequence[Unplaced]) -> list[Item]:
+    """Return an item for each text of a joined question, with the first place that it governs."""
+    governed: dict[UnusedText, list[Item]] = defaultdict(list)
+    for row in rows:
+        if row.issue.text:
+            governed[row.issue.text].append(_build_item(row))
+    items = []
+    for text, (first, *others) in governed.items():
+        more = t(f"等{len(others) + 1}处", f" and {len(others)} more") if others else ""
+        places = f"{first.name} {first.when}{more}"
+        items.append(Item(_name_position(text.where), f"“{text.text}”", places))
+    return items
+
+
+def _name_position(where: str) -> str:
+    """Name the line of a pasted text by its number. A cell such as "C4" needs no words."""
+    return t(f"第{where}行", f"Line {where}") if where.isdecimal() else where
 
 
 def _build_item(row: Unplaced) -> Item:
     turn = row.turn
     slot = turn.slot
-    # ``where`` is a line number for pasted text, and a cell such as "C4" for a spreadsheet.
-    where = t(f"第{turn.where}行", f"Line {turn.where}") if turn.where.isdecimal() else turn.where
+    where = _name_position(turn.where)
     if turn.role in ("signer", "note"):
         return Item(where, turn.name, "")
     if row.day:

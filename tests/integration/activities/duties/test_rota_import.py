@@ -317,3 +317,105 @@ def test_an_organiser_finds_nobody_outside_her_organisations(service):
     assert service.request("POST", path, {"text": "谢谢大家"}, by=headers).status_code == 422
     [stored] = service.store.duty_rotas.rows.find()
     assert "钱红" not in str(NameRedactor(["钱红"], []).redact_report(INVENTORY.reports[0], stored))
+
+
+def upload(duty, *rows, language="zh"):
+    """Paste rows of cells on the page, and return the month's page."""
+    form = (
+        organiser_browser(duty.service, language)
+        .get(duty.url.replace("?", "/import?"))
+        .forms["rota"]
+    )
+    form["text"] = "\n".join(rows).replace("|", "\t")
+    return form.submit().follow()
+
+
+def tick(page, *days, status=None):
+    form = next(form for form in page.forms.values() if "days" in form.fields)
+    form["days"] = [f"{DECEMBER}-{day:02}" for day in days]
+    return form.submit(status=status)
+
+
+def test_ticked_days_replace_those_that_an_unread_exception_inverts(service):
+    duty = RotaOffice(service)
+    rows = ("12月值班表", "时间|值班人", "12月1日-9日（周末除外）|沈桂芳")
+    page = upload(duty, *rows)
+    assert "“除外”没有读懂" in main_text(page)
+    assert duty.seats() == []
+    assert "请选择其中一项" in main_text(tick(page, status=422))
+
+    tick(page, 2, 4).follow()
+    assert duty.seats() == ["2 沈桂芳 drafted", "4 沈桂芳 drafted"]
+
+    [rota] = duty.rotas()
+    again = duty.paste("\n".join(rows).replace("|", "\t"))
+    assert again["questions"] == [], "the ticks are remembered within their month"
+    duty.do("undo", rota)
+    assert upload(duty, *rows).html.select(".rota-question"), "an undo forgets its answers"
+
+
+def test_each_unread_heading_is_one_question_about_its_column(service):
+    duty = RotaOffice(service)
+    rota = duty.paste("12月值班表\n星期\t上半月\t下半月\n周一\t沈桂芳\t顾玉兰\n周三\t陶春梅\t")
+    first, second = rota["questions"]
+    assert {item["name"] for item in first["items"]} == {"沈桂芳", "陶春梅"}
+    tuesday = {"rota_id": rota["rota_id"], "key": first["key"], "days": [f"{DECEMBER}-08"]}
+    assert duty.call("POST", f"/months/{DECEMBER}/rotas/answers", tuesday).status_code == 422
+
+    duty.do("answers", rota, key=first["key"], days=[f"{DECEMBER}-07", f"{DECEMBER}-09"])
+    rota = duty.do("answers", rota, key=second["key"], value="skip")
+
+    assert (duty.seats(), rota["questions"]) == (["7 沈桂芳 drafted", "9 陶春梅 drafted"], [])
+    assert len(duty.do("answers", rota, key=second["key"])["questions"]) == 1
+
+
+def test_a_note_holds_back_only_its_day(service):
+    duty = RotaOffice(service)
+    rota = duty.paste("12月值班表\n周一：沈桂芳\n注：12月14日外出活动，暂停值班一天。")
+
+    assert duty.seats() == [f"{day} 沈桂芳 drafted" for day in (7, 21, 28)]
+    assert [len(question["items"]) for question in rota["questions"]] == [1]
+
+
+def test_harmless_texts_are_one_question_on_the_page_and_none_in_the_api(service):
+    duty = RotaOffice(service)
+    rows = ["12月防溺水值班表", "日期|值班人|备注", "2日|沈桂芳|带钥匙", "奉献友爱互助进步"]
+    page = upload(duty, *rows, language="en")
+    [question] = page.html.select(".rota-question")
+    assert "防溺水" in question.text
+    assert "带钥匙" in question.text
+    assert "奉献友爱" in page.html.select_one(".rota-unused").text
+    assert duty.seats() == []
+
+    rota = duty.paste("12月防溺水值班表\n4日 顾玉兰")
+    assert (rota["questions"], rota["drafted"]) == ([], 1)
+    assert [(row["words"], row["governs"]) for row in rota["unused_text"]] == [("防溺水", 1)]
+
+    [waiting] = [row for row in duty.rotas() if row["questions"]]
+    duty.answer(waiting, "texts", value="yes")
+    duty.do("close", waiting)
+    assert "防溺水" not in str(service.store.duty_rotas.rows.find_one({"_id": waiting["rota_id"]}))
+    upload(duty, "2026年12月防溺水值班表", "日期|值班人|备注", "7日|陶春梅|带钥匙")
+    assert [seat.split()[0] for seat in duty.seats()] == ["2", "4", "7"]
+
+
+def test_joined_texts_can_be_decided_one_by_one(service):
+    duty = RotaOffice(service)
+    upload(duty, "日期|值班人|备注", "12月2日|沈桂芳|带钥匙", "12月4日|顾玉兰|去县里开会")
+
+    rota = duty.answer(duty.rotas()[0], "texts", value="each")
+    rota = duty.answer(rota, "text", value="yes")
+    rota = duty.answer(rota, "text", value="skip")
+
+    assert (duty.seats(), reasons(rota)) == (["2 沈桂芳 drafted"], [("text", "顾玉兰")])
+
+
+def test_an_erasure_removes_her_name_from_unused_text(service):
+    RotaOffice(service).paste("12月2日 顾玉兰\n注：钥匙找沈桂芳领取")
+
+    [stored] = service.store.duty_rotas.rows.find()
+
+    assert "沈桂芳" in str(stored["unused_text"])
+    assert "沈桂芳" not in str(
+        NameRedactor(["沈桂芳"], []).redact_report(INVENTORY.reports[0], stored)
+    )

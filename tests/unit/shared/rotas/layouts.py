@@ -5,7 +5,10 @@ A sheet's rows are lines and its cells end at "|"; "¶" is a line break in a cel
 keeps the turn from being placed unasked.
 """
 
+import re
 from typing import NamedTuple
+
+from shared.spreadsheets.sheets import Line, Merge, Sheet
 
 PEOPLE = ("沈桂芳", "顾玉兰", "陶春梅", "王芳", "李娟", "周一鸣", "欧阳娜", "文明", "Li Na")
 
@@ -14,6 +17,15 @@ class Layout(NamedTuple):
     text: str
     turns: str
     merges: str = ""
+
+
+def build_sheet(text, merges="", name=""):
+    rows = [line.strip().replace("¶", "\n").split("|") for line in text.split("\n")]
+    ranges = [
+        Merge(int(top), ord(left) - ord("A"), int(bottom), ord(right) - ord("A"))
+        for left, top, right, bottom in re.findall(r"(\w)(\d+):(\w)(\d+)", merges)
+    ]
+    return Sheet(name, [Line(at, row) for at, row in enumerate(rows, 1)], merged=tuple(ranges))
 
 
 LAYOUTS = {

@@ -5,26 +5,16 @@ import re
 import pytest
 
 from services.activities.duties.domain.rota_days import Calendar
-from services.activities.duties.domain.rotas import NotPlaced, load_turn, store_turn
+from services.activities.duties.domain.rotas import NotPlaced
 from shared.rotas.reading import MAX_LINE_LENGTH, RotaTooLarge, read_pasted_rota, read_rota
-from shared.spreadsheets.sheets import Line, Merge, Sheet
-from tests.unit.shared.rotas.layouts import LAYOUTS, PEOPLE
-
-
-def build_sheet(text, merges="", name=""):
-    rows = [line.strip().replace("¶", "\n").split("|") for line in text.split("\n")]
-    ranges = [
-        Merge(int(top), ord(left) - ord("A"), int(bottom), ord(right) - ord("A"))
-        for left, top, right, bottom in re.findall(r"(\w)(\d+):(\w)(\d+)", merges)
-    ]
-    return Sheet(name, [Line(at, row) for at, row in enumerate(rows, 1)], merged=tuple(ranges))
+from shared.spreadsheets.sheets import Line, Sheet
+from tests.unit.shared.rotas.layouts import LAYOUTS, PEOPLE, build_sheet
 
 
 def describe(turns):
     calendar = Calendar({"read_for": "2026-11", "answers": {}}, [turn.slot for turn in turns])
     described = []
     for turn in turns:
-        assert load_turn(store_turn(turn)) == turn
         try:
             days = [calendar.check_weekday(turn.slot, day) for day in calendar.list_days(turn.slot)]
             when = ",".join(re.sub("^2026-11-0?", "", str(day)) for day in days)
@@ -40,19 +30,19 @@ def describe(turns):
 def test_a_layout_gives_exactly_its_turns(name):
     text, turns, merges = LAYOUTS[name]
 
-    assert describe(read_rota([build_sheet(text, merges)], PEOPLE)) == turns.split("; ")
+    assert describe(read_rota([build_sheet(text, merges)], PEOPLE).turns) == turns.split("; ")
 
 
 def test_an_office_that_knows_nobody_gets_the_same_names():
     text, turns, merges = LAYOUTS["two blocks side by side"]
 
-    assert describe(read_rota([build_sheet(text, merges)], [])) == turns.split("; ")
+    assert describe(read_rota([build_sheet(text, merges)], []).turns) == turns.split("; ")
 
 
 def test_each_sheet_has_its_own_month_and_names_its_cells():
     sheets = [build_sheet("日期|姓名\n2|沈桂芳", name=name) for name in ("11月", "12月")]
 
-    turns = read_rota(sheets, PEOPLE)
+    turns = read_rota(sheets, PEOPLE).turns
 
     assert describe(turns) == ["沈桂芳 2", "沈桂芳 2026-12-02"]
     assert [turn.where for turn in turns] == ["11月!B2", "12月!B2"]
@@ -61,13 +51,13 @@ def test_each_sheet_has_its_own_month_and_names_its_cells():
 def test_a_sheet_may_be_named_after_its_day():
     sheet = build_sheet("11月值班表\n时段|姓名\n上午|沈桂芳", name="周二")
 
-    assert describe(read_rota([sheet], PEOPLE)) == ["沈桂芳 3,10,17,24 上午"]
+    assert describe(read_rota([sheet], PEOPLE).turns) == ["沈桂芳 3,10,17,24 上午"]
 
 
 def test_posts_villages_and_phone_endings_are_kept_but_no_whole_number():
     text = "日期\t妇女之家\t儿童之家\n11月2日\t王芳(桥头村)\t王芳 13700010042 换 330603197503120021"
 
-    first, second = read_pasted_rota(text, PEOPLE)
+    first, second = read_pasted_rota(text, PEOPLE).turns
 
     assert (first.place, first.hint) == ("妇女之家", "桥头村")
     assert (second.place, second.hint, second.remark) == ("儿童之家", "0042", "王芳 … 换 …")
@@ -83,7 +73,7 @@ def test_posts_villages_and_phone_endings_are_kept_but_no_whole_number():
     ],
 )
 def test_a_sender_and_her_time_are_no_turn(sender):
-    turns = read_pasted_rota(f"{sender}\n11月2日 沈桂芳\n11月3日我请假", PEOPLE)
+    turns = read_pasted_rota(f"{sender}\n11月2日 沈桂芳\n11月3日我请假", PEOPLE).turns
 
     assert describe(turns) == ["沈桂芳 2", "王芳 3 off"]
 
@@ -91,11 +81,11 @@ def test_a_sender_and_her_time_are_no_turn(sender):
 def test_a_hidden_row_is_doubted():
     lines = [Line(1, ["日期", "姓名"]), Line(2, ["11月2日", "王芳"], hidden=True)]
 
-    assert describe(read_rota([Sheet("", lines)], PEOPLE)) == ["王芳 2 hidden"]
+    assert describe(read_rota([Sheet("", lines)], PEOPLE).turns) == ["王芳 2 hidden"]
 
 
 def test_a_pasted_line_is_named_by_its_number():
-    assert [turn.where for turn in read_pasted_rota("值班表\n\n2日 王芳", PEOPLE)] == ["3"]
+    assert [turn.where for turn in read_pasted_rota("值班表\n\n2日 王芳", PEOPLE).turns] == ["3"]
 
 
 @pytest.mark.parametrize("text", ["王" * (MAX_LINE_LENGTH + 1), "1、2、3日" * 60 + "王芳、" * 90])
@@ -117,18 +107,18 @@ def test_a_line_that_is_too_long_or_dense_is_refused(text):
 def test_the_next_entry_of_a_key_never_turns_a_mark_into_leave(key, expected):
     sheet = build_sheet(f"11月值班表\n姓名|2|3|4\n王芳|√|假|\n说明：{key}")
 
-    assert describe(read_rota([sheet], PEOPLE)) == [expected, "王芳 3 off"]
+    assert describe(read_rota([sheet], PEOPLE).turns) == [expected, "王芳 3 off"]
 
 
 def test_the_first_month_may_be_written_as_yuan_yue():
     sheet = build_sheet("值班表\n（2027年元月）\n日期|姓名\n4日|王芳\n元月5日|陈元月")
 
-    assert describe(read_rota([sheet], PEOPLE)) == ["王芳 2027-01-04", "陈元月 2027-01-05"]
+    assert describe(read_rota([sheet], PEOPLE).turns) == ["王芳 2027-01-04", "陈元月 2027-01-05"]
 
 
 @pytest.mark.parametrize("words", ["来不了的提前跟我说一声", "请假的联系我"])
 def test_a_request_to_tell_the_sender_is_not_her_leave(words):
-    turns = read_pasted_rota(f"王芳 2026/10/30 19:42\n11月2日 沈桂芳\n\n{words}", PEOPLE)
+    turns = read_pasted_rota(f"王芳 2026/10/30 19:42\n11月2日 沈桂芳\n\n{words}", PEOPLE).turns
 
     assert describe(turns) == ["沈桂芳 2"]
 
@@ -146,7 +136,7 @@ def test_a_request_to_tell_the_sender_is_not_her_leave(words):
     ],
 )
 def test_a_late_shift_ends_at_the_written_time(times, shift):
-    assert describe(read_pasted_rota(f"11月2日 {times} 王芳", PEOPLE)) == [f"王芳 2 {shift}"]
+    assert describe(read_pasted_rota(f"11月2日 {times} 王芳", PEOPLE).turns) == [f"王芳 2 {shift}"]
 
 
 @pytest.mark.parametrize(
@@ -160,7 +150,7 @@ def test_a_late_shift_ends_at_the_written_time(times, shift):
     ],
 )
 def test_a_stand_in_replaces_only_within_a_range_across_months(days, day, absent):
-    turns = read_pasted_rota(f"{days} 王芳\n{day} 改成李娟", PEOPLE)
+    turns = read_pasted_rota(f"{days} 王芳\n{day} 改成李娟", PEOPLE).turns
 
     assert [turn.name for turn in turns if turn.is_off] == absent
 
@@ -179,4 +169,4 @@ def test_a_stand_in_replaces_only_within_a_range_across_months(days, day, absent
 def test_a_start_and_an_end_in_two_cells_are_read_as_in_one(cells, shift):
     sheet = build_sheet(f"日期|时段|开始|结束|值班人\n11月2日|{cells}|王芳")
 
-    assert describe(read_rota([sheet], PEOPLE)) == [f"王芳 2 {shift}"]
+    assert describe(read_rota([sheet], PEOPLE).turns) == [f"王芳 2 {shift}"]

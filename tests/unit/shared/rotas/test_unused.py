@@ -1,0 +1,84 @@
+"""Text that the reader does not use is returned with exactly the turns that it governs."""
+
+import pytest
+
+from services.activities.duties.domain.stored_rotas import load_reading, store_reading
+from shared.rotas.reading import read_rota
+from tests.unit.shared.rotas.layouts import PEOPLE, build_sheet
+
+TABLE = "日期|值班人\n11月2日|王芳\n11月3日|李娟"
+
+
+def list_doubts(*sheets, own_names=()):
+    """Return "name words" for each doubt, with "!" after one that is pressing."""
+    reading = read_rota(sheets, PEOPLE, own_names)
+    turns, unused_text = store_reading(reading)
+    assert load_reading({"turns": turns, "unused_text": unused_text}) == reading
+    return [
+        f"{turn.name} {text.words}{'!' * text.is_pressing}"
+        for turn in reading.turns
+        if not turn.role
+        for text in turn.unused
+    ]
+
+
+@pytest.mark.parametrize(
+    ("text", "doubts"),
+    [
+        ("时间|值班人\n11月1日-14日（周末除外）|王芳\n11月15日|李娟", ["王芳 除外!"]),
+        ("时间|值班律师\n每月最后一个周五|王芳\n每月第一个周三|李娟", ["王芳 最后一个!"]),
+        ("每月最后一个周五：王芳\n周三：李娟", ["王芳 最后一个!"]),
+        ("星期|上半月|下半月\n周一|王芳|李娟", ["王芳 上半月!", "李娟 下半月!"]),
+        ("时间|周一|周二\n上旬|王芳|\n下旬||李娟", ["王芳 上旬!", "李娟 下旬!"]),
+        ("上半月\n周一：王芳\n下半月\n周一：李娟", ["王芳 上半月!", "李娟 下半月!"]),
+        ("日期|原值班人|调整后值班人\n11月2日|王芳|李娟", ["王芳 原!", "李娟 调整后!"]),
+        ("日期|值班人|调整后值班人\n11月2日|王芳|李娟", ["王芳 值班人!", "李娟 调整后!"]),
+        ("日期|值班人|驾驶员\n11月2日|王芳|李娟", ["李娟 驾驶员"]),
+        ("日期|值班人|备注\n11月2日|王芳|仅上午\n11月3日|李娟|无", ["王芳 仅上午!"]),
+        (
+            f"11月值班表（作废）\n{TABLE}\n11月值班表\n日期|值班人\n2日|文明",
+            ["王芳 作废!", "李娟 作废!"],
+        ),
+        (f"{TABLE}\n注：11月3日暂停，有事联系沈桂芳", ["李娟 暂停 有事!"]),
+        (f"{TABLE}\n注：雨天取消", ["王芳 雨天取消", "李娟 雨天取消"]),
+        (f"{TABLE}\n注：王芳下旬外出", ["王芳 下旬外出!"]),
+        (f"青禾镇妇联2026年11月巾帼志愿者排班表\n{TABLE}\n注：请提前十分钟到岗", []),
+        (f"{TABLE}\n注：月底交值班记录", ["王芳 月底交", "李娟 月底交"]),
+        ("时间|值班人\n1、3、5周的周一|王芳", ["王芳 5周的!"]),
+        ("时间|值班人\n11月20日以后|王芳", ["王芳 以后!"]),
+        ("姓名|周一|备注\n王芳|√|隔周", ["王芳 隔周!"]),
+        ("周一|周二\n王芳|\n11月9日不开门", ["王芳 不开门!"]),
+        ("|上半月|\n星期|上午|下午\n周一|王芳|李娟", ["王芳 上半月!", "李娟 上半月!"]),
+        ("序号|姓名|性别|所在村|值班日期\n1|王芳|女|桥头|11月2日", []),
+    ],
+)
+def test_unused_words_make_the_turns_that_they_govern_doubtful(text, doubts):
+    assert list_doubts(build_sheet(text)) == doubts
+
+
+def test_a_title_may_repeat_the_names_of_the_duty_and_its_office():
+    sheet = build_sheet(f"金家桥村11月护学岗值班表\n{TABLE}")
+
+    assert list_doubts(sheet) != []
+    assert list_doubts(sheet, own_names=["护学岗", "金家桥村妇联"]) == []
+
+
+def test_each_version_of_a_sheet_can_be_left_out():
+    old = build_sheet("日期|值班人\n11月2日|王芳", name="值班表")
+    new = build_sheet("日期|值班人\n11月2日|李娟", name="值班表（新）")
+    later = build_sheet("日期|值班人\n12月2日|文明", name="12月")
+
+    assert list_doubts(old, new, later) == ["王芳 值班表!", "李娟 值班表(新)!"]
+
+
+def test_a_merged_ditto_repeats_each_cell_above_it():
+    sheet = build_sheet("日期|值班人员|\n11月2日|王芳|李娟\n11月3日|同上|", "B1:C1 B3:C3")
+
+    assert [turn.name for turn in read_rota([sheet], PEOPLE).turns] == ["王芳", "李娟"] * 2
+
+
+@pytest.mark.parametrize("post", ["咨询岗", "法律咨询", "审核岗"])
+def test_a_post_is_no_signature(post):
+    sheet = build_sheet(f"日期|{post}|引导岗\n11月2日|王芳|李娟")
+
+    assert [turn.role for turn in read_rota([sheet], PEOPLE).turns] == ["", ""]
