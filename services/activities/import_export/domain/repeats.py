@@ -19,7 +19,7 @@ numbers of volunteers that the rows state, as [{start, count}].
 import json
 from collections.abc import Mapping
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 from services.activities.programme.domain.records import Activity, Record, required
 from shared.refusal import Conflict
@@ -48,6 +48,14 @@ _LABELS = {
 _SUBJECT = {"title", "starts_at", "day_part", "organisation_id", "address"}
 _EDITABLE_IN_ARCHIVE = {"results", "summary"}
 _MAX_RESCHEDULING = timedelta(days=180)  # further apart is another year's activity
+
+
+class _ShiftRole(NamedTuple):
+    start: datetime
+    end: datetime
+    name: str
+    places: int
+    gives: str | None
 
 
 class ActivityDiffers(Conflict):
@@ -155,7 +163,10 @@ def _differs(name: str, new: Mapping[str, Any], stored: Mapping[str, Any]) -> bo
             # ``handed_over_from`` is the organisation that had the activity before a merger.
             return value not in (stored[name], stored.get("handed_over_from"))
         case "shifts":
-            return not _roles(new) <= _roles(stored)
+            # An activity that was logged after the event has 0 places. Its exported row is read
+            # with a place for each volunteer who came.
+            roles = _roles(stored)
+            return any(roles.isdisjoint((role, role._replace(places=0))) for role in _roles(new))
         case "head_counts":  # an export gives the attendance of an activity that was held here
             return name in stored and not _counts(new) <= _counts(stored)
     return bool(value != stored.get(name))
@@ -166,14 +177,14 @@ def _to_minute(time: datetime) -> datetime:
     return time.replace(second=0, microsecond=0)
 
 
-def _roles(activity: Record) -> set[tuple[object, ...]]:
-    """Return (start, end, name, places, credit type) for each role of each shift."""
+def _roles(activity: Record) -> set[_ShiftRole]:
     return {
-        (
-            *map(_to_minute, (shift["start"], shift["end"])),
-            role["name"],
-            role["places"],
-            role.get("gives"),
+        _ShiftRole(
+            start=_to_minute(shift["start"]),
+            end=_to_minute(shift["end"]),
+            name=role["name"],
+            places=role["places"],
+            gives=role.get("gives"),
         )
         for shift in activity["shifts"]
         for role in shift["roles"]

@@ -25,3 +25,9 @@ def test_an_exported_row_is_a_repeat_without_its_seconds_and_in_any_organisation
 def test_an_exported_row_that_was_given_another_date_is_refused():
     with pytest.raises(ActivityDiffers, match="date"):
         is_repeat(held(START + timedelta(days=7), "east"), held(START, "east"), has_unique_key=True)
+
+
+def test_an_activity_logged_without_places_is_a_repeat_whoever_came():
+    stored = held(START, "east")
+    stored["shifts"][0]["roles"][0]["places"] = 0
+    assert is_repeat(held(START, "east"), stored, has_unique_key=True)
