@@ -24,7 +24,7 @@ from shared.imports.mapping import FieldMap, check_header, read_rules, variant_f
 from shared.imports.organisations import KnownPlaces, drop_report_places
 from shared.imports.parsing import RowParser
 from shared.imports.questions import FileAmbiguous, Option, Question
-from shared.imports.reading import meanings
+from shared.imports.reading import meanings, own_exports
 from shared.imports.reading.addresses import read_addresses
 from shared.imports.reading.cells import edit_cells, remove_merged_copies
 from shared.imports.reading.defaults import propose_home, review_defaults
@@ -84,6 +84,7 @@ def extract_table(
     on_page: bool = False,
     places: KnownPlaces | None = None,
     packed_sheets: bytes = b"",
+    importer_name: str = "",
 ) -> ExtractedTable:
     """Read the rows of every table that has the required columns.
 
@@ -92,7 +93,7 @@ def extract_table(
     With the ``packed_sheets`` of an earlier result, the file is not parsed again.
     """
     table = ExtractedTable(quotes_cells=quotes_cells)
-    reader = _Reader(columns, mapping)
+    reader = _Reader(columns, mapping, importer_name)
     packer = SheetPacker()
     if packed_sheets:
         source = unpack_sheets(packed_sheets)
@@ -227,8 +228,11 @@ def _read_within_limit(
 class _Reader:
     """Reads tables by a mapping file's ``fields`` if it has any, or else by their headings."""
 
-    def __init__(self, columns: Sequence[Column], mapping: bytes | None = None) -> None:
+    def __init__(
+        self, columns: Sequence[Column], mapping: bytes | None = None, importer_name: str = ""
+    ) -> None:
         self._columns = columns
+        self._importer_name = importer_name
         self.index = HeadingIndex(columns)
         self._rules, self._choices = read_rules(mapping, columns)
 
@@ -257,13 +261,8 @@ class _Reader:
         for name, sheet in by_name.items():
             words = None if self._rules or sheet.is_export else self.index.words
             for layout in find_tables(sheet, name, self._choices, self._field_of, words):
-                if self._rules:
-                    _apply_mapping(layout, self._rules, variant_fields(self._columns))
-                else:
-                    meanings.propose_fields(layout, self.index)
-                layout.is_verbatim = is_own_export(sheet, layout)
                 layout.is_on_page = on_page
-                LineSorter(layout, self._columns).run()
+                self._read_headings_and_lines(sheet, layout)
                 is_skipped = SKIP in map(self._choices.sheets.get, (sheet.name, layout.key))
                 if is_skipped or is_declined(layout):
                     layout.problem = SheetSkipped(field="file")
@@ -273,6 +272,20 @@ class _Reader:
                     meanings.propose_statements(layout, self._columns)
                     refuse_form(layout, self.index)
                 yield layout
+
+    def _read_headings_and_lines(self, sheet: Sheet, layout: Layout) -> None:
+        """Give the columns their first meanings, and tell the records from the other lines."""
+        export = None if self._rules else own_exports.find_own_export(layout)
+        if export:
+            own_exports.choose_export_fields(layout, export, self._importer_name)
+        if self._rules:
+            _apply_mapping(layout, self._rules, variant_fields(self._columns))
+        else:
+            meanings.propose_fields(layout, self.index)
+        layout.is_verbatim = is_own_export(sheet, layout)
+        LineSorter(layout, self._columns).run()
+        if export:
+            own_exports.leave_out_misfits(layout, export, self._importer_name)
 
     def settle(
         self, layouts: Sequence[Layout], interpret: Interpret | None, places: KnownPlaces | None

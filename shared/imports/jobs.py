@@ -232,6 +232,7 @@ def extract(
         upload.file,
         importer.max_rows,
         quotes_cells=not importer.confidential,
+        importer_name=importer.name,
         interpret=importer.interpret,
         for_review=True,
         on_page=on_page,

@@ -8,7 +8,7 @@ from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import activities
 from services.activities.sign_ups.store import sign_ups
 from shared.storage.aggregation import aggregate_in_memory
-from shared.storage.mongo import Db
+from shared.storage.mongo import Db, Document
 from shared.storage.scans import scan
 from shared.storage.subtrees import in_subtrees
 
@@ -40,6 +40,30 @@ def index_imported(database: Db) -> dict[str, list[str]]:
     for row in database[activities.COLLECTION].find(query, ["imported.key"]):
         ids[row["imported"].get("key", row["_id"])].append(row["_id"])
     return ids
+
+
+def find_registered(database: Db, row: Activity, job: Document) -> str | None:
+    """Return the id of the stored activity that a row of our own activity register stands for.
+
+    The register has neither ids nor times, so its row is matched by title, host and day.
+    """
+    # Releases up to 0.6 ignored the register's host, and used the selected organisation.
+    hosts = [
+        {"organisation_path": row["organisation_path"]},
+        {"organisation_path": job["organisation_path"], "imported.key": row["imported"]["key"]},
+    ]
+    query = {
+        "$or": hosts,
+        "title": row["title"],
+        "starts_at": {"$lt": row["ends_at"]},
+        "ends_at": {"$gt": row["starts_at"]},
+        "held_in": row["held_in"][0] if "held_in" in row else None,
+        "status": {"$ne": "draft"},
+        "voided": None,
+        "imported.job_id": {"$ne": job["_id"]},
+    }
+    stored = database[activities.COLLECTION].find_one(query, ["_id"])
+    return stored["_id"] if stored else None
 
 
 def list_undone_ids(database: Db) -> set[str]:

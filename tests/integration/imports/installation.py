@@ -47,6 +47,7 @@ SERVICE_OF = IMPORTS | {
     "volunteers": "volunteers",
     "hours": "volunteers",
     "activities": "activities",
+    "committee": "registers",
 }
 
 

@@ -174,9 +174,12 @@ def activity_from_rows(rows: Sequence[Values], zone: tzinfo, now: datetime) -> d
 
 
 def _is_over(rows: Sequence[Values], last_midnight: datetime, zone: tzinfo, now: datetime) -> bool:
-    """Return whether the rows' dates are past. A bare month or year is past once it has begun."""
+    """Return whether the rows' dates are past. A bare month or year is past once it has begun.
+
+    So is a day in our own activity register (``is_held``), which lists only what took place.
+    """
     periods = [period for row in rows for period in row["periods"]]
-    if all(map(is_day, periods)):
+    if all(map(is_day, periods)) and not rows[0].get("is_held"):
         return last_midnight <= now
     return first_day(max(periods)) <= now.astimezone(zone).date()
 

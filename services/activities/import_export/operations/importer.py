@@ -34,7 +34,7 @@ from services.activities.import_export.operations.undoing import (
     ArchivedActivities,
     Drafts,
 )
-from services.activities.import_export.store import index_imported, list_undone_ids
+from services.activities.import_export.store import find_registered, index_imported, list_undone_ids
 from services.activities.programme.domain import validation
 from services.activities.programme.domain.held_dates import get_held_dates
 from services.activities.programme.domain.records import Activity, required
@@ -48,6 +48,7 @@ from shared.imports.importer import Entry, Importer, ParsedRow
 from shared.imports.layout import Layout
 from shared.imports.organisations import KnownPlaces, OrganisationNames
 from shared.imports.questions import ask_to_choose
+from shared.imports.reading.own_exports import ACTIVITY_REGISTER, find_own_export
 from shared.imports.store.changes import ChangeLog
 from shared.imports.undo.reverser import Reverser
 from shared.imports.years import forget_unneeded_years, get_year, read_with_year
@@ -107,6 +108,8 @@ class ImportActivities(Importer):
     def interpret(self, layouts: Sequence[Layout]) -> None:
         """Ignore a year in a sheet's name or title unless the table's dates lack their own."""
         forget_unneeded_years(layouts, MOMENT_COLUMNS, may_stand_alone=False)
+        for layout in layouts:
+            layout.findings = find_own_export(layout)
 
     def group_of(self, row: ParsedRow) -> object:
         """Group rows by their number within one sheet, section and year, as numbers restart.
@@ -182,7 +185,10 @@ class ImportActivities(Importer):
         if is_exported and external_id:  # an export adds nothing to its own installation
             # An export's number is the activity's id, with "/planned" for its future shifts.
             earlier_ids = [*earlier_ids, external_id.partition("/")[0]]
-        stored_id = self._find_repeat(activity, earlier_ids, scope, is_exported=is_exported)
+        if rows[0].findings is ACTIVITY_REGISTER:
+            stored_id = find_registered(self._store.database, activity, job)
+        else:
+            stored_id = self._find_repeat(activity, earlier_ids, scope, is_exported=is_exported)
         # The second key starts with the stored activity's id, so ``known`` reports it as existing.
         keys = [activity["_id"], *([f"{stored_id}/{activity['_id']}"] if stored_id else [])]
         return Entry(keys, dict(activity), rows=len(rows))
@@ -215,6 +221,7 @@ class ImportActivities(Importer):
     def _complete(self, row: ParsedRow) -> Values:
         """Return a row's values with the year of its dates and the answer about past activities."""
         values = {**row.values, "past": row.values["past"] or row.answers.get(_PAST)}
+        values["is_held"] = row.findings is ACTIVITY_REGISTER
         for name in MOMENT_COLUMNS:
             values[name] = read_with_year(row, name, parse_date_cell, self._context.today.year)
         # A row without a date is dated by its own year cell, but not by a year from the title.

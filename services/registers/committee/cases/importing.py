@@ -156,7 +156,7 @@ def _seat_in(title: str) -> str | None:
 
 
 def _parse_ordinal(text: str, _formats: Sequence[str]) -> int:
-    if match := re.fullmatch(rf"第?{_NUMERAL}届?", parse_code(text)):
+    if match := re.fullmatch(rf"(?:第|Term ?)?{_NUMERAL}届?", parse_code(text)):
         return int(numeral_to_digits(match[1]))
     raise CellUnreadable(zh="届次，例如第五届", en="a term number, such as 5")
 

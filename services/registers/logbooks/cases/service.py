@@ -40,6 +40,15 @@ def _yuan(fen: int) -> float:
     return fen / 100 if fen % 100 else fen // 100
 
 
+def _format_goods(name: str, number: int) -> str:
+    """Join a name and its quantity, with × if the name has digits of its own.
+
+    >>> _format_goods("大米", 20), _format_goods("口罩N95", 50)
+    ('大米20', '口罩N95×50')
+    """
+    return f"{name}×{number}" if any(map(str.isdigit, name)) else f"{name}{number}"
+
+
 def _activity_rows(scope: FigureScope) -> list[Row]:
     """Return one row per activity and day, merging that day's sessions."""
     rows: dict[tuple[str, str], dict[str, object]] = {}
@@ -57,7 +66,7 @@ def _activity_rows(scope: FigureScope) -> list[Row]:
         # An activity's results are all on its last session, so they are copied, not summed.
         if item.get("people") or item.get("fen") or item.get("goods"):
             row |= {"people": item.get("people", 0), "yuan": _yuan(item.get("fen", 0))}
-            goods = (f"{name}{number}" for name, number in item.get("goods", {}).items())
+            goods = (_format_goods(*entry) for entry in item.get("goods", {}).items())
             row["goods"] = t("、", ", ").join(goods)
             # Downloads keep the form 大米20, and the page shows 大米 20.
             spaced = (f"{name} {number}" for name, number in item.get("goods", {}).items())

@@ -76,9 +76,16 @@ _START_HELP = (
 # The labels of each built-in type: Chinese first, then English, then other accepted names.
 _TYPES = {key: (row.zh, row.en, *domain.SYNONYMS[key]) for key, row in domain.PRESETS.items()}
 _LEVELS = {
-    "county": (*_FIELDS["level"].choices["county"], "县级", "区级", "区级示范", "县(区)级"),
-    "city": (*_FIELDS["level"].choices["city"], "市级"),
-    "province": (*_FIELDS["level"].choices["province"], "省级"),
+    "county": (
+        *_FIELDS["level"].choices["county"],
+        "县级",
+        "区级",
+        "区级示范",
+        "县(区)级",
+        "the county",
+    ),
+    "city": (*_FIELDS["level"].choices["city"], "市级", "the city"),
+    "province": (*_FIELDS["level"].choices["province"], "省级", "the province"),
 }
 _AREA = re.compile(r"(?:场地|建筑|使用|占地)?面积\(?(平方米|平米|m2|亩)?\)?")
 _STARTS = ("since", "model_since")

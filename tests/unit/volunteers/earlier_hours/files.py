@@ -80,7 +80,7 @@ def option(question, *labels):
 
 def _read_once(data, rules, strict):
     amounts, warnings, parser = [], set(), RowParser(COLUMNS)
-    table = extract_table(COLUMNS, rules, ("a", data), interpret=interpret)
+    table = extract_table(COLUMNS, rules, ("a", data), interpret=interpret, importer_name="hours")
     if strict and table.proposals:
         raise FileAmbiguous(zh="", en=table.proposals[0].en).asking(*table.proposals)
     for row in table.rows:

@@ -89,8 +89,8 @@ _TIME_RANGE = re.compile(r"\d[:：]\d\d ?[-–—~～至] ?\d\d?[:：]\d")
 
 def interpret(layouts: Sequence[Layout]) -> None:
     """Interpret each table of one file, and then apply the rules that compare rows and tables."""
-    # Set aside an export's sheets that list no service, and rotas with several columns of names.
-    layouts = settle_records_export(layouts)
+    settle_records_export(layouts)
+    # Set aside rotas with several columns of names.
     layouts = [layout for layout in layouts if not settle_rota(layout)]
 
     _find_people(layouts)

@@ -1,25 +1,16 @@
-"""Recognise the sheets of Kindhours' own export of the five kinds of record, in either language.
+"""Read the sheet of services in Kindhours' own export of records, in either language.
 
-When that workbook is imported as earlier hours, its training minutes and evaluation scores must not
-count as service. Its sheet of services states each duration twice: as hours, and as minutes checked
-in plus minutes entered afterwards. Adding those two columns to ``layout.covered`` keeps the import
-from proposing them as further hours.
+It states each duration twice: as hours, and as minutes checked in plus minutes entered afterwards.
+Adding those two columns to ``layout.covered`` keeps the import from proposing them as more hours.
 """
 
 from collections.abc import Sequence
 
-from shared.imports.extraction import SheetSkipped
 from shared.imports.layout import Layout
 from shared.imports.units import with_unit
 from shared.parsing.numbers import MINUTES
 
 _NUMBER = {"志愿者编号", "number"}
-_NO_SERVICE = (
-    {"培训名称", "培训内容", "时长（分钟）"},
-    {"title", "content", "minutes", "unit"},
-    {"评价方", "评分", "逾期"},
-    {"evaluated by", "score", "late"},
-)
 _CHINESE_MINUTES = {"签到时长（分钟）", "补录时长（分钟）"}
 _ENGLISH_MINUTES = {"minutes checked in", "minutes entered afterwards"}
 _PARTS = (
@@ -28,18 +19,13 @@ _PARTS = (
 )
 
 
-def settle_records_export(layouts: Sequence[Layout]) -> list[Layout]:
-    """Skip its training and evaluations, whose numbers are not hours served. Return the others."""
-    has_several_sheets = len(layouts) > 1
-    for layout in layouts:
-        if has_several_sheets and _has_headings(layout, _NO_SERVICE):
-            layout.problem = SheetSkipped(field="file")
+def settle_records_export(layouts: Sequence[Layout]) -> None:
+    """Give its English minutes their unit, and count no duration twice."""
     for layout in layouts:
         if _has_headings(layout, [_ENGLISH_MINUTES]):
             _mark_minutes(layout)
         if restates_minutes(layout):
             layout.covered |= {*_CHINESE_MINUTES, *_ENGLISH_MINUTES}
-    return [layout for layout in layouts if not isinstance(layout.problem, SheetSkipped)]
 
 
 def restates_minutes(layout: Layout) -> bool:
