@@ -122,6 +122,14 @@ def test_an_example_that_looks_like_minutes_is_reported():
     assert review(["姓名", "服务时长"], ["张三", 120]) == (["2.47"], [("not_understood", "120")])
 
 
+def test_hours_and_minutes_under_one_heading_add_up_to_the_time_served():
+    def merge(book, sheet):
+        sheet.merge_range("A1:A2", "姓名", book.add_format())
+        sheet.merge_range("B1:C1", "服务时长", book.add_format())
+
+    assert review([], ["", "小时", "分钟"], extra=merge) == (["2", "28"], [])
+
+
 def test_comments_prompts_and_a_sheet_of_notes_are_hints():
     def add_hints(book, sheet):
         sheet.write_comment("B1", "张三:\n格式：yyyy/MM/dd")
