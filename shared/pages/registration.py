@@ -28,6 +28,7 @@ from shared.pages.tour_screens import install_screens
 from shared.pages.warm_up import load_first_templates
 from shared.parsing.phones import readable_phone
 from shared.people.namesakes import Namesakes
+from shared.time.periods import first_day, last_day
 from shared.web.access import policy_of
 from shared.web.problems import language
 
@@ -44,9 +45,11 @@ _TEMPLATE_HELPERS = {
     "column": tables.Column,
     "column_chart": charts.column_chart,
     "figure_definitions": DEFINITIONS,
+    "first_day_of": first_day,
     "gather": gather,
     "icon": icon,
     "is_wechat": is_wechat,
+    "last_day_of": last_day,
     "namesakes": Namesakes,
     "series": charts.Series,
     "translate_lines": translate_lines,

@@ -3,11 +3,16 @@
 A subtree is an organisation with all those below it, identified by its path.
 """
 
-from collections.abc import Iterable
-from datetime import datetime
+from collections.abc import Iterable, Sequence
+from datetime import UTC, datetime, time, tzinfo
 from typing import NamedTuple, cast
 
-from services.activities.outstanding.store import match_unconfirmed
+from services.activities.outstanding.store import (
+    LowerOffices,
+    as_lower_offices,
+    match_unconfirmed,
+    read_lower_offices,
+)
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store.activities import COLLECTION
 from services.activities.sign_ups.domain.records import SignUp
@@ -32,6 +37,7 @@ class Awaiting(NamedTuple):
     offered: list[SignUp]  # places whose volunteers seek a stand-in
     unrecorded: list[SignUp]  # of past shifts that wait to be confirmed
     leaderless: list[Activity]  # whose person in charge has left or lost her role
+    lower: LowerOffices
 
 
 class Overview:
@@ -40,8 +46,19 @@ class Overview:
     def __init__(self, database: Db) -> None:
         self._database = database
 
-    def list_awaiting(self, paths: Iterable[str], now: datetime, limit: int) -> Awaiting:
-        """Return the sign-ups and activities that await an organiser, the earliest first."""
+    def list_awaiting(
+        self,
+        paths: Iterable[str],
+        now: datetime,
+        limit: int,
+        *,
+        supervised: Sequence[str] = (),
+        zone: tzinfo = UTC,
+    ) -> Awaiting:
+        """Return the sign-ups and activities that await an organiser, the earliest first.
+
+        The towns below the ``supervised`` paths come with their backlogs, by month in ``zone``.
+        """
         paths = [*paths]
         coming = {"start": {"$gt": now}, **in_subtrees("organisation_path", paths)}
 
@@ -69,7 +86,16 @@ class Overview:
                 limit=limit,
             ),
         ]
-        *found, leaderless = joint_reads.read_together(self._database, reads)
-        applications, offered, unrecorded = cast(list[list[SignUp]], found)
-        offered = [row for row in offered if is_offered(row)]
-        return Awaiting(applications, offered, unrecorded, cast(list[Activity], leaderless))
+        if supervised:
+            month_start = datetime.combine(now.astimezone(zone).date().replace(day=1), time(), zone)
+            reads += read_lower_offices(supervised, month_start, now)
+        applications, offered, unrecorded, leaderless, *lower = joint_reads.read_together(
+            self._database, reads
+        )
+        return Awaiting(
+            applications=cast(list[SignUp], applications),
+            offered=[row for row in cast(list[SignUp], offered) if is_offered(row)],
+            unrecorded=cast(list[SignUp], unrecorded),
+            leaderless=cast(list[Activity], leaderless),
+            lower=as_lower_offices(*lower) if lower else LowerOffices(),
+        )

@@ -1,17 +1,23 @@
 """The rule for which shifts are unconfirmed, as queries of the sign-ups."""
 
-from collections.abc import Iterable
+import re
+from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
-from typing import TypedDict, cast
+from typing import NamedTuple, TypedDict, cast
+
+from bson import Regex
 
 from services.activities.back_entries.domain.lines import MAX_AGE_DAYS
 from services.activities.programme.domain.role_credits import SERVICE
 from services.activities.sign_ups.store import sign_ups
+from shared.office.outstanding.backlogs import OFFICE_LEVELS
+from shared.replicas.records import OrganisationReplica
 from shared.storage import joint_reads
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
 _RECORDABLE = timedelta(days=MAX_AGE_DAYS)
+_DAY = timedelta(days=1)
 _SHIFT_FIELDS = ("activity_title", "organisation_id", "organisation_path", "start", "end")
 
 
@@ -62,3 +68,61 @@ def list_unconfirmed(
 ) -> list[UnconfirmedShift]:
     [shifts] = joint_reads.read_together(database, [read_unconfirmed(paths, start, end, now)])
     return cast(list[UnconfirmedShift], shifts)
+
+
+class HostBacklog(TypedDict):
+    """One organisation's unconfirmed shifts of one month."""
+
+    organisation_path: str
+    month: str  # YYYY-MM
+    shifts: int
+    minutes: int
+    first_end: datetime
+
+
+class LowerOffices(NamedTuple):
+    """The organisations directly below those that have towns, and earlier months' backlogs."""
+
+    offices: Sequence[OrganisationReplica] = ()
+    backlogs: Sequence[HostBacklog] = ()  # oldest first
+
+    def find(self, path: str) -> OrganisationReplica | None:
+        return next((office for office in self.offices if path.startswith(office["path"])), None)
+
+
+def read_lower_offices(
+    paths: Sequence[str], month_start: datetime, now: datetime
+) -> list[joint_reads.Read]:
+    """Describe the two queries for ``as_lower_offices``. ``month_start`` is a local time."""
+    return [_read_children(paths), _read_host_backlogs(paths, month_start, now)]
+
+
+def as_lower_offices(children: Sequence[Document], backlogs: Sequence[Document]) -> LowerOffices:
+    """Keep the children of those who have towns. A town confirms its villages' shifts itself."""
+    parent_ids = {row["parent_id"] for row in children if row["level"] in OFFICE_LEVELS}
+    offices = [row for row in children if row["parent_id"] in parent_ids]
+    return LowerOffices(cast(list[OrganisationReplica], offices), cast(list[HostBacklog], backlogs))
+
+
+def _read_host_backlogs(paths: Iterable[str], before: datetime, now: datetime) -> joint_reads.Read:
+    collection, shifts = read_unconfirmed(paths, now - _RECORDABLE - _DAY, before, now)
+    month = {"$dateToString": {"date": "$start", "format": "%Y-%m", "timezone": f"{before:%z}"}}
+    backlog = {
+        "_id": {"organisation_path": "$organisation_path", "month": month},
+        "shifts": {"$sum": 1},
+        "minutes": {"$sum": "$minutes"},
+        "first_end": {"$first": "$end"},
+    }
+    stages: list[Document] = [
+        {"$group": backlog},
+        {"$replaceWith": {"$mergeObjects": ["$$ROOT", "$_id"]}},
+        {"$sort": {"first_end": 1}},
+    ]
+    return joint_reads.Read(collection, [*shifts, *stages])
+
+
+def _read_children(paths: Iterable[str]) -> joint_reads.Read:
+    """Describe the query for the organisations directly below these. "/" stands for the top one."""
+    patterns = [Regex(f"^{'/[^/]+/' if path == '/' else re.escape(path)}[^/]+/$") for path in paths]
+    fields = dict.fromkeys(("name", "level", "path", "parent_id"), 1)
+    return joint_reads.find("organisations", {"path": {"$in": patterns}}, fields)

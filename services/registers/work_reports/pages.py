@@ -14,6 +14,7 @@ from urllib.parse import quote
 from flask import Response, redirect, request
 
 from services.registers.context import Context
+from services.registers.figures.domain.figures import period_of
 from services.registers.figures.pages.reported import questions_for
 from services.registers.figures.views.figures import figure_page_url
 from services.registers.figures.views.unclear_entries import UnclearYear, unclear_years
@@ -247,6 +248,8 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
         breakdown_cell=partial(breakdown_cell, language=locale),
         break_title=break_title,
         year=report.year,
+        organisation_id=report.organisation["_id"],
+        period=period_of(report.year, report.half),
         sentence_form=sentence_form,
         submitted=form.submitted.get("name"),
         compared=report.has_comparison,

@@ -131,6 +131,7 @@ def _show(view: BulletinView, form: EditForm, context: Context) -> Response:
         paper=view.paper,
         form=form,
         is_downloading=is_downloading,
+        period=_find_period(view, context),
         remarks=_group_notes(view, context),
         news_url=f"/news/{news['_id']}" if news and not news["taken_back"] else "",
         can_publish=current().reaches("coordinator", bulletin["organisation_path"]),
@@ -138,6 +139,19 @@ def _show(view: BulletinView, form: EditForm, context: Context) -> Response:
     if is_downloading:
         response.headers["Refresh"] = f"0; url={url}/bulletin.docx"
     return response
+
+
+def _find_period(view: BulletinView, context: Context) -> tuple[str, ...]:
+    """Return the month that the bulletin reports on, or else its first and last day, if any."""
+    if month := view.bulletin["month"]:
+        return (month,)
+    days = [
+        str(shift["start"].astimezone(context.zone).date())
+        for subject in view.subjects
+        for activity in subject.activities
+        for shift in activity["shifts"]
+    ]
+    return (min(days), max(days)) if days else ()
 
 
 def _group_notes(view: BulletinView, context: Context) -> list[Remark]:

@@ -18,6 +18,7 @@ from dataclasses import replace
 from services.activities.back_entries.views import list_unrecorded_tasks
 from services.activities.context import Context
 from services.activities.duties.views.unconfirmed import Unconfirmed, list_unconfirmed
+from services.activities.outstanding.tasks import list_late_office_tasks, list_remaining
 from services.activities.programme.domain.records import Activity, counter_id
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.sign_ups.domain.records import SignUp
@@ -80,7 +81,8 @@ def list_tasks(by: Identity, *, context: Context, by_activity: bool = False) -> 
     """List the tasks of the organisations where the caller is at least an organiser.
 
     With ``by_activity``, the applications to one activity are the parts of one task, and the
-    activities that one person has left are one task, and this month's rotas are not overdue.
+    activities that one person has left are one task, and this month's rotas are not overdue. A
+    county also gets a task for each town that is late.
     """
     drafts = list_unconfirmed(by, context=context)
     return _list_tasks(by, drafts, MonthEnd(), context, by_activity=by_activity)
@@ -105,7 +107,11 @@ def _list_tasks(
 ) -> list[Task]:
     store = context.store
     paths = by.paths("organiser")
-    awaiting = store.overview.list_awaiting(paths, now(), _MAX_COUNT)
+    supervised = by.paths("coordinator") if by_activity else []
+    awaiting = store.overview.list_awaiting(
+        paths, now(), _MAX_COUNT, supervised=supervised, zone=context.zone
+    )
+    unrecorded = list_remaining(awaiting.unrecorded, awaiting.lower, context)
     flagged = store.sign_up_sync.list_flagged_activities(paths, now(), _MAX_COUNT)
     leaderless = awaiting.leaderless
     other_drafts = (draft for draft in drafts if draft not in month_end.drafts)
@@ -120,11 +126,12 @@ def _list_tasks(
         ),
         *UNCONFIRMED_DUTY.shorten(map(_duty_task, other_drafts)),
         *list_unrecorded_tasks(
-            [row for row in awaiting.unrecorded if row["shift_id"] not in month_end.shift_ids],
+            [row for row in unrecorded if row["shift_id"] not in month_end.shift_ids],
             context,
             is_capped=len(awaiting.unrecorded) == _MAX_COUNT,
             calm_since=reported_month(context.today) if by_activity else None,
         ),
+        *list_late_office_tasks(awaiting.lower, context),
         *STAND_IN.shorten(_stand_in_tasks(awaiting.offered, context)),
         *list_import_tasks(IMPORT, "activities", by, store.database),
     ]

@@ -7,13 +7,15 @@ and a report cannot be combined with them. Days are ISO strings.
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from datetime import date
 
-from services.registers.figures.domain.figures import Period, PeriodTurned
+from services.registers.figures.domain.figures import Period, PeriodTurned, period_of
 from services.registers.figures.domain.indicators import Indicator
 from services.registers.figures.domain.privacy import could_identify_people
 from services.registers.notices_and_returns.domain import errors
 from services.registers.notices_and_returns.domain.records import MAX_RECIPIENTS, Asks, has_form
 from shared.replicas.records import OrganisationReplica
+from shared.time.periods import first_day, last_day, likely_months
 
 # An audience is the organisations directly below, all of one level, or a chosen list.
 CHILDREN = "children"
@@ -48,6 +50,21 @@ def validate_asks(asks: Asks, usable: Mapping[str, Indicator]) -> None:
 
 def period_asked(asks: Asks) -> Period:
     return Period(asks["first"] or "", asks["last"] or "")
+
+
+def find_reported_period(asks: Asks, sent_on: date) -> Period | None:
+    """Return the period whose hours an answer may state, if any.
+
+    A file may be the table of hours, of the month that was being reported when the notice was sent.
+    """
+    if asks["first"] and asks["last"]:
+        return period_asked(asks)
+    if report := asks["report"]:
+        return period_of(report["year"], report["half"])
+    if asks["needs_file"]:
+        month = likely_months(sent_on)[0]
+        return Period(str(first_day(month)), str(last_day(month)))
+    return None
 
 
 def with_parts(keys: Sequence[str], usable: Mapping[str, Indicator]) -> list[str]:

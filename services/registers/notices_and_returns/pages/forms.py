@@ -8,7 +8,7 @@ notice's recipients, due day, text and files.
 
 from dataclasses import dataclass
 from http import HTTPStatus
-from typing import Any
+from typing import Any, NamedTuple
 
 from flask import request
 from marshmallow import Schema
@@ -25,12 +25,14 @@ from services.registers.notices_and_returns.domain.records import (
     ReportPeriod,
 )
 from services.registers.notices_and_returns.views.labels import format_value, report_label
-from services.registers.notices_and_returns.views.organisations import active_below
+from services.registers.notices_and_returns.views.organisations import active_below, coordinators_of
 from shared.json_types import JsonDict
+from shared.office.invitation_links import invite_coordinator_url
 from shared.pages import Form, t
 from shared.pages.carried_files import read_carried_file
 from shared.pages.form_data import form_to_json
 from shared.replicas.records import OrganisationReplica
+from shared.web import current
 
 Options = list[tuple[str, str]]
 ROWS_AT_A_TIME = 3
@@ -43,28 +45,57 @@ _LEVEL_NAMES = {
 }
 
 
+class Unreachable(NamedTuple):
+    """An organisation without a coordinator who could read a notice."""
+
+    name: str
+    invitation_url: str  # "" unless the caller may appoint one
+
+
 @dataclass(frozen=True, slots=True)
 class RecipientOptions:
+    """``unreachable`` has, by audience, its members without a coordinator, if there are any."""
+
     audiences: Options
     organisations: Options
+    unreachable: dict[str, list[Unreachable]]
 
 
 def recipient_options(sender: OrganisationReplica, context: Context) -> RecipientOptions:
-    """List the groups and organisations below the sender. Both are empty if there are none."""
+    """List the groups and organisations below the sender. All are empty if there are none."""
     below = active_below(sender, context)
     depth = sender["path"].count("/") + 1
     children = [row for row in below if row["path"].count("/") == depth]
     audiences = [(CHILDREN, _counted(t("所有直属下级", "All directly below"), len(children)))]
+    members_by_audience = {CHILDREN: children, CHOSEN: below}
     for level in LEVELS:
         members = [row for row in below if row.get("level") == level]
         # Do not offer a level that is the same as "All directly below".
         if members and members != children:
             audiences.append((level, _counted(t(*_LEVEL_NAMES[level]), len(members))))
+            members_by_audience[level] = members
     audiences.append((CHOSEN, t("选定的组织", "Chosen organisations")))
-    names = [
-        (row["_id"], "\u3000" * (row["path"].count("/") - depth) + row["name"]) for row in below
-    ]
-    return RecipientOptions(audiences if below else [], names)
+    coordinators = coordinators_of(below, context)
+    names = []
+    for row in below:
+        note = "" if coordinators[row["_id"]] else t("（没有干部账号）", " (no account)")
+        names.append((row["_id"], "\u3000" * (row["path"].count("/") - depth) + row["name"] + note))
+    unreachable = {
+        audience: [
+            Unreachable(row["name"], invite_coordinator_url(row["_id"], row["path"], current()))
+            for row in members
+            if not coordinators[row["_id"]]
+        ]
+        for audience, members in members_by_audience.items()
+    }
+    return RecipientOptions(
+        audiences if below else [], names, {key: rows for key, rows in unreachable.items() if rows}
+    )
+
+
+def asks_for_wechat(form: Form) -> bool:
+    """Return whether the form was submitted only to get the notice's text, and not to send it."""
+    return form.sent and "wechat" in form.submitted
 
 
 def _counted(label: str, count: int) -> str:

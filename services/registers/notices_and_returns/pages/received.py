@@ -22,7 +22,11 @@ from services.registers.notices_and_returns import schemas
 from services.registers.notices_and_returns.cases import answers, notices, reading
 from services.registers.notices_and_returns.cases.reading import OpenReturn, Version
 from services.registers.notices_and_returns.domain import status
-from services.registers.notices_and_returns.domain.asks import CHILDREN, period_asked
+from services.registers.notices_and_returns.domain.asks import (
+    CHILDREN,
+    find_reported_period,
+    period_asked,
+)
 from services.registers.notices_and_returns.domain.records import (
     MAX_ROWS,
     NOTICES_URL,
@@ -45,6 +49,7 @@ from services.registers.notices_and_returns.views.organisations import (
     names_of,
 )
 from services.registers.notices_and_returns.views.questions import AskedIndicator
+from services.registers.notices_and_returns.views.wechat import write_for_wechat
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.pages.rows import format_targets
 from services.registers.plans.views.progress import progress_of
@@ -137,7 +142,12 @@ def _pass_on_page(key: str, context: Context) -> Response:
         dispatch = schemas.dispatch_of(forms.load_dispatch(form, schemas.NoticeDispatch()))
         return notices.pass_on(key, dispatch, by=current(), context=context)
 
-    if form.sent and form.attempt(send):
+    wechat_text = ""
+    if forms.asks_for_wechat(form):
+        text = "\n".join(filter(None, (form.value("text"), opened.notice["text"])))
+        sender = opened.standing.organisation["name"]
+        wechat_text = write_for_wechat(sender, opened.notice["title"], text, form.value("due"))
+    elif form.sent and form.attempt(send):
         url = f"{NOTICES_URL}/{form.result['_id']}"
         return done(url, "通知已转发给下级。", "The notice has been passed on.")
     return show(
@@ -150,6 +160,7 @@ def _pass_on_page(key: str, context: Context) -> Response:
         due=opened.record["due"],
         has_confidential=any(indicator.confidential for indicator in opened.indicators),
         recipients=forms.recipient_options(opened.standing.organisation, context),
+        wechat_text=wechat_text,
     )
 
 
@@ -345,6 +356,7 @@ def _return_page(opened: OpenReturn, form: Form, rejection: Form, context: Conte
         asks_label=labels.asks_label(asks, is_assignment=bool(record["task_id"])),
         targets=_targets(record["task_id"], context),
         period=labels.period_in_words(asks),
+        reported_period=find_reported_period(asks, record["at"].astimezone(context.zone).date()),
         readers=[(names.get(row["by"], ""), row["at"]) for row in record["readers"]],
         is_outdated=status.is_outdated(record),
         is_late=standing.is_missing and record["due"] < context.today.isoformat(),

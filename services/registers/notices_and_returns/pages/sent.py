@@ -15,7 +15,7 @@ from services.registers.context import Context
 from services.registers.figures.views.indicators import usable_indicators
 from services.registers.notices_and_returns import schemas
 from services.registers.notices_and_returns.cases import notices, reading
-from services.registers.notices_and_returns.domain.asks import CHILDREN
+from services.registers.notices_and_returns.domain.asks import CHILDREN, find_reported_period
 from services.registers.notices_and_returns.domain.records import (
     MAX_COLUMNS,
     NOTICES_URL,
@@ -30,6 +30,7 @@ from services.registers.notices_and_returns.views.organisations import (
     own_organisation_ids,
 )
 from services.registers.notices_and_returns.views.tally import Line, Standing, Tally, tally_notice
+from services.registers.notices_and_returns.views.wechat import write_for_wechat
 from services.registers.replicas.views import resolve_organisation
 from shared.cases.repository import PAGE_SIZE
 from shared.pages import Form, Pages, done, show, t
@@ -191,7 +192,10 @@ def _new_notice_page(context: Context) -> Response:
         parts = (body["title"], schemas.asks_of(body), schemas.dispatch_of(body))
         return notices.send_notice(sender["_id"], *parts, by=by, context=context)
 
-    if form.sent and form.attempt(send):
+    wechat_text = ""
+    if forms.asks_for_wechat(form):
+        wechat_text = write_for_wechat(sender["name"], *map(form.value, ("title", "text", "due")))
+    elif form.sent and form.attempt(send):
         return done(
             f"{NOTICES_URL}/{form.result['_id']}", "通知已发出。", "The notice has been sent."
         )
@@ -205,6 +209,7 @@ def _new_notice_page(context: Context) -> Response:
         sender=sender,
         offices=[row for row in offices if row["status"] == "active"],
         recipients=forms.recipient_options(sender, context),
+        wechat_text=wechat_text,
         indicators=[
             (key, labels.indicator_heading(indicator))
             for key, indicator in usable_indicators(sender, context).items()
@@ -223,6 +228,7 @@ def _notice_page(notice: Notice, form: Form, context: Context) -> Response:
     grid = sheets.summary_grid(asks, tally)
     only_missing = request.args.get("show") == "missing"
     listed = sheets.listed_rows(asks, tally)
+    sender = context.store.copies.known_organisation(notice["organisation_id"])
     return show(
         "notices_and_returns/notice.html",
         title=notice["title"],
@@ -231,7 +237,7 @@ def _notice_page(notice: Notice, form: Form, context: Context) -> Response:
         form=form,
         url=f"{NOTICES_URL}/{notice['_id']}",
         sent=notice,
-        sender=context.store.copies.known_organisation(notice["organisation_id"]),
+        sender=sender,
         is_open=notice["status"] == "open",
         is_overdue=bool(tally.missing) and notice["due"] < today,
         needs_answer=any(line.standing.record["needs_answer"] for line in tally.lines),
@@ -243,6 +249,11 @@ def _notice_page(notice: Notice, form: Form, context: Context) -> Response:
         ),
         asks=labels.asks_label(asks, is_assignment=bool(notice["task_id"])),
         period=labels.period_in_words(asks),
+        reported_period=find_reported_period(asks, notice["at"].astimezone(context.zone).date()),
+        wechat_text=write_for_wechat(
+            sender["name"], notice["title"], notice["text"], notice["due"]
+        ),
+        has_unreachable=any(not line.has_coordinator for line in tally.lines),
         tally=tally,
         grid=grid,
         only_missing=only_missing,

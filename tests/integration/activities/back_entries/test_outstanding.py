@@ -1,9 +1,11 @@
 """A figure warns of the shifts and batches that it still lacks."""
 
+from datetime import timedelta
+
 import pytest
 
 from shared.pages.gathering import decode
-from tests.integration.activities.back_entries.town import DUTY_DAYS, MONTH, SHIFT_MINUTES
+from tests.integration.activities.back_entries.town import DUTY_DAYS, MONTH, SHIFT_MINUTES, at
 from tests.support.gathering import gather
 
 MARCH = "from=2026-03-01&to=2026-03-31"
@@ -106,3 +108,63 @@ def test_the_county_sees_the_towns_state_and_reminds_its_coordinator(town):
     assert read_town_row(town).select_one(".unit-actions a")["href"] == f"/office/{batch}"
     town.approve(batch, town.cadre)
     assert "Nothing outstanding" in read_town_row(town).text
+
+
+def test_the_countys_task_names_the_late_town_and_opens_the_table(town):
+    colleague = town.appoint(town.lan)  # the duty's person in charge has it on her month's card
+
+    def list_tasks():
+        share = decode(town.browser(colleague).get("/activities/parts/tasks").text)
+        return share if isinstance(share, list) else share["tasks"]
+
+    name = town.county.db.hours["organisations"].find_one(town.county.organisation("East Town").id)[
+        "name"
+    ]
+    assert f"Confirm attendance: {name} 妇女之家值班" in [task["title"] for task in list_tasks()]
+
+    town.county.wait_until(at(31, 15) + timedelta(days=1))
+    town.county.expire_tokens()
+    [task] = (task for task in list_tasks() if name in task["title"])
+    assert task["title"] == f"{name} has 8 unconfirmed shifts in March"
+    browser = town.browser()
+    table = gather(browser, browser.get(task["href"]), "units")
+    assert f"{name} has 8 unconfirmed shifts" in table.select_one("#incomplete").text
+
+
+@pytest.mark.parametrize("url", [f"/organise/bulletins?month={MONTH}", "/desk/report/2026"])
+def test_the_papers_warn_too(town, url):
+    assert "8 unconfirmed shifts (up to 40 h)" in read_warning(town, url)
+
+
+def test_a_return_warns_its_author_and_the_office_that_asked(town):
+    appoint_in_town(town, town.lan)
+    asks = {"title": "三月时长表", "due": "2026-04-05", "audience": "children", "needs_file": True}
+    town.call("POST office-notices", **asks)
+    east_id = town.county.organisation("East Town").id
+    record = town.county.db.registers["returns"].find_one({"organisation_id": east_id})
+    for reader in (town.lan, town.cadre):
+        warning = read_warning(town, f"/desk/returns/{record['_id']}", reader)
+        assert "March are incomplete. 8 unconfirmed shifts" in warning
+
+
+def test_a_notices_form_names_who_has_no_account_and_offers_its_text(town):
+    def read_note(page):
+        return page.html.select_one("[data-audience=children]")
+
+    east_id = town.county.organisation("East Town").id
+    page = town.browser().get("/desk/office-notices/new")
+    [invitation] = read_note(page).select(f"a[href*='{east_id}']")
+    invitation_page = town.browser().get(invitation["href"]).html
+    chosen = {option["value"] for option in invitation_page.select("option[selected], :checked")}
+    assert {east_id, "coordinator"} <= chosen
+
+    form = next(form for form in page.forms.values() if "audience" in form.fields)
+    form["title"] = "<b>开会</b>"
+    form["text"] = "周五上午\n带签到表"
+    form["due"] = "2026-04-05"
+    text = form.submit("wechat", index=0).html.select_one("#wechat .written").text
+    assert text.endswith("<b>开会</b>\n周五上午\n带签到表\nDue 5 Apr 2026.")
+    assert town.call("GET office-notices")["items"] == []
+
+    appoint_in_town(town, town.lan)
+    assert east_id not in str(read_note(town.browser().get("/desk/office-notices/new")))
