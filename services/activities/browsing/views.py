@@ -21,6 +21,7 @@ from services.activities.programme.domain.records import (
     Activity,
     ActivityBase,
     ActivityView,
+    Shift,
     ShiftBase,
     ShiftView,
     counter_id,
@@ -395,7 +396,7 @@ def describe_dates(activity: Activity, *, store: Store, now: datetime) -> Dates:
     return Dates(f"{when(start)}–{until}", _describe_pattern(shifts))
 
 
-def list_coming_shifts(activity: Activity, now: datetime) -> list[ShiftBase]:
+def list_coming_shifts(activity: Activity, now: datetime) -> list[Shift]:
     """Return a published activity's shifts that are neither over nor cancelled, soonest first."""
     shifts = activity["shifts"] if activity["status"] == "published" else []
     coming = (shift for shift in shifts if shift["cancelled"] is None and shift["end"] > now)

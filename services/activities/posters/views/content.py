@@ -6,7 +6,7 @@ from itertools import groupby
 
 from services.activities.browsing.views import describe_dates, get_illustrations, list_coming_shifts
 from services.activities.context import Context
-from services.activities.programme.domain.records import Activity, ShiftBase
+from services.activities.programme.domain.records import Activity, Shift
 from services.activities.programme.operations.series import list_later_weeks
 from services.activities.programme.views import describe_location, get_visible_activity
 from services.activities.shared_texts.store.people import clean_texts
@@ -105,7 +105,7 @@ def _list_dates(activity: Activity, context: Context) -> list[PosterFact]:
     return facts
 
 
-def _describe_times(shift: ShiftBase) -> str:
+def _describe_times(shift: Shift) -> str:
     return f"{clock(shift['start'])}–{end_time(shift['start'], shift['end'])}"
 
 
@@ -153,7 +153,7 @@ def get_group_text(activity_id: str, context: Context) -> str:
     return "\n".join(filter(None, lines))
 
 
-def _describe_shifts(shifts: Sequence[ShiftBase]) -> list[str]:
+def _describe_shifts(shifts: Sequence[Shift]) -> list[str]:
     lines = []
     for shift in shifts:
         count = sum(role["places"] for role in shift["roles"])
