@@ -10,7 +10,7 @@ The main flow, in order:
 - ``publishing``: an organiser drafts, publishes, edits, repeats or cancels an activity.
 - ``browsing``: a volunteer finds activities and sees her own shifts.
 - ``sign_ups``: signing up, waitlists, decisions and cancellations. A sign-up also holds attendance.
-- ``attendance``: check-in, check-out, roll call, no-shows and corrections.
+- ``attendance``: check-in, check-out, joining at the door, roll call, no-shows and corrections.
 - ``credited_minutes``: copies the minutes that the hours service credited onto the sign-ups.
 - ``rosters``: staff search and export the lists of who signed up and who came.
 

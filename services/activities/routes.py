@@ -10,7 +10,8 @@ from services.activities.agreements import pages as agreements_pages
 from services.activities.annual_archives import pages as annual_archives_pages
 from services.activities.applicants import pages as applicants_pages
 from services.activities.attendance.api import check_ins
-from services.activities.attendance.pages import check_in, correction, dashboard
+from services.activities.attendance.api import joining as joining_api
+from services.activities.attendance.pages import arrivals, check_in, correction, dashboard, joining
 from services.activities.back_entries import api as back_entries_api
 from services.activities.browsing.pages import my_shifts
 from services.activities.browsing.pages import public as browsing_pages
@@ -130,6 +131,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         invitations_api.blueprint(context),
         courses_api.blueprint(context),
         check_ins.blueprint(context),
+        joining_api.blueprint(context),
         kiosks_api.blueprint(context),
         calendar_api.blueprint(context),
         rosters_api.blueprint(context),
@@ -189,6 +191,8 @@ def page_blueprints(context: Context) -> list[Pages]:
         feed.pages(context),
         own_links.pages(context),
         check_in.pages(context),
+        joining.pages(context),
+        arrivals.pages(context),
         office_pages.person_pages(context),
         office_pages.team_pages(context),
         rosters_pages.pages(context),

@@ -28,6 +28,7 @@ VISIT_TITLE = "关爱服务（走访）"
 VISIT_WITHDRAWN = "走访已作废或时长被驳回 / the visit was voided or its hours were rejected"
 
 TAPPED_BY_MISTAKE = "误点撤销 · tapped by mistake"
+NOT_ON_SITE = "已记为不在现场，如有误请找负责人 · Marked as not here. If wrong, tell the organiser."
 OFFLINE_CHECK_OUT = "离线点名签退 · checked out by offline roll call"
 AFTER_DEATH = "签到日期在去世之后 · checked in after the date of death"
 SHIFT_ADDED_BY_MISTAKE = "增加的场次已撤回 · the shift was added by mistake"
@@ -62,6 +63,7 @@ _BILINGUAL = (
     ENDING_UNDONE,
     VISIT_WITHDRAWN,
     TAPPED_BY_MISTAKE,
+    NOT_ON_SITE,
     OFFLINE_CHECK_OUT,
     AFTER_DEATH,
     SHIFT_ADDED_BY_MISTAKE,

@@ -55,6 +55,7 @@ _VALUES = {
     "name": "places",
     "role": "organiser",
     "sequence": 1,
+    "ticket": "x" * 12,
     "token": "x" * 12,
     "version": "1",
     "word": "林梅",

@@ -145,6 +145,7 @@ _EXCLUDED = {
     "/sign-in/wechat/finish": "a step of WeChat's authorisation",
     "/messages/wechat/return": "a step of WeChat's authorisation",
     "/messages/wechat/events": "only for WeChat's signed requests",
+    "/c/join/<string:ticket>": "only after typing the digits of a shift without a place in it",
     "/sign-in/sms": "only after asking for an SMS code",
     "/me/phone": "only where SMS is set up",
     "/sign-in/choose": "only during a sign-in on a shared phone",

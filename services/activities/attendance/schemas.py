@@ -12,6 +12,7 @@ from marshmallow import Schema, fields, validate, validates_schema
 from services.activities.attendance.domain.codes import DIGITS, TOKEN_LENGTH
 from services.activities.attendance.domain.roll_call import Outcome
 from services.activities.attendance.domain.scans import ACTIONS
+from services.activities.sign_ups.schemas import ResponsesInput
 from shared.refusal import Invalid
 from shared.web.schemas import Id, Input, Instant, Prose, Text, TypedCode, WholeNumber, YesNo
 
@@ -111,6 +112,18 @@ class ClaimInput(Input):
             "accuracy" in data and "latitude" not in data
         ):
             raise NoProof(field="token")
+
+
+class JoiningInput(ResponsesInput):
+    """The part of a sign-up form that somebody who joins at the door fills in."""
+
+    role_id = Id(load_default=None, allow_none=True)
+    agreement_version = WholeNumber(load_default=None, allow_none=True, min=1)
+    device = fields.String(
+        load_default=None,
+        validate=validate.Length(8, 64),
+        metadata={"description": "A random device ID. Only a keyed hash is stored."},
+    )
 
 
 class CallInput(Input):

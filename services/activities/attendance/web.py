@@ -2,10 +2,15 @@
 
 from services.activities.attendance.domain.records import CheckInView
 from services.activities.attendance.domain.scans import Action
+from services.activities.attendance.domain.tickets import DoorTicket
+from services.activities.attendance.operations.joining import JoinRequest, join_shift
 from services.activities.attendance.operations.proofs import PresenceClaim
 from services.activities.attendance.operations.scans import record_choice, record_explicit
 from services.activities.context import Context
 from services.activities.programme.domain.location import Point
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.operations.sign_up import SignUpRequest
+from services.activities.sign_ups.schemas import to_responses
 from shared.json_types import JsonDict
 from shared.web import current
 
@@ -19,6 +24,20 @@ def record_claim(body: JsonDict, action: Action, context: Context) -> CheckInVie
     if choice := body.pop("choice", None):
         return record_choice(build_claim(body), action, choice, context=context)
     return record_explicit(build_claim(body), action, context=context)
+
+
+def join_with_ticket(
+    ticket: DoorTicket, body: JsonDict, context: Context, *, is_newcomer: bool = False
+) -> SignUp:
+    """Join the ticket's shift as the caller. ``body`` is a validated JoiningInput."""
+    sign_up = SignUpRequest(
+        ticket.shift_id,
+        current().volunteer_id,
+        body["role_id"],
+        responses=to_responses(body),
+        agreement_version=body["agreement_version"],
+    )
+    return join_shift(JoinRequest(ticket, sign_up, body["device"], is_newcomer), context=context)
 
 
 def build_claim(body: JsonDict) -> PresenceClaim:

@@ -15,7 +15,6 @@ from services.activities.kiosks.domain import CodeState, Kiosk, KioskCode, hash_
 from shared.security.keyring import decrypt, encrypt, keyed_hash
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
-from shared.storage.rate_limits import WindowLimiter
 from shared.storage.repeats import command_id_field
 from shared.storage.scans import scan
 
@@ -31,18 +30,11 @@ INDEXES: dict[str, list[IndexModel]] = {
 _NOT_REVOKED = {"revoked_at": {"$exists": False}}
 
 
-class Attempts(WindowLimiter):
-    """Counters of wrong codes, by kiosk or by hashed address."""
-
-    collection_name = "kiosk_attempts"
-
-
 class Kiosks:
     """Repository of kiosks. Nothing is cached, so that a revocation applies at once."""
 
     def __init__(self, database: Db) -> None:
         self.rows = database["kiosks"]
-        self.attempts = Attempts(database)
 
     def _find(self, query: Document) -> Kiosk | None:
         return cast(Kiosk | None, self.rows.find_one(query, sort=[("created_at", DESCENDING)]))

@@ -23,7 +23,7 @@ from operator import itemgetter
 from typing import cast
 
 from services.activities.programme.domain.lifecycle import find_shift
-from services.activities.programme.domain.records import Activity
+from services.activities.programme.domain.records import Activity, required
 from services.activities.sign_ups.domain import originals, questions, terminations
 from services.activities.sign_ups.domain.edit_effects import get_cancellation
 from services.activities.sign_ups.domain.intervals import first_check_in_time
@@ -65,6 +65,8 @@ def split(row: SignUp) -> Parts:
         # An offer of the place to a stand-in stays with the profile that made it.
         if (offer := row.get("stand_in_offer")) and offer["offered_by"] != origin:
             del part["stand_in_offer"]
+        if row.get("arrival") and origin != _arrival_owner(row, places):
+            del part["arrival"]
         # Voiding annuls an activity afterwards, and ``voided`` holds what restoring it brings
         # back. Each part stores its own status and attendance there, and stays cancelled.
         if voided := row.get("voided"):
@@ -75,6 +77,12 @@ def split(row: SignUp) -> Parts:
                 part |= {"status": "cancelled", "reason": row["reason"]}
         parts[origin] = part
     return parts
+
+
+def _arrival_owner(row: SignUp, origins: Collection[str]) -> str:
+    """Return the profile that joined at the door, or that of the place which it joined with."""
+    joiner_id = required(row["arrival"])["volunteer_id"]
+    return joiner_id if joiner_id in origins else originals.best_origin(row)
 
 
 def leave_behind(part: SignUp, profile_ids: Collection[str], now: datetime) -> SignUp:
@@ -145,6 +153,10 @@ def combine(parts: Mapping[str, SignUp], holder: str) -> SignUp:
     # Whoever displayed the shift's check-in code may not use it, under any of her profiles.
     if any(part.get("shows_code") for part in parts.values()):
         row["shows_code"] = True
+    # A newcomer who waits at the door keeps her time of arrival, although her listed profile has
+    # the better place.
+    if arrival := next(filter(None, (parts[origin].get("arrival") for origin in ranked)), None):
+        row["arrival"] = arrival
     if best != holder:
         row["merged_from"] = best
     others = {origin: part for origin, part in parts.items() if origin != holder}

@@ -7,6 +7,8 @@ from zlib import crc32
 
 from pymongo.client_session import ClientSession
 
+from services.activities.attendance.store.arrivals import DoorArrivals
+from services.activities.attendance.store.attempts import Attempts
 from services.activities.attendance.store.attendance import Attendance
 from services.activities.attendance.store.on_site import OnSite
 from services.activities.back_entries.store import BATCHES, BackEntries
@@ -104,6 +106,8 @@ class Store:
         self.own_sign_ups = OwnSignUps(database)
         self.sign_up_sync = SignUpSync(database)
         self.attendance = Attendance(database, self.batches)
+        self.arrivals = DoorArrivals(database)
+        self.attempts = Attempts(database)
         self.credits = Credits(database)
         self.back_entries = BackEntries(database)
         self.staff = Staff(database)

@@ -7,7 +7,7 @@ import os
 from typing import cast
 from zoneinfo import ZoneInfo
 
-from services.activities.attendance.store import attendance
+from services.activities.attendance.store import arrivals, attendance
 from services.activities.back_entries import store as back_entries_store
 from services.activities.bulletins import store as bulletins_store
 from services.activities.busy_days import store as busy_days
@@ -135,7 +135,7 @@ FORMAT = Format(
         volunteers.INDEXES,
         organisations.INDEXES,
         {module.COLLECTION: module.INDEXES for module in _COLLECTIONS},
-        {sign_ups.COLLECTION: attendance.INDEXES + rosters.INDEXES},
+        {sign_ups.COLLECTION: attendance.INDEXES + rosters.INDEXES + arrivals.SIGN_UP_INDEXES},
         {sign_ups.COLLECTION: invitations_store.SIGN_UP_INDEXES + endings.SIGN_UP_INDEXES},
         {
             invitations_store.COLLECTION: invitations_store.INDEXES,

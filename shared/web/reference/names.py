@@ -27,7 +27,8 @@ TAGS = (
     Tag(
         "Attendance",
         "签到 · Check in and out, and correct attendance",
-        "check-ins|check-outs|attendances|kiosks|shifts/./(code|roll-call|entries|sheet|attendance)",
+        "check-ins|check-outs|attendances|kiosks|shifts/./(code|roll-call|entries|sheet|attendance)"
+        "|shifts/./arrivals|activities/./joining",
     ),
     Tag(
         "Rosters",

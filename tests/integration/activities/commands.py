@@ -427,6 +427,22 @@ def roll_call(service: ActivitiesService) -> Call:
     )
 
 
+def join_at_door(service: ActivitiesService) -> Call:
+    scenario = ShiftScenario(service, people=1, places=2)
+    return Call("/check-ins/join", {"token": scenario.code()["url"]}, service.put_volunteer())
+
+
+def turn_away(service: ActivitiesService) -> Call:
+    call = join_at_door(service)
+    joined = service.request("POST", call.path, call.body, by=call.by).get_json()
+    return Call(f"/sign-ups/{joined['sign_up_id']}/not-here", None, service.organiser_headers())
+
+
+def turn_joining_off(service: ActivitiesService) -> Call:
+    path = f"/activities/{service.publish_activity()['activity_id']}/joining"
+    return Call(path, {"allowed": False}, service.organiser_headers())
+
+
 def check_in_everyone(service: ActivitiesService) -> Call:
     scenario = ShiftScenario(service)
     path = f"/shifts/{scenario.shift_id}/roll-call/everyone"

@@ -111,6 +111,10 @@ TABLE = {
     "POST /kiosks/codes/{person}": "-oxxxoo",
     "POST /check-ins": "-oooooo",
     "POST /check-outs": "-oooooo",
+    "POST /check-ins/join": "-oooooo",
+    "GET /shifts/{shift}/arrivals": "-xxxooo",
+    "POST /sign-ups/{sign_up}/not-here": "-xxxooo",
+    "POST /activities/{published}/joining": "-xxxooo",
     "GET /shifts/{shift}/code": "-xxxooo",
     "POST /shifts/{shift}/roll-call": "-xxxooo",
     "POST /shifts/{shift}/roll-call/everyone": "-xxxooo",
@@ -330,6 +334,8 @@ BODIES: dict[str, Callable[[ActivitiesService], Any]] = {
     "POST /kiosks/scans": lambda _: {"token": "x", "code": "0" * 10},
     "POST /check-ins": _claim,
     "POST /check-outs": _claim,
+    "POST /check-ins/join": lambda _: {"token": "x"},
+    "POST /activities/{published}/joining": lambda _: {"allowed": True},
     "POST /shifts/{shift}/roll-call": lambda _: {
         "rows": [{"volunteer_id": "0" * 24, "action": "in"}]
     },

@@ -29,6 +29,8 @@ OPEN_TO_PROVISIONAL = {
     "DELETE /api/v1/kiosks/own-code",
     "POST /my/code/kiosk/end",
     "POST /api/v1/check-ins",
+    "POST /api/v1/check-ins/join",
+    "POST /c/join/<string:ticket>",
     "POST /api/v1/check-outs",
     "POST /activities/<string:activity_id>/shifts/<string:shift_id>/sign-up",
     "POST /my/shifts/<string:sign_up_id>/withdraw",

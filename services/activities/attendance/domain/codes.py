@@ -114,12 +114,18 @@ class Codes:
 
     def read_digits(self, shift_id: str, digits: str, now: datetime) -> Code:
         """Return the current code that matches the digits. Raises WrongDigits."""
+        if code := self.match_digits(shift_id, digits, now):
+            return code
+        raise WrongDigits(field="digits")
+
+    def match_digits(self, shift_id: str, digits: str, now: datetime) -> Code | None:
+        """Return the current code that matches the digits, if any."""
         for step in reversed(self._valid_steps(now)):
             for shared_day in (False, True):
                 code = Code(shift_id, step, shared_day)
                 if hmac.compare_digest(self.digits(code).encode(), digits.encode()):
                     return code
-        raise WrongDigits(field="digits")
+        return None
 
     def _step(self, at: datetime) -> int:
         return int(at.timestamp()) // self.seconds

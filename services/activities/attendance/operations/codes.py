@@ -9,7 +9,6 @@ from services.activities.attendance.domain.check_in_rules import (
     lockout_refusal,
     shares_a_day,
 )
-from services.activities.attendance.domain.codes import WrongDigits
 from services.activities.attendance.domain.scans import accepts_code
 from services.activities.attendance.operations.proofs import get_check_in_codes, get_check_in_rules
 from services.activities.context import Context
@@ -17,7 +16,6 @@ from services.activities.programme.domain.lifecycle import check_status, find_sh
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift
 from services.activities.sign_ups.domain.records import SignUp
 from shared.ids import id_from
-from shared.refusal import Conflict
 from shared.security.auth import Identity
 
 
@@ -57,34 +55,16 @@ def show_code(shift_id: str, identity: Identity, *, context: Context) -> Display
     }
 
 
-class NoShiftNow(Conflict):
-    zh = "您现在没有可以签到的场次。若已到现场，请先报名，或请负责人登记。"
-    en = (
-        "None of your shifts is open for check-in. If you are on site, sign up first or "
-        "ask the organiser."
-    )
+def choose_shift(sign_ups: Sequence[SignUp], digits: str, *, context: Context) -> SignUp | None:
+    """Return the volunteer's sign-up for the shift whose current code matches the digits, if any.
 
-
-def choose_shift(sign_ups: Sequence[SignUp], digits: str, *, context: Context) -> SignUp:
-    """Return the volunteer's sign-up for the shift whose current code matches the digits.
-
-    If none matches, return the latest shift, against which the failed attempt is
-    counted. A lockout on one shift applies to all, so more sign-ups do not give more guesses.
-
-    Raises NoShiftNow, TooManyTries.
+    A lockout on one shift applies to all, so more sign-ups do not give more guesses. Raises
+    TooManyTries.
     """
     now = context.clock()
     rows = [row for row in sign_ups if accepts_code(row, now)]
-    if not rows:
-        raise NoShiftNow()
     for row in rows:
         if error := lockout_refusal(row, now, get_check_in_rules(context.settings)):
             raise error
     codes = get_check_in_codes(context.settings)
-    for row in rows:
-        try:
-            codes.read_digits(row["shift_id"], digits, now)
-        except WrongDigits:
-            continue
-        return row
-    return rows[-1]
+    return next((row for row in rows if codes.match_digits(row["shift_id"], digits, now)), None)

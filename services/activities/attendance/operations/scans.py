@@ -39,6 +39,7 @@ from services.activities.attendance.domain.check_in_rules import (
 )
 from services.activities.attendance.domain.records import CheckInView
 from services.activities.attendance.domain.scans import Action, Move, Scan, ScanChoice, ScanReading
+from services.activities.attendance.domain.tickets import DoorTicket
 from services.activities.attendance.operations.after_shift import build_lapse
 from services.activities.attendance.operations.check_in import (
     build_device_data,
@@ -51,6 +52,7 @@ from services.activities.attendance.operations.check_out import (
     serialise_interval,
 )
 from services.activities.attendance.operations.codes import choose_shift
+from services.activities.attendance.operations.digit_search import find_shift_by_digits
 from services.activities.attendance.operations.proofs import (
     PresenceClaim,
     Proof,
@@ -69,7 +71,7 @@ from services.activities.sign_ups.domain.intervals import (
 )
 from services.activities.sign_ups.domain.records import SignUp
 from shared.ids import id_from, new_id
-from shared.refusal import Conflict
+from shared.refusal import Conflict, Refusal
 from shared.storage.repeats import is_retry
 
 
@@ -278,16 +280,28 @@ def record_explicit(claim: PresenceClaim, action: Action, *, context: Context) -
     return check_in(claim, context=context) if action == "in" else check_out(claim, context=context)
 
 
-def record_digits(claim: PresenceClaim, action: Action, *, context: Context) -> ScanResult:
+def record_digits(
+    claim: PresenceClaim, action: Action, *, context: Context
+) -> ScanResult | DoorTicket:
     """Record what typed digits mean, if it agrees with the button pressed; otherwise ask.
 
-    Raises the errors of choose_shift, prove_presence and record_reading.
+    If they belong to a shift in which she has no place, return the ticket for joining it. Raises
+    the errors of choose_shift, find_shift_by_digits, prove_presence and record_reading.
     """
     now = context.clock()
     rows = context.store.attendance.list_around([claim.volunteer_id], now, now)
     if retried := find_retried(rows):
         return ScanResult(retried["_id"])
-    named = choose_shift(rows, required(claim.digits), context=context)
+    digits = required(claim.digits)
+    named = choose_shift(rows, digits, context=context)
+    if named is None:
+        due = [row for row in rows if scans.accepts_code(row, now)]
+        try:
+            return find_shift_by_digits(digits, claim.volunteer_id, context=context)
+        except Refusal:
+            if not due:
+                raise
+        named = due[-1]  # ``prove_presence`` counts the failed attempt against her latest shift
     proof = prove_presence(replace(claim, shift_id=named["shift_id"]), now, context=context)
     claim = replace(claim, proof=proof)
     scan = scan_shift_code(proof.shift_id, rows, context)

@@ -22,6 +22,7 @@ from services.activities.attendance.domain import questions, scans
 from services.activities.attendance.domain.check_in_rules import check_in_refusal, own_code_refusal
 from services.activities.attendance.domain.codes import CodeExpired, CodeNotOurs
 from services.activities.attendance.domain.scans import Action
+from services.activities.attendance.domain.tickets import DoorTicket
 from services.activities.attendance.operations.proofs import (
     PresenceClaim,
     get_check_in_codes,
@@ -32,18 +33,20 @@ from services.activities.attendance.operations.scans import (
     record_digits,
     scan_shift_code,
 )
+from services.activities.attendance.pages import joining
 from services.activities.attendance.schemas import ClaimInput, Digits
 from services.activities.attendance.web import record_claim
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
 from services.activities.sign_ups import views as sign_ups_views
+from services.activities.sign_ups.domain.arrivals import arrival_state
 from services.activities.sign_ups.domain.intervals import CheckOutForgotten
 from services.activities.sign_ups.pages.labels import METHOD_LABELS, state
 from services.activities.store import Store
 from shared.ids import id_from
 from shared.pages import Form, Pages, done, show, t
 from shared.refusal import Conflict
-from shared.web import allow, current
+from shared.web import allow, current, current_or_none
 from shared.web.problems import language
 from shared.web.schemas import Input
 
@@ -64,7 +67,7 @@ def pages(context: Context) -> Pages:
     routes = Pages("check_in", __name__, url_prefix="/c")
     _add_code_routes(routes, context)
     _add_scan_routes(routes, context)
-    _add_attendance_route(routes, context.store)
+    _add_attendance_route(routes, context)
     return routes
 
 
@@ -77,6 +80,7 @@ def _add_code_routes(routes: Pages, context: Context) -> None:
         )
         chosen = request.values.get("shift_id")
         rows.sort(key=lambda row: row["shift_id"] != chosen)  # the chosen shift comes first
+        coming = None if rows else store.own_sign_ups.get_next(current().volunteer_id, now)
         return show(
             "attendance/code.html",
             title=t("签到", "Check in"),
@@ -86,9 +90,9 @@ def _add_code_routes(routes: Pages, context: Context) -> None:
             others=rows[1:],
             is_leaving=bool(rows) and bool(rows[0]["open"] or rows[0]["end"] <= now),
             by_location=bool(rows) and _allows_location(rows[0]["shift_id"], store),
-            code_seconds=context.settings.code_seconds,
             state=state,
-            next=None if rows else store.own_sign_ups.get_next(current().volunteer_id, now),
+            next=coming,
+            is_waiting=arrival_state(coming) == "waiting",
         )
 
     @routes.get("")
@@ -101,14 +105,18 @@ def _add_code_routes(routes: Pages, context: Context) -> None:
     def submit_code(way: Action) -> Any:
         form = Form()
 
-        def move() -> ScanResult:
+        def move() -> ScanResult | DoorTicket:
             # The browser has sent her location instead of a code.
             if "latitude" in request.form:
                 return _record_form(form, way, context)
             claim = PresenceClaim(current().volunteer_id, by=current(), **form.load(DigitsInput()))
             return record_digits(claim, way, context=context)
 
-        return _redirect_after(way, form.result) if form.attempt(move) else render_page(form)
+        if not form.attempt(move):
+            return render_page(form)
+        if isinstance(form.result, DoorTicket):
+            return redirect(joining.joining_url(form.result, context), 303)
+        return _redirect_after(way, form.result)
 
     @routes.get("/<any('in','out'):way>")
     @allow("volunteer")
@@ -127,8 +135,10 @@ def _allows_location(shift_id: str, store: Store) -> bool:
 
 def _add_scan_routes(routes: Pages, context: Context) -> None:
     @routes.get("/<string(minlength=7):token>")
-    @allow("volunteer")
-    def show_scan(token: str) -> Response:
+    @allow("public")
+    def show_scan(token: str) -> Any:
+        if current_or_none() is None:
+            return joining.redirect_visitor(token, context)
         return _render_scan_page(token, Form(), context)
 
     @routes.post("/<string(minlength=7):token>/<any('in','out'):way>")
@@ -155,7 +165,6 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
         back=("/my/shifts", t("我的报名", "My shifts")),
         token=token,
         form=form,
-        expired=None,
         choices=[],
     )
     now = context.clock()
@@ -164,21 +173,20 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
     try:
         shift_id = get_check_in_codes(context.settings).read_token(token, now).shift_id
     except (CodeExpired, CodeNotOurs) as error:
-        status = 409 if form.status == 200 else form.status
-        return page(status=status, expired=error.text(language()))
+        if ticket := _find_visitors_ticket(context):
+            return joining.render_joining(ticket, Form(), context)
+        return joining.render_unusable_code(error, 409 if form.status == 200 else form.status)
     scan = scan_shift_code(
         shift_id, store.attendance.list_around([volunteer_id], now, now), context
     )
     readings = scans.read_scan(scan)
-    if not readings:  # she can neither check in nor out, so find the reason to show
+    if not readings:  # she can neither check in nor out, so she joins or is told why not
         row = store.sign_ups.get(id_from(shift_id, volunteer_id))
+        if joining.needs_joining(row):
+            return joining.render_joining(DoorTicket(shift_id, now, "qr"), form, context)
         refusal = check_in_refusal(row, now, scan.rules) or own_code_refusal(required(row))
-        return page(
-            row=row,
-            # No rule objects if she is still checked in, but check-out has closed.
-            refusal=(refusal or CheckOutForgotten()).text(language()),
-            activity=None if row else store.activities.get_by_shift(shift_id),
-        )
+        # No rule objects if she is still checked in, but check-out has closed.
+        return page(row=row, refusal=(refusal or CheckOutForgotten()).text(language()))
     choices = scans.list_choices(readings)
     reading = readings[0]
     title = t("签到", "Check in") if reading.action == "in" else t("签退", "Check out")
@@ -199,14 +207,29 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
     )
 
 
-def _add_attendance_route(routes: Pages, store: Store) -> None:
+def _find_visitors_ticket(context: Context) -> DoorTicket | None:
+    """Return the ticket with which the caller comes back from signing in, if she needs it."""
+    try:
+        ticket = joining.read_own_ticket(request.args.get("ticket", ""), context)
+    except (CodeExpired, CodeNotOurs):
+        return None
+    row = context.store.sign_ups.get_for_shift(ticket.shift_id, current().volunteer_id)
+    return ticket if joining.needs_joining(row) or arrival_state(row) else None
+
+
+def _add_attendance_route(routes: Pages, context: Context) -> None:
     @routes.get("/attendances/<string:sign_up_id>")
     @allow("volunteer")
-    def show_attendance(sign_up_id: str) -> Response:
-        """Show the volunteer's check-in time or completed attendance."""
+    def show_attendance(sign_up_id: str) -> Any:
+        """Show the volunteer's check-in time, her completed attendance or her wait at the door."""
+        store = context.store
         sign_up = sign_ups_views.get_own_sign_up(sign_up_id, current().volunteer_id, store=store)
+        if arrival_state(sign_up) == "waiting":
+            return joining.render_waiting(sign_up, context)
         totals = attendance_views.summarise_attendance(sign_up)
         if not totals.intervals and not sign_up["open"]:
+            if sign_up.get("arrival"):  # that page says what became of her wait
+                return redirect(f"/my/shifts/{sign_up_id}", 303)
             raise NotThere()
         is_checked_in = bool(sign_up["open"])
         return show(

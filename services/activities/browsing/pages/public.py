@@ -34,6 +34,7 @@ from services.activities.programme.views import describe_location, get_visible_a
 from services.activities.replicas.domain import CaseReplica
 from services.activities.sign_ups import views as sign_ups_views
 from services.activities.sign_ups.domain.agreements import AgreementNotAccepted, get_agreement
+from services.activities.sign_ups.domain.eligibility import allows_joining
 from services.activities.sign_ups.domain.questions import AnswerMissing, has_form
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
@@ -362,6 +363,7 @@ def activity_pages(context: Context) -> Pages:
             offered_places=list_offers(stored, caller.volunteer_id if caller else None, context),
             agreement=get_agreement(stored),
             booked=booked,
+            allows_joining=allows_joining(stored),
             location=describe_location(stored, context.store),
             map_url=map_url(activity["address"], activity["point"]),
             contact=contact.removeprefix("+86"),

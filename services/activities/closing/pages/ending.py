@@ -12,13 +12,14 @@ A ``Line`` is one sign-up's hours. Its state is "due" until the ledger has "cred
 values.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
 
 from flask import Response, request
 
+from services.activities.attendance.operations.arrivals import ArrivalList, shortlist_arrivals
 from services.activities.attendance.pages.correction import HREF as CORRECTION_URL
 from services.activities.closing.domain import ending as rules
 from services.activities.closing.domain.attendance import Outcome, has_edits, tick_delay
@@ -37,7 +38,7 @@ from services.activities.closing.views.hours import Hours, Line, load_hours
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.courses import get_course_terms
-from services.activities.programme.domain.records import Activity, required
+from services.activities.programme.domain.records import Activity, Shift, required
 from services.activities.programme.operations.permissions import is_in_charge
 from services.activities.programme.views import get_managed_activity
 from services.activities.sign_ups.domain.intervals import first_check_in_time
@@ -313,9 +314,15 @@ def _show_preview(
         action=_url(activity["_id"], "end"),
         hours=hours,
         rows=rows,
+        arrivals=_list_waiting(scope.shifts, context),
         is_course=get_course_terms(activity) is not None,
         undo_hours=rules.UNDO_HOURS,
     )
+
+
+def _list_waiting(shifts: Sequence[Shift], context: Context) -> ArrivalList:
+    """Return the people who joined these shifts at the door and still wait for a decision."""
+    return shortlist_arrivals([shift["shift_id"] for shift in shifts], context, only_waiting=True)
 
 
 def _is_started_at_once(activity: Activity) -> bool:
@@ -385,6 +392,7 @@ def _show_hours(activity: Activity, form: Form, context: Context) -> Response:
         title=t("服务时长", "Hours"),
         hours=hours,
         rows=_build_rows(hours),
+        arrivals=_list_waiting(shifts, context),
         is_due=any(line.state == "due" for line in hours.counted),
         ended_at=max(shift["end"] for shift in shifts),
         has_several=len(shifts) > 1,

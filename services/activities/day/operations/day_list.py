@@ -6,11 +6,13 @@ from datetime import datetime
 
 from services.activities.agreements.operations.acceptance import flag_pending
 from services.activities.attendance.domain.roll_call import undoable_action
+from services.activities.attendance.operations.arrivals import ArrivalList, shortlist_arrivals
 from services.activities.context import Context
 from services.activities.day.operations.pairs import can_be_checked
 from services.activities.programme.domain.lifecycle import find_ending, find_shift
 from services.activities.programme.domain.records import Activity, Shift
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.sign_ups.domain.arrivals import arrival_state
 from services.activities.sign_ups.domain.questions import REMARK_ID, answers_to
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.roster_rows import (
@@ -23,6 +25,7 @@ from services.activities.sign_ups.operations.roster_access import (
     authorise_roster,
     log_roster_access,
 )
+from shared.contracts.activity_fields import is_withheld
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 
@@ -49,6 +52,10 @@ class Day:
     @property
     def can_add_people(self) -> bool:
         return self.phase in ("early", "open")
+
+    @property
+    def can_switch_joining(self) -> bool:
+        return self.can_add_people and not is_withheld(self.activity)
 
     def role_name(self, role_id: str) -> str:
         names = (role["name"] for role in self.shift["roles"] if role["role_id"] == role_id)
@@ -83,6 +90,7 @@ class Person:
     remark: str
     children_along: int
     is_caller: bool
+    joined_at_door: bool
     needs_check: bool  # staff should ask whether a second profile is also this volunteer's
     version: str = ""  # changes whenever the row does
 
@@ -102,13 +110,15 @@ class Search:
 class DayList:
     """People by role id; those still waiting for a place are under "".
 
-    ``version`` changes whenever anything in ``groups`` does.
+    ``arrivals`` are those who joined at the door. ``version`` changes whenever anything in
+    ``groups`` or ``arrivals`` does.
     """
 
     groups: dict[str, list[Person]]
     next_cursor: str | None
     counts: dict[str, int]
     version: str
+    arrivals: ArrivalList | None = None
 
     def has(self, key: str) -> bool:
         """Return whether the sign-up or volunteer with this id is shown."""
@@ -159,10 +169,15 @@ def read_list(
     now = context.clock()
     groups: dict[str, list[Person]] = {role["role_id"]: [] for role in day.shift["roles"]}
     groups[""] = []
+    arrivals = shortlist_arrivals([day.shift["shift_id"]], context)
+    # A tick would check these in from now, whereas accepting them keeps their time of arrival.
+    at_door_ids = {line.sign_up_id for line in arrivals.lines if line.state == "waiting"}
     # Two profiles are "paired" if one claims to be the same person, and staff have yet to check.
     paired = context.store.people.find_paired(row["volunteer_id"] for row in rows)
     # ``flag_pending`` flags the people who have not accepted the service agreement.
     for row in flag_pending(rows, context):
+        if row["_id"] in at_door_ids:
+            continue
         number = namesakes.number(row)
         is_paired = row["volunteer_id"] in paired
         person = _build_person(row, number, is_paired, caller, now, context)
@@ -170,7 +185,7 @@ def read_list(
         groups.setdefault("" if row["status"] in _WAITING else row["role_id"], []).append(person)
     is_anyone_absent = counts["absent"] > 0
     version = _fingerprint(
-        groups, next_cursor, day.phase, day.has_started, day.shift, is_anyone_absent
+        groups, arrivals, next_cursor, day.phase, day.has_started, day.shift, is_anyone_absent
     )
     if version == known:
         return DayList({}, next_cursor, counts, version)
@@ -178,7 +193,11 @@ def read_list(
     phones = sum(bool(row["phone"]) for row in rows)
     log_roster_access(criteria, access, caller, "page", len(rows), phones, context)
     return DayList(
-        {key: group for key, group in groups.items() if group}, next_cursor, counts, version
+        {key: group for key, group in groups.items() if group},
+        next_cursor,
+        counts,
+        version,
+        arrivals,
     )
 
 
@@ -235,5 +254,6 @@ def _build_person(
         remark=" ".join(answer["answer"] for answer in answers_to(REMARK_ID, row)),
         children_along=row.get("children_along", 0),
         is_caller=row["volunteer_id"] == caller.volunteer_id,
+        joined_at_door=arrival_state(row) == "joined",
         needs_check=is_paired and can_be_checked(row, caller, now),
     )

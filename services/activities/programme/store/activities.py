@@ -148,6 +148,10 @@ class Activities(ActivityWriter):
         update = {"$set": {"picture_id": picture_id}, "$push": push_command_id()}
         self.annotate({"_id": activity_id}, update, session=session)
 
+    def set_joining(self, activity_id: str, *, is_allowed: bool) -> None:
+        """Turn joining at the door on or off. The revision stays, as it does for a picture."""
+        self.annotate({"_id": activity_id}, {"$set": {"is_joining_off": not is_allowed}})
+
     def flag_inactive_in_charge(
         self, inactive_ids: Sequence[str], active_ids: Sequence[str]
     ) -> None:

@@ -15,6 +15,7 @@ from services.activities.programme.domain.records import Activity, Role, Shift, 
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.enrolment import qualifications_on
 from services.activities.sign_ups.domain.records import SignUp
+from shared.contracts.activity_fields import is_withheld
 from shared.refusal import Conflict, Forbidden, Invalid, Refusal
 from shared.time.births import AgeRange, age_of
 
@@ -47,6 +48,16 @@ class ShiftBegun(Conflict):
 class ShiftOver(Conflict):
     zh = "该场次已经结束。如需登记到场的人，请用“补录时长”。"
     en = "This shift has ended. To add someone who came, use Record attendance."
+
+
+class JoiningOff(Conflict):
+    zh = "本活动不能自行现场加入。请找现场负责人为您登记。"
+    en = "You cannot join this activity yourself at the door. Ask the organiser to add you."
+
+
+class JoiningNotOpen(Conflict):
+    zh = "这个场次现在不能签到。如果您已到场或参加过，请找活动负责人登记。"
+    en = "Check-in is not open for this shift. If you are here or took part, ask the organiser."
 
 
 class NotActive(Forbidden):
@@ -135,6 +146,20 @@ def check_walk_in(activity: Activity, shift: Shift, now: datetime, early: timede
         raise NotOpen()
     if not shift["start"] - early <= now < shift["end"]:
         raise NotOpen()
+
+
+def allows_joining(activity: Activity) -> bool:
+    """Return whether volunteers may join at the door, which they never may at a shelter."""
+    return not activity.get("is_joining_off") and not is_withheld(activity)
+
+
+def check_joining(activity: Activity, shift: Shift, now: datetime, opens_at: datetime) -> None:
+    """Allow joining at the door while check-in is open. Raises JoiningOff, JoiningNotOpen."""
+    if not allows_joining(activity):
+        raise JoiningOff()
+    is_held = activity["status"] == "published" and shift["cancelled"] is None
+    if not (is_held and opens_at <= now < shift["end"]):
+        raise JoiningNotOpen()
 
 
 def check_not_ended(shift: Shift, now: datetime) -> None:

@@ -163,6 +163,26 @@ class FailedAttempts(TypedDict):
     count: int
 
 
+WaitReason = Literal["approval", "team", "full", "digits", "registered", "signed_in"]
+"""Why somebody who joined at the door waits for the organiser.
+
+- approval: the organiser chooses who takes part, or sign-up has not opened.
+- team: the activity is for teams that she is not in.
+- full: her role has no free place, or others are waiting for one.
+- digits: she typed the six digits, which can be passed on by word of mouth.
+- registered, signed_in: she scanned first and had a session only after the code had changed.
+"""
+
+
+class Arrival(TypedDict):
+    """The fact that a volunteer joined a shift at its door; see arrivals.py."""
+
+    volunteer_id: str  # the profile that joined, to which it returns if a merge is undone
+    at: datetime
+    waits_for: WaitReason | None  # None if she was checked in at once
+    left_at: NotRequired[datetime]  # she left before the organiser decided
+
+
 class VoidedSignUp(TypedDict):
     """A sign-up's state before its activity was voided."""
 
@@ -236,6 +256,7 @@ class SignUp(TypedDict, total=False):
     stand_in_offer: StandInOffer
     stands_in_for: str  # the offer's id, while the sign-up is flagged "stand_in"
     covering: Covering | None
+    arrival: Arrival | None
     first_in_at: datetime  # first check-in
     unrecorded: Unrecorded  # has no meaning once she has attendance
     status_before_back_entry: str  # to return to if that is reversed; "cancelled" if she had none

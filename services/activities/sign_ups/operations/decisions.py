@@ -28,11 +28,13 @@ from services.activities.programme.operations.permissions import (
 )
 from services.activities.replicas.domain import BusyTime
 from services.activities.sign_ups.domain import eligibility, enrolment, families, rules, stand_ins
+from services.activities.sign_ups.domain.arrivals import arrival_state
 from services.activities.sign_ups.domain.intervals import key_used
 from services.activities.sign_ups.domain.payloads import fields_from_activity
 from services.activities.sign_ups.domain.records import Decision, SignUp, SignUpChanges
 from services.activities.sign_ups.domain.rules import has_attendance
 from services.activities.sign_ups.domain.terminations import Termination, is_restorable, was_removed
+from services.activities.sign_ups.operations.arrivals import admit_arrival
 from services.activities.sign_ups.operations.guardians import require_guardian
 from services.activities.sign_ups.operations.handovers import find_giver, hand_over
 from services.activities.sign_ups.operations.requirements import load_requirements
@@ -87,7 +89,8 @@ def accept(message: Accept, *, context: Context) -> SignUp:
     """Accept a pending or previously declined sign-up.
 
     For a course, accept every lesson applied for that has room, provided they are enough to pass.
-    A family is accepted as a whole or not at all.
+    A family is accepted as a whole or not at all. Somebody who waits at the door is also checked
+    in; see ``admit_arrival``.
 
     Raises NoSuchSignUp, OutOfScope, NotAnApplication, NotOpen, ShiftBegun, ShiftFull, TimesOverlap,
     GuardianNotSignedUp and the eligibility errors.
@@ -96,8 +99,13 @@ def accept(message: Accept, *, context: Context) -> SignUp:
     def work(session: ClientSession) -> SignUp:
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
         row, activity = get_managed_sign_up(message.sign_up_id, message.by, context, session)
-        if is_retry(row):
+        at_door = arrival_state(row)
+        if is_retry(row) or at_door == "joined":
             return row
+        if at_door == "waiting" or (at_door and not message.is_pending):
+            admitted = admit_arrival(row, activity, message.by, transaction, context)
+            _record_decision([row], "accepted", message.by, transaction)
+            return admitted
         with _naming_earlier_decision(row, context):
             _check_still_pending(row, message, "accepted")
             if _is_decided(row, "accepted"):

@@ -3,7 +3,8 @@
 The mode decides how it is allocated: "first_come" (accept, or waitlist if full), "waitlist",
 "organiser_chooses" (pending approval), "walk_in" (on site, ahead of the waitlist) or "over_places"
 (a walk-in who may exceed the capacity). "stand_in" fills the place that its giver has just left,
-and "stand_in_applies" asks for that.
+and "stand_in_applies" asks for that. "door" takes a free place for somebody who joins on site, and
+is otherwise like "door_applies", which leaves her sign-up pending.
 
 Each role of a shift has a *counter*: ``places`` is its capacity, and ``taken``, ``waiting`` and
 ``applied`` count its accepted, waitlisted and pending sign-ups. ``queued`` is the last waitlist
@@ -33,6 +34,8 @@ PlacementMode = Literal[
     "over_places",
     "stand_in",
     "stand_in_applies",
+    "door",
+    "door_applies",
 ]
 
 
@@ -68,6 +71,13 @@ def allocate_place(
             _leave_queue(old, counters)
             counters.adjust_counts(place_id, applied=1)
             return Placement("applied", marks=(STAND_IN,))
+        case "door" | "door_applies":
+            _leave_queue(old, counters)
+            if mode == "door" and counters.can_claim_all([place_id]):
+                counters.adjust_counts(place_id, taken=1)
+                return Placement("accepted", marks=("walk_in",))
+            counters.adjust_counts(place_id, applied=1)
+            return Placement("applied", marks=("walk_in",))
         case "organiser_chooses":
             counters.adjust_counts(place_id, applied=1)
             return Placement("applied")
@@ -122,6 +132,8 @@ def build_sign_up(
     carried = _kept_fields(old, is_own=by is None) if old else {}
     if old and old.get("covering"):  # the new sign-up overwrites only the keys that it has
         carried["covering"] = None
+    if old and old.get("arrival") and old["status"] not in rules.ACTIVE_STATUSES:
+        carried["arrival"] = None
     reminder = settings.remind_at(shift["start"], activity["withdrawal_minutes"])
     return {
         **carried,

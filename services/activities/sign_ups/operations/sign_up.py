@@ -33,6 +33,7 @@ from services.activities.programme.operations.permissions import organiser_attri
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain import (
     agreements,
+    arrivals,
     eligibility,
     enrolment,
     families,
@@ -40,7 +41,14 @@ from services.activities.sign_ups.domain import (
     questions,
     rules,
 )
-from services.activities.sign_ups.domain.records import Covering, SignUp, SignUpChanges
+from services.activities.sign_ups.domain.records import (
+    Arrival,
+    Covering,
+    OpenCheckIn,
+    SignUp,
+    SignUpChanges,
+)
+from services.activities.sign_ups.operations.arrivals import check_can_arrive, note_arrival
 from services.activities.sign_ups.operations.guardians import find_guardian, require_guardian
 from services.activities.sign_ups.operations.new_children import find_or_create_children
 from services.activities.sign_ups.operations.placement import (
@@ -98,6 +106,9 @@ class SignUpRequest:
     ``entered`` records how a volunteer added by an organiser confirmed, such as "by phone".
     Organisers may add volunteers until the shift ends. ``previewed_ids`` are the people to whom a
     preview has already given a place, without saving it.
+
+    A volunteer who joins at the door has an ``arrival``. If she gets a place, the same write stores
+    her ``check_in``.
     """
 
     shift_id: str
@@ -116,6 +127,8 @@ class SignUpRequest:
     agreement_version: int | None = None  # accepted by the volunteer, also for the children
     stands_in_for: str | None = None  # an offer's id; see stand_ins.py
     covering: Covering | None = None
+    arrival: Arrival | None = None
+    check_in: OpenCheckIn | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -344,7 +357,8 @@ def _other_lesson_requests(
     There are none for a walk-in or an enrolled learner. Raises ChooseRole, UnknownRole.
     """
     shift = find_shift(activity, message.shift_id)
-    if message.walk_in or message.stands_in_for or shift not in courses.lessons(activity):
+    is_for_one_shift = message.walk_in or message.arrival or message.stands_in_for
+    if is_for_one_shift or shift not in courses.lessons(activity):
         return []
     role = eligibility.choose_role(shift, message.role_id)
     others = courses.other_upcoming_lessons(activity, message.shift_id, role, now)
@@ -394,18 +408,22 @@ def _prepare_sign_up(
     # An organiser may admit somebody from outside the activity's teams.
     is_admitted = message.walk_in or message.entered is not None
     requirements = load_requirements(activity, context)
-    row["team_waived"] = is_admitted and not requirements.is_in_team(person)
+    is_in_team = requirements.is_in_team(person)
+    row["team_waived"] = (is_admitted or message.arrival is not None) and not is_in_team
     requirements.check(person, row)
-    # Somebody who is waiting for a place may take an offered one, although she is signed up.
+    # Somebody who is waiting for a place may take an offered one, or come to the door.
     is_waiting = old is not None and old["status"] in ("waitlisted", "applied")
-    if not (message.stands_in_for and is_waiting):
+    if not ((message.stands_in_for or message.arrival) and is_waiting):
         rules.check_can_sign_up_again(old, walk_in=is_admitted)
-    if message.stands_in_for:
-        row["stands_in_for"] = message.stands_in_for
-    if message.covering or message.stands_in_for:
-        row["covering"] = message.covering
+    row |= _stand_in_fields(message)
     if message.shift_id in person.get("shown", ()):
         row["shows_code"] = True  # she has displayed the check-in code, so she may not use it
+
+    wait_reason = None
+    if message.arrival:
+        check_can_arrive(row, person, context)
+        wait_reason = arrivals.find_wait_reason(activity, message.arrival, is_in_team=is_in_team)
+        mode = "door_applies" if wait_reason else "door"
 
     placement = allocate_place(row, old, mode, bookings.counters)
     busy = person["busy"]
@@ -413,6 +431,9 @@ def _prepare_sign_up(
         busy = reserve_time(busy, row, organiser, context)
     bookings.set_busy(person["_id"], busy)  # even if unchanged, because this locks the person
     row |= {"status": placement.status, "queue": placement.queue}
+    if message.arrival:
+        arrival: Arrival = {**message.arrival, "waits_for": wait_reason}
+        row |= note_arrival(row, old, arrival, message.check_in, context)
     if message.entered:
         # ``word`` is the stored name for how the volunteer confirmed.
         row["word"] = message.entered
@@ -427,6 +448,13 @@ def _prepare_sign_up(
     if organiser:
         extra |= organiser_attribution(organiser.volunteer_id, context.store, organiser.key_name)
     return UnsavedSignUp(row, old, extra, activity)
+
+
+def _stand_in_fields(message: SignUpRequest) -> SignUpChanges:
+    """Return the fields that say whose place the volunteer takes, if anybody's."""
+    if message.stands_in_for:
+        return {"stands_in_for": message.stands_in_for, "covering": message.covering}
+    return {"covering": message.covering} if message.covering else {}
 
 
 def save_prepared(
@@ -459,6 +487,8 @@ def _check_time(
     elif message.stands_in_for:  # also after sign-up has closed: the place is already given
         eligibility.check_shift_active(activity, shift)
         eligibility.check_not_started(shift, now)
+    elif message.arrival:
+        eligibility.check_joining(activity, shift, now, settings.window_of(shift)[0])
     elif message.walk_in:
         early = timedelta(minutes=settings.check_in_opens_minutes)
         eligibility.check_walk_in(activity, shift, now, early)

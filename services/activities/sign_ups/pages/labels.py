@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from datetime import datetime
 
+from services.activities.sign_ups.domain.arrivals import arrival_state
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.terminations import SUSPENSION, ended_by, was_removed
 from shared.pages import Bilingual
@@ -20,6 +21,7 @@ _STATUS_BADGES: Mapping[str, Badge] = {
 }
 _CHECKED_IN: Badge = (Bilingual("已签到", "Checked in"), "success")
 _ATTENDED: Badge = (Bilingual("已参加", "Attended"), "success")
+_AT_DOOR: Badge = (Bilingual("已到场，等待同意", "Arrived, not yet accepted"), "warning")
 
 _REMOVED: Badge = (Bilingual("已移出名单", "Removed"), "secondary")
 _HANDED_OVER: Badge = (Bilingual("已由他人替班", "Replaced by a stand-in"), "secondary")
@@ -62,6 +64,8 @@ def state(row: SignUp, *, of_another: bool = False) -> Badge:
         return _CHECKED_IN
     if has_attended(row):
         return _ATTENDED
+    if arrival_state(row) == "waiting":
+        return _AT_DOOR
     if row["status"] == "withdrawn" and (ended := row.get("ended")) and ended.get("handed_over"):
         return _HANDED_OVER
     if was_removed(row):

@@ -56,6 +56,8 @@ def test_form_sends_the_device_id_when_there_is_one(service: ActivitiesService) 
 def test_anonymous_scan_redirects_to_sign_in_and_back(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service)
     path = scenario.code()["url"].removeprefix("http://kindhours.test")
+    assert browser_for(service).get(path).location.count(f"/sign-in?next={path}%3Fticket") == 1
+    scenario.advance(seconds=61)
     assert browser_for(service).get(path).location.endswith(f"/sign-in?next={path}")
 
 
@@ -149,16 +151,13 @@ def test_digits_select_between_two_shifts_and_the_lockout_covers_both(
 
 def test_page_shows_the_refusal_instead_of_a_button(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service)
+    scenario.advance(hours=2, minutes=1)
     stranger = scan(scenario, browser_for(service, service.put_volunteer()))
-    assert "您没有报名这个场次" in main_text(stranger)
-    assert stranger.html.find("a", href=f"/activities/{scenario.activity_id}")
-    rows = service.store.sign_ups.rows
-    rows.update_one(
-        {"_id": scenario.sign_up_ids[0]}, {"$set": {"status": "waitlisted", "queue": 1}}
-    )
-    waiting = scan(scenario, browser_for(service, scenario.people[0]))
-    assert "候补中" in main_text(waiting)
-    assert waiting.forms == {}
+    assert "现在不能签到" in main_text(stranger)
+    assert stranger.forms == {}
+    late = scan(scenario, browser_for(service, scenario.people[0]))
+    assert "不能再签到" in main_text(late)
+    assert late.forms == {}
 
 
 def test_page_names_the_next_shift_when_none_is_open(service: ActivitiesService) -> None:
@@ -169,9 +168,9 @@ def test_page_names_the_next_shift_when_none_is_open(service: ActivitiesService)
     service.store.sign_ups.rows.update_one(
         {"_id": scenario.sign_up_ids[1]}, {"$set": {"status": "waitlisted", "queue": 1}}
     )
-    assert "审核通过后才能签到" in main_text(browser_for(service, scenario.people[1]).get("/c"))
+    assert "候补中" in main_text(browser_for(service, scenario.people[1]).get("/c"))
     nothing = browser_for(service, service.put_volunteer()).get("/c")
-    assert nothing.html.find("main").find("a", href="/activities")
+    assert form_posting_to(nothing, "/c/in")
     browser_for(service, scenario.people[0]).get(
         f"/c/attendances/{scenario.sign_up_ids[0]}", status=409
     )

@@ -1,0 +1,177 @@
+"""The organiser's side of joining at the door: her list, "Not here", and turning it off.
+
+She accepts somebody who waits like any applicant; see sign_ups/operations/decisions.py.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+
+from pymongo.client_session import ClientSession
+
+from services.activities.attendance.domain.corrections import EnteredAfterwards, revise_interval
+from services.activities.context import Context
+from services.activities.programme.domain.records import required
+from services.activities.programme.operations.permissions import (
+    organiser_attribution,
+    require_managed_activity,
+)
+from services.activities.sign_ups.domain.arrivals import ArrivalState, arrival_state
+from services.activities.sign_ups.domain.intervals import (
+    check_not_own_attendance,
+    list_valid_intervals,
+)
+from services.activities.sign_ups.domain.records import (
+    BACK_ENTRY,
+    SignUp,
+    SignUpChanges,
+    WaitReason,
+)
+from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
+from services.activities.sign_ups.domain.terminations import Termination
+from services.activities.sign_ups.operations.transaction import TransactionContext
+from services.activities.sign_ups.operations.whereabouts import get_managed_sign_up
+from services.activities.sign_ups.operations.withdrawal import release
+from services.activities.sign_ups.store.changes import Change
+from shared.language import stored_texts
+from shared.people.namesakes import Namesakes
+from shared.refusal import Conflict
+from shared.security.auth import Identity
+
+MAX_WAITING_SHOWN = 50
+MAX_DECIDED_SHOWN = 10
+
+
+class NotFromDoor(Conflict):
+    zh = "此人不是现场加入的。请在名单中撤销她的签到，或更正她的考勤。"
+    en = "This volunteer did not join at the door. Undo her check-in or correct her attendance."
+
+
+@dataclass(frozen=True, slots=True)
+class ArrivalLine:
+    """Somebody who joined at the door, as the organiser sees her."""
+
+    sign_up_id: str
+    shift_id: str
+    volunteer_id: str
+    name: str
+    number: str  # only to tell namesakes apart
+    organisation: str
+    state: ArrivalState
+    arrived_at: datetime
+    left_at: datetime | None
+    waits_for: WaitReason | None
+
+
+@dataclass(frozen=True, slots=True)
+class ArrivalList:
+    """The lines that fit on a page, and the number of people who wait beyond them."""
+
+    lines: list[ArrivalLine]
+    more_waiting: int
+
+
+def list_arrivals_at_door(shift_ids: Sequence[str], context: Context) -> list[ArrivalLine]:
+    """Return who joined these shifts at the door, earliest first. The caller checks access."""
+    return _build_lines(_load(shift_ids, context), context)
+
+
+def shortlist_arrivals(
+    shift_ids: Sequence[str], context: Context, *, only_waiting: bool = False
+) -> ArrivalList:
+    """Return those who have waited longest, with the latest others. The caller checks access."""
+    rows = _load(shift_ids, context)
+    waiting = [row for row in rows if arrival_state(row) == "waiting"]
+    shown = waiting[:MAX_WAITING_SHOWN]
+    if not only_waiting:
+        shown += [row for row in rows if arrival_state(row) != "waiting"][-MAX_DECIDED_SHOWN:]
+    shown_ids = {row["_id"] for row in shown}
+    lines = _build_lines([row for row in rows if row["_id"] in shown_ids], context)
+    return ArrivalList(lines, max(0, len(waiting) - MAX_WAITING_SHOWN))
+
+
+def _load(shift_ids: Sequence[str], context: Context) -> list[SignUp]:
+    return [row for row in context.store.arrivals.list_for_shifts(shift_ids) if arrival_state(row)]
+
+
+def _build_lines(rows: Sequence[SignUp], context: Context) -> list[ArrivalLine]:
+    if not rows:
+        return []
+    people = context.store.people.get_many([row["volunteer_id"] for row in rows])
+    home_ids = {key: person["organisation_id"] for key, person in people.items()}
+    homes = context.store.copies.organisations(set(home_ids.values()))
+    namesakes = Namesakes(rows)
+    lines = []
+    for row in rows:
+        arrival = required(row["arrival"])
+        home = homes.get(home_ids.get(row["volunteer_id"], ""))
+        line = ArrivalLine(
+            sign_up_id=row["_id"],
+            shift_id=row["shift_id"],
+            volunteer_id=row["volunteer_id"],
+            name=row["name"],
+            number=namesakes.number(row),
+            organisation=home["name"] if home else "",
+            state=required(arrival_state(row)),
+            arrived_at=arrival["at"],
+            left_at=arrival.get("left_at"),
+            waits_for=arrival["waits_for"],
+        )
+        lines.append(line)
+    return lines
+
+
+def mark_not_here(sign_up_id: str, by: Identity, *, context: Context) -> SignUp:
+    """Take somebody who joined at the door off the shift, and void her attendance.
+
+    She cannot join it again, but the organiser can still accept her. Raises NoSuchSignUp,
+    OutOfScope, OwnAttendance, NotFromDoor, EnteredAfterwards, Changed.
+    """
+
+    def work(session: ClientSession) -> SignUp:
+        transaction = TransactionContext(context.store, context.settings, context.clock(), session)
+        row, _ = get_managed_sign_up(sign_up_id, by, context, session)
+        check_not_own_attendance(by.volunteer_id, row["volunteer_id"])
+        state = arrival_state(row)
+        if state == "turned_away":
+            return row
+        if state is None or row["status"] not in ACTIVE_STATUSES:
+            raise NotFromDoor()
+        if state == "joined":
+            row = context.store.sign_ups.apply(_void_attendance(row, by, transaction.now), session)
+        actor = organiser_attribution(by.volunteer_id, context.store, by.key_name)
+        termination = Termination(
+            "declined",
+            "organiser",
+            stored_texts.NOT_ON_SITE,
+            actor.get("done_by_name"),
+            again=False,
+        )
+        return release([row], termination, transaction)[0]
+
+    return context.store.transaction(work)
+
+
+def _void_attendance(row: SignUp, by: Identity, now: datetime) -> Change:
+    """Drop the open check-in, which has published nothing, and void the finished ones."""
+    finished = list_valid_intervals(row)
+    if any(interval["checked_in_by"] == BACK_ENTRY for interval in finished):
+        raise EnteredAfterwards()
+    intervals = []
+    for interval in row["intervals"]:
+        if interval["void"]:
+            intervals.append(interval)
+        else:
+            voided = interval | {"void": True}
+            reason = stored_texts.NOT_ON_SITE
+            intervals.append(revise_interval(interval, voided, by.volunteer_id, reason, now))
+    fields: SignUpChanges = {"open": None, "intervals": intervals, "pairs": {}}
+    if finished:  # accepting her after all must not credit the time after she left
+        fields["arrival"] = {**required(row["arrival"]), "left_at": finished[0]["check_out_at"]}
+    return Change(row, fields, now).with_first_check_in(None)
+
+
+def set_joining(activity_id: str, by: Identity, *, is_allowed: bool, context: Context) -> None:
+    """Turn joining at the door on or off for an activity. Raises NoSuchActivity, OutOfScope."""
+    require_managed_activity(activity_id, by, store=context.store)
+    context.store.activities.set_joining(activity_id, is_allowed=is_allowed)

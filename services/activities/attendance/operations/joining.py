@@ -1,0 +1,187 @@
+"""Join a shift at its door: sign up and check in with one write, or wait for the organiser.
+
+This is an ordinary sign-up with an ``arrival``, so the usual requirements apply to it.
+"""
+
+from dataclasses import dataclass, replace
+
+from services.activities.attendance.domain.check_in_rules import (
+    OwnCode,
+    PairsUsed,
+    count_check_ins,
+)
+from services.activities.attendance.domain.scans import REPEAT_WINDOW
+from services.activities.attendance.domain.tickets import DoorTicket
+from services.activities.attendance.operations.check_in import build_device_data
+from services.activities.attendance.operations.proofs import (
+    PresenceClaim,
+    Proof,
+    get_check_in_rules,
+)
+from services.activities.context import Context
+from services.activities.programme.domain.lifecycle import find_shift
+from services.activities.programme.domain.records import Activity, Shift, counter_id, required
+from services.activities.replicas.domain import VolunteerReplica
+from services.activities.sign_ups.domain import arrivals, eligibility, rules
+from services.activities.sign_ups.domain.intervals import new_check_in
+from services.activities.sign_ups.domain.records import Arrival, SignUp, WaitReason
+from services.activities.sign_ups.operations.arrivals import check_can_arrive
+from services.activities.sign_ups.operations.placement import build_sign_up
+from services.activities.sign_ups.operations.requirements import load_requirements
+from services.activities.sign_ups.operations.sign_up import (
+    SignUpRequest,
+    get_shift_activity,
+    sign_up,
+)
+from shared.ids import new_id
+from shared.refusal import Conflict, Refusal
+
+
+class NotWaiting(Conflict):
+    zh = "您不在等待负责人同意的名单里。如已签到，请重新扫码签退。"
+    en = "You are not waiting for the organiser. If you are checked in, scan again to check out."
+
+
+@dataclass(frozen=True, slots=True)
+class JoinRequest:
+    """A volunteer's request to join. ``is_newcomer`` only labels her in the organiser's list."""
+
+    ticket: DoorTicket
+    sign_up: SignUpRequest
+    device: str | None = None
+    is_newcomer: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class JoinPreview:
+    """The result that joining would have now: a ``refusal``, a wait, or else a check-in."""
+
+    activity: Activity
+    shift: Shift
+    own: SignUp | None
+    refusal: Refusal | None = None
+    waits_for: WaitReason | None = None
+    full_role_ids: frozenset[str] = frozenset()
+
+
+def join_shift(request: JoinRequest, *, context: Context) -> SignUp:
+    """Check the volunteer in or let her wait, and return her sign-up. A second tap changes nothing.
+
+    Raises OwnCode, PairsUsed, JoiningOff, JoiningNotOpen and the errors of ``sign_up``.
+    """
+    ticket = request.ticket
+    volunteer_id = request.sign_up.volunteer_id
+    activity = get_shift_activity(ticket.shift_id, context.store)
+    if person := context.store.people.get(volunteer_id):
+        _check_can_use_code(ticket, activity, person, context)
+    claim = PresenceClaim(volunteer_id, device=request.device)
+    proof = Proof(ticket.shift_id, "qr", shared_day=False)
+    message = replace(
+        request.sign_up,
+        arrival=_build_arrival(ticket, volunteer_id, is_newcomer=request.is_newcomer),
+        check_in={
+            **new_check_in(new_id(), ticket.at, proof.method, None),
+            **build_device_data(claim, proof, context.settings),
+        },
+    )
+    try:
+        return sign_up(message, context=context)
+    except Refusal:
+        # Her first tap has worked, even if the shift has ended or joining was turned off since.
+        row = context.store.sign_ups.get_for_shift(ticket.shift_id, volunteer_id)
+        if row and arrivals.arrival_state(row) in ("joined", "waiting"):
+            return row
+        raise
+
+
+def _build_arrival(ticket: DoorTicket, volunteer_id: str, *, is_newcomer: bool) -> Arrival:
+    waits_for: WaitReason | None = None
+    if ticket.evidence == "code":
+        waits_for = "digits"
+    elif ticket.evidence == "visitor":
+        waits_for = "registered" if is_newcomer else "signed_in"
+    return {"volunteer_id": volunteer_id, "at": ticket.at, "waits_for": waits_for}
+
+
+def _check_can_use_code(
+    ticket: DoorTicket, activity: Activity, person: VolunteerReplica, context: Context
+) -> None:
+    """Apply the rules of a check-in that a sign-up lacks. Raises OwnCode, PairsUsed."""
+    if ticket.shift_id in person.get("shown", ()):
+        raise OwnCode()
+    if len(activity["shifts"]) == 1:
+        return
+    check_in_rules = get_check_in_rules(context.settings)
+    day = check_in_rules.day(ticket.at)
+    rows = context.store.own_sign_ups.in_activity(person["_id"], activity["_id"])
+    rows.pop(ticket.shift_id, None)  # a second tap must not count the first
+    if sum(count_check_ins(row, day) for row in rows.values()) >= check_in_rules.pairs_a_day:
+        raise PairsUsed(limit=check_in_rules.pairs_a_day)
+
+
+def preview_joining(ticket: DoorTicket, volunteer_id: str, *, context: Context) -> JoinPreview:
+    """Work out what joining would do, without writing. Raises NoSuchShift."""
+    store = context.store
+    activity = get_shift_activity(ticket.shift_id, store)
+    shift = find_shift(activity, ticket.shift_id)
+    own = store.sign_ups.get_for_shift(ticket.shift_id, volunteer_id)
+    person = store.people.get(volunteer_id)  # None for a moment after her registration
+    try:
+        opens_at, _ = context.settings.window_of(shift)
+        eligibility.check_joining(activity, shift, context.clock(), opens_at)
+        if person:
+            _check_can_use_code(ticket, activity, person, context)
+            _check_person(person, own, activity, shift, context)
+    except Refusal as refusal:
+        return JoinPreview(activity, shift, own, refusal)
+    is_in_team = person is None or load_requirements(activity, context).is_in_team(person)
+    arrival = _build_arrival(ticket, volunteer_id, is_newcomer=False)
+    waits_for = arrivals.find_wait_reason(activity, arrival, is_in_team=is_in_team)
+    full_role_ids = _find_full_roles(shift, own, context)
+    if waits_for is None and len(full_role_ids) == len(shift["roles"]):
+        waits_for = "full"
+    return JoinPreview(activity, shift, own, None, waits_for, full_role_ids)
+
+
+def _check_person(
+    person: VolunteerReplica, own: SignUp | None, activity: Activity, shift: Shift, context: Context
+) -> None:
+    """Raise the refusal that a sign-up would get for its volunteer, whichever role she chose."""
+    role = shift["roles"][0]
+    row = build_sign_up(None, activity, shift, role, person, own, context.clock(), context.settings)
+    load_requirements(activity, context).check(person, row | {"team_waived": True})
+    if own and own["status"] not in ("applied", "waitlisted"):
+        rules.check_can_sign_up_again(own)
+    check_can_arrive(row, person, context)
+
+
+def _find_full_roles(shift: Shift, own: SignUp | None, context: Context) -> frozenset[str]:
+    """Return the roles that have no free place, or somebody else on their waitlist."""
+    place_ids = [counter_id(shift["shift_id"], role["role_id"]) for role in shift["roles"]]
+    own_role_id = own["role_id"] if own and own["status"] == "waitlisted" else None
+    full_role_ids = set()
+    for counter in context.store.places.get_many(place_ids).values():
+        others_waiting = counter["waiting"] - (counter["role_id"] == own_role_id)
+        if counter["taken"] >= counter["places"] or others_waiting:
+            full_role_ids.add(counter["role_id"])
+    return frozenset(full_role_ids)
+
+
+def can_note_departure(row: SignUp | None, ticket: DoorTicket) -> bool:
+    """Return whether she is waiting, and the ticket is from a later scan than her arrival."""
+    if row is None or arrivals.arrival_state(row) != "waiting" or ticket.evidence == "visitor":
+        return False
+    return required(row["arrival"])["at"] + REPEAT_WINDOW <= ticket.at <= row["closes_at"]
+
+
+def note_departure(ticket: DoorTicket, volunteer_id: str, *, context: Context) -> SignUp:
+    """Record that a volunteer leaves before the organiser has decided. Raises NotWaiting."""
+    sign_ups = context.store.sign_ups
+    row = sign_ups.get_for_shift(ticket.shift_id, volunteer_id)
+    if row is None or not can_note_departure(row, ticket):
+        raise NotWaiting()
+    sign_ups.note_departure(row["_id"], ticket.at)
+    row = required(sign_ups.get(row["_id"]))
+    if "left_at" not in required(row["arrival"]):  # the organiser has just accepted her
+        raise NotWaiting()
+    return row

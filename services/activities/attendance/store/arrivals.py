@@ -1,0 +1,45 @@
+"""Find the shifts that can be joined at the door, and the sign-ups that were made there."""
+
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+from typing import cast
+
+from pymongo import IndexModel
+
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.store import activities
+from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.store import sign_ups
+from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
+
+_HAS_ARRIVAL: Document = {"arrival.at": {"$exists": True}}
+SIGN_UP_INDEXES = [
+    IndexModel(["shift_id", "arrival.at"], name="arrivals", partialFilterExpression=_HAS_ARRIVAL)
+]
+_SHIFT_FIELDS = ("status", "address", "is_joining_off", "shifts")
+
+
+class DoorArrivals:
+    """Queries for joining at the door."""
+
+    def __init__(self, database: Db) -> None:
+        self._sign_ups = database[sign_ups.COLLECTION]
+        self._activities = database[activities.COLLECTION]
+
+    def list_for_shifts(self, shift_ids: Sequence[str]) -> list[SignUp]:
+        """Return the shifts' sign-ups that have an arrival, the earliest arrival first."""
+        query = {"shift_id": {"$in": list(shift_ids)}, **_HAS_ARRIVAL}
+        rows = self._sign_ups.find(query, {"outbox": 0, "commands": 0}, hint="arrivals")
+        return cast(list[SignUp], list(rows.sort("arrival.at")))
+
+    def list_running(self, path: str, now: datetime, early: timedelta) -> list[Activity]:
+        """Return a subtree's activities with a shift that runs now or starts within ``early``."""
+        start = {"$gt": now - sign_ups.LONGEST_SHIFT, "$lte": now + early}
+        query = {
+            "shifts": {"$elemMatch": {"start": start, "end": {"$gt": now}}},
+            "status": "published",
+            **in_subtrees("organisation_path", [path]),
+        }
+        rows = self._activities.find(query, _SHIFT_FIELDS, hint=activities.BY_SHIFT_START)
+        return cast(list[Activity], list(rows))
