@@ -115,6 +115,7 @@ def sign_in_pages(context: Context) -> Pages:
             form,
             next_url,
             reason=arrival.sign_in_reason(next_url),
+            destination=arrival.find_destination(next_url),
             register_url=arrival.registration_url(next_url),
             code_prompt="".join(prompts),
             asks_code=had_code_field or bool(prompts),

@@ -7,6 +7,7 @@ from flask import Response, request
 from marshmallow import fields, validate
 
 from services.volunteers.accounts.pages import cookies
+from services.volunteers.accounts.pages.arrival import Destination, find_destination
 from services.volunteers.accounts.pages.phone import with_phone_proof
 from services.volunteers.accounts.pages.sign_in import (
     check_password_confirmation,
@@ -21,7 +22,10 @@ from services.volunteers.people.domain import documents, volunteers
 from services.volunteers.people.pages import labels as labels_pages
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.records.pages import labels
-from services.volunteers.registration.operations.applicants import build_own_registration
+from services.volunteers.registration.operations.applicants import (
+    build_own_registration,
+    check_applicant,
+)
 from services.volunteers.registration.operations.register import (
     Registration,
     complete_registration,
@@ -38,6 +42,7 @@ from shared.web import allow, current, current_or_none
 from shared.web.problems import language
 from shared.web.schemas import Text
 
+_ClaimPage = Callable[[Registration], Response]
 _DEFAULTS = {"identity": {"kind": documents.RESIDENT_CARD}}
 
 
@@ -49,12 +54,17 @@ class EntryPage(Entry):
     residence_code = Text(load_default=None, max=20)
 
 
-class RegistrationPage(RegistrationInput):
-    """The self-registration form, with password confirmation."""
+class DoorPage(RegistrationInput):
+    """The short self-registration form, for somebody who stands at an activity's door."""
 
     sex = fields.String(load_default=None, validate=validate.OneOf(volunteers.SEXES))
     birth_date = Text(load_default=None, max=20)
     residence_code = Text(load_default=None, max=20)
+
+
+class RegistrationPage(DoorPage):
+    """The self-registration form, with password confirmation."""
+
     password_again = Secret(required=True)
 
 
@@ -64,7 +74,7 @@ class StaffPage(StaffInput):
     password_again = Secret(required=True)
 
 
-def pages(context: Context, claim: Callable[[Registration], Response]) -> Pages:
+def pages(context: Context, claim: _ClaimPage) -> Pages:
     """Build the blueprint for /register and /office/people/enter.
 
     ``claim`` responds to a self-registration whose ID document is already on file.
@@ -75,10 +85,22 @@ def pages(context: Context, claim: Callable[[Registration], Response]) -> Pages:
     @allow("public", secret=True)
     def register() -> Response:
         """Register a volunteer and sign them in."""
+        next_url = safe_local_url(request.args.get("next"))
+        destination = find_destination(next_url)
+        if destination and destination.is_door:
+            return _register_at_door(destination, next_url, claim, context)
         suggestion = suggest_organisation(context.store)
         form = _build_form(suggestion.selected_id)
         steps = Steps(form, RegistrationPage, context)
-        if steps.submit(lambda: _register(form)):
+
+        def submit() -> Response:
+            fields = form.load(RegistrationPage())
+            check_password_confirmation(fields, "password")
+            return _register(
+                fields, next_url, claim, context, has_history=form.ticked("has_history")
+            )
+
+        if steps.submit(submit):
             response: Response = form.result
             return response
         return _render_page(
@@ -88,35 +110,9 @@ def pages(context: Context, claim: Callable[[Registration], Response]) -> Pages:
             context,
             nearby=suggestion.nearby,
             step=steps.view(),
-            sign_in_url=f"/sign-in?next={quote_local_url(request.args.get('next', ''))}",
+            destination=destination,
+            sign_in_url=f"/sign-in?next={quote_local_url(next_url)}",
         )
-
-    def _register(form: Form) -> Response:
-        fields = form.load(RegistrationPage())
-        check_password_confirmation(fields, "password")
-        registration = build_own_registration(
-            {**fields, "language": language()}, store=context.store
-        )
-        try:
-            person = register_volunteer(registration, context=context)
-        except volunteers.AlreadyRegistered:
-            return claim(registration)
-        next_url = safe_local_url(request.args.get("next"))
-        next_url = with_link_offer(next_url, person["_id"], context)
-        has_history = form.ticked("has_history")  # the code for a claim proves the phone too
-        next_url = with_phone_proof(next_url, person, context, sends_code=not has_history)
-        response = done(
-            f"/me/claim?next={quote_local_url(next_url)}" if has_history else next_url,
-            f"注册成功，{person['name']}！您的志愿者编号是 {person['number']}。"
-            "如您以前参加过活动或已在妇联的名单上，妇联可能存有您的时长和已排的班。"
-            "已排的班请照常参加，到场时请负责人当面核对即可。",
-            f"Welcome, {person['name']}! Your volunteer number is {person['number']}. "
-            "If you have volunteered before or are on its list, "
-            "the office may hold earlier hours and shifts for you. "
-            "Go to those shifts as arranged, and ask the organiser there to check with you.",
-        )
-        tokens = sign_in_with_password(person["number"], fields["password"], context=context)
-        return cookies.start_session(response, tokens, context.settings)
 
     @routes.route("/office/people/enter", methods=["GET", "POST"])
     @allow("coordinator", secret=True)
@@ -147,6 +143,67 @@ def pages(context: Context, claim: Callable[[Registration], Response]) -> Pages:
         return enter_volunteer(registration, actor=current(), context=context)
 
     return routes
+
+
+def _register_at_door(
+    destination: Destination, next_url: str, claim: _ClaimPage, context: Context
+) -> Response:
+    """Ask on one page for her real-name details, her consent and a password.
+
+    She belongs to the activity's host, unless she opens the choice of organisations.
+    """
+    host_id = find_linked_id(context.store)
+    form = _build_form(host_id)
+
+    def submit() -> Response:
+        fields = form.load(DoorPage())
+        # This names the field that she typed, where the age comes from her ID number.
+        check_applicant(fields, context=context)
+        # ``new`` tells the organiser why she waits.
+        return _register(fields, f"{next_url}&new=1", claim, context)
+
+    if picker.submit_unless_search(form, submit):
+        response: Response = form.result
+        return response
+    return _render_page(
+        "registration/at_door.html",
+        t("注册并签到", "Register and check in"),
+        form,
+        context,
+        nearby=suggest_organisation(context.store).nearby,
+        destination=destination,
+        sign_in_url=f"/sign-in?next={quote_local_url(next_url)}&organisation_id={host_id}",
+    )
+
+
+def _register(
+    fields: dict[str, Any],
+    next_url: str,
+    claim: _ClaimPage,
+    context: Context,
+    *,
+    has_history: bool = False,
+) -> Response:
+    registration = build_own_registration({**fields, "language": language()}, store=context.store)
+    try:
+        person = register_volunteer(registration, context=context)
+    except volunteers.AlreadyRegistered:
+        return claim(registration)
+    next_url = with_link_offer(next_url, person["_id"], context)
+    # The code for a claim proves the phone too.
+    next_url = with_phone_proof(next_url, person, context, sends_code=not has_history)
+    response = done(
+        f"/me/claim?next={quote_local_url(next_url)}" if has_history else next_url,
+        f"注册成功，{person['name']}！您的志愿者编号是 {person['number']}。"
+        "如您以前参加过活动或已在妇联的名单上，妇联可能存有您的时长和已排的班。"
+        "已排的班请照常参加，到场时请负责人当面核对即可。",
+        f"Welcome, {person['name']}! Your volunteer number is {person['number']}. "
+        "If you have volunteered before or are on its list, "
+        "the office may hold earlier hours and shifts for you. "
+        "Go to those shifts as arranged, and ask the organiser there to check with you.",
+    )
+    tokens = sign_in_with_password(person["number"], fields["password"], context=context)
+    return cookies.start_session(response, tokens, context.settings)
 
 
 def _build_form(organisation_id: str) -> Form:
