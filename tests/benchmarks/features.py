@@ -38,6 +38,11 @@ Chromium opens the page of a shift with 3,000 people at 390 px, nine times, thro
 its styles and scripts cached. The sign-ups are copies of a real one. Each result is the slowest of
 nine. The page is usable when it is painted and its scripts have run;
 the target is 1,000 ms. A check-in must be shown and counted within 3,000 ms.""",
+    "door": """## Joining at the door
+
+300 registered volunteers without a sign-up join one shift with its QR code, 30 at a time, through
+the API of a whole local installation. Every tenth taps twice. The organiser then ends the shift.
+The targets are 60,000 ms for everybody to join, and exactly one credit for each in the ledger.""",
     "imports": """## Importing people and hours
 
 A workbook of 10,000 people and one of 100,000 rows of hours go through the API of a whole local
