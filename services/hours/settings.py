@@ -6,7 +6,11 @@ from typing import Any
 
 from environs import Env, ValidationError, validate
 
-from services.hours.anomalies.domain.detectors import Thresholds, is_valid_threshold
+from services.hours.anomalies.domain.detectors import (
+    UNUSED_THRESHOLDS,
+    Thresholds,
+    is_valid_threshold,
+)
 from services.hours.rules.domain.refusals import RulesEmpty
 from services.hours.rules.domain.validation import INTEGER_RANGES, validate_rules
 from services.hours.rules.domain.values import Rules
@@ -43,7 +47,8 @@ def read() -> HoursSettings:
     partition = env.str("HOURS_SHELF", "", validate=_validate_partition)
     limits: Any = env.json("HOURS_FINDINGS", {}, validate=_validate_limits) or {}
     env.seal()
-    return HoursSettings(Rules(**values), master, partition, Thresholds(**limits))
+    used = {name: value for name, value in limits.items() if name not in UNUSED_THRESHOLDS}
+    return HoursSettings(Rules(**values), master, partition, Thresholds(**used))
 
 
 def _read_rule_values(env: Env) -> dict[str, Any]:

@@ -110,7 +110,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(FindingArgs(), location="query")
     @routes.response(200, Findings())
     def get_findings(args: JsonDict) -> JsonDict:
-        """List anomalies in your organisations, newest first."""
+        """List anomalies in your organisations, newest first, except those about you."""
         query = FindingFilter((), args["kind"], args["status"])
         organisation_id = args["organisation_id"]
         cursor = args["cursor"]
@@ -144,7 +144,8 @@ def blueprint(context: Context) -> Blueprint:
     def post_dismissal(body: JsonDict, finding_id: str) -> JsonDict:
         """Dismiss an anomaly. It is raised again only if the evidence doubles.
 
-        For the kind ``own_approval``, this confirms the held hours and credits them.
+        For the kind ``own_approval``, this confirms the held hours and credits them, and needs a
+        `reason`.
         """
         return resolve_finding("dismiss", finding_id, body)
 

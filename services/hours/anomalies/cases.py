@@ -1,12 +1,14 @@
 """Define the review of anomalies (possible fraud), which are stored as *findings*.
 
-A coordinator dismisses a finding, or freezes wallets of time credits during an investigation. She
-must be neither one of its ``people`` (the credited volunteers) nor one of its ``recorders`` (the
-staff who recorded or approved the hours).
+A coordinator dismisses a finding, or freezes wallets of time credits during an investigation. Its
+``people`` are the credited volunteers, and its ``recorders`` the staff who recorded or approved the
+hours. ``authorise_review`` says which of them may decide.
 
 A finding of the kind ``own_approval`` has hours on hold. Dismissing it confirms them, and instead
 of freezing wallets she can reject them.
 """
+
+from dataclasses import replace
 
 from services.hours.anomalies.domain.evidence import MAX_PEOPLE
 from services.hours.anomalies.domain.refusals import (
@@ -15,30 +17,36 @@ from services.hours.anomalies.domain.refusals import (
     FindingSettled,
     NoSuchFinding,
     NotInFinding,
-    ReviewerInvolved,
+    ReasonNeeded,
 )
+from services.hours.anomalies.operations import authorise_review
 from services.hours.context import Context
 from services.hours.held_hours.domain import OWN_APPROVAL
 from services.hours.profile_merges.operations import follow_merges
 from services.hours.time_credits.cases import FREEZES
 from shared.cases import (
     SYSTEM,
+    Caller,
     CaseChange,
     CaseField,
     CaseRepository,
     CaseType,
+    Record,
     RolePolicy,
     Transition,
 )
 from shared.ids import id_from
 from shared.json_types import JsonDict
 from shared.security.auth import Identity
+from shared.sole_decisions.waivers import Waiver
 from shared.storage.mongo import Document
 
 
 def _dismiss(change: CaseChange) -> None:
     change.record["decision"] |= {"number": change.by.number, "frozen": []}
     if change.record["kind"] == OWN_APPROVAL:
+        if not change.record["decision"]["reason"]:
+            raise ReasonNeeded(field="reason")
         # If the process stops before it has credited the hours, a job finds this mark.
         copies = change.context.store.copies
         profile_ids = copies.profile_ids(change.record["people"][0])
@@ -91,7 +99,17 @@ _WALLET_OWNERS = CaseField(
     required=False,
     blank=[],
 )
-_CONFLICTS_OF_INTEREST = {"people": ReviewerInvolved, "recorders": ReviewerInvolved}
+
+
+class FindingPolicy(RolePolicy):
+    """Coordinators decide, unless they are involved in the finding."""
+
+    def check_interest(self, caller: Caller, record: Record, name: str) -> Waiver | None:
+        if caller.identity is None:
+            return None
+        return authorise_review(record, caller.identity, caller.context)
+
+
 FINDINGS = CaseType(
     "finding",
     ("异常线索", "Anomalies"),
@@ -110,8 +128,7 @@ FINDINGS = CaseType(
             "排除线索",
             "Dismiss",
             target="dismissed",
-            barred=_CONFLICTS_OF_INTEREST,
-            inputs=(_REASON,),
+            inputs=(replace(_REASON, required=False, blank=""),),
             on_apply=_dismiss,
             stored_as="decision",
         ),
@@ -120,7 +137,6 @@ FINDINGS = CaseType(
             "冻结时间币",
             "Freeze wallets",
             target="frozen",
-            barred=_CONFLICTS_OF_INTEREST,
             inputs=(_REASON, _WALLET_OWNERS),
             on_apply=_freeze,
             stored_as="decision",
@@ -130,13 +146,12 @@ FINDINGS = CaseType(
             "驳回时长",
             "Reject hours",
             target="declined",
-            barred=_CONFLICTS_OF_INTEREST,
             inputs=(_REASON,),
             on_apply=_decline,
             stored_as="decision",
         ),
     ),
-    policy=RolePolicy(),
+    policy=FindingPolicy(),
     not_found_error=NoSuchFinding,
     wrong_state_error=FindingSettled,
     description=(
@@ -150,6 +165,8 @@ def decide_finding(
     key: str, transition: str, values: JsonDict, *, by: Identity, context: Context
 ) -> Document:
     """Apply a decision and return the finding. Held hours that it confirms are credited."""
+    # One reason is enough, also where she decides alone about her own held hours.
+    by = replace(by, alone_reason=by.alone_reason or values.get("reason") or None)
     finding = CaseRepository(FINDINGS, context).apply(key, transition, values, by=by)
     if finding["kind"] == OWN_APPROVAL:
         follow_merges(finding["people"], context=context)

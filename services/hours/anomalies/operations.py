@@ -1,4 +1,4 @@
-"""Scan recent credits for anomalies and store each as a finding for coordinators to review.
+"""Scan recent credits for anomalies, store each as a finding, and decide who may review it.
 
 The worker runs a requested scan within a minute.
 """
@@ -8,10 +8,15 @@ from datetime import datetime, timedelta
 
 from services.hours.anomalies.domain.detectors import Thresholds, run_detectors
 from services.hours.anomalies.domain.evidence import Anomaly, local_day
+from services.hours.anomalies.domain.refusals import ReviewerInvolved
+from services.hours.anomalies.domain.subjects import is_subject, list_subject_ids
 from services.hours.context import Context
+from services.hours.held_hours.domain import OWN_APPROVAL
 from services.hours.store import Store
 from shared.ids import id_from
 from shared.replicas.moves import current_paths
+from shared.security.auth import Identity
+from shared.sole_decisions.waivers import Waiver, waive
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 
@@ -35,12 +40,23 @@ def detect(*, context: Context, limits: Thresholds) -> int:
     lines = context.store.detector_queries.since(since, context.store.traces.since(since))
     paths = current_paths(context.store.database, {line.organisation_path for line in lines})
     lines = [line._replace(organisation_path=paths[line.organisation_path]) for line in lines]
-    attended = context.store.detector_queries.attended(lines)
-    objected = context.store.detector_queries.objected(lines)
-    anomalies = run_detectors(lines, limits, context.zone, attended=attended, objected=objected)
+    anomalies = [
+        anomaly
+        for anomaly in run_detectors(lines, limits, context.zone)
+        if not _has_only_subjects_as_readers(anomaly, context.store)
+    ]
     new = _save_findings(anomalies, now, context.store)
     context.store.findings.record_scan(day, now)
     return new
+
+
+def _has_only_subjects_as_readers(anomaly: Anomaly, store: Store) -> bool:
+    """Return whether the office has coordinators, and the anomaly is about every one of them."""
+    organisation_ids = anomaly.organisation_path.strip("/").split("/")
+    subject_ids = list_subject_ids(anomaly.kind, anomaly.people, anomaly.recorders)
+    deciders = store.staff.deciders(organisation_ids, "coordinator")
+    reader_ids = {decider.volunteer_id for decider in deciders if decider.until is None}
+    return bool(reader_ids) and reader_ids <= subject_ids
 
 
 def _save_findings(anomalies: Iterable[Anomaly], now: datetime, store: Store) -> int:
@@ -98,3 +114,32 @@ def request_scan(*, context: Context) -> datetime:
     now = context.clock()
     context.store.findings.request_scan(now)
     return now
+
+
+def authorise_review(finding: Document, by: Identity, context: Context) -> Waiver | None:
+    """Raise ReviewerInvolved unless the caller may resolve the finding.
+
+    Whoever recorded or approved the hours gets a waiver if every colleague is involved too.
+    """
+    own_ids = {*context.store.copies.profile_ids(by.volunteer_id)}
+    if is_subject(finding, own_ids):
+        raise ReviewerInvolved
+    involved_ids = {*finding["people"], *finding["recorders"]}
+    if not own_ids & involved_ids:
+        return None
+    return waive(
+        ReviewerInvolved(),
+        by,
+        context.store.copies.path_of(finding),
+        context,
+        for_others=finding["kind"] != OWN_APPROVAL,
+        excluding=involved_ids - own_ids,
+    )
+
+
+def can_review(finding: Document, by: Identity, context: Context) -> bool:
+    try:
+        authorise_review(finding, by, context)
+    except ReviewerInvolved:
+        return False
+    return True

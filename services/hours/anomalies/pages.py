@@ -3,11 +3,12 @@
 from functools import partial
 from typing import Any
 
-from flask import Response
+from flask import Response, request
 
 from services.hours.anomalies.cases import FINDINGS, decide_finding
+from services.hours.anomalies.domain.explanations import UNDETECTED_KINDS
 from services.hours.anomalies.domain.refusals import ReviewerInvolved
-from services.hours.anomalies.operations import request_scan
+from services.hours.anomalies.operations import can_review, request_scan
 from services.hours.anomalies.schemas import FindingArgs
 from services.hours.anomalies.store import FindingFilter
 from services.hours.anomalies.views import findings_in_scope, read_finding
@@ -15,12 +16,11 @@ from services.hours.held_hours.domain import OWN_APPROVAL
 from services.hours.page_components.pages.office import OfficeContext, redirect_to_next
 from services.hours.page_components.pages.statuses import BADGES, Badge
 from shared.cases.schemas import transition_schema
+from shared.json_types import JsonDict
 from shared.language.english import agree
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.people.namesakes import Namesakes
-from shared.security.auth import Identity
-from shared.sole_decisions.waivers import is_alone
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -59,6 +59,8 @@ def pages(context: OfficeContext) -> Pages:
             form=Form({**args, "status": query.status}),
             units=context.organisation_choices(by, "coordinator"),
             kinds=ANOMALY_LABELS,
+            kind_options=[row for row in ANOMALY_LABELS.items() if row[0] not in UNDETECTED_KINDS],
+            can_dismiss=partial(_can_dismiss_at_once, context=context),
             badge_of=_status_badge,
             states=[(status, _status_badge(args["kind"], status).text) for status in _STATES],
             can_scan=by.has("administrator"),
@@ -86,13 +88,14 @@ def pages(context: OfficeContext) -> Pages:
         people = [
             (person["volunteer_id"], names.label(person) or "?") for person in finding["people"]
         ]
-        initial = {"volunteer_ids": [volunteer_id for volunteer_id, _ in people]}
         forms = {
             "dismiss": Form(name="dismiss"),
-            "freeze": Form(initial, name="freeze"),
+            "freeze": Form(name="freeze"),
             "decline": Form(name="decline"),
         }
         if _submit_decision(forms, key, context):
+            if "then" in request.args:  # a button in a list
+                return done(HREF, "线索已排除。", "The anomaly is dismissed.")
             query = FindingFilter((), None, "open")
             remaining = findings_in_scope(None, query, None, 2, by=by, store=context.store)["items"]
             return redirect_to_next(
@@ -107,7 +110,9 @@ def pages(context: OfficeContext) -> Pages:
             people=people,
             badge=_status_badge(finding["kind"], finding["status"]),
             evidence_note=_count_evidence(finding["size"], len(finding["journals"])),
-            denial_reason=_denial_reason(finding, by, context),
+            denial_reason=None
+            if _can_review(finding, context)
+            else ReviewerInvolved().text(language()),
             back=(HREF, t("异常线索", "Anomalies")),
         )
 
@@ -142,16 +147,19 @@ def _apply_decision(form: Form, key: str, context: OfficeContext) -> Any:
     return decide_finding(key, form.name, values, by=current(), context=context)
 
 
-def _denial_reason(finding: Any, by: Identity, context: OfficeContext) -> str | None:
-    """Return the reason the caller cannot resolve the anomaly, or None if they can."""
-    involved_ids = {
-        person["volunteer_id"] for person in (*finding["people"], *finding["recorders"])
+def _can_review(finding: JsonDict, context: OfficeContext) -> bool:
+    """Return whether the caller may resolve a serialised finding."""
+    ids = {
+        role: [person["volunteer_id"] for person in finding[role]]
+        for role in ("people", "recorders")
     }
-    if by.volunteer_id not in involved_ids or is_alone(
-        by, context.store.copies.path_of(finding), context
-    ):
-        return None
-    return ReviewerInvolved().text(language())
+    return can_review(finding | ids, current(), context)
+
+
+def _can_dismiss_at_once(finding: JsonDict, context: OfficeContext) -> bool:
+    """Return whether the list offers a button. Confirming held hours needs a reason."""
+    is_lead = finding["status"] == "open" and finding["kind"] != OWN_APPROVAL
+    return is_lead and _can_review(finding, context)
 
 
 def _count_evidence(total: int, listed: int) -> str:

@@ -34,9 +34,11 @@ from typing import NamedTuple
 from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
-from services.hours.anomalies.domain.evidence import BACK_ENTRY, CreditRow, DeviceTrace, Location
+from services.hours.anomalies.domain.evidence import CreditRow, DeviceTrace, Location
 from services.hours.anomalies.domain.refusals import NoSuchFinding
+from services.hours.anomalies.domain.subjects import KINDS_ABOUT_RECORDERS
 from services.hours.corrections.store.submissions import BACK_ENTRIES
+from services.hours.held_hours.domain import OWN_APPROVAL
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.times import to_epoch_minute, volume_of
 from services.hours.ledger.store.journals import journal_collection
@@ -70,11 +72,15 @@ def read_open_findings(paths: Sequence[str], limit: int) -> joint_reads.Read:
 
 
 class FindingFilter(NamedTuple):
-    """A filter on organisation subtrees (``paths``), kind and status."""
+    """A filter on organisation subtrees (``paths``), kind and status.
+
+    ``reader_ids`` are the reader's profiles. Findings whose subject she is are left out.
+    """
 
     paths: Sequence[str]
     kind: str | None = None
     status: str | None = None
+    reader_ids: Sequence[str] = ()
 
 
 class Findings:
@@ -125,6 +131,11 @@ class Findings:
         query = in_subtrees("organisation_path", filters.paths)
         query |= {"kind": filters.kind} if filters.kind else {}
         query |= {"status": filters.status} if filters.status else {}
+        is_reader = {"$in": [*filters.reader_ids]}
+        query["$nor"] = [
+            {"kind": {"$ne": OWN_APPROVAL}, "people": is_reader},
+            {"kind": {"$in": KINDS_ABOUT_RECORDERS}, "recorders": is_reader},
+        ]
         return _ORDER.find(self._rows, query, cursor, limit)
 
     def scan_state(self) -> Document:
@@ -169,6 +180,7 @@ _PROJECTION = dict.fromkeys(
         "check_in_at",
         "check_out_at",
         "lines.minutes",
+        "overlap",
         "checked_in_by",
         "checked_out_by",
         "recorded_by",
@@ -191,7 +203,6 @@ class DetectorQueries:
         self._journals = journal_collection(database)
         self._back_entries = database[BACK_ENTRIES]
         self._activities = database["activities"]
-        self._objections = database["objections"]
 
     def since(self, at: datetime, traces: dict[str, Document]) -> list[CreditRow]:
         """Return active credits checked in since ``at``, and back-entries approved since then.
@@ -202,37 +213,18 @@ class DetectorQueries:
         # A back-entry can be approved long after its check-in time, which the first query misses.
         journals |= {row["_id"]: row for row in self._back_entry_journals(at)}
         reversed_ids = {row.get("reverses") for row in journals.values()}
-        rows = [
+        active = (
             row
             for key, row in journals.items()
-            if row["kind"] == "credit" and key not in reversed_ids and row["lines"][0]["minutes"]
-        ]
+            if row["kind"] == "credit" and key not in reversed_ids
+        )
+        # An attendance that lies wholly within another earns nothing, but puts her in two places.
+        rows = [row for row in active if row["lines"][0]["minutes"] or row["overlap"]]
         places = self._locations({row["activity_id"] for row in rows})
         return [
             _to_credit_row(row, traces.get(row["_id"].rpartition("-")[0], {}), places)
             for row in rows
         ]
-
-    def attended(self, lines: Iterable[CreditRow]) -> set[str]:
-        """Return the ids of back-entered activities that also had an on-site check-in."""
-        back_entries = [line for line in lines if line.checked_in_by == BACK_ENTRY]
-        if not back_entries:
-            return set()
-        query = {
-            "volume": {
-                "$in": list({volume_of(to_epoch_minute(line.check_in_at)) for line in back_entries})
-            },
-            "activity_id": {"$in": list({line.activity_id for line in back_entries})},
-            "checked_in_by": {"$ne": BACK_ENTRY},
-        }
-        return set(self._journals.distinct("activity_id", query))
-
-    def objected(self, lines: Iterable[CreditRow]) -> set[str]:
-        """Return the ids of back-entered activities whose hours someone has disputed."""
-        activity_ids = list(
-            {line.activity_id for line in lines if line.checked_in_by == BACK_ENTRY}
-        )
-        return set(self._objections.distinct("activity_id", {"activity_id": {"$in": activity_ids}}))
 
     def _recent_journals(self, at: datetime) -> Iterator[Journal]:
         query = {"volume": {"$gte": volume_of(to_epoch_minute(at))}, "check_in_at": {"$gte": at}}

@@ -5,6 +5,8 @@ from typing import Any
 
 from services.hours.access.views import log_read
 from services.hours.anomalies.domain.explanations import describe_anomaly
+from services.hours.anomalies.domain.refusals import ReviewerInvolved
+from services.hours.anomalies.domain.subjects import is_subject
 from services.hours.anomalies.store import FindingFilter
 from services.hours.context import Context
 from services.hours.ledger.domain.journal_types import Journal
@@ -32,7 +34,8 @@ def findings_in_scope(
         organisation = store.copies.known_organisation(organisation_id)
         by.must_reach("coordinator", organisation["path"])
         paths = [organisation["path"]]
-    page, next_cursor = store.findings.list(filters._replace(paths=paths), cursor, limit)
+    filters = filters._replace(paths=paths, reader_ids=store.copies.profile_ids(by.volunteer_id))
+    page, next_cursor = store.findings.list(filters, cursor, limit)
     items = list(_serialise_all(page, store))
     return {
         "items": items,
@@ -42,10 +45,15 @@ def findings_in_scope(
 
 
 def read_finding(key: str, *, by: Identity, context: Context) -> dict[str, Any]:
-    """Return a finding with the credits behind it. Raises NoSuchFinding, OutOfScope."""
+    """Return a finding with the credits behind it.
+
+    Raises NoSuchFinding, OutOfScope, ReviewerInvolved.
+    """
     store = context.store
     finding = store.findings.get(key)
     by.must_reach("coordinator", store.copies.path_of(finding))
+    if is_subject(finding, store.copies.profile_ids(by.volunteer_id)):
+        raise ReviewerInvolved
     log_read(finding["people"], by, context=context)
     services = store.journals.services(finding["evidence"])
     journals = [

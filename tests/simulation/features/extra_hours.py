@@ -14,7 +14,14 @@ from tests.simulation.features.workflows import Workflow
 
 feature = Feature(needs=["hours"])
 
-FINDINGS = Workflow(cases.FINDINGS, "findings", service="hours")
+
+def _list_reviewers(county, finding, _transition):
+    """Return the coordinators who neither got nor recorded the finding's hours."""
+    involved = [*finding["people"], *finding["recorders"]]
+    return responsible(county, "coordinator", finding["organisation_id"], *involved)
+
+
+FINDINGS = Workflow(cases.FINDINGS, "findings", service="hours", actors=_list_reviewers)
 FINDINGS.declare(feature, 1.5)
 
 _LIST = "approvals?limit=200"

@@ -33,7 +33,7 @@ def test_environment_variables_override_the_defaults(monkeypatch: pytest.MonkeyP
     monkeypatch.setenv("HOURS_SHELF", "b")
     assert (read().stars, read().partition) == ((3_000, 12_000), "b")
     monkeypatch.setenv("HOURS_FINDINGS", '{"back_entries": 40, "night_until": 0}')
-    assert read().limits == Thresholds(back_entries=40, night_until=0)
+    assert read().limits == Thresholds(night_until=0)  # the other key is accepted and unused
 
 
 @pytest.mark.parametrize(

@@ -1,8 +1,7 @@
 """The anomaly detectors and their thresholds. The defaults do not flag normal activity.
 
-Each detector takes ``lines``, the credited attendances, and ``limits``, the thresholds. Bulk
-back-entries can indicate that hours are being sold; an activity with only back-entries may be
-fabricated; one device may be checking in people who are absent.
+Each detector takes ``lines``, the credited attendances, and ``limits``, the thresholds. Recording
+attendance afterwards is how most offices work, so no detector counts that as a sign.
 
 A *back-entry* is an attendance that staff entered afterwards. On a line, ``checked_in_by`` and
 ``checked_out_by`` are methods, ``recorded_by`` is the member of staff or None, and ``at`` is when
@@ -15,7 +14,7 @@ the kind's message in explanations.py.
 """
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, fields
 from datetime import datetime, time, timedelta, tzinfo
 from itertools import pairwise
@@ -34,18 +33,18 @@ from services.hours.anomalies.domain.evidence import (
 
 _MAX_VALUES = {"days": 366, "friends_share": 100, "night_from": 23, "night_until": 23}
 _ZERO_ALLOWED = ("night_from", "night_until")
+UNUSED_THRESHOLDS = ("back_entries", "unattended_people")
+"""Keys that an installation's ``HOURS_FINDINGS`` may have, and that no detector reads."""
 
 _EARTH_RADIUS_METRES = 6_371_008.8
 
 
 @dataclass(frozen=True, slots=True)
 class Thresholds:
-    """Detector thresholds, configurable with ``HOURS_FINDINGS``, e.g. {"back_entries": 40}."""
+    """Detector thresholds, configurable with ``HOURS_FINDINGS``, e.g. {"device_people": 6}."""
 
     days: int = 35
     """Days of history to scan."""
-    back_entries: int = 20
-    """Volunteers back-entered by one person on one day."""
     device_people: int = 4
     """People who checked in with one device on one day: families and neighbours share phones."""
     apart_metres: int = 5_000
@@ -54,8 +53,6 @@ class Thresholds:
     """Maximum plausible straight-line speed between two locations, in km/h."""
     outside_times: int = 5
     """Check-ins from outside the check-in radius, per activity or per volunteer."""
-    unattended_people: int = 3
-    """People credited by back-entries alone at an activity where nobody checked in."""
     night_from: int = 23
     """The local hour at which night begins."""
     night_until: int = 5
@@ -72,73 +69,21 @@ class Thresholds:
 
 def is_valid_threshold(name: str, value: object) -> bool:
     """Return whether ``name`` is a threshold and ``value`` is within its range."""
-    known = {field.name for field in fields(Thresholds)}
+    known = {*(field.name for field in fields(Thresholds)), *UNUSED_THRESHOLDS}
     low = int(name not in _ZERO_ALLOWED)
     high = _MAX_VALUES.get(name, 1_000_000)
     return name in known and type(value) is int and low <= value <= high
 
 
 def run_detectors(
-    lines: Sequence[CreditRow],
-    limits: Thresholds,
-    zone: tzinfo,
-    *,
-    attended: Collection[str] = (),
-    objected: Collection[str] = (),
+    lines: Sequence[CreditRow], limits: Thresholds, zone: tzinfo
 ) -> Iterator[Anomaly]:
-    """Yield the anomalies from every detector.
-
-    ``attended`` and ``objected`` are the ids of activities with a check-in and with an objection.
-    """
-    yield from detect_bulk_back_entries(lines, limits, zone)
-    yield from detect_unattended(lines, limits, attended=attended, objected=objected)
+    """Yield the anomalies from every detector."""
     yield from detect_night_hours(lines, limits, zone)
     yield from detect_favouritism(lines, limits)
     yield from detect_shared_device(lines, limits, zone)
     yield from detect_impossible_travel(lines, limits)
     yield from detect_outside_radius(lines, limits)
-
-
-def detect_bulk_back_entries(
-    lines: Iterable[CreditRow], limits: Thresholds, zone: tzinfo
-) -> Iterator[Anomaly]:
-    """Flag a person whose back-entries for many volunteers were credited on one local day."""
-
-    def key(line: CreditRow) -> tuple[str, str] | None:
-        if line.checked_in_by != BACK_ENTRY or line.recorded_by is None:
-            return None
-        return line.recorded_by, local_day(line.at, zone).isoformat()
-
-    for (filer, day), group in group_by(lines, key).items():
-        if (people_count := len(distinct_volunteers(group))) >= limits.back_entries:
-            minutes = sum(line.minutes for line in group)
-            facts = {"day": day, "people": people_count, "minutes": minutes}
-            yield build_anomaly("many_back_entries", (filer, day), group, **facts)
-
-
-def detect_unattended(
-    lines: Iterable[CreditRow],
-    limits: Thresholds,
-    *,
-    attended: Collection[str],
-    objected: Collection[str],
-) -> Iterator[Anomaly]:
-    """Flag activities whose hours were all back-entered.
-
-    Skips the activities in ``attended`` (had an on-site check-in) and ``objected`` (already have an
-    objection).
-    """
-    back_entries = (line for line in lines if line.checked_in_by == BACK_ENTRY)
-    for activity_id, group in group_by(back_entries, lambda line: line.activity_id).items():
-        if activity_id in attended or activity_id in objected:
-            continue
-        if (people_count := len(distinct_volunteers(group))) >= limits.unattended_people:
-            facts = {
-                "title": group[0].activity_title,
-                "people": people_count,
-                "minutes": sum(line.minutes for line in group),
-            }
-            yield build_anomaly("nobody_came", (activity_id,), group, **facts)
 
 
 def detect_night_hours(
@@ -178,9 +123,11 @@ def _night_minutes(line: CreditRow, limits: Thresholds, zone: tzinfo) -> int:
 def detect_favouritism(lines: Iterable[CreditRow], limits: Thresholds) -> Iterator[Anomaly]:
     """Flag organisers whose recorded hours go mostly, and in large amounts, to a few volunteers.
 
-    Only roll calls and back-entries are considered, not self check-ins.
+    Only roll calls are considered. Back-entries have a proof and an approval, and those of a duty
+    name the same few women every month.
     """
-    for recorder, group in group_by(lines, lambda line: line.recorded_by).items():
+    called = (line for line in lines if line.checked_in_by != BACK_ENTRY)
+    for recorder, group in group_by(called, lambda line: line.recorded_by).items():
         minutes: Counter[str] = Counter()
         for line in group:
             minutes[line.volunteer_id] += line.minutes
@@ -218,7 +165,7 @@ def detect_impossible_travel(lines: Iterable[CreditRow], limits: Thresholds) -> 
 
     Automatic check-outs are skipped, because the volunteer may have left much earlier.
     """
-    located = (line for line in lines if line.place and line.minutes > 0)
+    located = (line for line in lines if line.place)
     for volunteer_id, own_lines in group_by(located, lambda line: line.volunteer_id).items():
         ordered = sorted(own_lines, key=lambda line: (line.check_in_at, line.journal_id))
         for first, second in pairwise(ordered):

@@ -68,6 +68,8 @@ _TEXTS = {
     ),
 }
 KINDS = (*_TEXTS, OWN_APPROVAL)
+UNDETECTED_KINDS = ("many_back_entries", "nobody_came")
+"""No detector raises these, but a database may hold findings of them."""
 _OWN_APPROVAL_SOURCES = {
     "back_entry": (
         "活动“{title}”补录的{minutes}分钟",

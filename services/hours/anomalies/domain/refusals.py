@@ -34,3 +34,8 @@ class FindingHoldsHours(Conflict):
 class FindingHoldsNothing(Conflict):
     zh = "这条线索没有暂未计入的时长，请排除线索或冻结时间币。"
     en = "This anomaly has no hours on hold. Dismiss it, or freeze wallets."
+
+
+class ReasonNeeded(Invalid):
+    zh = "确认后时长将计入，请写明是如何核实的。"
+    en = "Confirming credits the hours, so say how you checked them."

@@ -12,11 +12,14 @@ from collections.abc import Callable, Iterable, Iterator
 from datetime import date, timedelta
 from typing import NamedTuple
 
+from services.hours.anomalies.domain.subjects import is_subject
+from services.hours.anomalies.operations import can_review
 from services.hours.anomalies.pages import ANOMALY_LABELS
 from services.hours.anomalies.store import read_open_findings
 from services.hours.context import Context
 from services.hours.deadlines.domain import CLOSE, Deadline
 from services.hours.deadlines.views import MAX_PER_KIND, calendar_warning, load_deadlines
+from services.hours.held_hours.domain import OWN_APPROVAL
 from services.hours.held_hours.store import COLLECTION as HELD_ATTENDANCES
 from services.hours.held_hours.store import OWN_WITNESS
 from services.hours.organisation_transfers.cases import TRANSFERS
@@ -189,21 +192,26 @@ def shorten_queues(
 
 
 def _anomaly_tasks(findings: list[Document], by: Identity, context: Context) -> Iterator[Task]:
+    if not findings:
+        return
+    own_ids = context.store.copies.profile_ids(by.volunteer_id)
+    findings = [finding for finding in findings if not is_subject(finding, own_ids)]
     ids = {finding["organisation_id"] for finding in findings}
     units = context.store.copies.organisations(ids) if ids else {}
     for finding in reversed(findings):
-        is_involved = by.volunteer_id in (
-            *finding["people"],
-            *finding["recorders"],
-        ) and not is_alone(by, finding["organisation_path"], context)
+        href = f"{kinds.ANOMALY.href}/{finding['_id']}"
+        is_involved = not can_review(finding, by, context)
+        actions = [Action(t("核实", "Review"), href)]
+        if finding["kind"] != OWN_APPROVAL:  # confirming held hours needs a reason
+            actions.append(Action(t("排除", "Dismiss"), href, {"form": "dismiss"}))
         yield kinds.ANOMALY.task(
             finding["_id"],
             t("异常线索：", "Anomaly: ") + str(ANOMALY_LABELS[finding["kind"]]),
             units.get(finding["organisation_id"], {}).get("name"),
             day(finding["found_at"]),
             t("等待其他同事办理", "Waiting for a colleague") if is_involved else None,
-            href=f"{kinds.ANOMALY.href}/{finding['_id']}",
-            actions=() if is_involved else None,
+            href=href,
+            actions=() if is_involved else actions,
         )
 
 

@@ -1,7 +1,7 @@
 """Detecting findings, dismissing them and freezing wallets because of them.
 
 A finding is a suspicious pattern of credited hours that a scan reports for staff to review. Its
-``size`` measures its evidence. ``scan`` runs the daily scan with lowered thresholds (LOW) and
+``size`` measures its evidence. ``scan`` runs the daily scan and
 returns the number of new findings. ``inspector`` holds the headers of a county coordinator.
 
 A back-entry records hours afterwards for a volunteer who did not check in. FILER (李主任) files
@@ -23,10 +23,10 @@ from tests.unit.hours.attendances import at, attendance
 
 INSPECTOR = "d1" * 12
 PEOPLE = [id_from("volunteer", str(n)) for n in range(8)]
-LOW = Thresholds(back_entries=3, unattended_people=3)
+DEFAULTS = Thresholds()
 
 
-def scan(service: HoursService, limits: Thresholds = LOW) -> int:
+def scan(service: HoursService, limits: Thresholds = DEFAULTS) -> int:
     return detect(context=service.context, limits=limits)
 
 
@@ -63,42 +63,33 @@ def list_findings(
     return list(office_api.request("GET", f"findings{query}", by=by).json["items"])
 
 
-def test_invented_hours_are_found_with_their_evidence(
+def test_a_finding_has_its_people_and_evidence(
     office_api: OfficeApi, inspector: dict[str, str]
 ) -> None:
-    # Four back-entries of 90 minutes each, for an activity at which nobody checked in.
-    for who in PEOPLE[:4]:
-        office_api.service.replicate(VolunteerRegistered, person(who, PATH, name="某人"))
-        assert office_api.approve(office_api.file_with_proof(volunteer_id=who)).status_code == 200
-    assert scan(office_api.service) == 2
-    many, none = sorted(list_findings(office_api, inspector), key=lambda finding: finding["kind"])
-    assert (many["kind"], none["kind"]) == ("many_back_entries", "nobody_came")
-    assert {named_person["volunteer_id"] for named_person in many["people"]} == set(PEOPLE[:4])
-    assert {named_person["name"] for named_person in many["recorders"]} == {"李主任", "陈书记"}
-    assert many["explanation"]["zh"].startswith("2026-05-03，同一人补录了4人的时长，共360分钟")
-    assert "4 people" in none["explanation"]["en"]
-    whole = office_api.request("GET", f"findings/{none['finding_id']}", by=inspector).json
+    credit_night_shift(office_api.service, *PEOPLE[:4])
+    assert scan(office_api.service) == 1
+    [finding] = list_findings(office_api, inspector)
+    assert {row["volunteer_id"] for row in finding["people"]} == set(PEOPLE[:4])
+    whole = office_api.request("GET", f"findings/{finding['finding_id']}", by=inspector).json
     listed_journal_ids = [item["journal_id"] for item in whole["journals"]]
     assert sorted(listed_journal_ids) == sorted(
         journal["_id"] for journal in office_api.service.journals()
     )
-    for who in (FILER, APPROVER):
-        path, body = f"findings/{many['finding_id']}/dismiss", {"reason": "没有问题"}
-        refused = office_api.request(
-            "POST", path, body, by=office_api.headers_for(who, ("coordinator", "/"))
-        )
-        assert refused.status_code == 403
 
 
-def test_recent_back_entries_for_old_activities_are_detected(
+def test_a_recent_back_entry_for_an_old_activity_is_scanned(
     office_api: OfficeApi, inspector: dict[str, str]
 ) -> None:
-    """Filed 200 days after the shift, they still give "many_back_entries" and "nobody_came"."""
     office_api.service.clock.now = at("18:00", 200)
-    for who in PEOPLE[:3]:
-        office_api.service.replicate(VolunteerRegistered, person(who, PATH))
-        assert office_api.approve(office_api.file_with_proof(volunteer_id=who)).status_code == 200
-    assert scan(office_api.service) == 2
+    assert office_api.approve(office_api.file_with_proof()).status_code == 200
+    assert scan(office_api.service, Thresholds(night_from=0, night_until=23)) == 1
+    [finding] = list_findings(office_api, inspector)
+    assert {row["name"] for row in finding["recorders"]} == {"李主任", "陈书记"}
+    for who in (FILER, APPROVER):
+        recorder = office_api.headers_for(who, ("coordinator", "/"))
+        path = f"findings/{finding['finding_id']}/dismiss"
+        assert list_findings(office_api, recorder) == []
+        assert office_api.request("POST", path, {}, by=recorder).status_code == 403
 
 
 def test_reversed_credits_are_not_evidence(
@@ -232,8 +223,8 @@ def test_findings_are_paginated_and_filtered_by_kind_and_status(
         ("GET", "findings?status=guilty", None),
         ("GET", "findings?cursor=eA", None),
         ("GET", "findings?organisation_id=..", None),
-        ("POST", "findings/x/dismiss", {}),
-        ("POST", "findings/x/dismiss", {"reason": " "}),
+        ("POST", "findings/x/dismiss", {"reason": "x"}),
+        ("POST", "findings/x/freeze", {}),
         ("POST", "findings/x/freeze", {"reason": "正在核实", "volunteer_ids": ["x"]}),
         ("POST", "findings/x/freeze", {"reason": "正在核实", "volunteer_ids": [VOLUNTEER] * 201}),
         ("POST", "findings/x/freeze", {"reason": "正在核实", "extra": 1}),

@@ -62,28 +62,28 @@ def test_finding_names_the_api_key_that_recorded_the_hours(office_site: OfficeSi
     assert "(API: Town website)" in office_site.open().get(f"/office/findings/{row['_id']}").text
 
 
-def test_dismissing_requires_a_reason(office_site: OfficeSite, finding: str) -> None:
-    form = next(
-        form for form in office_site.open().get(finding).forms.values()
-        if "form" in form.fields and form["form"].value == "dismiss"
-    )  # fmt: skip
-    page = submit(form, reason="")
-    assert page.status_int == 422
-    assert page.html.select_one("#trouble a")["href"] == "#f-reason"
-    form = next(form for form in page.forms.values() if form["form"].value == "dismiss")
-    assert form["reason"].id == "f-reason", "the error links to this form's field"
-    page = submit(form, reason="夜间值守，有签到表")
-    assert flash_message(page) == "Decision saved. There is nothing else to review."
-    decided_page = (
-        office_site.open().get("/office/findings", {"status": "dismissed"}).click(href=finding)
-    )
-    assert "夜间值守，有签到表" in decided_page.text
+@pytest.mark.parametrize("url", ["/office/findings", "/office/hours"])
+def test_one_button_in_a_list_dismisses_it(office_site: OfficeSite, finding: str, url: str) -> None:
+    forms = office_site.open().get(url).forms.values()
+    response = next(form for form in forms if form.action.startswith(finding)).submit(status=303)
+    assert response.location == url
+    assert office_site.service.database["findings"].distinct("status") == ["dismissed"]
     assert frozen(office_site) == []
+
+
+@pytest.mark.parametrize("note", ["", "夜间值守，有签到表"])
+def test_its_page_dismisses_it_with_or_without_a_note(
+    office_site: OfficeSite, finding: str, note: str
+) -> None:
+    forms = office_site.open().get(finding).forms.values()
+    form = next(form for form in forms if "form" in form.fields and form["form"].value == "dismiss")
+    assert flash_message(submit(form, reason=note)).startswith("Decision saved.")
+    assert office_site.service.database["findings"].distinct("decision.reason") == [note]
 
 
 def test_freeze_must_be_lifted_by_a_second_person(office_site: OfficeSite, finding: str) -> None:
     form = find_form(office_site.open().get(finding), "volunteer_ids")
-    form["volunteer_ids"] = False
+    assert not form["volunteer_ids"].checked
     page = submit(form, reason="正在核实")
     assert page.status_int == 422
     assert "Choose at least one person" in page.text
@@ -105,11 +105,12 @@ def test_freeze_must_be_lifted_by_a_second_person(office_site: OfficeSite, findi
     assert frozen(office_site) == []
 
 
-def test_people_named_in_a_finding_cannot_decide_it(office_site: OfficeSite, finding: str) -> None:
+def test_its_subjects_do_not_see_a_finding(office_site: OfficeSite, finding: str) -> None:
     for who in (VOLUNTEER, FILER):
-        page = office_site.open(who).get(finding)
-        assert "You cannot make this decision" in page.text
-        assert not page.html.select("textarea")
+        browser = office_site.open(who)
+        browser.get(finding, status=403)
+        for url in ("/office/findings", "/office/hours"):
+            assert finding not in browser.get(url).text
 
 
 def test_a_wallet_is_frozen_by_number(office_site: OfficeSite) -> None:

@@ -9,6 +9,7 @@ that mark a credit as one.
 
 from collections.abc import Callable
 from datetime import timedelta
+from typing import Any
 
 import pytest
 
@@ -20,12 +21,12 @@ from services.hours.anomalies.domain.evidence import (
     Location,
     common_path,
 )
-from services.hours.anomalies.domain.explanations import KINDS, describe_anomaly
+from services.hours.anomalies.domain.explanations import KINDS, UNDETECTED_KINDS, describe_anomaly
 from services.hours.held_hours.domain import OWN_APPROVAL
 from tests.unit.hours.anomalies.honest_month import credit_row, honest_month
 from tests.unit.hours.attendances import ZONE, at
 
-BY = {
+BY: dict[str, Any] = {
     "checked_in_by": BACK_ENTRY,
     "checked_out_by": BACK_ENTRY,
     "recorded_by": "seller",
@@ -33,9 +34,8 @@ BY = {
 }
 
 
-def detect_in(rows: list[CreditRow], **known: set[str]) -> list[Anomaly]:
-    came = {row.activity_id for row in rows if row.checked_in_by != BACK_ENTRY}
-    return list(run_detectors(rows, Thresholds(), ZONE, **{"attended": came, **known}))
+def detect_in(rows: list[CreditRow]) -> list[Anomaly]:
+    return list(run_detectors(rows, Thresholds(), ZONE))
 
 
 def bulk_back_entries() -> list[CreditRow]:
@@ -49,7 +49,7 @@ def bulk_back_entries() -> list[CreditRow]:
     ]
 
 
-def invented_activity() -> list[CreditRow]:
+def past_activity() -> list[CreditRow]:
     """Back-entries for an activity to which nobody checked in."""
     never = {"activity_id": "never"}
     return [credit_row(f"i{n}", at("09:00"), at("11:00"), **BY, **never) for n in range(5)]
@@ -104,8 +104,6 @@ def favoured_friends() -> list[CreditRow]:
 
 
 FRAUDS: dict[str, Callable[[], list[CreditRow]]] = {
-    "many_back_entries": bulk_back_entries,
-    "nobody_came": invented_activity,
     "at_night": by_night,
     "friends": favoured_friends,
     "shared_device": shared_phone,
@@ -120,7 +118,8 @@ def test_honest_month_has_no_anomalies(seed: int) -> None:
     assert detect_in(honest_month(seed)) == []
 
 
-DETECTED_KINDS = [kind for kind in KINDS if kind != OWN_APPROVAL]  # a merge raises that one
+# A merge raises OWN_APPROVAL.
+DETECTED_KINDS = [kind for kind in KINDS if kind not in (OWN_APPROVAL, *UNDETECTED_KINDS)]
 
 
 @pytest.mark.parametrize("kind", DETECTED_KINDS)
@@ -143,10 +142,6 @@ def test_result_does_not_depend_on_row_order(kind: str) -> None:
 @pytest.mark.parametrize(
     ("kind", "harmless"),
     [
-        ("many_back_entries", lambda: bulk_back_entries()[:19]),
-        ("nobody_came", lambda: invented_activity()[:2]),
-        ("nobody_came", lambda: [*invented_activity(), credit_row("real", at("9:00"), at("11:00"),
-                                                    activity_id="never")]),
         ("shared_device", lambda: shared_phone()[:3]),
         ("outside_place", lambda: remote_check_ins()[:4]),
         ("at_night", lambda: [credit_row("n", at("21:00"), at("23:59"))]),
@@ -159,8 +154,10 @@ def test_pattern_below_its_threshold_is_not_reported(
     assert kind not in {anomaly.kind for anomaly in detect_in(harmless())}
 
 
-def test_activity_under_objection_is_not_reported() -> None:
-    assert detect_in(invented_activity(), objected={"never"}) == []
+def test_recording_afterwards_is_no_anomaly() -> None:
+    regulars = [row._replace(**BY) for row in favoured_friends()]
+    assert detect_in(bulk_back_entries() + past_activity()) == []
+    assert detect_in(regulars) == []
 
 
 def test_automatic_check_out_is_not_evidence_of_impossible_travel() -> None:
