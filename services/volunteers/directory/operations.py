@@ -26,7 +26,11 @@ from services.volunteers.people.domain.attributes import (
     stated_expiry,
 )
 from services.volunteers.people.domain.search import MAX_EXPORT_ROWS, TooManyResults
-from services.volunteers.people.domain.volunteers import STATUS_LABELS, is_unclaimed
+from services.volunteers.people.domain.volunteers import (
+    STATUS_LABELS,
+    is_unclaimed,
+    lacks_needed_details,
+)
 from services.volunteers.people.operations import log_list_access
 from services.volunteers.people.store.search import Search
 from services.volunteers.records.domain.types import Volunteer
@@ -61,7 +65,8 @@ class DirectoryRow(TypedDict):
     phone: str | None
     age: int | None
     age_label: str  # "56", "55–56" or ""
-    incomplete: bool
+    incomplete: bool  # entered by name only
+    lacks_needed_details: bool
     organisation: str
     teams: list[str]
     skills: list[str]
@@ -97,6 +102,7 @@ def serialise_rows(people: Sequence[Volunteer], context: Context) -> list[Direct
                 "age": age.exact,
                 "age_label": age.label,
                 "incomplete": bool(person.get("by_name_only")),
+                "lacks_needed_details": lacks_needed_details(person),
                 "organisation": nodes[person["organisation_id"]]["name"],
                 "teams": [teams[key] for key in person["team_ids"] if key in teams],
                 "skills": person.get("skills", []),

@@ -97,7 +97,7 @@ _FIELD_LABELS = {
 }
 _FLAG_LABELS = {
     "unverified": labels.UNVERIFIED,
-    "incomplete": labels.INCOMPLETE,
+    "incomplete": labels.BY_NAME_ONLY,
     "provisional": Bilingual("密码待当面确认", "Password to be confirmed"),
 }
 

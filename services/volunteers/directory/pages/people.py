@@ -64,7 +64,7 @@ _LAST_MONTH_LABEL = Bilingual("上月参加服务", "Active last month")
 _PRESETS = {
     "status=active&inactive_months=6": Bilingual("半年未服务", "Inactive for six months"),
     "status=active&validity=expiring": Bilingual("资格即将到期", "Qualifications expiring"),
-    "status=active&incomplete=true": Bilingual("资料不全", "Incomplete profiles"),
+    "status=active&incomplete=true": Bilingual("仅按姓名登记", "Entered by name only"),
 }
 
 

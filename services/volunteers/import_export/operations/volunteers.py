@@ -277,7 +277,7 @@ class VolunteerImporter(Importer):
             teams = [name for name in teams if self._teams.exists(name)]
         details = (person["birth_date"], mask_phone(person["phone"]), place, "、".join(teams))
         sex = _SEXES.get(person["sex"], ("", ""))
-        note = ("资料不全", "incomplete") if person.get("by_name_only") else ("", "")
+        note = ("无证件号码", "no ID number") if person.get("by_name_only") else ("", "")
         if _is_about_known_person(person):
             note = ("补充已有资料", "adds to an existing profile")
         zh, en = (

@@ -152,6 +152,16 @@ def has_age_on_record(person: Volunteer) -> bool:
     return any(map(person.get, ("birth_date", "stated_age", "guardian", "guardian_links")))
 
 
+def lacks_needed_details(person: Volunteer) -> bool:
+    """Return whether the office must act before the person can take a shift or be credited.
+
+    That is so if nobody has confirmed her on-site entry, or said that she is an adult. A missing ID
+    number, gender or birth date stops neither.
+    """
+    is_age_known = has_age_on_record(person) or person.get("adult")
+    return awaits_confirmation(person) or bool(person.get("by_name_only") and not is_age_known)
+
+
 def list_missing_details(person: Volunteer) -> list[str]:
     """Name the details that Order 67 requires and a record entered by name only still lacks."""
     lacks = {

@@ -24,6 +24,7 @@ RELATIONS = {
 DOCUMENTS = {kind: Bilingual(*names) for kind, names in DOCUMENT_KINDS.items()}
 UNVERIFIED = Bilingual("尚未核验证件", "ID not verified")
 INCOMPLETE = Bilingual("资料不全", "Incomplete")
+BY_NAME_ONLY = Bilingual("仅按姓名登记", "Entered by name only")
 MISSING_DETAILS = {
     "identity": Bilingual("证件号码", "ID number"),
     "birth_date": Bilingual("完整的出生日期", "full date of birth"),

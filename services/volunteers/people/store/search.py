@@ -89,6 +89,7 @@ ROW_FIELDS = (
     "sex",
     "birth_date",
     "by_name_only",
+    *("from_list", "entry_confirmed", "adult", "stated_age", "guardian", "guardian_links"),
     "phone",
     "status",
     "organisation_id",

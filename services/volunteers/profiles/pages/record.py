@@ -21,6 +21,7 @@ from services.volunteers.people.domain.volunteers import (
     awaits_confirmation,
     has_age_on_record,
     is_unclaimed,
+    lacks_needed_details,
 )
 from services.volunteers.people.pages import labels
 from services.volunteers.people.pages.badges import Badge, qualification_badge, status_badge
@@ -224,9 +225,9 @@ def _list_badges(volunteer: Volunteer, person: Profile, context: Context) -> lis
         text = f"{t('已去世', 'Deceased')} {volunteer.get('died_on') or ''}"
         return [Badge(text.strip(), "secondary")]
     badges = [status_badge(person["status"])]
-    if person["incomplete"]:
+    if lacks_needed_details(volunteer):
         badges.append(Badge(str(labels.INCOMPLETE), "secondary"))
-    elif person["identity_kind"] == UNVERIFIED:
+    elif person["identity_kind"] == UNVERIFIED and not person["incomplete"]:
         badges.append(Badge(str(labels.UNVERIFIED), "warning"))
     # Staff helped to set the password, or an unconfirmed step has put her permissions on hold.
     if person["provisional"] or has_closed_powers(volunteer, context.store):

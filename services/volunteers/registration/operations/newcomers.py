@@ -28,8 +28,8 @@ ADD = "add with consent"
 ADD_OPTION = answer(
     UNKNOWN_PEOPLE,
     ADD,
-    "添加为资料不全的志愿者。我确认他们已同意个人信息处理说明",
-    "Add them as incomplete profiles. I confirm that they accepted the privacy notice",
+    "按姓名添加为志愿者。我确认他们已同意个人信息处理说明",
+    "Add them as volunteers, by name. I confirm that they accepted the privacy notice",
 )
 
 

@@ -44,7 +44,7 @@ def test_coordinator_sees_what_is_missing_and_completes_it(service: VolunteersSe
     assert (row["volunteer_id"], row["age"], row["sex"]) == (key, None, "")
     browser = browser_as(service, "coordinator")
     assert "资料不全" in browser.get("/office/people?incomplete=true").text
-    assert "还缺：证件号码、完整的出生日期、性别" in browser.get(f"/office/people/{key}").text
+    assert "未登记：证件号码、完整的出生日期、性别" in browser.get(f"/office/people/{key}").text
 
     form = form_with(browser.get(f"/office/people/{key}/change"), "birth_date")
     form["birth_date"] = "1970年5月"
@@ -59,6 +59,21 @@ def test_coordinator_sees_what_is_missing_and_completes_it(service: VolunteersSe
     profile = get(service, f"/volunteers/{key}")
     assert (profile["birth_date"], profile["sex"]) == ("1970-05-12", "female")
     assert (profile["incomplete"], profile["missing"]) == (False, [])
+
+
+def test_a_name_on_a_list_is_marked_only_while_the_office_needs_something(
+    service: VolunteersService,
+) -> None:
+    key = add_listed(service)
+    browser = browser_as(service, "coordinator")
+    urls = ("/office/people?incomplete=true", f"/office/people/{key}")
+    assert all("资料不全" in browser.get(url).text for url in urls)
+
+    forms = browser.get(urls[1]).forms.values()
+    next(form for form in forms if form.action.startswith("/office/people/adults")).submit()
+
+    assert not any("资料不全" in browser.get(url).text for url in urls)
+    assert get(service, f"/volunteers/{key}")["incomplete"] is True
 
 
 def test_a_passport_alone_does_not_complete_a_profile(service: VolunteersService) -> None:
