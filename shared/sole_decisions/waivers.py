@@ -147,6 +147,20 @@ def is_alone(by: Identity, path: str, office: Office, excluding: Collection[str]
     return True
 
 
+def has_no_colleague(by: Identity, office: Office) -> bool:
+    """Return whether the caller is the only coordinator above, beside and below her.
+
+    Her queues then list the matters that she is involved in, because nobody else will take them.
+    """
+    paths = by.paths("coordinator")
+    try:
+        for path in paths:
+            waive(Refusal(), by, path, office, counting_below=True)
+    except Refusal:
+        return False
+    return bool(paths)
+
+
 def is_valid_reason(text: str) -> bool:
     """Return whether the text is enough for a decision that needs a reason."""
     return len(_clean_reason(text)) in _REASON_LENGTHS

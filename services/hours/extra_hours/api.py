@@ -79,7 +79,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, LongDays())
     def get_approvals(args: dict[str, Any]) -> dict[str, Any]:
         """List extra hours awaiting your approval, oldest first."""
-        return list_pending_approvals(current(), **args, store=context.store)
+        return list_pending_approvals(current(), **args, context=context)
 
     @routes.get("/me")
     @allow("volunteer")

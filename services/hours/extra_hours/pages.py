@@ -84,7 +84,7 @@ def office_pages(context: OfficeContext) -> Pages:
         """List the days that the caller can approve, or with ``?state=decided`` the history."""
         is_history = request.args.get("state") == "decided"
         list_days = list_decided_approvals if is_history else list_pending_approvals
-        page = list_days(current(), **load_query(CursorArgs()), store=context.store)
+        page = list_days(current(), **load_query(CursorArgs()), context=context)
         return show(
             "extra_hours/approvals.html",
             title=t("超限时长", "Hours over the daily limit"),
@@ -106,7 +106,7 @@ def office_pages(context: OfficeContext) -> Pages:
         row = read_long_day(volunteer_id, service_day, by=by, context=context)
         form = Form({"decision": "approve"})
         if form.sent and form.attempt(lambda: _decide(form, volunteer_id, service_day, context)):
-            remaining = list_pending_approvals(by, None, 2, store=context.store)["items"]
+            remaining = list_pending_approvals(by, None, 2, context=context)["items"]
             return redirect_to_next(
                 remaining, href, OFFICE_HREF, Bilingual("处理结果已保存。", "Decision saved.")
             )

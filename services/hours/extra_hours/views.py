@@ -17,18 +17,22 @@ from services.hours.store import Store
 from shared.conditions import hours_conditions
 from shared.replicas.conditions import kept_profile
 from shared.security.auth import Identity
+from shared.sole_decisions.waivers import has_no_colleague
 from shared.storage.mongo import Document
 
 
 def list_pending_approvals(
-    by: Identity, cursor: str | None, limit: int, *, store: Store
+    by: Identity, cursor: str | None, limit: int, *, context: Context
 ) -> dict[str, Any]:
     """Return a page of days that the caller can approve, oldest first.
 
-    Omits days on which the caller approved another stage. Raises CursorInvalid.
+    Omits the days that she is involved in, unless she has no colleague. Raises CursorInvalid.
     """
     paths = by.paths("coordinator")
-    page, next_cursor = store.approvals.list_pending(paths, by.volunteer_id, cursor, limit)
+    store = context.store
+    is_alone = has_no_colleague(by, context)
+    omitted_id = None if is_alone else by.volunteer_id
+    page, next_cursor = store.approvals.list_pending(paths, omitted_id, cursor, limit)
     people = store.copies.people({row["volunteer_id"] for row in page})
     items = [
         {
@@ -38,18 +42,19 @@ def list_pending_approvals(
         }
         for row in page
         for person in [people.get(row["volunteer_id"], {})]
-        if not _approved_other_stage(row, by)
+        if is_alone or not _approved_other_stage(row, by)
     ]
     return {"items": items, "next_cursor": next_cursor}
 
 
 def list_decided_approvals(
-    by: Identity, cursor: str | None, limit: int, *, store: Store
+    by: Identity, cursor: str | None, limit: int, *, context: Context
 ) -> dict[str, Any]:
     """Return a page of decided days that the caller may open, newest first.
 
     Raises CursorInvalid.
     """
+    store = context.store
     organisation_ids = [row["_id"] for row in store.copies.within(by.paths(COORDINATOR))]
     page, next_cursor = store.approvals.list_decided(organisation_ids, cursor, limit)
     people = store.copies.people({row["volunteer_id"] for row in page})

@@ -135,8 +135,8 @@ FREEZES: CaseType = CaseType(
     policy=RolePolicy(owner_field="volunteer_id"),
     on_create=_freeze,
     description=(
-        "冻结期间，志愿者不能使用时间币，服务时长照常计入。解冻须由另一位妇联干部操作。",
-        "Frozen credits cannot be spent; hours still count. A second coordinator must unfreeze.",
+        "冻结期间，志愿者不能使用时间币，服务时长照常计入。有同事的，须由同事解冻。",
+        "Frozen credits cannot be spent; hours still count. A colleague, if any, must unfreeze.",
     ),
     url_field="volunteer_id",
     not_found_error=NoSuchVolunteer,

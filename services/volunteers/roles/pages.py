@@ -26,7 +26,7 @@ from services.volunteers.roles import views as roles_views
 from services.volunteers.roles.operations import RoleAssignment, grant_role, revoke_role
 from services.volunteers.roles.schemas import GrantInput, GrantsArgs
 from shared.office.sole_decision_pages import SERVICES
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import Form, Pages, cookies, done, show, t
 from shared.pages.gathering import gather
 from shared.security.auth import Identity
 from shared.sole_decisions.own_role import (
@@ -211,12 +211,13 @@ def _show_own_role(context: Context) -> Response:
     )
     form = Form()
     if form.sent and form.attempt(lambda: grant_role(assignment, actor=actor, context=context)):
-        # Renewing the session puts the new role into her token at once.
-        return done(
+        response = done(
             "/session/renew?next=/desk/families",
             "您已兼任妇联干部，可以建立家庭档案、登记走访和慰问了。",
             "You are now the coordinator too, and can record families, visits and gifts.",
         )
+        cookies.drop(response, cookies.SESSION)  # the renewed access token has the new role
+        return response
     return show(
         "roles/own_role.html",
         title=t("由我兼任妇联干部", "Become the coordinator"),

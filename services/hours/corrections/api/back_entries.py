@@ -44,7 +44,7 @@ def blueprint(context: Context) -> Routes:
         query = SubmissionFilter(args["organisation_id"], status, args["waiting"])
         page = (args["cursor"], args["limit"])
         return list_submissions(
-            query, *page, by=current(), repository=store.back_entries, store=store
+            query, *page, by=current(), repository=store.back_entries, context=context
         )
 
     @routes.get("/<string:key>")

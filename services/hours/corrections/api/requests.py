@@ -46,7 +46,7 @@ def blueprint(context: Context) -> Routes:
         query = SubmissionFilter(args["organisation_id"], status, args["waiting"])
         page = (args["cursor"], args["limit"])
         return list_submissions(
-            query, *page, by=current(), repository=store.corrections, store=store
+            query, *page, by=current(), repository=store.corrections, context=context
         )
 
     @routes.get("/me")

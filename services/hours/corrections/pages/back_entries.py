@@ -87,7 +87,7 @@ def pages(context: OfficeContext) -> Pages:
         if query.waiting:
             batches["items"] = [row for row in batches["items"] if _is_callers_turn(row, context)]
         results = list_submissions(
-            query, *page, by=by, repository=context.store.back_entries, store=context.store
+            query, *page, by=by, repository=context.store.back_entries, context=context
         )
         own_queue = [(WAITING, WAITING_LABEL)] if by.has("coordinator") else []
         return show(
@@ -118,7 +118,7 @@ def pages(context: OfficeContext) -> Pages:
                 2,
                 by=by,
                 repository=back_entries,
-                store=context.store,
+                context=context,
             )["items"]
             return redirect_to_next(
                 remaining, href, HREF, Bilingual("处理结果已保存。", "Decision saved.")

@@ -59,7 +59,7 @@ def pages(context: OfficeContext) -> Pages:
         query = SubmissionFilter(args["organisation_id"], None if state == ALL else state)
         page = (args["cursor"], args["limit"])
         results = list_submissions(
-            query, *page, by=by, repository=context.store.corrections, store=context.store
+            query, *page, by=by, repository=context.store.corrections, context=context
         )
         return show(
             "corrections/office_requests.html",
@@ -84,7 +84,7 @@ def pages(context: OfficeContext) -> Pages:
         if state := _submit_review(forms, key, context):
             query = SubmissionFilter(None, state, waiting=by.has("coordinator"))
             remaining = list_submissions(
-                query, None, 2, by=by, repository=corrections, store=context.store
+                query, None, 2, by=by, repository=corrections, context=context
             )["items"]
             back = f"{HREF}?state={state}"
             return redirect_to_next(

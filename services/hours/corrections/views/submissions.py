@@ -19,6 +19,7 @@ from services.hours.ledger.views.entries import StatementEntry, serialise_entry
 from services.hours.replicas.views import with_organisations, with_people
 from services.hours.store import Store
 from shared.security.auth import Identity
+from shared.sole_decisions.waivers import has_no_colleague
 from shared.storage.mongo import Document
 
 READER = "organiser"
@@ -27,7 +28,8 @@ READER = "organiser"
 class SubmissionFilter(NamedTuple):
     """A filter on organisation subtree, status and whether the caller can decide the request.
 
-    ``waiting`` leaves out the caller's own hours and whatever she submitted or checked.
+    ``waiting`` leaves out the caller's own hours and whatever she submitted or checked, unless she
+    has no colleague.
     ``with_batches`` includes the lines of batches, which are submitted and decided together.
     """
 
@@ -44,14 +46,16 @@ def list_submissions(
     *,
     by: Identity,
     repository: Submissions,
-    store: Store,
+    context: Context,
 ) -> dict[str, Any]:
     """Return a page of the requests in the caller's scope as organiser, newest first.
 
     Raises NoSuchOrganisation, OutOfScope, CursorInvalid.
     """
+    store = context.store
     paths = _paths_in_scope(filters, by, store)
-    reviewer_id = by.volunteer_id if filters.waiting else None
+    leaves_out_own = filters.waiting and not has_no_colleague(by, context)
+    reviewer_id = by.volunteer_id if leaves_out_own else None
     rows, next_cursor = repository.list_for_review(
         paths, filters.status, reviewer_id, cursor, limit, with_batches=filters.with_batches
     )

@@ -150,18 +150,15 @@ class Approvals:
         return cast(Approval, row or {})
 
     def list_pending(
-        self, paths: Sequence[str], approver_id: str, cursor: str | None, limit: int
+        self, paths: Sequence[str], approver_id: str | None, cursor: str | None, limit: int
     ) -> paging.Page[Approval]:
         """List pending days under ``paths``, oldest first.
 
         Omits days that ``approver_id`` volunteered on or recorded.
         """
-        query = {
-            "waiting": True,
-            "volunteer_id": {"$ne": approver_id},
-            "recorded_by": {"$ne": approver_id},
-            **in_subtrees("path", paths),
-        }
+        query = {"waiting": True, **in_subtrees("path", paths)}
+        if approver_id:
+            query |= {"volunteer_id": {"$ne": approver_id}, "recorded_by": {"$ne": approver_id}}
         return _OLDEST_FIRST.find(self._rows, query, cursor, limit)
 
     def list_decided(

@@ -112,7 +112,7 @@ _CONFIRMED = ChangeStatus(
         "This change is confirmed and applies from its start date.",
     ),
 )
-_PENDING = ChangeStatus(Badge(Bilingual("待他人确认", "Awaiting second approver"), "warning"))
+_PENDING = ChangeStatus(Badge(Bilingual("待确认", "Awaiting confirmation"), "warning"))
 _EXPIRED = ChangeStatus(Badge(Bilingual("未确认，已失效", "Expired unconfirmed")))
 
 

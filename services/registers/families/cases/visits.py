@@ -266,7 +266,7 @@ VISITS = CaseType(
     policy=VisitPolicy(),
     retention=replace(CHILD_RETENTION, closed_in=("recorded", "confirmed", "rejected")),
     fields=(
-        replace(FAMILY, required=False),
+        replace(FAMILY, required=False, has_alternative=True),
         CaseField(name="pairing_id", zh="结对", en="pairing", kind="case", required=False),
         CaseField(name="volunteer_id", zh="走访人", en="visitor", kind="person", computed=True),
         DAY,

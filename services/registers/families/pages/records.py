@@ -187,7 +187,15 @@ class CarePages(CasePages):
         needless = ("guardian_consent",) if family and not family["has_children"] else ()
         remaining = [field for field in fields if field.name not in (*settled, *implied, *needless)]
         variables |= build_role_notice(self.context)
+        asks_for_family = not key and any(field.name == "family_id" for field in remaining)
+        variables["needs_first_family"] = asks_for_family and self._has_no_family_yet()
         return super().show_form(form, title, remaining, key, family=family, **variables)
+
+    def _has_no_family_yet(self) -> bool:
+        """Return whether the caller is a local coordinator whose office has no family record."""
+        local = local_organisations(current(), self.context)
+        where = {"organisation_id": {"$in": local}}
+        return bool(local) and not CaseRepository(FAMILIES, self.context).count(where, by=current())
 
     def _family(self, family_id: str | None) -> CaseView | None:
         family = CaseRepository(FAMILIES, self.context).find_by_id(family_id, by=current())

@@ -8,6 +8,7 @@ the idempotency store.
 """
 
 from collections.abc import Collection, Sequence
+from http import HTTPStatus
 from typing import Any, NamedTuple
 
 from flask import Response, make_response, redirect, request
@@ -47,7 +48,7 @@ from shared.conditions import is_blocked
 from shared.language.english import agree
 from shared.pages import Form, Pages, done, show, t, words
 from shared.refusal import Invalid
-from shared.sole_decisions.waivers import is_alone
+from shared.sole_decisions.waivers import has_no_colleague, is_alone
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -272,6 +273,12 @@ class VisitPages(CarePages):
         variables["form_groups"] = VISITS.layout.form_groups
         # The choices of these fields become submit buttons.
         variables["one_tap"] = [] if fields is CORRECT.inputs else ["outcome"]
+        # A concern is refused if no desk could receive it. A lone cadre can staff one herself.
+        variables["offers_own_seat"] = (
+            form.status == HTTPStatus.CONFLICT
+            and not any(desk.members for desk in self.context.store.desks.tree().by_id.values())
+            and has_no_colleague(current(), self.context)
+        )
         return super().show_form(form, title, fields, key, **variables)
 
     def after_write(self, case: CaseView) -> Response:

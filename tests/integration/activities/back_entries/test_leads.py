@@ -82,9 +82,9 @@ def test_the_cadre_in_two_places_is_a_lead_only_for_somebody_else(town):
 
     colleague = town.appoint(town.sun)
     assert scan(town) == ["too_far_apart"]
-    assert [task["kind"] for task in town.tasks("hours", colleague)] == ["anomaly"]
+    assert "anomaly" in {task["kind"] for task in town.tasks("hours", colleague)}
     assert town.call("GET findings")["items"] == []
-    assert town.tasks("hours") == []
+    assert "anomaly" not in {task["kind"] for task in town.tasks("hours")}
 
 
 def test_the_approver_reviews_it_if_every_colleague_recorded_it_too(town):

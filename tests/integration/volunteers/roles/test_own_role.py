@@ -7,6 +7,7 @@ from datetime import timedelta
 
 import pytest
 
+from shared.pages import cookies
 from tests.integration.volunteers.browsing import browser_as
 
 PAGE = "/office/grants/new?own=1"
@@ -54,7 +55,9 @@ def test_she_takes_the_role_once_and_it_is_logged(alone):
     form = browser_as(alone, "root").get("/office/grants").click(href="own=1").forms["own-role"]
     form.submit(status=422)
     form["alone_reason"] = REASON
-    assert form.submit(status=303).location.startswith("/session/renew")
+    response = form.submit(status=303)
+    assert response.location.startswith("/session/renew")
+    assert cookies.SESSION not in response.test_app.cookies  # so the token is renewed
     assert take(alone, alone_reason=REASON).status_code == 201
 
     assert roles_of_root(alone) == ["administrator", "coordinator"]
