@@ -107,7 +107,7 @@ class FindingPolicy(RolePolicy):
     def check_interest(self, caller: Caller, record: Record, name: str) -> Waiver | None:
         if caller.identity is None:
             return None
-        return authorise_review(record, caller.identity, caller.context)
+        return authorise_review({**record}, caller.identity, caller.context)
 
 
 FINDINGS = CaseType(

@@ -53,7 +53,7 @@ class BackEntryBatchSummary(Schema):
 
 
 class BackEntryBatchLine(Schema):
-    """One volunteer's time at one shift. The submitter's own line is a correction request."""
+    """One volunteer's time at one shift. `is_own` marks the submitter's own line."""
 
     back_entry_id = fields.String()
     volunteer_id = fields.String()
