@@ -61,7 +61,7 @@ HOW_TOS = (
         "coordinator",
         "/organise/past?all=1",
         "form[action='/organise/bulletins'] button",
-        (_link("/archive"),),
+        (".activity-name a",),
     ),
     Shot("start-now", "organiser", "/organise/now", "textarea"),
     Shot("decide-applications", "coordinator", "/organise/{selective}?tab=people", "td button"),

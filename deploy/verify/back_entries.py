@@ -21,6 +21,8 @@ Entries = dict[str, Document]
 """A volunteer's back-entries by ID, which is also the attendance ID."""
 _ENCRYPTION_OVERHEAD = 28
 """The bytes that encryption adds to a file: nonce and tag."""
+# A line of a correction has no journal if it removes an attendance or revises a check-in.
+_WAS_CREDITED = {"status": "approved", "corrects.action": {"$in": [None, "replace"]}}
 _ATTENDANCE_FIELDS = ("shift_id", "check_in_at", "check_out_at")
 
 
@@ -28,7 +30,7 @@ def back_entries(databases: Databases) -> Iterator[tuple[str, Entries]]:
     """Yield (volunteer_id, approved back-entries), ordered by the original volunteer."""
     ordered = databases.hours["back_entries"].aggregate(
         [
-            {"$match": {"status": "approved", **databases.scope.of_volunteers()}},
+            {"$match": {**_WAS_CREDITED, **databases.scope.of_volunteers()}},
             {"$set": {"volunteer_id": ORIGIN}},
             {"$sort": {"volunteer_id": ASCENDING}},
         ],

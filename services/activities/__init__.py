@@ -50,6 +50,7 @@ Afterwards:
 - ``back_entries``: submits attendance that nobody recorded on the day, for approval.
 - ``outstanding``: finds the past shifts whose attendance nobody has confirmed.
 - ``past_activities``: logs an activity that was held without being published.
+- ``past_corrections``: corrects a past shift's times and who came, on the page that shows it.
 - ``voiding``: voids an activity that was recorded twice or never held.
 - ``bulletins``: writes a bulletin (简报) from the records of one or more activities.
 - ``annual_archives``: adds closed activities to the office's annual archive.

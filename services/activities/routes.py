@@ -59,6 +59,7 @@ from services.activities.offline_roll_call import pages as offline_roll_call_pag
 from services.activities.outstanding.views import build_reader
 from services.activities.past_activities import api as past_activities_api
 from services.activities.past_activities.pages import record as past_activities_pages
+from services.activities.past_corrections import api as past_corrections_api
 from services.activities.posters import api as posters_api
 from services.activities.posters import pages as posters_pages
 from services.activities.publishing import api as publishing_api
@@ -122,6 +123,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         archives.blueprint(Archives("activities", context), "/api/v1/archives/activities"),
         past_activities_api.blueprint(context),
         back_entries_api.blueprint(context),
+        past_corrections_api.blueprint(context),
         start_now_api.blueprint(context),
         publishing_api.activity_blueprint(context),
         voiding_api.blueprint(context),

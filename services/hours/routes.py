@@ -14,7 +14,7 @@ from services.hours.context import Context
 from services.hours.corrections.api import back_entries, batches, requests, reversals
 from services.hours.corrections.pages import back_entries as back_entries_pages
 from services.hours.corrections.pages import batches as batch_pages
-from services.hours.corrections.pages import entries, my_requests, office_requests
+from services.hours.corrections.pages import consequences, entries, my_requests, office_requests
 from services.hours.deadlines import api as deadlines_api
 from services.hours.extra_hours import api as extra_hours_api
 from services.hours.extra_hours import pages as extra_hours_pages
@@ -178,6 +178,7 @@ def _office_blueprints(context: OfficeContext) -> list[Pages]:
         back_entries_pages.pages(context),
         batch_pages.pages(context),
         batch_pages.photo_pages(context),
+        consequences.pages(context),
         office_requests.pages(context),
         anomalies_pages.pages(context),
         entries.pages(context),

@@ -1,8 +1,36 @@
 """The event by which past attendance is submitted as a batch of back-entries."""
 
-from marshmallow import Schema, fields
+from marshmallow import Schema, fields, validate
 
 from shared.contracts.envelope import Contract, Instant, integer, text
+
+CORRECTION_ACTIONS = ("replace", "remove", "revise", "restore")
+
+
+class CorrectedAttendance(Schema):
+    """The attendance that a line corrects, with its earlier times."""
+
+    attendance_id = text()
+    action = fields.String(
+        required=True,
+        validate=validate.OneOf(CORRECTION_ACTIONS),
+        metadata={
+            "description": "`replace` credits the line instead, and `remove` credits nothing. "
+            "`revise` and `restore` concern a check-in, whose next revision has the line's times."
+        },
+    )
+    check_in_at = Instant(required=True)
+    check_out_at = Instant(required=True)
+
+
+class MovedShift(Schema):
+    """A past shift whose times the batch corrects once it is approved."""
+
+    shift_id = text()
+    start = Instant(required=True)
+    end = Instant(required=True)
+    previous_start = Instant(required=True)
+    previous_end = Instant(required=True)
 
 
 class SubmittedLine(Schema):
@@ -21,6 +49,7 @@ class SubmittedLine(Schema):
     role = text()
     check_in_at = Instant(required=True)
     check_out_at = Instant(required=True)
+    corrects = fields.Nested(CorrectedAttendance())
 
 
 class BackEntriesSubmitted(Contract):
@@ -48,3 +77,7 @@ class BackEntriesSubmitted(Contract):
     )
     absent = integer(metadata={"description": "The number of planned people who did not come."})
     lines = fields.List(fields.Nested(SubmittedLine()), required=True)
+    moved_shifts = fields.List(
+        fields.Nested(MovedShift()),
+        metadata={"description": "Present, though possibly empty, if the batch is a correction."},
+    )

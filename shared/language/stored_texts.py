@@ -19,6 +19,7 @@ MINIMUM_REASON = (
 TRAVEL_REASON = "本场次的路途时间重新计算 / the shift's travel time was recounted"
 REVERSED_REASON = "记录已冲销 / the entry was reversed"
 CORRECTED_REASON = "考勤已更正 / the attendance was corrected"
+CORRECTION_UNDONE = "更正已撤销 / the correction was undone"
 ACTIVITY_ENDED = "负责人结束了活动 / the organiser ended the activity"
 CHECKED_AT_ENDING = "结束活动时核对 / checked when the activity was ended"
 CHECKED_WITH_BATCH = "已随整批补录核对 / checked with its batch of back-entries"
@@ -56,6 +57,7 @@ _BILINGUAL = (
     TRAVEL_REASON,
     REVERSED_REASON,
     CORRECTED_REASON,
+    CORRECTION_UNDONE,
     ACTIVITY_ENDED,
     CHECKED_AT_ENDING,
     CHECKED_WITH_BATCH,

@@ -49,8 +49,10 @@ def problems_of(form, address, client):
     """Yield what is wrong with a form's conflict detection, submitting it with a stale revision."""
     revision = form.select_one("[name=revision]")
     if revision is None:
-        if prefilled(form) and not CREATING.search(address.rule):
-            yield f"has no revision, but shows values for {sorted(prefilled(form))}"
+        # A field with a hidden twin, such as ``end.was``, is written only if the user changed it.
+        exposed = {name for name in prefilled(form) if not form.select(f"[name='{name}.was']")}
+        if exposed and not CREATING.search(address.rule):
+            yield f"has no revision, but shows values for {sorted(exposed)}"
         return
     covered = {unquote(entry.partition(":")[0]) for entry in revision["value"].split(",")}
     if missing := prefilled(form) - covered:

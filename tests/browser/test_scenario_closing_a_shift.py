@@ -50,7 +50,9 @@ def test_the_organiser_closes_activity_with_photos_and_the_summary(
         expect(page.locator("main img")).to_have_count(3)
         assert_layout(page)
         open_office_page(page, "/organise/past")
-        expect(activity_row(page, title).locator("a[href$='/archive']")).to_be_visible()
+        expect(
+            activity_row(page, title).locator(f"a[href$='/{activity['activity_id']}']")
+        ).to_be_visible()
     now = office.get(f"activities/{activity['activity_id']}", office.organiser)
     assert now["status"] == "closed"
 

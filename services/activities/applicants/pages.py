@@ -18,6 +18,7 @@ from services.activities.context import Context
 from services.activities.messages.operations import SendMessage, send_message
 from services.activities.messages.schemas import MessageInput
 from services.activities.messages.views import list_copied_messages
+from services.activities.past_corrections.pages.embedding import correct_activity
 from services.activities.programme.domain.lifecycle import undo_deadline
 from services.activities.programme.domain.records import Activity, ActivityView
 from services.activities.programme.pages import show_activity_tab
@@ -62,9 +63,10 @@ def pages(context: Context) -> Pages:
     """Build the routes. They require only sign-in, as a person in charge may have no role."""
     routes = Pages("applicants", __name__, url_prefix="/organise")
 
-    @routes.get("/<string:activity_id>")
+    @routes.route("/<string:activity_id>", methods=["GET", "POST"])
     @allow("volunteer")
     def show_sign_ups(activity_id: str) -> Any:
+        """Show the page. Once a shift is over, its form to correct that is posted here too."""
         return render_page(activity_id, Form(), context)
 
     @routes.post("/<string:activity_id>/decide")
@@ -160,6 +162,9 @@ def render_page(activity_id: str, form: Form, context: Context) -> Response:
     record = get_managed_activity(activity_id, caller, store=store)
     activity = serialise_activity(record, store)
     tab, filters = _choose_tab(activity)
+    correction = correct_activity(record, context) if tab == "overview" else None
+    if isinstance(correction, Response):
+        return correction
     roster: RosterPage = {"items": [], "next_cursor": None, "counts": {}, "counted_all": None}
     if tab == "people" or filters:
         filter_form = Form()
@@ -176,8 +181,9 @@ def render_page(activity_id: str, form: Form, context: Context) -> Response:
         record,
         tab,
         context,
-        status=form.status,
+        status=max(form.status, correction.form.status if correction else 0),
         activity=activity,
+        correction=correction,
         form=form,
         filters=_build_filter_form(filters),
         counts=roster["counts"],

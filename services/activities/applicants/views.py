@@ -66,8 +66,7 @@ def build_person_rows(rows: Sequence[RosterRow], *, store: Store, now: datetime)
     """Decide what the organiser can do with each sign-up.
 
     ``present`` means checked in now. Only somebody without attendance can be selected for a
-    decision. She can be moved until she has checked out. A back-entry, which is attendance entered
-    afterwards, cannot be corrected here, because its approval belongs to the hours service.
+    decision. She can be moved until she has checked out.
     """
     clashes = find_double_bookings(rows, store=store, now=now)
     return [
@@ -79,9 +78,7 @@ def build_person_rows(rows: Sequence[RosterRow], *, store: Store, now: datetime)
             and row["end"] > now
             and (row["present"] or not row["attendances"]),
             correctable=[
-                attendance
-                for attendance in row["attendances"]
-                if attendance["check_out_at"] and attendance["checked_in_by"] != "back_entry"
+                attendance for attendance in row["attendances"] if attendance["check_out_at"]
             ],
             clash=clashes.get(row["sign_up_id"]),
         )

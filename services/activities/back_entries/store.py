@@ -114,8 +114,11 @@ class BackEntries:
         rows = self._activities.find({"shifts.shift_id": {"$in": [*shift_ids]}}, _NO_EVENTS)
         return cast(list[Activity], list(rows))
 
-    def list_sign_ups(self, shift_id: str, limit: int) -> list[SignUp]:
-        rows = self._sign_ups.find({"shift_id": shift_id}, _NO_EVENTS, limit=limit)
+    def list_sign_ups(
+        self, shift_ids: Collection[str], limit: int, session: ClientSession | None = None
+    ) -> list[SignUp]:
+        query = {"shift_id": {"$in": [*shift_ids]}}
+        rows = self._sign_ups.find(query, _NO_EVENTS, limit=limit, session=session)
         return cast(list[SignUp], list(rows))
 
     def list_recent_activities(

@@ -174,7 +174,6 @@ def _build_header(activity: Activity, tab: str, context: Context) -> ActivityHea
     period = describe_held_dates(activity) or _describe_period(
         activity["starts_at"], activity["ends_at"]
     )
-    is_editable = state.manages and (state.is_open or state.stage == "draft")
     return ActivityHeader(
         url=state.url,
         title=activity["title"],
@@ -182,13 +181,23 @@ def _build_header(activity: Activity, tab: str, context: Context) -> ActivityHea
         badge=badge_of(state.stage, activity["shifts"], now),
         subtitle=" · ".join(filter(None, (period, activity["address"]))),
         primary=primary,
-        edit_url=f"{state.url}/edit" if is_editable else "",
+        edit_url=_edit_url(state, tab),
         reported_id=activity["_id"] if state.manages and _has_taken_place(state) else "",
         more=[action for action in _more_actions(state) if action != primary],
         confirmations=_confirmations(state) if state.manages else [],
         cancellations=_cancellations(state),
         tabs=tabs,
     )
+
+
+def _edit_url(state: _Situation, tab: str) -> str:
+    """Return the form that edits the activity. A past one is corrected on its overview."""
+    if not state.manages:
+        return ""
+    if state.is_open or state.stage == "draft":
+        return f"{state.url}/edit"
+    is_past = state.stage in ("ended", "closed") and state.shifts
+    return f"{state.url}#correction" if is_past and tab != "overview" else ""
 
 
 def _has_taken_place(state: _Situation) -> bool:

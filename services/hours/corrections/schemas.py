@@ -97,6 +97,18 @@ class Presence(Schema):
     unmet_conditions = unmet_conditions_field()
 
 
+class CorrectedAttendance(Schema):
+    """The attendance that a batch's line corrects, with its earlier times.
+
+    `action` is replace, remove, revise or restore. Only a line that replaces is credited itself.
+    """
+
+    attendance_id = fields.String()
+    action = fields.String()
+    check_in_at = Instant()
+    check_out_at = Instant()
+
+
 class BackEntry(Presence):
     """A back-entry and its review status."""
 
@@ -106,6 +118,7 @@ class BackEntry(Presence):
     correction_id = fields.String(
         metadata={"description": "The correction request it came from, if any."}
     )
+    corrects = fields.Nested(CorrectedAttendance())
 
 
 class BackEntries(Schema):

@@ -163,6 +163,12 @@ class Handovers:
         query = {"shift_id": {"$in": list(shift_ids)}, "date": {"$lt": first_date}}
         return self._find_lines({"template_id": template_id, **query}) if shift_ids else []
 
+    def find_seats(self, volunteer_ids: Set[str], shift_ids: Set[str]) -> set[tuple[str, str]]:
+        """Return the (volunteer id, shift id) of these people's lines for these shifts."""
+        query = {"volunteer_id": {"$in": [*volunteer_ids]}, "shift_id": {"$in": [*shift_ids]}}
+        rows = self._lines.find(query, ["volunteer_id", "shift_id"])
+        return {(row["volunteer_id"], row["shift_id"]) for row in rows}
+
     def has_settled(self, template_id: str, command_id: str) -> bool:
         """Return whether this command has already settled or reopened corrections."""
         return bool(self._lines.find_one({"template_id": template_id, "commands": command_id}, {}))

@@ -32,7 +32,8 @@ def read_waiting(paths: Iterable[str], start: datetime, end: datetime) -> joint_
     length = {"startDate": "$check_in_at", "endDate": "$check_out_at", "unit": "minute"}
     batch: Document = {
         "_id": {"$ifNull": ["$batch_id", "$_id"]},
-        "minutes": {"$sum": {"$dateDiff": length}},
+        # The hours that a line corrects are counted already.
+        "minutes": {"$sum": {"$cond": ["$corrects", 0, {"$dateDiff": length}]}},
     }
     for name in ("batch_id", "organisation_path", "filed_by", "filed_at"):
         batch[name] = {"$first": f"${name}"}

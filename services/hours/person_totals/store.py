@@ -130,6 +130,7 @@ class PersonTotals:
         instants = {"$gte": format_instant(start), "$lt": format_instant(end)}
         held = {"event.data.shift_start": instants, **selection.query("event.data.")}
         filed = {"decision.at": None, "status": "filed", **selection.query()}
+        filed["corrects"] = None  # the hours that such a line corrects are in the table
         filed["shift_start"] = {"$gte": start, "$lt": end}
         length = {"startDate": "$check_in_at", "endDate": "$check_out_at", "unit": "minute"}
         long_days = {"waiting": True, "date": {"$gte": str(days.first), "$lte": str(days.last)}}

@@ -582,5 +582,29 @@ def submit_batch(service: ActivitiesService) -> Call:
     return Call("/attendances/batches", {"lines": lines, "reason": "签到表遗失"}, held.by)
 
 
+def correct_past_shift(service: ActivitiesService) -> Call:
+    held = log_past_activity(service)
+    [shift] = service.request("POST", held.path, held.body, by=held.by).json["shifts"]
+    times = {"shift_id": shift["shift_id"], "start": service.from_now(hours=-3).isoformat()}
+    return Call("/attendances/corrections", {"shifts": [times]}, held.by)
+
+
+def add_to_past_shift(service: ActivitiesService) -> Call:
+    call = correct_past_shift(service)
+    line = {"shift_id": call.body["shifts"][0]["shift_id"], "volunteer_id": service.put_volunteer()}
+    return Call(call.path, call.body | {"lines": [line], "reason": "签到表上有她"}, call.by)
+
+
+def preview_past_correction(service: ActivitiesService) -> Call:
+    call = add_to_past_shift(service)
+    return Call(f"{call.path}/preview", call.body, call.by)
+
+
+def undo_past_correction(service: ActivitiesService) -> Call:
+    call = correct_past_shift(service)
+    batch = service.request("POST", call.path, call.body, by=call.by).json
+    return Call(f"{call.path}/{batch['batch_id']}/undo", None, call.by)
+
+
 def reset_calendar_link(service: ActivitiesService) -> Call:
     return Call("/sign-ups/mine/calendar-link", None, service.put_volunteer())

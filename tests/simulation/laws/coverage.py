@@ -37,6 +37,8 @@ EXEMPT = {
     "POST visit-pauses/{key}/lift": "A pause that is lifted stays on record as a period.",
     "POST journals/{journal_id}/reverse": "A reversal is a further entry, which Exact checks.",
     "POST back-entries/batches/{batch_id}/reverse": "Checked by features/batches.py.",
+    "POST attendances/corrections/preview": "Checked by features/past_corrections.py.",
+    "POST attendances/corrections/{batch_id}/undo": "Checked by features/past_corrections.py.",
     "POST schedule/duties/{duty_id}/months/{month}/rotas/undo": (
         "Checked by features/standing_duties.py."
     ),

@@ -68,10 +68,10 @@ class NotOverYet(Conflict):
 class EnteredAfterwards(Conflict):
     """Raised for a back-entry, whose approval and evidence belong to the hours service."""
 
-    zh = "这条考勤是事后补录的，不能在这里更正。请到“时长”中找到这条补录办理。"
+    zh = "这条考勤是事后补录的，请在活动页更正（接口：attendances/corrections）。"
     en = (
-        "This attendance was entered afterwards and cannot be corrected here. Find its "
-        "back-entry under Hours."
+        "This attendance was entered afterwards. Correct it on the activity's page, or with "
+        "attendances/corrections."
     )
 
 

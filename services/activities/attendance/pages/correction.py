@@ -2,15 +2,16 @@
 
 from typing import Any, Final
 
-from flask import Response, request
+from flask import Response, make_response, redirect, request
 
 from services.activities.attendance import views as attendance_views
 from services.activities.attendance.domain.corrections import Correction
 from services.activities.attendance.operations.corrections import correct_attendance
 from services.activities.attendance.schemas import CorrectionInput, NothingCorrected
 from services.activities.context import Context
-from services.activities.sign_ups.domain.records import Interval, SignUp
+from services.activities.sign_ups.domain.records import BACK_ENTRY, Interval, SignUp
 from services.activities.sign_ups.pages.labels import METHOD_LABELS
+from shared.office.back_entry_links import CORRECTION_URL
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json
 from shared.web import allow, current
@@ -32,6 +33,12 @@ def pages(context: Context) -> Pages:
         row, interval = attendance_views.get_managed_interval(
             attendance_id, current(), store=context.store
         )
+        # A back-entry and the caller's own attendance need the approval that a batch gets.
+        needs_batch = (
+            interval["checked_in_by"] == BACK_ENTRY or row["volunteer_id"] == current().volunteer_id
+        )
+        if needs_batch and request.method == "GET" and _is_on_activity_page(row, context):
+            return make_response(redirect(f"/organise/{row['activity_id']}#f-{attendance_id}"))
         form = attendance_form(interval)
 
         def submit() -> Any:
@@ -55,6 +62,11 @@ def pages(context: Context) -> Pages:
     return routes
 
 
+def _is_on_activity_page(row: SignUp, context: Context) -> bool:
+    is_over = row["end"] <= context.clock() and not row.get("voided")
+    return is_over and current().reaches("organiser", row["organisation_path"])
+
+
 def correction_page(row: SignUp, interval: Interval, form: Form) -> Response:
     return show(
         "attendance/correction.html",
@@ -64,6 +76,8 @@ def correction_page(row: SignUp, interval: Interval, form: Form) -> Response:
         row=row,
         interval=interval,
         form=form,
+        correction_url=CORRECTION_URL.format(activity_id=row["activity_id"]),
+        is_organiser=current().reaches("organiser", row["organisation_path"]),
         method_labels=METHOD_LABELS,
     )
 

@@ -143,11 +143,11 @@ class Attendance:
         people = self._people.find({"number": {"$in": list(numbers)}}, {"number": 1})
         return {person["number"]: person["_id"] for person in people}
 
-    def get_by_attendance_id(self, attendance_id: str) -> SignUp | None:
-        return cast(
-            SignUp | None,
-            self.rows.find_one({"intervals.attendance_id": attendance_id}, _NO_EVENTS),
-        )
+    def get_by_attendance_id(
+        self, attendance_id: str, session: ClientSession | None = None
+    ) -> SignUp | None:
+        query = {"intervals.attendance_id": attendance_id}
+        return cast(SignUp | None, self.rows.find_one(query, _NO_EVENTS, session=session))
 
     def correct(
         self,

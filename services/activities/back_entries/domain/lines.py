@@ -25,6 +25,7 @@ from services.activities.back_entries.domain.places import (
     list_attendance_ids,
 )
 from services.activities.back_entries.domain.records import Mark
+from services.activities.back_entries.domain.shift_moves import whole_minute
 from services.activities.programme.domain.records import Activity, Record, Shift
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
 from services.activities.sign_ups.domain.records import SignUp
@@ -266,13 +267,9 @@ def _list_served(
             # The ledger counts whole minutes, and nothing outside a shift is back-entered.
             start = max(interval["check_in_at"], row["start"])
             end = min(interval["check_out_at"], row["end"])
-            yield *seat, _whole_minute(start), _whole_minute(end)
+            yield *seat, whole_minute(start), whole_minute(end)
         if row["open"]:
-            yield *seat, _whole_minute(max(row["open"]["at"], row["start"])), row["end"]
+            yield *seat, whole_minute(max(row["open"]["at"], row["start"])), row["end"]
     for mark in pending:
         if mark["kind"] == "present":
             yield mark["volunteer_id"], mark["shift_id"], mark["check_in_at"], mark["check_out_at"]
-
-
-def _whole_minute(moment: datetime) -> datetime:
-    return moment.replace(second=0, microsecond=0)

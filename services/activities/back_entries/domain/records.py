@@ -10,6 +10,28 @@ MarkState = Literal["submitted", "approved", "struck", "returned"]
 SENT = "sent"
 """The status of a batch until the hours service has answered."""
 
+CorrectionAction = Literal["replace", "remove", "revise", "restore"]
+"""What a line of a correction does to an attendance; see shared/contracts/activities_batches.py."""
+
+
+class MovedShift(TypedDict):
+    """A past shift's corrected times, and those that it had."""
+
+    shift_id: str
+    start: datetime
+    end: datetime
+    previous_start: datetime
+    previous_end: datetime
+
+
+class Corrected(TypedDict):
+    """The attendance that a mark corrects, with the times that it had."""
+
+    attendance_id: str
+    action: CorrectionAction
+    check_in_at: datetime
+    check_out_at: datetime
+
 
 class SubmittedBatch(TypedDict):
     """A document of the ``attendance_batches`` collection."""
@@ -25,6 +47,11 @@ class SubmittedBatch(TypedDict):
     status: str  # SENT, or the hours service's
     revision: int  # of the hours service's latest event
 
+    # A correction; see past_corrections.
+    moved_shifts: NotRequired[list[MovedShift]]  # every correction has this key
+    reason: NotRequired[str]
+    previous_guests: NotRequired[int]  # if it changed the number of people reached
+
 
 class Mark(TypedDict):
     """A document of the ``attendance_marks`` collection: one person at one shift, in one batch."""
@@ -36,6 +63,7 @@ class Mark(TypedDict):
     kind: MarkKind
     state: MarkState
     at: datetime
+    corrects: NotRequired[Corrected]
 
     # Present.
     check_in_at: NotRequired[datetime]

@@ -24,6 +24,7 @@ from services.activities.back_entries.domain.places import (
     list_attendance_ids,
 )
 from services.activities.back_entries.domain.records import Mark, MarkState
+from services.activities.back_entries.operations.corrections import correct_roster, move_shifts
 from services.activities.context import Context
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges, Unrecorded
 from services.activities.sign_ups.store.absences import absence_notice
@@ -49,6 +50,9 @@ def follow_batches(events: Sequence[Event], *, context: Context) -> None:
 
 def _follow(data: Mapping[str, Any], context: Context, session: ClientSession) -> None:
     repository = context.store.back_entries
+    batch = repository.get_batch(data["batch_id"], session)
+    if batch is None:
+        return
     # Ignore a repeated or outdated event.
     if not repository.advance_batch(data["batch_id"], data["status"], data["revision"], session):
         return
@@ -60,11 +64,15 @@ def _follow(data: Mapping[str, Any], context: Context, session: ClientSession) -
         # stand-in's line, and an absence takes the status of the batch.
         line = lines.get(mark.get("follows", mark["_id"]))
         mark["state"] = _decide_state(line["status"] if line else data["status"], data["status"])
-        if line and mark["kind"] == "present":
+        is_revision = "corrects" in mark and mark["corrects"]["action"] != "replace"
+        if line and mark["kind"] == "present" and not is_revision:
             mark["attendance_id"] = line["attendance_id"]
         if mark != before:
             changed.append(mark)
     repository.save_marks(changed, session)
+    if data["status"] == "approved" and batch["status"] != "approved":
+        move_shifts(batch, context, session)
+    correct_roster([row for row in changed if row["state"] == "approved"], batch, context, session)
     update_sign_ups(changed, context, session, data.get("reason"))
 
 

@@ -122,7 +122,7 @@ def open_shift(shift_id: str, by: Identity, *, context: Context) -> Sheet:
     by.must_reach("organiser", activity["organisation_path"])
     criteria = Criteria(shift_id=shift_id)
     access = authorise_roster(criteria, by, context=context)
-    rows = context.store.back_entries.list_sign_ups(shift_id, MAX_LINES + 1)
+    rows = context.store.back_entries.list_sign_ups([shift_id], MAX_LINES + 1)
     if len(rows) > MAX_LINES:  # too many to list, but people can still be added by name
         rows = []
     log_roster_access(criteria, access, by, "page", len(rows), 0, context)

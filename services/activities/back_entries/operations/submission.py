@@ -36,6 +36,7 @@ from services.activities.back_entries.operations.sheets import describe_past
 from services.activities.context import Context
 from services.activities.programme.domain.not_found import NoSuchShift
 from services.activities.programme.domain.records import Activity, Record
+from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.whereabouts import log_look_up
 from shared.contracts.activities_batches import BackEntriesSubmitted
 from shared.ids import command_id, id_from
@@ -105,7 +106,7 @@ class PreparedBatch:
         if len(lines) > MAX_LINES:
             raise refusals.TooManyLines(maximum=MAX_LINES)
         self._shifts = self._load_shifts({line.shift_id for line in lines})
-        self._path = _find_common_path(self._shifts, submission.by)
+        self._path = find_common_path(self._shifts, submission.by)
         first = min(self._shifts.values(), key=lambda past: past.shift["start"])
         self._activity = first.activity
         self.naming = Naming(
@@ -287,26 +288,9 @@ class PreparedBatch:
         submission = self._submission
         lines = []
         for line, mark in sorted(present, key=lambda pair: self._start_of(pair[0])):
-            activity, shift, _ = self._shifts[line.shift_id]
             # A stand-in takes the role of the person whom she replaces.
             row = checker.rows.get((line.shift_id, line.replaces_id or line.volunteer_id))
-            lines.append(
-                {
-                    "back_entry_id": mark["_id"],
-                    "volunteer_id": line.volunteer_id,
-                    "activity_id": activity["_id"],
-                    "activity_title": activity["title"],
-                    "activity_kind": activity["kind"],
-                    "organisation_id": activity["organisation_id"],
-                    "organisation_path": activity["organisation_path"],
-                    "shift_id": line.shift_id,
-                    "shift_start": shift["start"].isoformat(),
-                    "shift_end": shift["end"].isoformat(),
-                    "role": line.role or (row["role"] if row else list_service_roles(shift)[0]),
-                    "check_in_at": mark["check_in_at"].isoformat(),
-                    "check_out_at": mark["check_out_at"].isoformat(),
-                }
-            )
+            lines.append(build_line_data(mark["_id"], line, self._shifts[line.shift_id], row))
         return {
             "batch_id": batch["_id"],
             "title": self._activity["title"],
@@ -325,7 +309,28 @@ class PreparedBatch:
         return self._shifts[line.shift_id].shift["start"]
 
 
-def _find_common_path(shifts: Mapping[str, PastShift], by: Identity) -> str:
+def build_line_data(key: str, line: Line, past: PastShift, row: SignUp | None) -> JsonDict:
+    """Build a line of the event. ``row`` is the sign-up that has the person's role, if any."""
+    activity, shift, _ = past
+    check_in_at, check_out_at = line.interval(shift)
+    return {
+        "back_entry_id": key,
+        "volunteer_id": line.volunteer_id,
+        "activity_id": activity["_id"],
+        "activity_title": activity["title"],
+        "activity_kind": activity["kind"],
+        "organisation_id": activity["organisation_id"],
+        "organisation_path": activity["organisation_path"],
+        "shift_id": line.shift_id,
+        "shift_start": shift["start"].isoformat(),
+        "shift_end": shift["end"].isoformat(),
+        "role": line.role or (row["role"] if row else list_service_roles(shift)[0]),
+        "check_in_at": check_in_at.isoformat(),
+        "check_out_at": check_out_at.isoformat(),
+    }
+
+
+def find_common_path(shifts: Mapping[str, PastShift], by: Identity) -> str:
     """Return the lowest organisation that has all the shifts, which will decide the batch."""
     paths = [past.activity["organisation_path"] for past in shifts.values()]
     for path in paths:

@@ -22,6 +22,7 @@ from services.activities.add_people.operations.admission import LineOutcome
 from services.activities.back_entries.domain.lines import MAX_LINES
 from services.activities.back_entries.domain.places import Place
 from services.activities.back_entries.domain.records import SENT, SubmittedBatch
+from services.activities.back_entries.domain.shift_moves import SCAN_METHODS
 from services.activities.back_entries.operations.sheets import Sheet, ShiftSheet
 from services.activities.back_entries.pages.sheet_form import (
     HELPERS,
@@ -32,7 +33,7 @@ from services.activities.back_entries.pages.sheet_form import (
     has_several_days,
 )
 from services.activities.context import Context
-from services.activities.day.operations.pasted_list import SKIP, PastedLine
+from services.activities.day.operations.pasted_list import SKIP, EntryDecision, PastedLine
 from services.activities.day.pages.paste import Row, build_row
 from services.activities.programme.domain.records import Shift
 from services.activities.sign_ups.domain.intervals import interval_minutes
@@ -63,7 +64,6 @@ _BATCH_BADGES = {
     "reversed": (Bilingual("已冲销", "Reversed"), "secondary"),
 }
 _MINUTES_A_DAY = 24 * 60
-_SCANS = ("qr", "code", "location", "kiosk")
 
 
 class NameView(NamedTuple):
@@ -87,6 +87,7 @@ class PlaceView:
     name: str
     note: str = ""
     problem: str = ""
+    attendance_id: str = ""  # the first, if she attended
     came: bool = True
     is_planned: bool = True
     is_later: bool = False
@@ -219,6 +220,7 @@ class SheetView:
         view.names = self._build_names(key, shift_label)
         if place.state != "open":
             view.note = self._describe(place, shift)
+            view.attendance_id = place.intervals[0]["attendance_id"] if place.intervals else ""
         elif self._open_left:
             self._open_left -= 1
             self._fill_fields(view, place, shift)
@@ -279,7 +281,8 @@ class SheetView:
                 continue
             problem = self._report(name.key, f"{shift_label} {name.entry.name}".strip())
             is_previewed = source in (PASTED, HELPERS)
-            if is_previewed or problem or name.choice.who or self._needs_confirmation(name.key):
+            is_answered = name.choice != EntryDecision("")
+            if is_previewed or problem or is_answered or self._needs_confirmation(name.key):
                 views.append(self._build_name(name, problem))
         return views
 
@@ -342,7 +345,7 @@ def _describe_attendance(place: Place) -> str:
     label = t("已签到", "Checked in")
     if methods == {BACK_ENTRY}:
         label = t("已补录", "Recorded")
-    elif methods <= {*_SCANS}:
+    elif methods <= {*SCAN_METHODS}:
         label = t("已扫码", "Scanned")
     total = sum(
         interval.get("credited", interval_minutes(interval)) for interval in place.intervals
@@ -356,9 +359,12 @@ def _describe_batch(batch: SubmittedBatch) -> BatchView:
         counts.append(t(f"{batch['present']}人次到场", f"{batch['present']} attended"))
     if batch["absent"]:
         counts.append(t(f"{batch['absent']}人次未到", f"{batch['absent']} absent"))
-    has_page = batch["present"] and batch["status"] != SENT
+    is_correction = "moved_shifts" in batch
+    if is_correction:
+        counts = [t("更正", "Correction")]
+    has_page = batch["revision"] > 0  # the hours service has answered
     details = [t(f"{day(batch['at'])}提交", f"Submitted {day(batch['at'])}")]
-    if has_page and batch["status"] in ("filed", "approved"):
+    if has_page and not is_correction and batch["status"] in ("filed", "approved"):
         details.append(t("可查看、撤回或冲销", "View, withdraw or reverse"))
     return BatchView(
         title=t("，", ", ").join(counts),

@@ -108,6 +108,10 @@ class Hours:
         return [line for line in self.lines if line.unrecorded == "waiting"]
 
 
+def rules_as_attended(_path: str, _day: date) -> CountingRules:
+    return _AS_ATTENDED
+
+
 def load_hours(
     activity: Activity, outcomes: Sequence[Outcome], at: datetime | None, context: Context
 ) -> Hours:
@@ -116,10 +120,7 @@ def load_hours(
     The caller has checked access.
     """
     book = context.store.counting_rules.book()
-
-    def rules_for(path: str, day: date) -> CountingRules:
-        return book.rules_for(path, day) if book else _AS_ATTENDED
-
+    rules_for = book.rules_for if book else rules_as_attended
     uncredited = [outcome for outcome in outcomes if not _is_credited(outcome)]
     people = {outcome.after["volunteer_id"] for outcome in uncredited}
     rows = [_as_published(o, at) for o in outcomes if o.after["volunteer_id"] in people]

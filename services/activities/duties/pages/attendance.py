@@ -24,6 +24,9 @@ from services.activities.duties.operations.attendance import open_attendance
 from services.activities.duties.operations.rota_attendance import settle_listed
 from services.activities.duties.pages import labels
 from services.activities.duties.pages.wall_sheet import build_wall_sheet
+from services.activities.past_corrections.pages.embedding import correct_month
+from services.activities.past_corrections.pages.form import is_correction_request
+from services.activities.past_corrections.pages.view import CorrectionView
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.not_found import NoSuchShift
 from shared.office.back_entry_links import PHOTOS_URL, RECORD_URL
@@ -95,7 +98,12 @@ def pages(context: Context) -> Pages:
 
 def _record(duty_id: str, first: date, context: Context) -> Response:
     month, sheet = open_attendance(duty_id, first, current(), context=context)
+    url = labels.attendance_url(duty_id, first)
+    correction = correct_month([(row.activity, row.shift) for row in sheet.shifts], url, context)
+    if isinstance(correction, Response):
+        return correction
     form = SheetForm(context)
+    form.sent = form.sent and not is_correction_request()
     if form.sent and sheet.shifts:
         form.read_sheet(sheet, _list_included_shift_ids(sheet, form, context))
         # "check" only previews whom the typed names match, and saves nothing.
@@ -104,8 +112,8 @@ def _record(duty_id: str, first: date, context: Context) -> Response:
         elif form.attempt(lambda: form.submit(form.prepare())):
             # An imported duty sheet may have pre-filled these boxes, and must not do so again.
             settle_listed(month, sheet, form.decided_keys, context)
-            return done(labels.attendance_url(duty_id, first), *describe_result(form.result))
-    return _show(month, sheet, form, context)
+            return done(url, *describe_result(form.result))
+    return _show(month, sheet, form, correction, context)
 
 
 def _monday_of(start: datetime) -> date:
@@ -121,7 +129,9 @@ def _list_included_shift_ids(sheet: Sheet, form: SheetForm, context: Context) ->
     }
 
 
-def _show(month: Month, sheet: Sheet, form: SheetForm, context: Context) -> Response:
+def _show(
+    month: Month, sheet: Sheet, form: SheetForm, correction: CorrectionView | None, context: Context
+) -> Response:
     by = current()
     duty_id = month.duty["_id"]
     view = SheetView(sheet, form, context)
@@ -135,8 +145,9 @@ def _show(month: Month, sheet: Sheet, form: SheetForm, context: Context) -> Resp
     return show(
         "duties/attendance.html",
         title=month.title,
-        status=form.status,
+        status=max(form.status, correction.form.status if correction else 0),
         form=form,
+        correction=correction,
         month=month,
         view=view,
         subtitle=" · ".join(

@@ -106,8 +106,14 @@ class NoShifts(Invalid):
 
 
 class InThePast(Conflict):
-    zh = "场次的开始时间已过，请改为将来的时间。已经举办的活动，请用“补录活动”。"
-    en = "This shift's start time has passed. Choose a future time, or use Log a past activity."
+    zh = (
+        "场次的开始时间已过，请改为将来的时间。已经举办的活动，请用“补录活动”；"
+        "已结束场次的时间，请在活动页更正。"
+    )
+    en = (
+        "This shift's start time has passed. Choose a future time, or use Log a past activity. "
+        "A shift that is over is corrected on the activity's page."
+    )
 
 
 def check_publishable(activity: Activity, now: datetime) -> None:

@@ -247,7 +247,7 @@ def _build_row(activity: CountedActivity, now: datetime, starts_by: datetime) ->
     days, hours = _describe_time(activity)
     return Row(
         activity=activity,
-        href=f"{url}/archive" if stage == "closed" else url,
+        href=f"{url}/archive" if stage == "closed" and not activity["shifts"] else url,
         days=days,
         hours=hours,
         badges=badges,

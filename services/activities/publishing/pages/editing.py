@@ -3,7 +3,7 @@
 from datetime import tzinfo
 from typing import Any
 
-from flask import Response
+from flask import Response, redirect, request
 
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
@@ -33,6 +33,7 @@ from services.activities.publishing.pages.publish import (
 )
 from services.activities.publishing.pages.series import summarise_weeks
 from shared.json_types import JsonDict
+from shared.office.back_entry_links import CORRECTION_URL
 from shared.pages import Pages, done
 from shared.pages.form_data import flatten_record
 from shared.web import allow, current
@@ -52,6 +53,9 @@ def pages(context: Context) -> Pages:
         caller = current()
         activity = get_managed_activity(activity_id, caller, store=store)
         caller.must_reach("organiser", activity["organisation_path"])
+        is_past = activity["status"] in ("ended", "closed") and activity["shifts"]
+        if is_past and request.method == "GET":
+            return redirect(CORRECTION_URL.format(activity_id=activity_id))
         lifecycle.check_status(activity, "draft", "published")
         form = ActivityEditForm(_initial_values(activity, context), record=activity)
         if (

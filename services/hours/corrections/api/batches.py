@@ -64,6 +64,7 @@ class BackEntryBatchLine(Schema):
     status = fields.String()
     is_own = fields.Boolean()
     credited = fields.Integer(allow_none=True, metadata={"description": "Minutes in the ledger."})
+    corrects = fields.Nested(schemas.CorrectedAttendance(), attribute="record.corrects")
     unmet_conditions = unmet_conditions_field()
 
 

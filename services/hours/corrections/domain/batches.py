@@ -69,12 +69,23 @@ class Batch(TypedDict, total=False):
     reversal: Step | None
     revision: int
     commands: list[str]
+    moved_shifts: list[dict[str, Any]]  # only a correction has this key; as in the event
 
 
 def is_request(line: Submission) -> bool:
     """Return whether the line is the submitter's own, stored as a correction request."""
     # Only correction requests have this key, even before they are checked.
     return "check" in line
+
+
+def is_correction(batch: Batch) -> bool:
+    """Return whether the batch corrects past shifts, so that its lines may have ``corrects``."""
+    return "moved_shifts" in batch
+
+
+def earns_credit(line: Submission) -> bool:
+    """Return whether approving the line credits a back-entry, unlike removing or revising one."""
+    return "corrects" not in line or line["corrects"]["action"] == "replace"
 
 
 def status_of(line: Submission) -> str:
@@ -93,6 +104,8 @@ def attendance_id_of(line: Submission) -> str:
 
 
 def minutes_of(line: Submission) -> int:
+    if line.get("corrects", {}).get("action") == "remove":
+        return 0
     return int((line["check_out_at"] - line["check_in_at"]).total_seconds() // 60)
 
 

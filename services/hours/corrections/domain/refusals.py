@@ -211,3 +211,24 @@ class NothingToReverse(Conflict):
 class TooManyPhotos(Invalid):
     zh = "每批最多{maximum}张签到表照片。"
     en = "A batch can have at most {maximum} photos of the sheet."
+
+
+class CorrectedEntryGone(Conflict):
+    zh = "要更正的那条时长此后已被冲销或另行更正。请剔除这一条，再到活动页核对。"
+    en = (
+        "The hours that this line corrects have since been reversed or corrected. Strike it, and "
+        "check the activity's page."
+    )
+
+
+class CorrectAgain(Conflict):
+    zh = "更正不能整批冲销。如更正有误，请到活动页再次更正。"
+    en = "A correction cannot be reversed. If it is wrong, correct the activity again on its page."
+
+
+class EntryHasSuccessor(Conflict):
+    zh = "这条记录已在活动页更正过。请驳回这份申请；如时间仍有误，请到活动页更正。"
+    en = (
+        "This entry was already corrected on the activity's page. Reject the request, and correct "
+        "the times there if they are still wrong."
+    )

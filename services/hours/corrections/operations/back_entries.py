@@ -22,6 +22,7 @@ from services.hours.corrections.domain.back_entries import (
     must_be_within_shift,
     must_not_exceed_shift,
 )
+from services.hours.corrections.domain.batches import earns_credit
 from services.hours.corrections.domain.refusals import (
     BackEntryOff,
     NoSuchShift,
@@ -36,6 +37,7 @@ from services.hours.corrections.operations.conditions import (
     rules_for_shift,
     volunteer_conditions,
 )
+from services.hours.corrections.operations.corrected_credits import reverse_corrected
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journals import entry_number, unreversed_claims
 from services.hours.ledger.domain.refusals import OwnHours
@@ -139,7 +141,7 @@ def approve_back_entry(
         }
         approved = {"status": "approved", "decision": decision}
         saved = entries.save(key, approved, session)
-        credit_back_entries([saved], context=context, session=session, at=at)
+        apply_approved([saved], context=context, session=session, at=at)
         follow_line(saved, context, session)
         return saved
 
@@ -151,6 +153,14 @@ def _must_have_reviewed_proof(entry: Document, proof_sha256: str | None) -> None
         raise ProofMissing
     if proof_sha256 not in (None, entry["proof"]["sha256"]):
         raise Changed
+
+
+def apply_approved(
+    entries: Sequence[Document], *, context: Context, session: ClientSession, at: datetime
+) -> None:
+    """Reverse what the newly approved back-entries correct, and credit them."""
+    reverse_corrected(entries, context=context, session=session, at=at)
+    credit_back_entries([*filter(earns_credit, entries)], context=context, session=session, at=at)
 
 
 def credit_back_entries(

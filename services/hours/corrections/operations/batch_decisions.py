@@ -29,6 +29,7 @@ from services.hours.context import Context
 from services.hours.corrections.domain import batches
 from services.hours.corrections.domain.batches import Batch, Step
 from services.hours.corrections.domain.refusals import (
+    CorrectAgain,
     NothingToReverse,
     NotInBatch,
     Settled,
@@ -36,7 +37,7 @@ from services.hours.corrections.domain.refusals import (
 )
 from services.hours.corrections.domain.requests import Verdict
 from services.hours.corrections.domain.submissions import must_be_submitter
-from services.hours.corrections.operations.back_entries import credit_back_entries, declined_event
+from services.hours.corrections.operations.back_entries import apply_approved, declined_event
 from services.hours.corrections.operations.batch_review import BatchReview, OpenLine
 from services.hours.corrections.operations.batch_state import refresh_batch
 from services.hours.corrections.operations.conditions import must_await_review
@@ -198,7 +199,7 @@ def _approve_lines(
         own = [line for line in own if not batches.is_request(line)]
         context.store.back_entries.update_many([line["_id"] for line in own], changes, session)
         entries += [line | changes for line in own]
-    credit_back_entries(entries, context=context, session=session, at=at)
+    apply_approved(entries, context=context, session=session, at=at)
     for row in rows:
         if batches.is_request(row.line):
             _decide_request(row, Verdict(True, CHECKED_WITH_BATCH), by, transaction)
@@ -313,7 +314,7 @@ def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
 
     Nobody reverses her own hours unless she is an office of one, so the caller's own line stays
     until a colleague reverses the batch too. Raises NoSuchBackEntry, OutOfScope, NothingToReverse,
-    OwnHours.
+    OwnHours, CorrectAgain.
     """
     by = _with_reason(by, reason)
     store = context.store
@@ -347,6 +348,9 @@ def _select_reversible(
     batch: Batch, lines: Sequence[Document], by: Identity, context: Context
 ) -> tuple[list[Document], Waiver | None]:
     """Return the approved lines that the caller may reverse, and the waiver for her own."""
+    # Reversing a correction would leave its volunteers with neither their old hours nor the new.
+    if batches.is_correction(batch):
+        raise CorrectAgain
     approved = [line for line in lines if batches.status_of(line) == "approved"]
     if not approved:
         raise NothingToReverse

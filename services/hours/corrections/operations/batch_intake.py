@@ -23,6 +23,7 @@ from services.hours.corrections.domain.refusals import NeedsSecondPerson
 from services.hours.corrections.operations.batch_decisions import Approval, approve_in_transaction
 from services.hours.corrections.operations.batch_review import BatchReview
 from services.hours.corrections.operations.batch_state import refresh_batch
+from services.hours.corrections.operations.corrected_credits import with_origin
 from services.hours.corrections.operations.sheet_photos import proof_of_lines, take_photos
 from shared.contracts.envelope import Event
 from shared.language.stored_texts import FROM_PAPER_SHEET
@@ -33,7 +34,10 @@ from shared.sole_decisions.waivers import is_valid_reason, waive
 from shared.storage.mongo import Document
 
 _MAX_WAIT = timedelta(minutes=10)
-_TIME_FIELDS = ("shift_start", "shift_end", "check_in_at", "check_out_at")
+_TIME_FIELDS = (
+    *("shift_start", "shift_end", "check_in_at", "check_out_at"),
+    *("start", "end", "previous_start", "previous_end"),
+)
 
 
 def receive_batches(events: Sequence[Event], *, context: Context) -> None:
@@ -71,6 +75,7 @@ def _store(event: Event, context: Context, session: ClientSession) -> None:
         _as_back_entry(attendance | _common_fields(batch, position), batch)
         for position, attendance in enumerate(attendances)
     ]
+    entries = [with_origin(entry, store, session) for entry in entries]
     store.batches.add(batch, session)
     store.back_entries.add_many(entries, session)
     # Derive ``status`` and ``waiting`` from the stored lines, and publish them.
@@ -83,8 +88,17 @@ def _store(event: Event, context: Context, session: ClientSession) -> None:
             approve_in_transaction(batch, Approval(), sole_decider, context, session)
 
 
+def _parse_times(record: Mapping[str, Any]) -> Document:
+    return {
+        name: datetime.fromisoformat(value) if name in _TIME_FIELDS else value
+        for name, value in record.items()
+    }
+
+
 def _parse_line(line: Mapping[str, Any]) -> Document:
-    attendance = {**line, **{name: datetime.fromisoformat(line[name]) for name in _TIME_FIELDS}}
+    attendance = _parse_times(line)
+    if "corrects" in line:
+        attendance["corrects"] = _parse_times(line["corrects"])
     attendance["_id"] = attendance.pop("back_entry_id")
     return attendance
 
@@ -94,7 +108,7 @@ def _build_batch(
 ) -> Batch:
     [data] = with_current_paths(context.store.database, [event["data"]])
     earliest = min(lines, key=lambda line: line["shift_start"])
-    return {
+    batch: Batch = {
         "_id": data["batch_id"],
         "title": data["title"],
         "organisation_id": data["organisation_id"],
@@ -117,6 +131,9 @@ def _build_batch(
         "reversal": None,
         "revision": 0,
     }
+    if "moved_shifts" in data:
+        batch["moved_shifts"] = [_parse_times(move) for move in data["moved_shifts"]]
+    return batch
 
 
 def _find_sole_decider(batch: Batch, context: Context) -> Identity | None:
@@ -153,4 +170,6 @@ def _common_fields(batch: Batch, position: int) -> Document:
 def _as_back_entry(line: Document, batch: Batch) -> Document:
     times = (line["check_in_at"], line["check_out_at"])
     unique_key = Presence(line["shift_id"], line["volunteer_id"], *times).key
+    if not batches.earns_credit(line):  # it must not keep a back-entry from having these times
+        unique_key = f"line:{line['_id']}"
     return line | {"reason": batch["reason"] or FROM_PAPER_SHEET, "standing": unique_key}

@@ -28,6 +28,7 @@ from services.hours.corrections.operations.conditions import (
     must_be_uninvolved,
     rules_for_shift,
 )
+from services.hours.corrections.operations.corrected_credits import corrected_conditions
 from services.hours.held_hours.operations import find_requiring_hosts
 from services.hours.replicas.domain import NoSuchVolunteer
 from shared.conditions import Unmet, is_blocked
@@ -104,13 +105,15 @@ class BatchReview:
             return
         if line["proof"] is None:
             yield Unmet(ProofMissing())
-        if not rules_for_shift(line, context).back_entry_allowed:
+        is_credit = batches.earns_credit(line)
+        if is_credit and not rules_for_shift(line, context).back_entry_allowed:
             yield Unmet(BackEntryOff())
-        if is_id_required and not person.get("identified", True):
+        if is_credit and is_id_required and not person.get("identified", True):
             yield Unmet(IdNumberNeeded())
         if batches.is_request(line):
             yield from correction_conditions(line, context, self._session)
         else:
+            yield from corrected_conditions(line, context.store, self._session)
             submitter = self._get_profile(line["filed_by"])
             yield from attendance_conditions(line, activity, person, submitter, context.zone)
 

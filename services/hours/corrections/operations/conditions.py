@@ -16,11 +16,12 @@ from datetime import tzinfo
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.corrections.domain.batches import is_request
+from services.hours.corrections.domain.batches import earns_credit, is_request
 from services.hours.corrections.domain.refusals import (
     BackEntryOff,
     CorrectionOverlaps,
     EntryCorrectedSince,
+    EntryHasSuccessor,
     EntryReversedSince,
     NeedsSecondPerson,
     NotTakenPlace,
@@ -29,6 +30,7 @@ from services.hours.corrections.domain.refusals import (
     WitnessIsVolunteer,
     WitnessSuspended,
 )
+from services.hours.corrections.operations.corrected_credits import corrected_conditions
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import entry_number, unreversed_claims
 from services.hours.ledger.domain.merges import origin_of
@@ -111,8 +113,9 @@ def volunteer_conditions(
 def back_entry_conditions(
     entry: Document, context: Context, session: ClientSession | None = None
 ) -> Iterator[Unmet]:
-    if not rules_for_shift(entry, context).back_entry_allowed:
+    if earns_credit(entry) and not rules_for_shift(entry, context).back_entry_allowed:
         yield Unmet(BackEntryOff())
+    yield from corrected_conditions(entry, context.store, session)
     yield from _look_up_conditions(entry, entry["filed_by"], context, session)
 
 
@@ -128,6 +131,11 @@ def correction_conditions(
             yield Unmet(ShiftAlreadyCredited())
         return
     last = max(journals.chains([request["attendance_id"]], session), key=entry_number)
+    # Another back-entry has taken this one's place, perhaps on another day.
+    entry = context.store.back_entries.find(request["attendance_id"], session) or {}
+    if entry.get("has_successor"):
+        yield Unmet(EntryHasSuccessor())
+        return
     # Warn if the ledger entry has changed since the volunteer asked for its correction.
     if last["at"] >= request["filed_at"] and last["_id"] != request["journal_id"]:
         is_reversed = last["kind"] != "credit" or last["void"]
@@ -183,7 +191,10 @@ def attendance_conditions(
     """Check the activity, the volunteer and the witness, who submitted or checked the times."""
     if activity.get("void_reason") is not None:
         yield Unmet(NotTakenPlace())
-    yield from hours_conditions(person, record["check_in_at"].astimezone(zone).date().isoformat())
+    # Hours can be removed from anybody, also those that are dated after her death.
+    if record.get("corrects", {}).get("action") != "remove":
+        day = record["check_in_at"].astimezone(zone).date()
+        yield from hours_conditions(person, day.isoformat())
     if witness is None:
         return
     if witness["_id"] == person["_id"]:

@@ -39,7 +39,7 @@ from services.hours.page_components.pages.statuses import (
     status_options,
 )
 from shared.language.stored_texts import localise
-from shared.office.back_entry_links import LIST_URL, RECORD_URL
+from shared.office.back_entry_links import BATCHES_URL, LIST_URL, RECORD_URL
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.sole_decisions.waivers import is_alone
@@ -109,6 +109,8 @@ def pages(context: OfficeContext) -> Pages:
         by = current()
         back_entries = context.store.back_entries
         entry = read_submission(key, by=by, repository=back_entries, context=context)
+        if "corrects" in entry:  # only its batch shows what it changes
+            return make_response(redirect(f"{BATCHES_URL}/{entry['batch_id']}", 303))
         forms = {name: Form(name=name) for name in ("approve", "decline")}
         if _submit_decision(forms, key, context):
             # Read a short first page (no cursor, two rows) to find the next entry to review.

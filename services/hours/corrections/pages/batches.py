@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 from flask import Response, abort, make_response, redirect, request
 
 from services.hours.context import Context
-from services.hours.corrections.domain.batches import is_request, proof_digest
+from services.hours.corrections.domain.batches import is_correction, is_request, proof_digest
 from services.hours.corrections.domain.refusals import ProofMissing
 from services.hours.corrections.domain.submissions import Upload
 from services.hours.corrections.operations import batch_decisions, sheet_photos
@@ -21,7 +21,13 @@ from services.hours.corrections.views.batches import (
 from services.hours.corrections.views.files import read_batch_photo, read_uploaded_photo
 from services.hours.corrections.web import approve_from_input, as_download, as_upload, review_lines
 from services.hours.page_components.pages.statuses import BADGES
-from shared.office.back_entry_links import BATCHES_URL, LIST_URL, PHOTOS_URL, RECORDED_URL
+from shared.office.back_entry_links import (
+    BATCHES_URL,
+    CORRECTION_URL,
+    LIST_URL,
+    PHOTOS_URL,
+    RECORDED_URL,
+)
 from shared.pages import Bilingual, Form, Pages, answer, done, show, t
 from shared.pages.return_urls import safe_local_url
 from shared.refusal import Refusal
@@ -111,7 +117,11 @@ def _decline(batch_id: str, form: Form, context: Context) -> Bilingual:
 
 
 def _withdraw(batch_id: str, _: Form, context: Context) -> Bilingual:
-    batch_decisions.withdraw_batch(batch_id, by=current(), context=context)
+    batch = batch_decisions.withdraw_batch(batch_id, by=current(), context=context)
+    if is_correction(batch):
+        return Bilingual(
+            "更正已撤回，原记录不变。", "Correction withdrawn. The records are as before."
+        )
     return Bilingual(
         "补录已撤回。您勾选的出勤情况仍在“登记页”，修改后可以再次提交。",
         "Withdrawn. The attendance page has kept your marks, so you can change them and resubmit.",
@@ -149,6 +159,7 @@ _ACTIONS: dict[str, Callable[[str, Form, Context], Bilingual]] = {
 def _show(view: BatchView, form: Form, context: Context) -> Response:
     batch = view.batch
     by = current()
+    corrects = is_correction(batch)
     reviews = review_lines(view, context)
     approvable = [review for review in reviews.values() if review.is_approvable]
     credited = [line for line in view.lines if line.status == "approved"]
@@ -156,15 +167,17 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
     is_coordinator = by.reaches("coordinator", batch["organisation_path"])
     return show(
         "corrections/batch.html",
-        title=t("整批补录", "Batch of back-entries"),
+        title=t("更正", "Correction") if corrects else t("整批补录", "Batch of back-entries"),
         status=form.status,
         back=(LIST_URL, t("补录", "Back-entries")),
         form=form,
         view=view,
         batch=batch,
         badges=BADGES,
-        totals=_sum_by_person(counted),
+        totals=[] if corrects else _sum_by_person(counted),
         recorded_url=RECORDED_URL.format(shift_id=batch["shift_id"]),
+        is_correction=corrects,
+        correction_url=CORRECTION_URL.format(activity_id=view.lines[0].record["activity_id"]),
         proof_sha256=proof_digest(batch),
         reviews=reviews,
         is_submitter=batch["filed_by"] == by.volunteer_id,
@@ -173,7 +186,7 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
         needs_reason=bool(approvable) and all(review.needs_reason for review in approvable),
         has_own_line=any(review.needs_reason for review in approvable),
         is_request=is_request,
-        reversible=credited if is_coordinator else [],
+        reversible=credited if is_coordinator and not corrects else [],
     )
 
 

@@ -1,7 +1,7 @@
 """Office page where a coordinator views and corrects one hour entry.
 
 Corrected times are posted to the activities service, whose attendance event updates the hours. A
-back-entry is reversed here directly.
+back-entry is corrected on its activity's page, or reversed here.
 """
 
 from typing import Any
@@ -12,6 +12,7 @@ from services.hours.corrections.schemas import ReverseBody
 from services.hours.corrections.views.submissions import read_credit
 from services.hours.ledger.operations.reversal import authorise_reversal, reverse_journal
 from services.hours.page_components.pages.office import OfficeContext, get_denial_message
+from shared.office.back_entry_links import CORRECTION_URL
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.web import allow, current
 from shared.web.problems import language
@@ -43,6 +44,7 @@ def pages(context: OfficeContext) -> Pages:
             line=line,
             form=form,
             status=form.status,
+            correction_url=CORRECTION_URL.format(activity_id=journal["activity_id"]),
             back=_profile_link(line),
             times=EditForm(times, sent=False),  # submitted to the activities service
             denial_reason=get_denial_message(lambda: authorise_reversal(journal, by, context)),

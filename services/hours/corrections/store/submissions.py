@@ -14,7 +14,9 @@ batch_id, position   of a batch's line; ``is_reversed`` once the batch's reversa
 commands, outbox idempotency keys and unpublished events
 
 back_entries     ``reason``; ``correction_id`` if created from a correction request;
-                 ``is_replaced`` if one replaced it while a merge withheld its hours
+                 ``is_replaced`` if one replaced it while a merge withheld its hours, or a batch
+                 corrected it, with ``has_successor`` unless that removed it; ``corrects`` on a line
+                 of such a batch, as in its event
 corrections      ``text``, ``journal_id`` (None for a missing entry), ``check``: None |
                  {by, number, finding, at}, ``back_entry_id`` if it created one; ``is_folded`` while
                  its batch stands for it in the lists of tasks
@@ -53,6 +55,7 @@ SUBMISSION_INDEXES = {
     BACK_ENTRIES: [*_COMMON, _DECIDED, outbox_index()],
     CORRECTIONS: [*_COMMON, outbox_index()],
 }
+WAS_CREDITED = {"status": "approved", "corrects.action": {"$in": [None, "replace"]}}
 _PROJECTION = {FIELD: 0}
 _RELEASE_UNIQUE_KEY = {"$unset": {"standing": ""}}
 
@@ -186,8 +189,8 @@ class Submissions:
         )
 
     def approved_ids(self, activity_id: str) -> Sequence[str]:
-        """Return the ids of an activity's approved back-entries."""
-        return self._rows.distinct("_id", {"activity_id": activity_id, "status": "approved"})
+        """Return the ids of an activity's back-entries that were credited."""
+        return self._rows.distinct("_id", {"activity_id": activity_id, **WAS_CREDITED})
 
     def list_for_attendance(self, volunteer_id: str, attendance_id: str) -> Sequence[Document]:
         """Return a volunteer's requests about one attendance, newest first."""

@@ -60,6 +60,13 @@ def test_a_check_in_that_syncs_late_counts_no_minute_twice(town):
     assert county.db.hours["accounts"].find_one(f"volunteer:{town.fang.id}")["attendances"] == 1
     town.verify()
 
+    shift = {"shift_id": shift_id, "end": at(31, 17).isoformat()}
+    preview = town.call("POST attendances/corrections/preview", shifts=[shift])
+    town.call("POST attendances/corrections", shifts=[shift])
+
+    assert (preview["differences"], town.minutes(town.fang)) == ({town.fang.id: -60}, 60)
+    town.verify()
+
 
 def test_ending_a_shift_that_nobody_recorded_makes_nobody_absent(town):
     activity_id, shift_id = publish_evening(town, town.fang, town.lan)

@@ -43,7 +43,7 @@ def test_an_office_of_one_turns_a_month_with_exceptions_into_hours(town):
     form[f"came.{town.key(page, 13, '王芳')}"].checked = False
     form[f"by.{town.key(page, 16, '林梅')}"] = "赵兰"
     form[f"to.{town.key(page, 18, '王芳')}"] = "10:30"
-    form[page.html.select("input[name^='names.']")[-1]["name"]] = "孙桂香"
+    form[page.html.select("#sheet-form [name^='names.']")[-1]["name"]] = "孙桂香"
     form["sheet"] = [Upload("sheet.jpg", photo(), "image/jpeg")]
     form["reason"] = REASON
     assert town.minutes(town.fang) == 0
@@ -65,7 +65,7 @@ def test_an_office_of_one_turns_a_month_with_exceptions_into_hours(town):
 
     page, _ = open_form(town)
     assert "赵兰 for 林梅 · Recorded 2 h 30 min" in page.html.get_text(" ", strip=True)
-    batch_page = page.click(href="/office/back-entries/batches/")
+    batch_page = page.click(href="/office/back-entries/batches/", index=0)
     assert batch_page.click("Sheet, file 1").body == photo()
     town.verify()
 
@@ -176,7 +176,7 @@ def test_a_withdrawn_batch_returns_to_the_form_with_its_marks(town):
     assert not page.html.select(".mark.open")
     assert town.tasks("activities") == []
 
-    batch_page = open_form(town)[0].click(href="/office/back-entries/batches/")
+    batch_page = open_form(town)[0].click(href="/office/back-entries/batches/", index=0)
     next(form for form in batch_page.forms.values() if "withdraw" in form.text).submit(status=303)
     town.settle()
 

@@ -85,8 +85,9 @@ def test_reopened_activity_is_closed_again_by_the_job(service: ActivitiesService
 
 
 def test_the_default_role_is_translated(service: ActivitiesService) -> None:
+    fields = past_activity_fields(service) | {"closed": False}
     activity = service.request(
-        "POST", "/activities/held", past_activity_fields(service), by=service.organiser_headers()
+        "POST", "/activities/held", fields, by=service.organiser_headers()
     ).json
     page = (
         organiser_browser(service)

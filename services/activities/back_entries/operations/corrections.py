@@ -1,0 +1,179 @@
+"""Apply an approved correction to the shifts and the roster, in the caller's transaction.
+
+The hours service reverses and credits back-entries itself. This module does the rest: it moves the
+shifts, and revises or voids check-ins, whose new revisions the ledger then counts.
+"""
+
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+
+from pymongo.client_session import ClientSession
+
+from services.activities.attendance.domain.corrections import find_interval, revise_interval
+from services.activities.back_entries.domain.records import Mark, MovedShift, SubmittedBatch
+from services.activities.back_entries.domain.shift_moves import follow_move
+from services.activities.context import Context
+from services.activities.programme.domain import validation
+from services.activities.programme.domain.lifecycle import find_shift
+from services.activities.programme.domain.records import Activity, ActivityChanges, required
+from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
+from services.activities.programme.store.writer import Announcement
+from services.activities.sign_ups.domain.intervals import (
+    first_check_in_time,
+    list_valid_intervals,
+    record_back_entry,
+    with_times,
+)
+from services.activities.sign_ups.domain.records import (
+    BACK_ENTRY,
+    Interval,
+    SignUp,
+    SignUpChanges,
+)
+from services.activities.sign_ups.domain.witnesses import (
+    arrival_recorders,
+    departure_recorders,
+    with_recorders,
+)
+from services.activities.sign_ups.store.changes import Change
+from shared.contracts.activities import ActivityChanged
+from shared.refusal import Changed
+
+_NO_LIMIT = 0
+
+
+def move_shifts(batch: SubmittedBatch, context: Context, session: ClientSession) -> None:
+    """Give the batch's shifts their corrected times. Nobody is told of a changed appointment."""
+    store = context.store
+    for move in batch.get("moved_shifts", ()):
+        activity = required(store.activities.get_by_shift(move["shift_id"], session))
+        # An event without ``voided`` would tell the other services that the activity is restored.
+        voided = {"voided": True} if activity.get("voided") else {}
+        announcement = Announcement(ActivityChanged, {"changes": ["past_shifts"], **voided})
+        changes = _build_activity_changes(activity, move, context.clock())
+        store.activities.apply(activity, changes, context.clock(), announcement, session)
+        for row in store.back_entries.list_sign_ups([move["shift_id"]], _NO_LIMIT, session):
+            _move_sign_up(row, move, batch, context, session)
+        _move_returned_marks(move, context, session)
+
+
+def _build_activity_changes(activity: Activity, move: MovedShift, now: datetime) -> ActivityChanges:
+    moved = find_shift(activity, move["shift_id"]).copy()
+    moved["start"] = move["start"]
+    moved["end"] = move["end"]
+    others = [shift for shift in activity["shifts"] if shift["shift_id"] != move["shift_id"]]
+    shifts = sorted([*others, moved], key=lambda shift: (shift["start"], shift["shift_id"]))
+    changes: ActivityChanges = {"shifts": shifts, **validation.span(shifts)}
+    if activity.get("ended_at") == activity["ends_at"]:
+        changes["ended_at"] = changes["ends_at"]
+    if "endings" in activity:
+        # Undoing an ending would bring back the shift's planned end, so its undo expires.
+        expired = now - timedelta(seconds=1)
+        changes["endings"] = [
+            {**ending, "undo_until": min(ending["undo_until"], expired)}
+            for ending in activity["endings"]
+        ]
+    return changes
+
+
+def _move_sign_up(
+    row: SignUp, move: MovedShift, batch: SubmittedBatch, context: Context, session: ClientSession
+) -> None:
+    opens, closes = context.settings.window
+    fields: SignUpChanges = {
+        "start": move["start"],
+        "end": move["end"],
+        "opens_at": move["start"] - timedelta(minutes=opens),
+        "closes_at": move["end"] + timedelta(minutes=closes),
+    }
+    change = Change(row, fields, context.clock())
+    _save(change, context, session)
+    if get_credit_type(row) == SERVICE:
+        return
+    # A learner earns no hours, so the batch has no line for her attendance.
+    for interval in list_valid_intervals(row):
+        arrival, departure = follow_move(interval, move, context.zone)
+        corrected = with_times(interval, arrival, max(arrival, departure))
+        if corrected != interval:
+            current = required(context.store.sign_ups.get(row["_id"], session))
+            _revise(current, interval, corrected, batch, context, session)
+
+
+def _move_returned_marks(move: MovedShift, context: Context, session: ClientSession) -> None:
+    """Correct the times with which a withdrawn or rejected batch fills the attendance form."""
+    repository = context.store.back_entries
+    marks = [
+        mark
+        for mark in repository.list_marks([move["shift_id"]], session)
+        if mark["state"] == "returned" and mark["kind"] == "present"
+    ]
+    for mark in marks:
+        interval = record_back_entry(mark["_id"], mark["check_in_at"], mark["check_out_at"])
+        mark["check_in_at"], mark["check_out_at"] = follow_move(interval, move, context.zone)
+    repository.save_marks(marks, session)
+
+
+def correct_roster(
+    marks: Iterable[Mark], batch: SubmittedBatch, context: Context, session: ClientSession
+) -> None:
+    """Revise or void the attendances that these newly approved marks correct."""
+    for mark in marks:
+        if "corrects" not in mark:
+            continue
+        attendance_id = mark["corrects"]["attendance_id"]
+        action = mark["corrects"]["action"]
+        row = context.store.attendance.get_by_attendance_id(attendance_id, session)
+        if row is None:
+            continue
+        interval = find_interval(row, attendance_id)
+        if interval["checked_in_by"] == BACK_ENTRY:
+            if action == "remove":
+                _void_back_entry(row, interval, context, session)
+        elif action in ("revise", "restore"):
+            corrected = with_times(interval, mark["check_in_at"], mark["check_out_at"])
+            _revise(row, interval, {**corrected, "void": False}, batch, context, session)
+        else:
+            _revise(row, interval, {**interval, "void": True}, batch, context, session)
+
+
+def _void_back_entry(
+    row: SignUp, interval: Interval, context: Context, session: ClientSession
+) -> None:
+    """Void it ahead of the ledger's event, so that the volunteer's absence is recorded at once."""
+    voided: Interval = {**interval, "void": True}
+    others = [other for other in row["intervals"] if other != interval]
+    change = Change(row, {}, context.clock(), revised_interval=voided)
+    _save(change.with_first_check_in(first_check_in_time(row, others)), context, session)
+
+
+def _revise(
+    row: SignUp,
+    interval: Interval,
+    corrected: Interval,
+    batch: SubmittedBatch,
+    context: Context,
+    session: ClientSession,
+) -> None:
+    """Store the next revision of a check-in, with the batch's submitter as its witness."""
+    now = context.clock()
+    by = batch["submitted_by"]
+    revised = revise_interval(interval, corrected, by, batch["reason"], now)
+    if interval["void"] and not corrected["void"]:
+        arrival = [*arrival_recorders(revised), by]
+        revised = with_recorders(revised, arrival, departure_recorders(revised))
+    if voided := row.get("voided"):
+        # The activity was voided just after the approval. Its restore brings back what counts.
+        key = interval["attendance_id"]
+        counted_ids = [other for other in voided["attendance_ids"] if other != key]
+        if not corrected["void"]:
+            counted_ids.append(key)
+        fields: SignUpChanges = {"voided": {**voided, "attendance_ids": counted_ids}}
+        change = Change(row, fields, now, revised_interval={**revised, "void": True})
+        _save(change, context, session)
+    elif not context.store.attendance.correct(row, revised, now, session):
+        raise Changed
+
+
+def _save(change: Change, context: Context, session: ClientSession) -> None:
+    if not context.store.sign_ups.save_many([change], session):
+        raise Changed

@@ -1,0 +1,148 @@
+"""List the rows of a past shift that staff can correct: one for each attendance or absence."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from services.activities.back_entries.domain.lines import PastShift
+from services.activities.back_entries.domain.places import is_pending, list_attendance_ids
+from services.activities.back_entries.domain.records import Mark, SubmittedBatch
+from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
+from services.activities.sign_ups.domain.intervals import list_valid_intervals
+from services.activities.sign_ups.domain.records import BACK_ENTRY, Interval, SignUp
+from shared.ids import id_from
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """One attendance or absence. A volunteer who took a break has two.
+
+    An absent person's ``interval`` is the void one that she had last, if any. ``pending`` is a line
+    about it that is not in effect yet.
+    """
+
+    shift_id: str
+    volunteer_id: str
+    came: bool
+    interval: Interval | None = None
+    pending: Mark | None = None
+
+    @property
+    def key(self) -> str:
+        """The attendance's id, or for a person without any, that of her sign-up."""
+        if self.interval:
+            return self.interval["attendance_id"]
+        return id_from(self.shift_id, self.volunteer_id)
+
+    @property
+    def is_check_in(self) -> bool:
+        return self.interval is not None and self.interval["checked_in_by"] != BACK_ENTRY
+
+
+@dataclass(frozen=True, slots=True)
+class RecordedShift:
+    """A past shift with its entries, and the batches that are not in effect yet."""
+
+    past: PastShift
+    entries: list[Entry]
+    sign_ups: dict[str, SignUp]  # by volunteer id
+    pending_batches: list[SubmittedBatch]
+
+    @property
+    def shift_id(self) -> str:
+        return self.past.shift["shift_id"]
+
+    @property
+    def is_recorded(self) -> bool:
+        """Whether anybody has, or once had, attendance here."""
+        return any(entry.interval for entry in self.entries)
+
+    @property
+    def is_being_moved(self) -> bool:
+        """Whether a correction of the shift's own times awaits its decision."""
+        return any(
+            move["shift_id"] == self.shift_id
+            for batch in self.pending_batches
+            if batch["status"] != "approved"
+            for move in batch.get("moved_shifts", ())
+        )
+
+    def is_locked(self, volunteer_id: str) -> bool:
+        """Return whether the person's attendance must wait for an earlier batch."""
+        own = (entry for entry in self.entries if entry.volunteer_id == volunteer_id)
+        return self.is_being_moved or any(entry.pending for entry in own)
+
+
+def build_recorded_shift(
+    past: PastShift,
+    rows: Sequence[SignUp],
+    marks: Sequence[Mark],
+    batches: Sequence[SubmittedBatch],
+) -> RecordedShift:
+    """Combine a shift's sign-ups and marks. A person whom nobody has recorded gets no entry."""
+    shift_id = past.shift["shift_id"]
+    attendance_ids = list_attendance_ids(rows)
+    pending = [mark for mark in marks if is_pending(mark, attendance_ids)]
+    # A replaced back-entry stays valid on the roster until the ledger's event arrives.
+    named_ids = {
+        mark["corrects"]["attendance_id"]
+        for mark in marks
+        if "corrects" in mark and (mark in pending or _has_replaced(mark))
+    }
+    intervals = {row["attendance_id"]: row for sign_up in rows for row in sign_up["intervals"]}
+    entries = []
+    for mark in pending:
+        if mark["kind"] != "replaced":
+            corrected = (
+                intervals.get(mark["corrects"]["attendance_id"]) if "corrects" in mark else None
+            )
+            came = corrected is not None and mark["corrects"]["action"] != "restore"
+            entries.append(Entry(shift_id, mark["volunteer_id"], came, corrected, mark))
+    pending_ids = {mark["volunteer_id"] for mark in pending}
+    for row in rows:
+        if get_credit_type(row) != SERVICE:
+            continue
+        volunteer_id = row["volunteer_id"]
+        valid = [
+            item for item in list_valid_intervals(row) if item["attendance_id"] not in named_ids
+        ]
+        entries += [Entry(shift_id, volunteer_id, True, interval) for interval in valid]
+        if row["open"] or volunteer_id in pending_ids:
+            continue
+        removed = _list_removed(row, valid, marks)
+        entries += [Entry(shift_id, volunteer_id, False, interval) for interval in removed]
+        if not (valid or removed) and (row["intervals"] or row["status"] == "no_show"):
+            last = row["intervals"][-1] if row["intervals"] else None
+            entries.append(Entry(shift_id, volunteer_id, False, last))
+    batch_ids = {mark["batch_id"] for mark in pending}
+    return RecordedShift(
+        past,
+        entries,
+        {row["volunteer_id"]: row for row in rows},
+        [batch for batch in batches if batch["_id"] in batch_ids],
+    )
+
+
+def _has_replaced(mark: Mark) -> bool:
+    return mark["state"] == "approved" and mark["corrects"]["action"] == "replace"
+
+
+def _list_removed(row: SignUp, valid: Sequence[Interval], marks: Sequence[Mark]) -> list[Interval]:
+    """Return the attendances that corrections removed, unless a later one has their time."""
+    void = {item["attendance_id"]: item for item in row["intervals"] if item["void"]}
+    removed: list[Interval] = []
+    for mark in sorted(marks, key=lambda mark: mark["at"], reverse=True):
+        if mark["state"] != "approved" or mark["kind"] != "absent" or "corrects" not in mark:
+            continue
+        interval = void.get(mark["corrects"]["attendance_id"])
+        if interval is None:
+            continue
+        arrival = interval["check_in_at"]
+        departure = interval["check_out_at"]
+        others = [*valid, *removed]
+        is_in_shift = arrival < row["end"] and row["start"] < departure
+        is_free = not any(
+            arrival < other["check_out_at"] and other["check_in_at"] < departure for other in others
+        )
+        if not others or (is_in_shift and is_free):
+            removed.append(interval)
+    return removed

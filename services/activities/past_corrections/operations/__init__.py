@@ -1,0 +1,1 @@
+"""Plan, save and undo a correction."""

@@ -1,0 +1,76 @@
+"""Count the hours before and after a correction, by the rules that the ledger will apply."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from services.activities.closing.domain.hours import count_hours
+from services.activities.closing.views.hours import rules_as_attended
+from services.activities.context import Context
+from services.activities.past_corrections.domain.changes import Change
+from services.activities.past_corrections.operations.planning import Plan
+from services.activities.sign_ups.domain.intervals import (
+    is_reversed,
+    list_valid_intervals,
+    record_back_entry,
+)
+from services.activities.sign_ups.domain.records import SignUp
+
+
+class Effect(NamedTuple):
+    """``minutes`` is what each line will count, and ``differences`` what each volunteer gains."""
+
+    minutes: dict[str, int]  # by the line's key
+    differences: dict[str, int]  # by volunteer id; negative for a loss
+
+
+def measure_effect(plan: Plan, context: Context) -> Effect:
+    """Count the lines that have no problem, with their volunteers' other service on those days."""
+    changes = [change for change in plan.changes if change.line.key not in plan.problems]
+    if not changes:
+        return Effect({}, {})
+    book = context.store.counting_rules.book()
+    rules_for = book.rules_for if book else rules_as_attended
+    # One row for each attendance, because the ledger counts each against the shift that it had.
+    before: dict[str, dict[str, SignUp]] = defaultdict(dict)
+    for row in plan.nearby_rows:
+        for interval in list_valid_intervals(row):
+            if not is_reversed(interval):
+                own_rows = before[row["volunteer_id"]]
+                own_rows[interval["attendance_id"]] = {**row, "intervals": [interval]}
+    after = {
+        change.line.volunteer_id: before[change.line.volunteer_id].copy() for change in changes
+    }
+    for change in changes:
+        own_rows = after[change.line.volunteer_id]
+        own_rows.pop(change.line.key, None)
+        if not change.line.is_absent:
+            own_rows[change.line.key] = _build_row(change, plan)
+
+    def count(rows: Iterable[SignUp]) -> Counter[str]:
+        counted = count_hours(rows, rules_for, context.zone)
+        return Counter({key: result.minutes for key, result in counted.items()})
+
+    minutes = {change.line.key: 0 for change in changes}
+    differences = {}
+    for volunteer_id, own_rows in after.items():
+        counts = count(own_rows.values())
+        minutes |= {key: counts[key] for key in own_rows if key in minutes}
+        differences[volunteer_id] = counts.total() - count(before[volunteer_id].values()).total()
+    return Effect(minutes, differences)
+
+
+def _build_row(change: Change, plan: Plan) -> SignUp:
+    """Return as much of the corrected sign-up as counting needs."""
+    line = change.line
+    shift = plan.rules[line.shift_id].shift
+    interval = record_back_entry(line.key, *change.times)
+    if not change.is_back_entry:
+        interval["checked_in_by"] = "correction"
+    return {
+        "shift_id": line.shift_id,
+        "organisation_path": plan.shifts[line.shift_id].past.activity["organisation_path"],
+        "start": shift["start"],
+        "end": shift["end"],
+        "intervals": [interval],
+    }

@@ -1,0 +1,68 @@
+"""Check and reverse the credits that the lines of a correction name.
+
+A correction is a batch that the activities service submits from a past activity's page. For
+example, an end time of 11:00 instead of 12:00 gives each volunteer a line that ``corrects`` her
+back-entry. Its approval reverses the three hours and credits two, in one transaction.
+"""
+
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
+from services.hours.corrections.domain.batches import earns_credit
+from services.hours.corrections.domain.refusals import CorrectedEntryGone
+from services.hours.ledger.domain.merges import last_journals
+from services.hours.ledger.operations.reversal import reverse_credits
+from services.hours.store import Store
+from shared.conditions import Unmet
+from shared.storage.mongo import Document
+
+
+def corrected_conditions(
+    line: Document, store: Store, session: ClientSession | None
+) -> Iterator[Unmet]:
+    """Yield the obstacle if the back-entry that the line corrects no longer counts.
+
+    Whatever has replaced it would otherwise count beside the line.
+    """
+    if "corrects" not in line:
+        return
+    key = line["corrects"]["attendance_id"]
+    last = last_journals(store.journals.chains([key], session)).get(key)
+    # Only a back-entry has ``evidence``.
+    if last and "evidence" in last and last["kind"] != "credit":
+        yield Unmet(CorrectedEntryGone())
+
+
+def reverse_corrected(
+    lines: Sequence[Document], *, context: Context, session: ClientSession, at: datetime
+) -> None:
+    """Reverse what these approved lines of one batch replace or remove.
+
+    The activities service revises or voids a check-in, whose next revision then corrects the
+    ledger. It is reversed here only if a back-entry takes its place, so that both never count.
+    """
+    store = context.store
+    corrections = {line["corrects"]["attendance_id"]: line for line in lines if "corrects" in line}
+    if not corrections:
+        return
+    corrected = [
+        last
+        for key, last in last_journals(store.journals.chains(corrections, session)).items()
+        if last["kind"] == "credit" and ("evidence" in last or earns_credit(corrections[key]))
+    ]
+    reverse_credits(session, corrected, lines[0]["reason"], context=context, at=at)
+    changes = {"is_replaced": True}
+    store.back_entries.update_many([*corrections], changes, session, allow_resubmission=True)
+    succeeded_ids = [key for key, line in corrections.items() if earns_credit(line)]
+    store.back_entries.update_many(succeeded_ids, {"has_successor": True}, session)
+
+
+def with_origin(line: Document, store: Store, session: ClientSession) -> Document:
+    """Keep a corrected back-entry with the profile that it returns to if a merge is undone."""
+    if "corrects" not in line:
+        return line
+    corrected = store.back_entries.find(line["corrects"]["attendance_id"], session) or {}
+    return line | {"merged_from": corrected["merged_from"]} if "merged_from" in corrected else line
