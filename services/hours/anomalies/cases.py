@@ -128,7 +128,7 @@ FINDINGS = CaseType(
             "排除线索",
             "Dismiss",
             target="dismissed",
-            inputs=(replace(_REASON, required=False, blank=""),),
+            inputs=(replace(_REASON, required=False, minimum=0, blank=""),),
             on_apply=_dismiss,
             stored_as="decision",
         ),

@@ -223,7 +223,7 @@ def test_findings_are_paginated_and_filtered_by_kind_and_status(
         ("GET", "findings?status=guilty", None),
         ("GET", "findings?cursor=eA", None),
         ("GET", "findings?organisation_id=..", None),
-        ("POST", "findings/x/dismiss", {"reason": "x"}),
+        ("POST", "findings/x/dismiss", {"reason": "长" * 501}),
         ("POST", "findings/x/freeze", {}),
         ("POST", "findings/x/freeze", {"reason": "正在核实", "volunteer_ids": ["x"]}),
         ("POST", "findings/x/freeze", {"reason": "正在核实", "volunteer_ids": [VOLUNTEER] * 201}),
