@@ -13,6 +13,7 @@ from collections.abc import Callable, Iterable, Sequence
 from datetime import datetime, timedelta
 from functools import partial
 from itertools import cycle, islice
+from typing import NamedTuple
 
 from deploy.county import actions
 from deploy.county.clock import Timeline
@@ -31,6 +32,13 @@ _LESSONS = 3
 _CHECKED_IN = 4
 _NOTICE_DAYS = 10
 _INTAKE_MONTHS = 4
+
+
+class Absence(NamedTuple):
+    """A volunteer who did not check in at her shift."""
+
+    shift: JsonDict
+    volunteer_id: str
 
 
 class Rota:
@@ -74,12 +82,12 @@ def _open_season(example: ExampleCounty, months: Sequence[EarlyActivity]) -> Tim
 
 def simulate_history(
     example: ExampleCounty, timeline: Timeline, rota: Rota, on_progress: Callable[[datetime], None]
-) -> tuple[JsonDict, str]:
+) -> list[Absence]:
     """Publish and fill the past activities, add them to the timeline and run it.
 
-    Returns the last shift, and the ID of a volunteer who did not check in there and needs a
-    back-entry.
+    Returns the absences that need a back-entry, yesterday's last.
     """
+    absences = []
     event = programme.SATURDAYS
     days = [week.day for week in programme.saturdays(example.today.date())]
     activity = _publish(example, event, days)
@@ -93,10 +101,11 @@ def simulate_history(
         _schedule_shift(example, timeline, event, shift, people[event.absent :])
         if event.title in programme.CLOSED:
             _schedule_results(example, timeline, event, activity)
+        if event.title in programme.BACK_ENTERED:
+            absences.append(Absence(shift, people[0]))
     _schedule_course(example, timeline, rota)
     timeline.run(example.clock, on_progress)
-    # These are from the loop's last round, so the last past activity must have somebody ``absent``.
-    return shift, people[0]
+    return absences
 
 
 def _schedule_shift(

@@ -26,7 +26,13 @@ from deploy.example.language import STORED_IN, Language
 from deploy.example.manifest_file import ExampleManifest
 from deploy.example.office_work import create_office_work, request_archives, schedule_recognition
 from deploy.example.planning import create_plan, finish_past_items
-from deploy.example.population import add_former_volunteer, form_teams, found_county
+from deploy.example.population import (
+    add_former_volunteer,
+    appoint_cadres,
+    form_teams,
+    found_county,
+    read_all_messages,
+)
 from deploy.example.progress_page import ProgressPage
 from deploy.example.returns import send_notice
 from deploy.example.rights_desk import schedule_rights_desk
@@ -98,10 +104,10 @@ class ExampleBuilder:
                 schedule_recognition(example, timeline)
                 schedule_duty(example, timeline)
                 with stack.without_workers("registers", "volunteers"):
-                    shift, absent_id = simulate_history(example, timeline, rota, report_day)
+                    absences = simulate_history(example, timeline, rota, report_day)
                 report("office work", 5)
                 self.clock.move_to(example.at(-1, _EVENING))
-                create_office_work(example, shift, absent_id)
+                create_office_work(example, absences)
                 create_timed_visits(example)
                 send_notice(example)
                 report("the next two weeks", 6)
@@ -110,6 +116,7 @@ class ExampleBuilder:
                 current_shift, awaited = start_current_shift(example, rota, self.now)
                 tour.offer_kiosk(stack.folder, set_up_kiosk(example, current_shift, awaited))
                 finish_past_items(example)
+                appoint_cadres(example)
             report("hours and news", 7)
             self.clock.catch_up()
             example.run_concurrently(
@@ -117,7 +124,7 @@ class ExampleBuilder:
                 lambda: stack.fork_module("activities", "deploy.example.front_page"),
             )
             example.wait_until_idle("the example's hours")
-            example.volunteer.post("messages/read-all")
+            read_all_messages(example)
             request_archives(example)
             ids = {
                 name: sorted({*after} - {*before[name]})

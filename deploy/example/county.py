@@ -123,7 +123,8 @@ ON_DUTY = (
     Resident("茅丽君", _F, "1971-07-25", "长塘村妇联"),
 )
 """The volunteers who serve only at the standing duty, each on her own weekday."""
-RESIDENTS = (*REGULARS, *_ONE_TIME, *ON_DUTY)
+_TOWN_CADRE = Resident("屠惠琴", _F, "1973-06-21", "青禾村妇联")
+RESIDENTS = (*REGULARS, *_ONE_TIME, *ON_DUTY, _TOWN_CADRE)
 FORMER = Resident("陆雅琴", _F, "1969-05-18", "桥头村妇联")
 """A volunteer who last served years ago, and who has two profiles."""
 ORGANISERS = {
@@ -134,6 +135,8 @@ ORGANISERS = {
     HOSPITAL: "coordinator",
 }
 """Each organisation's organiser; initial accounts are named by role."""
+OTHER_CADRES = {TOWN: _TOWN_CADRE.name, STONE: ORGANISERS[STONE]}
+"""The coordinators of the towns other than ``WILLOW``."""
 
 
 class Team(NamedTuple):

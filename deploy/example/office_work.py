@@ -1,11 +1,13 @@
 """Create the example's pending approvals, honours, rewards, reported figures and archives."""
 
+from collections.abc import Sequence
 from datetime import date, timedelta
 from functools import partial
 
 from deploy.county import actions
 from deploy.county.clock import Timeline
 from deploy.example import county
+from deploy.example.activities import Absence
 from deploy.example.awards import complete_awards
 from deploy.example.state import ExampleCounty
 from deploy.example.talks import annual_events, log_talk
@@ -36,14 +38,12 @@ def schedule_recognition(example: ExampleCounty, timeline: Timeline) -> None:
         schedule("trainings", days_ago, training)
 
 
-def create_office_work(example: ExampleCounty, shift: JsonDict, absent_id: str) -> None:
-    """Create something for each role to act on. The clock must have reached yesterday evening.
-
-    ``shift`` was held yesterday, and the volunteer ``absent_id`` did not check in there.
-    """
-    back_entry = actions.submit_back_entry(example.organiser, shift, absent_id)
-    actions.attach_proof(example.organiser, back_entry)
-    _request_corrections(example, shift)
+def create_office_work(example: ExampleCounty, absences: Sequence[Absence]) -> None:
+    """Create something for each role to act on. The clock must have reached yesterday evening."""
+    for absence in absences:
+        back_entry = actions.submit_back_entry(example.organiser, *absence)
+        actions.attach_proof(example.organiser, back_entry)
+    _request_corrections(example, absences[-1].shift)
     _add_office_records(example)
     complete_awards(example)
     enter_figures(example)

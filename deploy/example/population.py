@@ -20,7 +20,7 @@ from shared.security.tokens import sign, verify
 from shared.time.dates import year_in_review
 
 HOURS_HEADING = "姓名,手机号,日期,服务时长（小时）"
-_WITH_PASSWORD = (*county.ORGANISERS.values(), "沈玉兰")
+_WITH_PASSWORD = (*county.ORGANISERS.values(), *county.OTHER_CADRES.values(), "沈玉兰")
 
 
 def found_county(example: ExampleCounty) -> None:
@@ -45,6 +45,19 @@ def found_county(example: ExampleCounty) -> None:
     for name in dict.fromkeys((*FIRST_ROLES, *county.ORGANISERS.values())):
         stay_signed_in(example, users[name])
     _wait_for_people(example, "registers")
+
+
+def appoint_cadres(example: ExampleCounty) -> None:
+    """Give every town a coordinator, whom the county can remind."""
+    for town, name in county.OTHER_CADRES.items():
+        town_id = example.organisations[town]
+        actions.grant_role(example.administrator, example.users[name], "coordinator", town_id)
+
+
+def read_all_messages(example: ExampleCounty) -> None:
+    """Mark the history's messages as read, so that the printed accounts start without a backlog."""
+    names = (*FIRST_ROLES, county.CADRE)
+    example.map(lambda name: example.users[name].post("messages/read-all"), names)
 
 
 def stay_signed_in(example: ExampleCounty, user: User) -> None:

@@ -103,7 +103,9 @@ PAST = (
         "广场舞展演志愿服务", _CULTURE, WILLOW, "柳岸镇文化广场", -36, 18.5, 2.5, 8, 6, absent=1
     ),
     ExampleActivity("家风家训展讲解", _CULTURE, STONE, "白石镇文化礼堂", -31, 14, 3, 5, 5),
-    ExampleActivity("乡村夜市秩序引导", _LARGE, TOWN, "青禾镇老街", -26, 18.5, 2, 10, 9, "红马甲"),
+    ExampleActivity(
+        "乡村夜市秩序引导", _LARGE, TOWN, "青禾镇老街", -26, 18.5, 2, 10, 9, "红马甲", absent=1
+    ),
     ExampleActivity("留守儿童心愿行动", _CHILDREN, WILLOW, "南湖村儿童之家", -20, 9, 3.5, 7, 6),
     ExampleActivity(
         "健康义诊引导",
@@ -129,6 +131,11 @@ PAST = (
 )
 CLOSED = {event.title for event in PAST if event.day < -5}
 """More recent activities still wait for their organisers to close them."""
+BACK_ENTERED = ("乡村夜市秩序引导", "乡村文化长廊讲解")
+"""The activities whose absent volunteer has a back-entry that awaits approval.
+
+On any date, one of them lies in the month being reported, so the county sees their town waiting.
+"""
 SUMMARIES = {
     "环溪清洁行动": "志愿者分段清理溪岸垃圾和杂草，并向沿岸住户讲解垃圾分类方法。",
     "美丽庭院互评": "各户对照整洁、绿化、家风等标准互看互评，现场交流庭院布置经验。",
