@@ -23,6 +23,12 @@ def at_depth(field: str, depth: int) -> Document:
     return {field: {"$regex": f"^/{'[^/]+/' * depth}$"}}
 
 
+def children_of(field: str, parents: Iterable[str]) -> Document:
+    """Match the documents directly below ``parents``. "/" stands for the top organisation."""
+    prefixes = ["/[^/]+/" if parent == "/" else re.escape(parent) for parent in parents]
+    return {field: {"$in": [Regex(f"^{prefix}[^/]+/$") for prefix in prefixes]}}
+
+
 def children_or(field: str, parent: str, paths: Iterable[str]) -> Document:
     """Match the documents directly below ``parent``, and those at exactly one of ``paths``."""
     return {field: {"$in": [Regex(f"^{re.escape(parent)}[^/]+/$"), *paths]}}

@@ -1,11 +1,8 @@
 """The rule for which shifts are unconfirmed, as queries of the sign-ups."""
 
-import re
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple, TypedDict, cast
-
-from bson import Regex
 
 from services.activities.back_entries.domain.lines import MAX_AGE_DAYS
 from services.activities.programme.domain.role_credits import SERVICE
@@ -14,7 +11,7 @@ from shared.office.outstanding.backlogs import OFFICE_LEVELS
 from shared.replicas.records import OrganisationReplica
 from shared.storage import joint_reads
 from shared.storage.mongo import Db, Document
-from shared.storage.subtrees import in_subtrees
+from shared.storage.subtrees import children_of, in_subtrees
 
 _RECORDABLE = timedelta(days=MAX_AGE_DAYS)
 _DAY = timedelta(days=1)
@@ -122,7 +119,5 @@ def _read_host_backlogs(paths: Iterable[str], before: datetime, now: datetime) -
 
 
 def _read_children(paths: Iterable[str]) -> joint_reads.Read:
-    """Describe the query for the organisations directly below these. "/" stands for the top one."""
-    patterns = [Regex(f"^{'/[^/]+/' if path == '/' else re.escape(path)}[^/]+/$") for path in paths]
     fields = dict.fromkeys(("name", "level", "path", "parent_id"), 1)
-    return joint_reads.find("organisations", {"path": {"$in": patterns}}, fields)
+    return joint_reads.find("organisations", children_of("path", paths), fields)

@@ -13,7 +13,7 @@ from services.activities.past_corrections.domain.changes import Edit
 from services.activities.past_corrections.domain.refusals import ChangedMeanwhile
 from services.activities.past_corrections.operations import saving
 from services.activities.past_corrections.operations.planning import Correction, Plan
-from services.activities.past_corrections.views import measure_effect
+from services.activities.past_corrections.web import measure_effect
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.problems import language

@@ -8,7 +8,6 @@ from services.hours.handovers.domain.services import count_times, list_people, s
 from services.hours.handovers.operations import handing_over, templates
 from services.hours.handovers.operations.comparison import compare
 from services.hours.handovers.operations.corrections import describe_corrections, mark_corrections
-from services.hours.handovers.operations.months import preview_month
 from services.hours.handovers.operations.pending import needs_ticket, preview
 from services.hours.handovers.store import Handover, Template
 from shared.imports.http import Routes
@@ -144,7 +143,7 @@ def handover_blueprint(context: Context) -> Routes:
         """Preview the template filled with a calendar month."""
         template = templates.get_template(template_id, by=current(), context=context)
         month = args["month"] or likely_months(context.today)[0]
-        found = preview_month(template, month, by=current(), context=context)
+        found = web.read_month(template, month, context)
         return {
             "month": month,
             "volunteer_ids": sorted(found.contents.named_people),

@@ -5,11 +5,14 @@ identity *ticket* is a signed token from the volunteers service with the ID numb
 """
 
 from collections.abc import Iterable, Mapping
+from functools import partial
 from typing import TypedDict, cast
 
 from flask import Response, current_app
 
+from services.hours.certificates.domain.period import DateRange
 from services.hours.context import Context
+from services.hours.handovers.domain.rows import PersonFigures
 from services.hours.handovers.operations.files import FilledFile
 from services.hours.handovers.operations.handing_over import (
     HandoverRequest,
@@ -17,10 +20,11 @@ from services.hours.handovers.operations.handing_over import (
     download,
     get_contents,
 )
-from services.hours.handovers.operations.months import download_month
+from services.hours.handovers.operations.months import MonthPreview, download_month, preview_month
 from services.hours.handovers.operations.pending import Waiting
 from services.hours.handovers.operations.templates import Upload
 from services.hours.handovers.store import Template, TemplateSettings
+from services.hours.person_totals.views.tables import read_tables
 from shared.json_types import JsonDict
 from shared.security.identity_tickets import read_ticket
 from shared.spreadsheets.columns import column_name
@@ -102,11 +106,29 @@ def list_waiting(waiting: Iterable[Waiting], people: Mapping[str, Document]) -> 
     return sorted(rows, key=lambda row: row["number"])
 
 
+def _read_figures(template: Template, context: Context, days: DateRange) -> PersonFigures:
+    is_by_village = template["row_unit"] == "village"
+    tables = read_tables(
+        template["organisation_id"],
+        days,
+        "hosted",
+        by=current(),
+        context=context,
+        places_everyone=is_by_village,
+    )
+    return PersonFigures(tables.whole, tables.year_minutes_by_village if is_by_village else {})
+
+
+def read_month(template: Template, month: str, context: Context) -> MonthPreview:
+    read_figures = partial(_read_figures, template, context)
+    return preview_month(template, month, read_figures, by=current(), context=context)
+
+
 def file_response(handover_id: str, identity_ticket: str | None, context: Context) -> Response:
     contents = get_contents(handover_id, by=current(), context=context)
-    file = download(
-        contents, _read_numbers(identity_ticket, context), by=current(), context=context
-    )
+    numbers = _read_numbers(identity_ticket, context)
+    read_figures = partial(_read_figures, contents.template, context)
+    file = download(contents, numbers, read_figures, by=current(), context=context)
     first = contents.handover["first_date"]
     last = contents.handover["last_date"]
     period = first if first == last else f"{first}至{last}"
@@ -122,7 +144,9 @@ def month_response(
     template: Template, month: str, identity_ticket: str | None, context: Context
 ) -> Response:
     numbers = _read_numbers(identity_ticket, context)
-    file = download_month(template, month, numbers, by=current(), context=context)
+    file = download_month(
+        template, read_month(template, month, context), numbers, by=current(), context=context
+    )
     office = context.store.copies.known_organisation(template["organisation_id"])["name"]
     year, number = map(int, month.split("-"))
     name = f"{template['name']}-{office}{year}年{number}月"

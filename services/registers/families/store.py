@@ -113,6 +113,11 @@ class Pauses:
         ]
 
 
+def kept_by(organisation_ids: Sequence[str]) -> Document:
+    """Return the filter for the records of exactly these organisations."""
+    return {"organisation_id": {"$in": list(organisation_ids)}}
+
+
 def given_since(family_id: str, day: str) -> Document:
     """Return the filter for the visits or gifts that a family has received since ``day``."""
     return {

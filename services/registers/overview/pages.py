@@ -11,9 +11,9 @@ from flask import Response, render_template, request
 from markupsafe import Markup
 
 from services.registers.context import Context
-from services.registers.overview.homes import can_count_by_home, is_village
 from services.registers.overview.schemas import BY_HOME, VolunteeringArgs
-from services.registers.overview.views import MonthFigure, OverviewFigures, PlanProgress
+from services.registers.overview.views.homes import can_count_by_home, is_village
+from services.registers.overview.views.overview import MonthFigure, OverviewFigures, PlanProgress
 from services.registers.replicas.views import resolve_organisation
 from shared.language.english import agree
 from shared.office.overview.display import Stat, compare, format_headline, month_label

@@ -42,7 +42,7 @@ from services.registers.case_catalogue.operations import follow_moves
 from services.registers.figures.domain.figures import Figure, Period, period_of
 from services.registers.figures.views.figures import FigureScope
 from services.registers.logbooks.cases.catalogue import REGISTERS
-from services.registers.overview.views import OverviewFigures
+from services.registers.overview.views.overview import OverviewFigures
 from services.registers.plans.views.progress import progress_of
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store as RegistersStore

@@ -17,7 +17,7 @@ from services.activities.past_corrections.pages.form import (
     extras_key,
     format_shift_fields,
 )
-from services.activities.past_corrections.views import measure_effect
+from services.activities.past_corrections.web import measure_effect
 from services.activities.programme.domain.records import Record, Shift
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.sign_ups.domain.intervals import interval_minutes

@@ -7,7 +7,6 @@ from itertools import groupby
 from services.activities.browsing.views import describe_dates, get_illustrations, list_coming_shifts
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, Shift
-from services.activities.programme.operations.series import list_later_weeks
 from services.activities.programme.views import describe_location, get_visible_activity
 from services.activities.shared_texts.store.people import clean_texts
 from shared.language.english import agree
@@ -110,7 +109,11 @@ def _describe_times(shift: Shift) -> str:
 
 
 def _has_later_dates(activity: Activity, context: Context) -> bool:
-    return any(row["status"] == "published" for row in list_later_weeks(activity, context.store))
+    if activity["starts_at"] is None or activity.get("duty_id"):
+        return False
+    series = context.store.series
+    weeks = series.list_activities(series.find_series_id(activity), activity["starts_at"])
+    return any(week["status"] == "published" for week in weeks if week["_id"] != activity["_id"])
 
 
 def _describe_later_dates() -> str:

@@ -18,11 +18,11 @@ from dataclasses import replace
 from services.activities.back_entries.views import list_unrecorded_tasks
 from services.activities.context import Context
 from services.activities.duties.views.unconfirmed import Unconfirmed, list_unconfirmed
-from services.activities.outstanding.tasks import list_late_office_tasks, list_remaining
 from services.activities.programme.domain.records import Activity, counter_id
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.propagation import FlaggedActivity
+from services.activities.today.pages.late_offices import list_late_office_tasks, list_remaining
 from services.activities.today.pages.month_steps import MonthEnd, read_month_end
 from shared.language.english import agree
 from shared.office.import_tasks import list_import_tasks

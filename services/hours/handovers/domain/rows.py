@@ -1,12 +1,23 @@
 """Build the rows of a filled template: one for each service, person or village."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
+from services.hours.certificates.domain.period import DateRange
 from services.hours.handovers.domain.services import Service, count_times, group_rows, sum_minutes
 from services.hours.person_totals.domain.places import Village
 from services.hours.person_totals.domain.table import Row as TableRow
 from services.hours.person_totals.domain.table import Table
+
+
+class PersonFigures(NamedTuple):
+    """The table of hours by person for a file's days, and each village's year so far."""
+
+    table: Table
+    year_minutes_by_village: Mapping[Village | None, int]
+
+
+FiguresReader = Callable[[DateRange], PersonFigures]
 
 
 class FileRow(NamedTuple):

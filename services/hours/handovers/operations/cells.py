@@ -13,7 +13,7 @@ from services.hours.handovers.domain.contents import (
 )
 from services.hours.handovers.domain.rows import FileRow
 from services.hours.handovers.domain.services import Service, count_activities
-from services.hours.person_totals.views.labels import name_village
+from services.hours.person_totals.domain.places import name_village
 from services.hours.reports.domain import decimal_hours, value_label
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from shared.language.stored_texts import localise_address

@@ -14,6 +14,7 @@ from services.hours.handovers.domain.contents import DATE_STYLES, EMPTY, FIXED, 
 from services.hours.handovers.domain.refusals import MAX_FILES, TooManyActivityFiles
 from services.hours.handovers.domain.rows import (
     FileRow,
+    PersonFigures,
     add_up_villages,
     list_service_rows,
     list_table_rows,
@@ -22,7 +23,6 @@ from services.hours.handovers.domain.services import Service, count_activities, 
 from services.hours.handovers.operations.cells import SUMMED, CellSource
 from services.hours.handovers.operations.templates import list_headings
 from services.hours.handovers.store import Template
-from services.hours.person_totals.views.tables import Profiles, Tables, choose_table, read_tables
 from shared.ids import new_id
 from shared.parsing.text import clean_text
 from shared.people.shared_names import is_left_off
@@ -48,8 +48,7 @@ class FileContents(NamedTuple):
     filled_on: date
     services: Sequence[Service]
     named_people: Mapping[str, Document]
-    tables: Tables | None
-    """The hours by person of these days, if the file needs them."""
+    figures: PersonFigures | None  # if the file needs them
     is_whole_month: bool = False
 
 
@@ -65,14 +64,6 @@ def check_file_count(template: Template, services: Sequence[Service]) -> None:
         raise TooManyActivityFiles(most=limit)
 
 
-def read_hosted_table(
-    template: Template, days: DateRange, *, by: Identity, context: Context
-) -> Tables:
-    choice = choose_table(template["organisation_id"], days, "hosted", by=by, context=context)
-    profiles: Profiles = "year" if template["row_unit"] == "village" else "served"
-    return read_tables(choice, by=by, context=context, profiles=profiles)
-
-
 def lists_services(template: Template) -> bool:
     """Return whether every figure of the file belongs to an activity."""
     return template["row_unit"] == "service" or template["file_per_activity"]
@@ -83,13 +74,13 @@ def list_rows(
 ) -> list[FileRow]:
     """Return the rows of one file, which has these of the contents' services."""
     row_unit = template["row_unit"]
-    table = contents.tables.whole if contents.tables else None
+    table = contents.figures.table if contents.figures else None
     if table and contents.is_whole_month and not lists_services(template):
         rows = list_table_rows(table, services)
     else:
         rows = list_service_rows(services, row_unit, table)
-    if contents.tables and row_unit == "village":
-        return add_up_villages(rows, contents.tables.year_minutes_by_village)
+    if contents.figures and row_unit == "village":
+        return add_up_villages(rows, contents.figures.year_minutes_by_village)
     return rows
 
 

@@ -28,6 +28,7 @@ from services.hours.handovers.domain.refusals import (
     PendingHoursChanged,
     TemplateNotConfirmed,
 )
+from services.hours.handovers.domain.rows import FiguresReader
 from services.hours.handovers.domain.services import (
     Service,
     count_times,
@@ -41,7 +42,6 @@ from services.hours.handovers.operations.files import (
     build_file,
     check_file_count,
     log_download,
-    read_hosted_table,
 )
 from services.hours.handovers.operations.pending import needs_ticket, preview
 from services.hours.handovers.operations.templates import get_template
@@ -168,7 +168,12 @@ def get_contents(handover_id: str, *, by: Identity, context: Context) -> Content
 
 
 def download(
-    contents: Contents, numbers: Numbers | None, *, by: Identity, context: Context
+    contents: Contents,
+    numbers: Numbers | None,
+    read_figures: FiguresReader,
+    *,
+    by: Identity,
+    context: Context,
 ) -> FilledFile:
     """Fill the template as it is set up today with the minutes handed over, and log that."""
     handover, template, lines, people, _ = contents
@@ -181,11 +186,9 @@ def download(
     if needs_ticket(template, people.values(), by):
         require_numbers(numbers)
     days = DateRange(*map(date.fromisoformat, (handover["first_date"], handover["last_date"])))
-    tables = None
-    if needs_table(template["columns"]):
-        tables = read_hosted_table(template, days, by=by, context=context)
+    figures = read_figures(days) if needs_table(template["columns"]) else None
     filled_on = handover["at"].astimezone(context.zone).date()
-    filled = FileContents(days, filled_on, lines, people, tables)
+    filled = FileContents(days, filled_on, lines, people, figures)
     file = build_file(template, filled, numbers or {}, by=by, context=context)
     log_download(template, filled, file, by=by, context=context)
     return file

@@ -16,6 +16,7 @@ from services.hours.handovers.domain.refusals import (
     MonthWithoutHours,
     TemplateNotConfirmed,
 )
+from services.hours.handovers.domain.rows import FiguresReader
 from services.hours.handovers.operations.comparison import load_hosted_services
 from services.hours.handovers.operations.files import (
     FileContents,
@@ -25,7 +26,6 @@ from services.hours.handovers.operations.files import (
     list_rows,
     lists_services,
     log_download,
-    read_hosted_table,
 )
 from services.hours.handovers.operations.handing_over import Numbers, require_numbers
 from services.hours.handovers.operations.pending import Waiting, find_reason, needs_ticket
@@ -54,7 +54,7 @@ class MonthPreview:
 
 
 def preview_month(
-    template: Template, month: str, *, by: Identity, context: Context
+    template: Template, month: str, read_figures: FiguresReader, *, by: Identity, context: Context
 ) -> MonthPreview:
     """Read a month such as "2026-12". Raises MonthInvalid, MonthTooLong, TemplateNotConfirmed."""
     if not template["is_confirmed"]:
@@ -62,10 +62,10 @@ def preview_month(
     if not _MONTH.fullmatch(month) or month > f"{context.today:%Y-%m}":
         raise MonthInvalid(field="month", example=likely_months(context.today)[0])
     days = parse_period(month)
-    tables = read_hosted_table(template, days, by=by, context=context)
+    figures = read_figures(days)
+    table = figures.table
     with one_snapshot(context.store.database):
-        services = load_hosted_services(list(tables.tree.organisations), days, context)
-    table = tables.whole
+        services = load_hosted_services(list(table.tree.organisations), days, context)
     people = context.store.copies.people(row.person.volunteer_id for row in table.rows)
     left_off_ids = context.store.left_off_names.ids()
     # A missing ID number leaves only its cell empty, because the month's total must be complete.
@@ -79,7 +79,7 @@ def preview_month(
             unnamed.append(Waiting(key, reason, row.sums.minutes))
         else:
             named[key] = people[key]
-    contents = FileContents(days, context.today, services, named, tables, is_whole_month=True)
+    contents = FileContents(days, context.today, services, named, figures, is_whole_month=True)
     check_file_count(template, services)
     rows = list_rows(template, contents, services)
     if len(rows) > MAX_SERVICES:
@@ -97,10 +97,14 @@ def preview_month(
 
 
 def download_month(
-    template: Template, month: str, numbers: Numbers | None, *, by: Identity, context: Context
+    template: Template,
+    preview: MonthPreview,
+    numbers: Numbers | None,
+    *,
+    by: Identity,
+    context: Context,
 ) -> FilledFile:
     """Fill the template with the month's hours as they are now, and log that."""
-    preview = preview_month(template, month, by=by, context=context)
     if not preview.minutes:
         raise MonthWithoutHours
     if preview.needs_ticket:

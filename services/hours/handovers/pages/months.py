@@ -4,7 +4,7 @@ from flask import Response, make_response, redirect, request
 
 from services.hours.handovers import web
 from services.hours.handovers.domain.refusals import IdentityTicketMissing
-from services.hours.handovers.operations.months import MonthPreview, preview_month
+from services.hours.handovers.operations.months import MonthPreview
 from services.hours.handovers.operations.templates import get_template
 from services.hours.handovers.pages.buttons import Button, has_formulas, through_release
 from services.hours.handovers.pages.urls import TEMPLATES_URL, month_file_url, template_url
@@ -47,7 +47,7 @@ def render_month(template: Template, context: OfficeContext) -> Response:
     month = request.args.get("month") or likely_months(context.today)[0]
     view: JsonDict = {}
     try:
-        view = _describe(preview_month(template, month, by=current(), context=context))
+        view = _describe(web.read_month(template, month, context))
         view["button"] = _choose_button(template, month, view["preview"])
     except Invalid as error:
         view["obstacle"] = t(error.text("zh"), error.text("en"))

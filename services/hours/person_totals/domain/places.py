@@ -6,10 +6,12 @@ a county's table, a grid at "/county/town/village/grid/" has the unit "town" and
 from today's if it has moved since.
 """
 
+import re
 from collections.abc import Iterable, Mapping
 from functools import cached_property
 from typing import Any, NamedTuple
 
+_FEDERATION = re.compile(r"(?<=..)(妇女联合会|妇联)$")
 _LOCAL_LEVELS = ("village", "grid")
 
 
@@ -21,6 +23,15 @@ class Village(NamedTuple):
     organisation_id: str
     names: tuple[str, ...]
     """Its name, after that of its town if the table spans towns."""
+
+
+def name_village(village: Village | None, language: str) -> str:
+    """Name the place, not its office: 东河村 for 东河村妇联."""
+    if village is None:
+        return "其他单位" if language == "zh" else "Elsewhere"
+    if language == "zh":
+        return " ".join(_FEDERATION.sub("", name) for name in village.names)
+    return " ".join(village.names)
 
 
 def is_local(organisation: Mapping[str, Any]) -> bool:

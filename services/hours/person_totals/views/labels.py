@@ -1,14 +1,10 @@
 """The wording of periods, hours, villages and scopes."""
 
-import re
-
 from services.hours.certificates.domain.period import DateRange
 from services.hours.person_totals.domain.periods import is_month, period_key
-from services.hours.person_totals.domain.places import Village
+from services.hours.person_totals.domain.places import Village, name_village
 from services.hours.person_totals.domain.table import Group, Scope, Team, tenths_of_hours
 from shared.pages.words import full_date, t
-
-_FEDERATION = re.compile(r"(?<=..)(妇女联合会|妇联)$")
 
 
 def format_hours(minutes: int) -> str:
@@ -45,15 +41,6 @@ def year_heading(days: DateRange) -> str:
 
 def village_label(village: Village | None) -> str:
     return name_village(village, t("zh", "en"))
-
-
-def name_village(village: Village | None, language: str) -> str:
-    """Name the place, not its office: 东河村 for 东河村妇联."""
-    if village is None:
-        return "其他单位" if language == "zh" else "Elsewhere"
-    if language == "zh":
-        return " ".join(_FEDERATION.sub("", name) for name in village.names)
-    return " ".join(village.names)
 
 
 def group_label(group: Group) -> str:

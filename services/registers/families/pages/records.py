@@ -46,7 +46,7 @@ from services.registers.families.domain import children_of, is_age_given
 from services.registers.families.pages.role_notice import build_role_notice
 from services.registers.families.pages.timeline import care_events, describe_pairing
 from services.registers.families.schemas import FamilyExportScope
-from services.registers.families.store import given_since
+from services.registers.families.store import given_since, kept_by
 from services.registers.families.web import download_families
 from shared.cases import (
     SYSTEM,
@@ -194,7 +194,7 @@ class CarePages(CasePages):
     def _has_no_family_yet(self) -> bool:
         """Return whether the caller is a local coordinator whose office has no family record."""
         local = local_organisations(current(), self.context)
-        where = {"organisation_id": {"$in": local}}
+        where = kept_by(local)
         return bool(local) and not CaseRepository(FAMILIES, self.context).count(where, by=current())
 
     def _family(self, family_id: str | None) -> CaseView | None:

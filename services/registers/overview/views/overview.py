@@ -17,7 +17,7 @@ from services.registers.context import Context
 from services.registers.figures.domain.figures import Figure, Period, period_of
 from services.registers.figures.domain.series import slots_of
 from services.registers.overview.domain import last_judged_day
-from services.registers.overview.homes import can_count_by_home, count_by_home
+from services.registers.overview.views.homes import can_count_by_home, count_by_home
 from services.registers.plans.views.progress import year_plan_of
 from services.registers.replicas.views import resolve_organisation
 from shared.office.overview.measures import (
