@@ -13,11 +13,9 @@ from shared.web import allow, current
 
 
 class RecordingReminder(Schema):
-    """The result of a reminder."""
+    """The day's reminder, whether this request sent it or an earlier one did."""
 
-    is_new = fields.Boolean(
-        metadata={"description": "False if nothing was sent, because one was sent earlier today."}
-    )
+    reminded_on = fields.Date()
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -35,6 +33,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, RecordingReminder())
     def remind_organisation(body: dict[str, Any]) -> JsonDict:
         """Remind a lower organisation's coordinators to record a period, at most once a day."""
-        return {"is_new": remind_to_record(**body, by=current(), context=context).is_new}
+        remind_to_record(**body, by=current(), context=context)
+        return {"reminded_on": context.today}
 
     return routes

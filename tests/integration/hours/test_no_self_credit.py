@@ -94,6 +94,7 @@ NO_GAIN = {
     "a hand-over's file": "only reads",
     "undoing a hand-over": "only makes the same hours new for the next file",
     "settling": "only marks a correction as passed on",
+    "reminding the town": "only sends a message",
     "setting signatories": "changes no hours",
     "asking for a transfer": "moves who certifies, no minutes",
     "withdrawing a transfer": "only withdraws the caller's request",

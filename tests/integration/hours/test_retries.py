@@ -15,9 +15,10 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from shared.contracts.volunteers import OrganisationChanged
+from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.health import stored_secrets
-from tests.integration.hours.access_matrix.callers import COUNTY, PATH
+from shared.ids import id_from
+from tests.integration.hours.access_matrix.callers import COUNTY, PATH, TOWN
 from tests.integration.hours.certificates.retries_helpers import COMMANDS as CERTIFICATES
 from tests.integration.hours.retry_cases import anomalies as findings
 from tests.integration.hours.retry_cases import corrections as late
@@ -25,7 +26,7 @@ from tests.integration.hours.retry_cases import handovers, rewards, rules
 from tests.integration.hours.retry_cases import notices as notice
 from tests.integration.hours.retry_cases import time_credits as ledger
 from tests.integration.hours.retry_cases.calls import COORDINATOR, Call, Commands, Make
-from tests.integration.hours.service import HoursService, organisation
+from tests.integration.hours.service import HoursService, organisation, person
 from tests.integration.shared.retries import commands_of, retry_after_crash
 from tests.support.samples import sample
 from tests.unit.hours.attendances import ORGANISATION, attendance
@@ -52,7 +53,15 @@ def confirm_secrets(service: HoursService) -> Call:
     return Call("/health/secrets-confirmation", None, "/", "administrator")
 
 
+def remind_town(service: HoursService) -> Call:
+    roles = [{"role": "coordinator", "organisation_id": TOWN}]
+    service.replicate(VolunteerRegistered, person(id_from("cadre"), PATH, roles=roles))
+    body = {"organisation_id": TOWN, "from": "2026-04-01", "to": "2026-04-30"}
+    return Call("/hours/reminders", body, f"/{COUNTY}/")
+
+
 COMMANDS: Commands = {
+    "POST /hours/reminders": ("itself: one reminder a day is stored", [remind_town]),
     "POST /health/secrets-confirmation": (
         "itself: only the first confirmation is stored",
         [confirm_secrets],

@@ -3,8 +3,11 @@
 from unittest.mock import patch
 
 from services.hours.person_totals import api
+from shared.pages.gathering import decode
+from shared.time.periods import last_day
 from tests.simulation.feature import Feature
 from tests.simulation.features.duties import has_changed
+from tests.simulation.features.field_values import today
 from tests.simulation.violations import Violation
 
 feature = Feature()
@@ -49,3 +52,32 @@ def tables_equal_the_ledger(county):
         for unit in hosted["units"]:
             if unit["id"] != root_id and unit["people"]:
                 yield from _compare("a town", [unit], _read_ledger(county, unit["id"], year))
+    yield from _compare_month(county, root_id, max(account["month"] for account in accounts))
+
+
+def _compare_month(county, organisation_id, month):
+    """Compare a month's stored numbers of people with the rows of the table by person."""
+    if "-" not in month:  # only hours that were imported for a whole year
+        return
+    query = f"organisation_id={organisation_id}&from={month}-01&to={last_day(month)}&scope=hosted"
+    with patch.object(api, "log_rows"):
+        table = county.call(county.administrator, f"GET hours/by-person?{query}")
+    lines = decode(county.read_page(county.administrator, f"/hours/parts/units?{query}"))["lines"]
+    stored = {line["organisation_id"]: line["people"] for line in lines if line["people"]}
+    listed = {unit["id"]: unit["people"] for unit in table["units"] if unit["people"]}
+    if stored != listed:
+        kind = "the towns' volunteers of a month differ from the table by person"
+        yield Violation("One answer", kind, f"{stored} instead of {listed}.")
+
+
+@feature.action(weight=0.5)
+def remind_to_record(county, turn):
+    actor = turn.pick("coordinator", county.staff())
+    organisation = turn.pick("organisation", county.organisations)
+    turn.say(f"{actor} reminds {organisation} to record its hours, and taps twice")
+    body = {"organisation_id": organisation.id, "from": today(county, -30), "to": today(county)}
+    county.call(actor, "POST hours/reminders", **body)
+    reminders = county.db.hours["reminders"].count_documents({})
+    county.call(actor, "POST hours/reminders", **body)
+    if county.db.hours["reminders"].count_documents({}) != reminders:
+        county.report(Violation("Everyone told", "an organisation is reminded twice in a day"))

@@ -17,6 +17,7 @@ from services.hours.person_totals.views import labels
 from services.hours.person_totals.views.papers import Line, Paper, PaperWriter
 from services.hours.person_totals.views.tables import Tables, log_rows
 from shared.pages import t
+from shared.precedence import giving_way
 from shared.web import current
 
 PAGE_SIZE = 100
@@ -44,6 +45,7 @@ class Section:
         return f"/hours/people/{row.person.volunteer_id}" if can_open else ""
 
 
+@giving_way()
 def build_section(tables: Tables, filters: Filters, context: OfficeContext) -> Section:
     """Build the section, and log that the user sees its people."""
     paper = PaperWriter(tables, filters.grouping, context).people(tables.whole)

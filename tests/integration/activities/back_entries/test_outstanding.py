@@ -97,7 +97,8 @@ def test_the_county_sees_the_towns_state_and_reminds_its_coordinator(town):
 
     body = {"organisation_id": town.county.organisation("East Town").id}
     body |= {"from": "2026-03-01", "to": "2026-03-31"}
-    assert [town.call("POST hours/reminders", **body)["is_new"] for _ in "12"] == [True, False]
+    for _ in range(2):
+        assert town.call("POST hours/reminders", **body) == {"reminded_on": "2026-03-31"}
     [message] = town.messages("records_requested")
     assert message["volunteer_id"] == town.lan.id
     assert "Reminded today" in read_town_row(town).text
