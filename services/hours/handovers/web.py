@@ -24,7 +24,7 @@ from services.hours.handovers.operations.months import MonthPreview, download_mo
 from services.hours.handovers.operations.pending import Waiting
 from services.hours.handovers.operations.templates import Upload
 from services.hours.handovers.store import Template, TemplateSettings
-from services.hours.person_totals.views.tables import read_tables
+from services.hours.person_totals.views.tables import Profiles, choose_table, read_tables
 from shared.json_types import JsonDict
 from shared.security.identity_tickets import read_ticket
 from shared.spreadsheets.columns import column_name
@@ -108,14 +108,10 @@ def list_waiting(waiting: Iterable[Waiting], people: Mapping[str, Document]) -> 
 
 def _read_figures(template: Template, context: Context, days: DateRange) -> PersonFigures:
     is_by_village = template["row_unit"] == "village"
-    tables = read_tables(
-        template["organisation_id"],
-        days,
-        "hosted",
-        by=current(),
-        context=context,
-        places_everyone=is_by_village,
-    )
+    by = current()
+    choice = choose_table(template["organisation_id"], days, "hosted", by=by, context=context)
+    profiles: Profiles = "year" if is_by_village else "served"
+    tables = read_tables(choice, by=by, context=context, profiles=profiles)
     return PersonFigures(tables.whole, tables.year_minutes_by_village if is_by_village else {})
 
 

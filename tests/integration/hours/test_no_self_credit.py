@@ -92,6 +92,7 @@ NO_GAIN = {
     "deleting a template": "changes no hours",
     "handing hours over": "only states what is credited",
     "a hand-over's file": "only reads",
+    "a month's file": "only reads",
     "undoing a hand-over": "only makes the same hours new for the next file",
     "settling": "only marks a correction as passed on",
     "reminding the town": "only sends a message",
