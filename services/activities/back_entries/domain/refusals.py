@@ -41,6 +41,11 @@ class ShiftNotHeld(Conflict):
     en = "This shift was cancelled, voided or never published, so it earns no hours."
 
 
+class ShiftBeingMoved(Conflict):
+    zh = "这一班的时间正在更正，等待审核。请在审核后再登记，或先撤回那次更正。"
+    en = "A correction of this shift's times awaits approval. Wait for it, or withdraw it."
+
+
 class ShiftTooOld(Conflict):
     zh = "只能补录{days}天以内的服务，更早的请用“导入历史时长”。"
     en = "Only the last {days} days can be recorded. Use Import earlier hours for older service."

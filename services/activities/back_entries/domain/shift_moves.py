@@ -1,8 +1,9 @@
 """Work out an attendance's times after its shift's date or times are corrected."""
 
+from collections.abc import Iterable
 from datetime import datetime, timedelta, tzinfo
 
-from services.activities.back_entries.domain.records import MovedShift
+from services.activities.back_entries.domain.records import SENT, MovedShift, SubmittedBatch
 from services.activities.sign_ups.domain.records import Interval
 
 Times = tuple[datetime, datetime]
@@ -12,6 +13,16 @@ SCAN_METHODS = ("qr", "code", "location", "kiosk")
 
 def whole_minute(moment: datetime) -> datetime:
     return moment.replace(second=0, microsecond=0)
+
+
+def list_waiting_moves(batches: Iterable[SubmittedBatch]) -> set[str]:
+    """Return the ids of the shifts whose corrected times await a decision."""
+    return {
+        move["shift_id"]
+        for batch in batches
+        if batch["status"] in (SENT, "filed")
+        for move in batch.get("moved_shifts", ())
+    }
 
 
 def follow_move(interval: Interval, move: MovedShift, zone: tzinfo) -> Times:

@@ -30,6 +30,7 @@ from services.activities.back_entries.domain.lines import (
     list_service_roles,
 )
 from services.activities.back_entries.domain.records import SENT, Mark, SubmittedBatch
+from services.activities.back_entries.domain.shift_moves import list_waiting_moves
 from services.activities.back_entries.operations.following import update_sign_ups
 from services.activities.back_entries.operations.naming import Naming, WrittenLine
 from services.activities.back_entries.operations.sheets import describe_past
@@ -189,9 +190,13 @@ class PreparedBatch:
         # A duplicate that was merged since the page was opened is no longer on any roster.
         usable = {key for key, person in people.items() if not person.get("merged_into")}
         checked = checker.check([line for line in self._lines if line.volunteer_id in usable])
+        # A line would keep the times that such a shift is about to lose.
+        moving_ids = list_waiting_moves(store.back_entries.list_batches(self._shifts))
         for line in self._lines:
             if line.volunteer_id not in usable:
                 checked.problems[line.key] = Problem(PersonNotFound(text=line.volunteer_id))
+            elif line.shift_id in moving_ids:
+                checked.problems[line.key] = Problem(refusals.ShiftBeingMoved())
         for key, outcome in self.naming.outcomes.items():
             if outcome.person is None:
                 checked.problems[key] = Problem(outcome.refusal or refusals.PersonUnclear())

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from services.activities.back_entries.domain.lines import PastShift
 from services.activities.back_entries.domain.places import is_pending, list_attendance_ids
 from services.activities.back_entries.domain.records import Mark, SubmittedBatch
+from services.activities.back_entries.domain.shift_moves import list_waiting_moves
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
 from services.activities.sign_ups.domain.intervals import list_valid_intervals
 from services.activities.sign_ups.domain.records import BACK_ENTRY, Interval, SignUp
@@ -59,12 +60,7 @@ class RecordedShift:
     @property
     def is_being_moved(self) -> bool:
         """Whether a correction of the shift's own times awaits its decision."""
-        return any(
-            move["shift_id"] == self.shift_id
-            for batch in self.pending_batches
-            if batch["status"] != "approved"
-            for move in batch.get("moved_shifts", ())
-        )
+        return self.shift_id in list_waiting_moves(self.pending_batches)
 
     def is_locked(self, volunteer_id: str) -> bool:
         """Return whether the person's attendance must wait for an earlier batch."""

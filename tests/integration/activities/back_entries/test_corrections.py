@@ -121,6 +121,8 @@ def test_under_a_county_the_earlier_hours_stand_until_a_second_person_decides(to
         town.approve(batch, town.cadre, **ALONE)
     with pytest.raises(Refused, match="awaits approval"):
         held.correct(end=at(28, 11))
+    with pytest.raises(Refused, match="times awaits approval"):
+        town.submit(held.seat(colleague))
 
     town.approve(batch, colleague)
 
