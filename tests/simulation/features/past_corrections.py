@@ -18,6 +18,7 @@ feature = Feature(needs=["batches"])
 
 _ROUTE = "POST attendances/corrections"
 _REASON = "已对照签到表核对"
+_IS_WAITING = {"state": "submitted"}
 _HOUR = timedelta(hours=1)
 # By how much a shift's start and end move.
 _MOVES = {
@@ -86,6 +87,9 @@ def _list_attendances(county, shift_id):
 def _pick_correction(county, turn):
     """Choose an attended shift, who corrects it, and the request's body."""
     past = [row for row in find_shifts(county) if row["end"] <= county.now]
+    if not turn.chance("even if a batch waits", 0.2):
+        waiting = county.db.activities["attendance_marks"].distinct("shift_id", _IS_WAITING)
+        past = [row for row in past if row.id not in waiting]
     shift = turn.pick("shift", [row for row in past[::-1] if _list_attendances(county, row.id)])
     actor = turn.pick("actor", county.staff("organiser", shift.activity["organisation_id"]))
     move = turn.pick("times", _MOVES)

@@ -98,6 +98,24 @@ def _repeat_correction(county: County, request: Request) -> None:
     county.call(request.person, f"POST {path}/decide", **request.body)
 
 
+def _as_past_correction(batch: dict, entries: list[dict]) -> dict:
+    """Return the request that asks for the same times and people as a waiting correction."""
+    shifts = {entry["shift_id"]: {"shift_id": entry["shift_id"]} for entry in entries}
+    for move in batch["moved_shifts"]:
+        times = {name: move[name].isoformat() for name in ("start", "end")}
+        shifts[move["shift_id"]] = {"shift_id": move["shift_id"], **times}
+    lines = []
+    for entry in entries:
+        if "corrects" not in entry:
+            seat = {name: entry[name] for name in ("shift_id", "volunteer_id")}
+            lines.append(seat | _times(entry))
+        elif entry["corrects"]["action"] == "remove":
+            lines.append({"attendance_id": entry["corrects"]["attendance_id"], "is_absent": True})
+        else:
+            lines.append({"attendance_id": entry["corrects"]["attendance_id"], **_times(entry)})
+    return {"shifts": [*shifts.values()], "lines": lines}
+
+
 def _repeat_batch(county: County, request: Request) -> None:
     batch = _find(county, "back_entry_batches", request)
     if request.body.get("strike") or batch["status"] != "filed":
@@ -108,11 +126,16 @@ def _repeat_batch(county: County, request: Request) -> None:
         for collection in ("back_entries", "corrections")
         for line in county.db.hours[collection].find(query)
     ]
+    submission = "POST attendances/batches"
+    body = {"lines": lines}
+    if "moved_shifts" in batch:
+        submission = "POST attendances/corrections"
+        body = _as_past_correction(batch, [*county.db.hours["back_entries"].find(query)])
     route = f"POST back-entries/batches/{batch['_id']}/decline"
     county.call(request.person, route, reason=_REASON)
     county.bus.settle()
     author = _author(county, batch["filed_by"])
-    created = county.call(author, "POST attendances/batches", lines=lines, reason=_REASON)
+    created = county.call(author, submission, **body, reason=_REASON)
     county.bus.settle()
     path = f"back-entries/batches/{created['batch_id']}"
     proof = county.call(request.person, f"GET {path}")["proof_sha256"]
