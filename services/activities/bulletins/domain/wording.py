@@ -58,7 +58,9 @@ class Wording(Protocol):
     def headline(self, occasion: Occasion) -> str: ...
     def overall_headline(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str: ...
     def opening(self, occasion: Occasion, year: int, pattern: Pattern = ...) -> str: ...
-    def closing(self, duties: Sequence[Occasion], turnout: Turnout, year: int) -> str: ...
+    def closing(
+        self, duties: Sequence[Occasion], turnout: Turnout, year: int, all_minutes: int
+    ) -> str: ...
     def overall_opening(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str: ...
     def figures(
         self, turnout: Turnout, volunteers: Volunteers, host: str, pattern: Pattern = ...
@@ -144,18 +146,22 @@ class Chinese:
             return self._sentence([f"{hosts}{when}{where}{predicate}", extent])
         return self._sentence([dates, f"{hosts}{where}{predicate}", extent])
 
-    def closing(self, duties: Sequence[Occasion], turnout: Turnout, year: int) -> str:
+    def closing(
+        self, duties: Sequence[Occasion], turnout: Turnout, year: int, all_minutes: int
+    ) -> str:
         days = [f"{title}{count}天" for title, count in _count_duty_days(duties).items()]
         listed = "、".join(map(titles.widen_punctuation, days[:_NAMED_TITLES]))
         more = f"等{len(days)}项值班" if len(days) > _NAMED_TITLES else ""
         people = len(turnout.volunteer_ids)
         hours = _hours(turnout.minutes)
+        has_total = 0 < turnout.minutes < all_minutes
         return self._sentence(
             [
                 "此外",
                 f"{word_span(_months(duties), year, 'zh')}还安排了{listed}{more}",
                 f"{people}名志愿者参加" if people else "",
-                f"累计服务{hours}小时" if hours else "",
+                f"服务{hours}小时" if hours else "",
+                f"连同上述活动共服务{_hours(all_minutes)}小时" if has_total else "",
             ]
         )
 
@@ -278,7 +284,9 @@ class English:
             return f"{occasion.host} {verb} {title}{details}{when}{partners}."
         return self._dated(dates, f"{occasion.host} {verb} {title}{details}{partners}")
 
-    def closing(self, duties: Sequence[Occasion], turnout: Turnout, year: int) -> str:
+    def closing(
+        self, duties: Sequence[Occasion], turnout: Turnout, year: int, all_minutes: int
+    ) -> str:
         days = [
             f"{titles.quote(title)} on {_count(count, 'day[s]')}"
             for title, count in _count_duty_days(duties).items()
@@ -289,6 +297,8 @@ class English:
         who = _count(people, "volunteer[s]") if people else "volunteers"
         hours = _hours(turnout.minutes)
         served = f", serving {hours} {agree('hour[s]', float(hours))}" if hours else ""
+        if 0 < turnout.minutes < all_minutes:
+            served += f", which makes {_hours(all_minutes)} with the activities above"
         span = word_span(_months(duties), year, "en")
         return self._dated(span, f"{who} also staffed {_and(days)}{served}")
 

@@ -321,7 +321,8 @@ class _Writer:
         # The featured activities have named their year, if it is not the bulletin's.
         dates = [period for occasion in self._occasions for period in occasion.dates]
         year = int(dates[-1][:4]) if dates else self._year
-        return self._wording.closing(duties, _count_together(self._routine), year)
+        all_minutes = sum(subject.turnout.minutes for subject in self._subjects)
+        return self._wording.closing(duties, _count_together(self._routine), year, all_minutes)
 
     def _write_section(
         self, position: int, subject: Subject, values: Choices, censor: Censor

@@ -230,10 +230,11 @@ def test_all_duties_share_one_closing_sentence():
         Occasion("调解室值班", "甲", ["2026-12-02"], is_duty=True),
     ]
     turnout = Turnout(ELEVEN, minutes=600)
-    assert Chinese().closing(duties, turnout, 2026) == (
-        "此外，12月还安排了妇女之家值班2天、调解室值班1天，11名志愿者参加，累计服务10小时。"
+    assert Chinese().closing(duties, turnout, 2026, 750) == (
+        "此外，12月还安排了妇女之家值班2天、调解室值班1天，11名志愿者参加，服务10小时，"
+        "连同上述活动共服务12.5小时。"
     )
-    assert English().closing(duties, turnout, 2026) == (
+    assert English().closing(duties, turnout, 2026, 600) == (
         "In December, 11 volunteers also staffed “妇女之家值班” on 2 days and “调解室值班” on "
         "1 day, serving 10 hours."
     )
