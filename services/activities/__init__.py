@@ -10,7 +10,7 @@ The main flow, in order:
 - ``publishing``: an organiser drafts, publishes, edits, repeats or cancels an activity.
 - ``browsing``: a volunteer finds activities and sees her own shifts.
 - ``sign_ups``: signing up, waitlists, decisions and cancellations. A sign-up also holds attendance.
-- ``attendance``: check-in, check-out, roll call, no-shows and corrections.
+- ``attendance``: check-in, check-out, joining at the door, roll call, no-shows and corrections.
 - ``credited_minutes``: copies the minutes that the hours service credited onto the sign-ups.
 - ``rosters``: staff search and export the lists of who signed up and who came.
 
@@ -50,6 +50,7 @@ Afterwards:
 - ``back_entries``: submits attendance that nobody recorded on the day, for approval.
 - ``outstanding``: finds the past shifts whose attendance nobody has confirmed.
 - ``past_activities``: logs an activity that was held without being published.
+- ``past_corrections``: corrects a past shift's times and who came, on the page that shows it.
 - ``voiding``: voids an activity that was recorded twice or never held.
 - ``bulletins``: writes a bulletin (简报) from the records of one or more activities.
 - ``annual_archives``: adds closed activities to the office's annual archive.

@@ -19,6 +19,7 @@ MINIMUM_REASON = (
 TRAVEL_REASON = "本场次的路途时间重新计算 / the shift's travel time was recounted"
 REVERSED_REASON = "记录已冲销 / the entry was reversed"
 CORRECTED_REASON = "考勤已更正 / the attendance was corrected"
+CORRECTION_UNDONE = "更正已撤销 / the correction was undone"
 ACTIVITY_ENDED = "负责人结束了活动 / the organiser ended the activity"
 CHECKED_AT_ENDING = "结束活动时核对 / checked when the activity was ended"
 CHECKED_WITH_BATCH = "已随整批补录核对 / checked with its batch of back-entries"
@@ -28,6 +29,7 @@ VISIT_TITLE = "关爱服务（走访）"
 VISIT_WITHDRAWN = "走访已作废或时长被驳回 / the visit was voided or its hours were rejected"
 
 TAPPED_BY_MISTAKE = "误点撤销 · tapped by mistake"
+NOT_ON_SITE = "已记为不在现场，如有误请找负责人 · Marked as not here. If wrong, tell the organiser."
 OFFLINE_CHECK_OUT = "离线点名签退 · checked out by offline roll call"
 AFTER_DEATH = "签到日期在去世之后 · checked in after the date of death"
 SHIFT_ADDED_BY_MISTAKE = "增加的场次已撤回 · the shift was added by mistake"
@@ -55,6 +57,7 @@ _BILINGUAL = (
     TRAVEL_REASON,
     REVERSED_REASON,
     CORRECTED_REASON,
+    CORRECTION_UNDONE,
     ACTIVITY_ENDED,
     CHECKED_AT_ENDING,
     CHECKED_WITH_BATCH,
@@ -62,6 +65,7 @@ _BILINGUAL = (
     ENDING_UNDONE,
     VISIT_WITHDRAWN,
     TAPPED_BY_MISTAKE,
+    NOT_ON_SITE,
     OFFLINE_CHECK_OUT,
     AFTER_DEATH,
     SHIFT_ADDED_BY_MISTAKE,

@@ -8,7 +8,6 @@ from services.hours.handovers.domain.services import count_times, list_people, s
 from services.hours.handovers.operations import handing_over, templates
 from services.hours.handovers.operations.comparison import compare
 from services.hours.handovers.operations.corrections import describe_corrections, mark_corrections
-from services.hours.handovers.operations.months import preview_month
 from services.hours.handovers.operations.pending import describe_pending, needs_ticket, preview
 from services.hours.handovers.operations.samples import review_settings
 from services.hours.handovers.operations.settings import save_settings
@@ -39,7 +38,9 @@ def _serialise_with_hints(template: Template, context: Context) -> JsonDict:
 
 
 def _serialise_handover(contents: handing_over.Contents, context: Context) -> JsonDict:
-    filled = handing_over.describe_handover(contents, by=current(), context=context)
+    filled = handing_over.describe_handover(
+        contents, web.build_figures_reader(context), context=context
+    )
     unused_text = web.list_unused_text(contents.template, filled, context)
     return {**contents.handover, "unused_text": unused_text}
 
@@ -147,7 +148,9 @@ def handover_blueprint(context: Context) -> Routes:
         template = templates.get_template(template_id, by=current(), context=context)
         comparison = compare(template, context)
         pending = preview(template, comparison, args["last"], by=current(), context=context)
-        contents = describe_pending(template, pending, by=current(), context=context)
+        contents = describe_pending(
+            template, pending, web.build_figures_reader(context), context=context
+        )
         return {
             "last": pending.last,
             "volunteer_ids": list_people(pending.ready),
@@ -167,7 +170,7 @@ def handover_blueprint(context: Context) -> Routes:
         """Preview the template filled with a calendar month."""
         template = templates.get_template(template_id, by=current(), context=context)
         month = args["month"] or likely_months(context.today)[0]
-        found = preview_month(template, month, by=current(), context=context)
+        found = web.read_month(template, month, context)
         return {
             "month": month,
             "volunteer_ids": sorted(found.contents.named_people),

@@ -9,8 +9,10 @@ from typing import TypedDict, cast
 
 from flask import Response, current_app
 
+from services.hours.certificates.domain.period import DateRange
 from services.hours.context import Context
 from services.hours.handovers.domain.contents import ValueChoice
+from services.hours.handovers.domain.rows import FiguresReader, PersonFigures
 from services.hours.handovers.domain.unused_text import UnusedText
 from services.hours.handovers.operations.files import FileContents, FilledFile
 from services.hours.handovers.operations.handing_over import (
@@ -19,11 +21,12 @@ from services.hours.handovers.operations.handing_over import (
     download,
     get_contents,
 )
-from services.hours.handovers.operations.months import download_month
+from services.hours.handovers.operations.months import MonthPreview, download_month, preview_month
 from services.hours.handovers.operations.pending import Waiting
 from services.hours.handovers.operations.review import review_file
 from services.hours.handovers.operations.templates import Upload
 from services.hours.handovers.store import Template, TemplateSettings
+from services.hours.person_totals.views.tables import Profiles, choose_table, read_tables
 from shared.json_types import JsonDict
 from shared.security.identity_tickets import read_ticket
 from shared.spreadsheets.columns import column_name
@@ -116,11 +119,30 @@ def list_waiting(waiting: Iterable[Waiting], people: Mapping[str, Document]) -> 
     return sorted(rows, key=lambda row: row["number"])
 
 
+def build_figures_reader(context: Context) -> FiguresReader:
+    """Let the operations read the table of hours by person, which is a view, as the caller."""
+    by = current()
+
+    def read_figures(organisation_id: str, days: DateRange, row_unit: str) -> PersonFigures:
+        is_by_village = row_unit == "village"
+        choice = choose_table(organisation_id, days, "hosted", by=by, context=context)
+        profiles: Profiles = "year" if is_by_village else "served"
+        tables = read_tables(choice, by=by, context=context, profiles=profiles)
+        return PersonFigures(tables.whole, tables.year_minutes_by_village if is_by_village else {})
+
+    return read_figures
+
+
+def read_month(template: Template, month: str, context: Context) -> MonthPreview:
+    read_figures = build_figures_reader(context)
+    return preview_month(template, month, read_figures, by=current(), context=context)
+
+
 def file_response(handover_id: str, identity_ticket: str | None, context: Context) -> Response:
     contents = get_contents(handover_id, by=current(), context=context)
-    file = download(
-        contents, _read_numbers(identity_ticket, context), by=current(), context=context
-    )
+    numbers = _read_numbers(identity_ticket, context)
+    read_figures = build_figures_reader(context)
+    file = download(contents, numbers, read_figures, by=current(), context=context)
     first = contents.handover["first_date"]
     last = contents.handover["last_date"]
     period = first if first == last else f"{first}至{last}"
@@ -136,7 +158,9 @@ def month_response(
     template: Template, month: str, identity_ticket: str | None, context: Context
 ) -> Response:
     numbers = _read_numbers(identity_ticket, context)
-    file = download_month(template, month, numbers, by=current(), context=context)
+    file = download_month(
+        template, read_month(template, month, context), numbers, by=current(), context=context
+    )
     office = context.store.copies.known_organisation(template["organisation_id"])["name"]
     year, number = map(int, month.split("-"))
     name = f"{template['name']}-{office}{year}年{number}月"

@@ -427,6 +427,22 @@ def roll_call(service: ActivitiesService) -> Call:
     )
 
 
+def join_at_door(service: ActivitiesService) -> Call:
+    scenario = ShiftScenario(service, people=1, places=2)
+    return Call("/check-ins/join", {"token": scenario.code()["url"]}, service.put_volunteer())
+
+
+def turn_away(service: ActivitiesService) -> Call:
+    call = join_at_door(service)
+    joined = service.request("POST", call.path, call.body, by=call.by).get_json()
+    return Call(f"/sign-ups/{joined['sign_up_id']}/not-here", None, service.organiser_headers())
+
+
+def turn_joining_off(service: ActivitiesService) -> Call:
+    path = f"/activities/{service.publish_activity()['activity_id']}/joining"
+    return Call(path, {"allowed": False}, service.organiser_headers())
+
+
 def check_in_everyone(service: ActivitiesService) -> Call:
     scenario = ShiftScenario(service)
     path = f"/shifts/{scenario.shift_id}/roll-call/everyone"
@@ -564,6 +580,30 @@ def submit_batch(service: ActivitiesService) -> Call:
         {"shift_id": shift["shift_id"], "person": "钱小红", "new": True},
     ]
     return Call("/attendances/batches", {"lines": lines, "reason": "签到表遗失"}, held.by)
+
+
+def correct_past_shift(service: ActivitiesService) -> Call:
+    held = log_past_activity(service)
+    [shift] = service.request("POST", held.path, held.body, by=held.by).json["shifts"]
+    times = {"shift_id": shift["shift_id"], "start": service.from_now(hours=-3).isoformat()}
+    return Call("/attendances/corrections", {"shifts": [times]}, held.by)
+
+
+def add_to_past_shift(service: ActivitiesService) -> Call:
+    call = correct_past_shift(service)
+    line = {"shift_id": call.body["shifts"][0]["shift_id"], "volunteer_id": service.put_volunteer()}
+    return Call(call.path, call.body | {"lines": [line], "reason": "签到表上有她"}, call.by)
+
+
+def preview_past_correction(service: ActivitiesService) -> Call:
+    call = add_to_past_shift(service)
+    return Call(f"{call.path}/preview", call.body, call.by)
+
+
+def undo_past_correction(service: ActivitiesService) -> Call:
+    call = correct_past_shift(service)
+    batch = service.request("POST", call.path, call.body, by=call.by).json
+    return Call(f"{call.path}/{batch['batch_id']}/undo", None, call.by)
 
 
 def reset_calendar_link(service: ActivitiesService) -> Call:

@@ -39,7 +39,7 @@ from services.hours.page_components.pages.statuses import (
     status_options,
 )
 from shared.language.stored_texts import localise
-from shared.office.back_entry_links import LIST_URL, RECORD_URL
+from shared.office.back_entry_links import BATCHES_URL, LIST_URL, RECORD_URL
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.sole_decisions.waivers import is_alone
@@ -87,7 +87,7 @@ def pages(context: OfficeContext) -> Pages:
         if query.waiting:
             batches["items"] = [row for row in batches["items"] if _is_callers_turn(row, context)]
         results = list_submissions(
-            query, *page, by=by, repository=context.store.back_entries, store=context.store
+            query, *page, by=by, repository=context.store.back_entries, context=context
         )
         own_queue = [(WAITING, WAITING_LABEL)] if by.has("coordinator") else []
         return show(
@@ -109,6 +109,8 @@ def pages(context: OfficeContext) -> Pages:
         by = current()
         back_entries = context.store.back_entries
         entry = read_submission(key, by=by, repository=back_entries, context=context)
+        if "corrects" in entry:  # only its batch shows what it changes
+            return make_response(redirect(f"{BATCHES_URL}/{entry['batch_id']}", 303))
         forms = {name: Form(name=name) for name in ("approve", "decline")}
         if _submit_decision(forms, key, context):
             # Read a short first page (no cursor, two rows) to find the next entry to review.
@@ -118,7 +120,7 @@ def pages(context: OfficeContext) -> Pages:
                 2,
                 by=by,
                 repository=back_entries,
-                store=context.store,
+                context=context,
             )["items"]
             return redirect_to_next(
                 remaining, href, HREF, Bilingual("处理结果已保存。", "Decision saved.")

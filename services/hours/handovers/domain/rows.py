@@ -1,12 +1,24 @@
 """Build the rows of a filled template: one for each service, person or village."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
+from services.hours.certificates.domain.period import DateRange
 from services.hours.handovers.domain.services import Service, count_times, group_rows, sum_minutes
 from services.hours.person_totals.domain.places import Village
 from services.hours.person_totals.domain.table import Row as TableRow
 from services.hours.person_totals.domain.table import Table
+
+
+class PersonFigures(NamedTuple):
+    """The table of hours by person for a file's days, and each village's year so far."""
+
+    table: Table
+    year_minutes_by_village: Mapping[Village | None, int]
+
+
+FiguresReader = Callable[[str, DateRange, str], PersonFigures]
+"""Reads the figures of an organisation's id and some days, for a file with this row unit."""
 
 
 class FileRow(NamedTuple):
@@ -20,6 +32,7 @@ class FileRow(NamedTuple):
     minutes: int
     times: int
     year_minutes: int
+    is_others: bool = False
 
 
 def list_service_rows(
@@ -48,6 +61,15 @@ def list_table_rows(table: Table, services: Iterable[Service]) -> list[FileRow]:
     """Return the table's own rows and figures, in its order by village."""
     services_of = {group[0]["volunteer_id"]: group for group in group_rows(services, "person")}
     return [_convert(row, services_of.get(row.person.volunteer_id, [])) for row in table.rows]
+
+
+def list_others_this_year(table: Table) -> list[FileRow]:
+    """Return a row for those who served only earlier in the year, if any did.
+
+    Without it, the column of the year would not add up to the office's own figure.
+    """
+    minutes = table.everyone.year_minutes - table.total.year_minutes
+    return [FileRow("", None, [], 0, 0, 0, minutes, is_others=True)] if minutes else []
 
 
 def _convert(row: TableRow, services: Sequence[Service]) -> FileRow:

@@ -14,7 +14,7 @@ from services.hours.handovers.domain.contents import (
 from services.hours.handovers.domain.formats import apply_format
 from services.hours.handovers.domain.rows import FileRow
 from services.hours.handovers.domain.services import Service, count_activities
-from services.hours.person_totals.views.labels import name_village
+from services.hours.person_totals.domain.places import name_village
 from services.hours.reports.domain import value_label
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from shared.language.stored_texts import localise_address
@@ -48,6 +48,9 @@ class CellSource:
     zone: tzinfo
 
     def describe(self, row: FileRow) -> RowValues:
+        if row.is_others:
+            name = "本月未服务的人员" if self.language == "zh" else "Others this year"
+            return {"name": name, YEAR_HOURS: Decimal(row.year_minutes) / 60}
         return {
             **(self._describe_person(row.volunteer_id) if row.volunteer_id else {}),
             **(self._describe_services(row.services) if row.services else {}),

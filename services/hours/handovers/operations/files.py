@@ -20,8 +20,11 @@ from services.hours.handovers.domain.contents import (
 )
 from services.hours.handovers.domain.refusals import MAX_FILES, TooManyActivityFiles
 from services.hours.handovers.domain.rows import (
+    FiguresReader,
     FileRow,
+    PersonFigures,
     add_up_villages,
+    list_others_this_year,
     list_service_rows,
     list_table_rows,
 )
@@ -29,7 +32,6 @@ from services.hours.handovers.domain.services import Service, count_activities, 
 from services.hours.handovers.operations.cells import CellSource, RowValues
 from services.hours.handovers.operations.templates import list_headings, load_guidance
 from services.hours.handovers.store import Template
-from services.hours.person_totals.views.tables import Profiles, Tables, choose_table, read_tables
 from shared.ids import new_id
 from shared.parsing.text import clean_text
 from shared.people.shared_names import is_left_off
@@ -56,8 +58,7 @@ class FileContents(NamedTuple):
     filled_on: date
     services: Sequence[Service]
     named_people: Mapping[str, Document]
-    tables: Tables | None
-    """The hours by person of these days, if the file needs them."""
+    figures: PersonFigures | None  # if the file needs them
     is_whole_month: bool = False
 
 
@@ -73,31 +74,22 @@ def check_file_count(template: Template, services: Sequence[Service]) -> None:
         raise TooManyActivityFiles(most=limit)
 
 
-def read_hosted_table(
-    template: Template, days: DateRange, *, by: Identity, context: Context
-) -> Tables:
-    choice = choose_table(template["organisation_id"], days, "hosted", by=by, context=context)
-    profiles: Profiles = "year" if template["row_unit"] == "village" else "served"
-    return read_tables(choice, by=by, context=context, profiles=profiles)
-
-
 def describe_services(
     template: Template,
     services: Sequence[Service],
     people: Mapping[str, Document],
     filled_on: date,
+    read_figures: FiguresReader,
     *,
-    by: Identity,
-    context: Context,
     days: DateRange | None = None,
 ) -> FileContents:
     """Return the contents of a hand-over's file, by default for the days of its services."""
     dates = [date.fromisoformat(service["date"]) for service in services] or [filled_on]
     days = days or DateRange(min(dates), max(dates))
-    tables = None
+    figures = None
     if needs_table(template["columns"]):
-        tables = read_hosted_table(template, days, by=by, context=context)
-    return FileContents(days, filled_on, services, people, tables)
+        figures = read_figures(template["organisation_id"], days, template["row_unit"])
+    return FileContents(days, filled_on, services, people, figures)
 
 
 def lists_services(template: Template) -> bool:
@@ -110,13 +102,16 @@ def list_rows(
 ) -> list[FileRow]:
     """Return the rows of one file, which has these of the contents' services."""
     row_unit = template["row_unit"]
-    table = contents.tables.whole if contents.tables else None
+    table = contents.figures.table if contents.figures else None
     if table and contents.is_whole_month and not lists_services(template):
         rows = list_table_rows(table, services)
+        has_year = any(column["holds"] == YEAR_HOURS for column in template["columns"])
+        if has_year and row_unit == "person":
+            rows += list_others_this_year(table)
     else:
         rows = list_service_rows(services, row_unit, table)
-    if contents.tables and row_unit == "village":
-        return add_up_villages(rows, contents.tables.year_minutes_by_village)
+    if contents.figures and row_unit == "village":
+        return add_up_villages(rows, contents.figures.year_minutes_by_village)
     return rows
 
 
@@ -147,7 +142,9 @@ class FileWriter:
 
     def describe(self, file_rows: Sequence[FileRow]) -> list[RowValues]:
         return [
-            self._source.describe(file_row) | self._form_values | {"serial": serial}
+            self._source.describe(file_row)
+            | self._form_values
+            | {"serial": None if file_row.is_others else serial}
             for serial, file_row in enumerate(file_rows, 1)
         ]
 
@@ -284,7 +281,7 @@ def _describe_form(
 def _add_up(column: Column, rows: Sequence[RowValues]) -> Value:
     """Add up a column's cells as they are rounded. A duration such as 2:28 is not rounded."""
     if "H" in column.format:
-        return column.write({column.holds: _sum_numbers([row[column.holds] for row in rows])})
+        return column.write({column.holds: _sum_numbers([row.get(column.holds) for row in rows])})
     return _sum_numbers([column.write(row) for row in rows])
 
 

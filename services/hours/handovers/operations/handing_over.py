@@ -27,6 +27,7 @@ from services.hours.handovers.domain.refusals import (
     PendingHoursChanged,
     TemplateNotConfirmed,
 )
+from services.hours.handovers.domain.rows import FiguresReader
 from services.hours.handovers.domain.services import (
     Service,
     count_times,
@@ -166,16 +167,23 @@ def get_contents(handover_id: str, *, by: Identity, context: Context) -> Content
     return Contents(handover, template, kept, people, len(list_people(lines)) - len(people))
 
 
-def describe_handover(contents: Contents, *, by: Identity, context: Context) -> FileContents:
+def describe_handover(
+    contents: Contents, read_figures: FiguresReader, *, context: Context
+) -> FileContents:
     """Return the contents that a new download of a hand-over would have."""
     handover, template, lines, people, _ = contents
     days = DateRange(*map(date.fromisoformat, (handover["first_date"], handover["last_date"])))
     filled_on = handover["at"].astimezone(context.zone).date()
-    return describe_services(template, lines, people, filled_on, by=by, context=context, days=days)
+    return describe_services(template, lines, people, filled_on, read_figures, days=days)
 
 
 def download(
-    contents: Contents, numbers: Numbers | None, *, by: Identity, context: Context
+    contents: Contents,
+    numbers: Numbers | None,
+    read_figures: FiguresReader,
+    *,
+    by: Identity,
+    context: Context,
 ) -> FilledFile:
     """Fill the template as it is set up today with the minutes handed over, and log that."""
     handover, template, lines, people, _ = contents
@@ -187,7 +195,7 @@ def download(
         raise NobodyLeftInHandover
     if needs_ticket(template, people.values(), by):
         require_numbers(numbers)
-    filled = describe_handover(contents, by=by, context=context)
+    filled = describe_handover(contents, read_figures, context=context)
     file = build_file(template, filled, numbers or {}, by=by, context=context)
     log_download(template, filled, file, by=by, context=context)
     return file

@@ -8,6 +8,7 @@ from typing import Literal, NamedTuple
 from services.hours.context import Context
 from services.hours.handovers.domain.contents import has_identity_column
 from services.hours.handovers.domain.refusals import HandoverDateInvalid
+from services.hours.handovers.domain.rows import FiguresReader
 from services.hours.handovers.domain.services import Service, fingerprint, list_people
 from services.hours.handovers.operations.comparison import Comparison
 from services.hours.handovers.operations.files import FileContents, describe_services
@@ -72,11 +73,11 @@ def preview(
 
 
 def describe_pending(
-    template: Template, pending: Pending, *, by: Identity, context: Context
+    template: Template, pending: Pending, read_figures: FiguresReader, *, context: Context
 ) -> FileContents:
     """Return the contents that the next hand-over's file would have."""
     people = {key: pending.people[key] for key in list_people(pending.ready)}
-    return describe_services(template, pending.ready, people, context.today, by=by, context=context)
+    return describe_services(template, pending.ready, people, context.today, read_figures)
 
 
 def needs_ticket(template: Template, people: Iterable[Document], by: Identity) -> bool:

@@ -5,7 +5,7 @@ from datetime import datetime, time, timedelta
 
 from services.hours.certificates.domain.period import DateRange
 from services.hours.context import Context
-from services.hours.handovers.domain.rows import list_service_rows
+from services.hours.handovers.domain.rows import FiguresReader, list_service_rows
 from services.hours.handovers.domain.services import Service
 from services.hours.handovers.operations.cells import RowValues
 from services.hours.handovers.operations.comparison import compare
@@ -29,9 +29,11 @@ def review_settings(template: Template, *, by: Identity, context: Context) -> Re
     return review_file(template, contents, by=by, context=context)
 
 
-def review_sample(template: Template, *, by: Identity, context: Context) -> Review:
+def review_sample(
+    template: Template, read_figures: FiguresReader, *, by: Identity, context: Context
+) -> Review:
     """Review a template with real hours, and log that the people in its first rows are shown."""
-    contents = _find_sample({**template, "is_confirmed": True}, by, context)
+    contents = _find_sample({**template, "is_confirmed": True}, read_figures, by, context)
     if contents is None:
         return review_settings(template, by=by, context=context)
     review = review_file(template, contents, by=by, context=context)
@@ -62,16 +64,18 @@ def make_example_row(writer: FileWriter, context: Context) -> RowValues:
     return row | {"name": example, "village": example}
 
 
-def _find_sample(template: Template, by: Identity, context: Context) -> FileContents | None:
+def _find_sample(
+    template: Template, read_figures: FiguresReader, by: Identity, context: Context
+) -> FileContents | None:
     """Return the new hours or the month, whichever the template is for, or else a recent month."""
     # Too many hours for one file are no reason to withhold the settings that can reduce them.
     with suppress(Invalid):
         if template.get("period") != "month":
             pending = preview(template, compare(template, context), None, by=by, context=context)
             if pending.ready:
-                return describe_pending(template, pending, by=by, context=context)
+                return describe_pending(template, pending, read_figures, context=context)
         for month in likely_months(context.today):
-            month_preview = preview_month(template, month, by=by, context=context)
+            month_preview = preview_month(template, month, read_figures, by=by, context=context)
             if month_preview.minutes:
                 return month_preview.contents
     return None

@@ -128,7 +128,9 @@ def handover_pages(context: OfficeContext) -> Pages:
         href = handover_url(handover_id)
         has_numbers = needs_ticket(template, contents.people.values(), current())
         button = Button(f"{href}/file", {})
-        filled = handing_over.describe_handover(contents, by=current(), context=context)
+        filled = handing_over.describe_handover(
+            contents, web.build_figures_reader(context), context=context
+        )
         return show(
             "handovers/handover.html",
             title=t("报送记录", "Hand-over"),
@@ -209,7 +211,9 @@ def _describe_pending(template: Template, pending: Pending, context: OfficeConte
     people = list_people(pending.ready)
     carry = urlencode({"to": pending.last, "fingerprint": pending.fingerprint})
     button = Button(f"{href}/handovers", {"carry": carry})
-    contents = describe_pending(template, pending, by=current(), context=context)
+    contents = describe_pending(
+        template, pending, web.build_figures_reader(context), context=context
+    )
     return view | {
         "unused_text": web.list_unused_text(template, contents, context),
         "people_count": len(people),

@@ -95,7 +95,12 @@ def review_pages(context: OfficeContext) -> Pages:
             columns=web.list_columns(template),
             contents=[(name, t(content.zh, content.en)) for name, content in CONTENTS.items()],
             date_styles=[(name, _show_date_style(name)) for name in DATE_STYLES],
-            **_describe(review_sample(template, by=current(), context=context), context),
+            **_describe(
+                review_sample(
+                    template, web.build_figures_reader(context), by=current(), context=context
+                ),
+                context,
+            ),
         )
 
     return routes

@@ -59,12 +59,13 @@ def test_the_countys_form_takes_one_click_and_needs_no_editing(office_site, serv
     lines = [line.cells for line in read_sheets("", file.body)[0].lines]
     assert lines[0][0] == "2026年5月巾帼志愿服务月报表"
     assert lines[1][0].split() == ["填报单位（盖章）：镇", "统计月份：2026年5月"]
-    assert lines[3:6] == [
+    assert lines[3:7] == [
         ["1", "志愿者", "东河村", "1", "2.47", "2.47"],
         ["2", "王秀英", "西山村", "2", "4.93", "7.4"],
-        ["合计", "", "", "3", "7.4", "9.87"],
+        ["", "本月未服务的人员", "", "", "", "2.47"],
+        ["合计", "", "", "3", "7.4", "12.34"],
     ]
-    assert lines[6][:5] == ["填表人", "陈书记", "负责人：", "", "填报日期：2026年5月3日"]
+    assert lines[7][:5] == ["填表人", "陈书记", "负责人：", "", "填报日期：2026年5月3日"]
     april = browser.get("/office/reports/templates").click(href="month=2026-04")
     assert "孙桂兰" in str([line.cells for line in read_sheets("", april.body)[0].lines])
 
