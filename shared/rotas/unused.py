@@ -74,7 +74,9 @@ def describe(
 
 def _is_pressing(tokens: Sequence[Token], words: str, source: Source) -> bool:
     """Check for words that probably change who serves when, unlike the 带钥匙 of a remark."""
-    warnings = (vocabulary.CANCELS, vocabulary.PERIODS, vocabulary.VERSIONS)
+    warnings = [vocabulary.CANCELS, vocabulary.PERIODS, vocabulary.VERSIONS]
+    if source in ("title", "sheet"):  # 寒假 (winter holidays) or 调整后 (revised) only names a rota
+        warnings = [vocabulary.CANCELS, vocabulary.PARTIAL]
     if any(pattern.search(words) for pattern in warnings):
         return source in ("cell", "days") or not vocabulary.CONDITIONS.search(words)
     if source not in ("cell", "days", "heading"):

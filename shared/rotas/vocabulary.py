@@ -52,6 +52,9 @@ VERSIONS = re.compile(
 )
 """Words that set one version of a rota against another, as 原值班人 does."""
 
+PARTIAL = re.compile("[草初]稿|过期|旧|原|(?:调整|修[改订]|变更)前|半个?月|旬|[单双][日号]")
+"""Words by which a title says that its rota is outdated, or holds for a part of the month."""
+
 CONDITIONS = re.compile("节假日|法定|如[遇有需因]|若|遇|雨")
 """Words of a standing rule, such as 节假日除外, which a duty's own calendar usually follows."""
 

@@ -2,6 +2,7 @@
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
+from io import BytesIO
 
 from webtest import Upload
 
@@ -12,6 +13,7 @@ from shared.spreadsheets import write_xlsx
 from tests.integration.activities.browsers import main_text, organiser_browser
 from tests.integration.activities.duties.office import DECEMBER, JANUARY, DutyOffice, times
 from tests.integration.activities.samples import PATHS, TOWN
+from tests.support.made_up_words import build_workbook, parse_rows
 
 NAMES = ("沈桂芳", "顾玉兰", "陶春梅")
 TWO_SHIFTS = times("08:30-11:30", "14:00-17:00")
@@ -367,6 +369,27 @@ def test_each_unread_heading_is_one_question_about_its_column(service):
 
     assert (duty.seats(), rota["questions"]) == (["7 沈桂芳 drafted", "9 陶春梅 drafted"], [])
     assert len(duty.do("answers", rota, key=second["key"])["questions"]) == 1
+
+
+def test_the_api_asks_about_a_sheet_name_only_beside_another_version(service):
+    duty = RotaOffice(service)
+    old, new = (parse_rows(f"12月值班表|日期,值班人|2日,{name}|4日,陶春梅") for name in NAMES[:2])
+
+    def send(book):
+        url = f"/api/v1{duty.path}/months/{DECEMBER}/rotas/files"
+        form = {"file": (BytesIO(build_workbook(book)), "值班表.xlsx")}
+        client = service.client.application.test_client()
+        [rota] = client.post(url, data=form, headers=service.organiser_headers()).json["items"]
+        return rota
+
+    rota = send({"调整后": new})
+    assert (rota["questions"], rota["drafted"]) == ([], 2)
+    duty.do("undo", rota)
+
+    rota = send({"原表（作废）": old, "调整后": new})
+    assert duty.seats() == []
+    duty.answer(duty.answer(rota, "text", value="skip"), "text", value="yes")
+    assert duty.seats() == ["2 顾玉兰 drafted", "4 陶春梅 drafted"]
 
 
 def test_a_note_holds_back_only_its_day(service):
