@@ -5,8 +5,9 @@ It knows no database, and leaves whatever a sheet does not say open for its call
 
 ``tokens`` and ``dates`` cut a text into names, days, shifts and remarks, and ``mentions`` relates
 those of one cell or line. ``lines`` carries headings down a message. ``tables`` looks along a
-name's row and column, which ``structure`` and ``columns`` have classified. ``marks`` reads the
-legend, and ``chats`` the senders of a copied chat. ``references`` settles 同上 and stand-ins.
+name's row and column, which ``structure``, ``header_rows`` and ``columns`` have classified.
+``marks`` reads the legend, and ``chats`` the senders of a copied chat.
+``dittos`` and ``stand_ins`` run last.
 
 ``unused`` finds the words that none of these used. ``table_texts``, ``lines`` and ``notes`` give
 them to the turns that they govern.

@@ -1,15 +1,7 @@
 """Read a rota from running text, such as a WeChat message or the titles and notes of a table.
 
-Most patterns here match a line's *shape*, which has a letter for each token (see ``tokens``):
-"11月2日 上午:王芳" is "D S:N", for date, shift and name. W is a weekday, H a heading such as
-值班人员, v a place, n a number, and w any other word.
-
-The result is *turns*: one name each, with its *slot*, the days and shifts (records.py). The lines
-"11月2日" and "上午:王芳、李娟" give two turns, which both take their day from the first line.
-
-K is a week, M a month and p a phone. ``a.over(b)`` fills in what slot ``a`` lacks from ``b``, and
-only a range has ``last``. A turn's ``role`` is "" for ordinary duty, or says why the name may not
-be on duty. A ``remark`` holds unclear words, which puts the turn in doubt.
+The lines "11月2日" and "上午:王芳、李娟" give two turns, which both take their day from the first.
+Patterns of Latin letters match a line's ``shape`` (tokens.py): "11月2日 上午:王芳" is "D S:N".
 """
 
 import re

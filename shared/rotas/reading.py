@@ -1,9 +1,6 @@
-"""Read the turns of an uploaded or pasted rota.
+"""Read the turns of an uploaded or pasted rota, and the text that they leave unused.
 
-A *turn* is one name with its days and shifts: "11月2日 上午:王芳、李娟" gives two. A *mark* is a
-sign such as √ under a day, and the *key* is the sheet's legend for its marks. A *line* is a row of
-running text, outside the table's columns. A *shape* has a letter for each token of a text, such as
-N for a name and H for a heading (tokens.py). The package's docstring says which module does what.
+"11月2日 上午:王芳、李娟" gives two turns. The package's docstring says which module does what.
 """
 
 import re
@@ -17,14 +14,16 @@ from shared.rotas import structure
 from shared.rotas import tokens as kinds
 from shared.rotas.cells import Cell, Row, build_cell, build_rows, split_lines
 from shared.rotas.chats import mark_senders
+from shared.rotas.dittos import repeat_dittos
 from shared.rotas.groups import expand_groups
+from shared.rotas.header_rows import RowClassifier
 from shared.rotas.lines import LineReader
 from shared.rotas.marks import Key
 from shared.rotas.names import KnownNames
 from shared.rotas.notes import apply_note
 from shared.rotas.records import Reading, Slot, Turn
-from shared.rotas.references import repeat_dittos, seat_stand_ins
 from shared.rotas.sequences import complete_days
+from shared.rotas.stand_ins import seat_stand_ins
 from shared.rotas.tables import TableReader
 from shared.rotas.tokens import DITTO, normalise, shape_of, tokenise
 from shared.rotas.unused import UnusedFinder, describe_rival
@@ -204,7 +203,7 @@ def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFind
     key = Key(" ".join(cell.text for cell in row.distinct) for row in rows if _may_be_key(row))
     tables = [structure.turn_if_names_are_across(table) for table in structure.split_tables(rows)]
     for table in tables:
-        structure.Classifier(table).run()
+        RowClassifier(table).run()
         complete_days(table)
     lines = LineReader(build_cell("", sheet.name, names), finder)
     turns: list[Turn] = []

@@ -66,7 +66,7 @@ DITTO = re.compile(
     rf"(?:[和与跟同](?:{_REFERENCE}|上面?)的?(?:人员?)?(?:一样|相同)"
     rf"|(?<![共陪相不合会协连如])同(?:{_REFERENCE}|[上前左])(?:人员)?|照旧)(?![{HAN}])"
 )
-"""Words that stand for the people of another shift. They are a NAME until references.py runs."""
+"""Words that stand for the people of another shift. They are a NAME until dittos.py runs."""
 _APART = rf"(?:(?<![{HAN}])|(?<=[日号午天]))"  # before a word of one letter, as in 3日由王芳代班
 # The first pattern that matches wins. A key is a kind, or a name that ``_scan`` turns into one.
 _PATTERNS = {

@@ -1,10 +1,8 @@
 """Import a rota into a month, answer its questions, and undo it.
 
-A *rota* is an office's own duty list, as a file or pasted text. It is read into *turns*, each a
-name with its day. To *place* a turn is to put that person on the shift. An unclear turn leads to a
-*question*, such as which of two people named 王芳 is meant. Only answers are stored: each request
-works out the *plan* again, which is what can be placed now and what is still open. Turns of another
-month can be passed on to it, as a *part* that is an import of its own.
+An unclear turn leads to a question, such as which of two people named 王芳 is meant. Only answers
+are stored: each request works out again what can be placed now and what is still open. Turns of
+another month can be passed on to it, as a part that is an import of its own.
 
 Coming shifts go into the draft, and past ones wait on the attendance page. So an import notifies
 nobody and credits nothing. Each change is one transaction under the duty's lock.
