@@ -18,7 +18,7 @@ ROUTES = {
     "a finding": Route(
         "GET",
         "/api/v1/findings/{finding}",
-        [401, 403, 403, 403, 403, 200, 403, 200, 200],
+        [401, 403, 403, 403, 403, 200, 403, 200, 403],
     ),
     "requesting a scan": Route(
         "POST", "/api/v1/findings/look", [401, 403, 403, 403, 403, 403, 403, 202, 403]
