@@ -14,7 +14,7 @@ from services.hours.person_totals.domain.table import Row
 from services.hours.person_totals.pages.filters import Filters
 from services.hours.person_totals.pages.paper import Reminder, list_reminders
 from services.hours.person_totals.views import labels
-from services.hours.person_totals.views.papers import Line, Paper, PaperWriter
+from services.hours.person_totals.views.papers import Line, Paper, PaperWriter, add_names
 from services.hours.person_totals.views.tables import Tables, log_rows
 from shared.pages import t
 from shared.precedence import giving_way
@@ -28,6 +28,7 @@ class Section:
     title: str
     sentence: str
     paper: Paper
+    """For its headings and notes. Its own lines lack the names."""
     lines: Sequence[Line]
     """One page of the paper's lines, and its total."""
     reminders: Sequence[Reminder]
@@ -48,7 +49,7 @@ class Section:
 @giving_way()
 def build_section(tables: Tables, filters: Filters, context: OfficeContext) -> Section:
     """Build the section, and log that the user sees its people."""
-    paper = PaperWriter(tables, filters.grouping, context).people(tables.whole)
+    paper = PaperWriter(tables, filters.grouping, context).people_without_names(tables.whole)
     *lines, total = paper.lines
     last_page = max(1, -(-len(lines) // PAGE_SIZE))
     page = min(filters.page, last_page)
@@ -58,7 +59,7 @@ def build_section(tables: Tables, filters: Filters, context: OfficeContext) -> S
         title=t("{}个人时长", "Hours by person, {}").format(labels.period_label(tables.days)),
         sentence=labels.scope_sentence(tables.scope),
         paper=paper,
-        lines=[*shown, total],
+        lines=[*add_names(shown, tables.whole), total],
         reminders=list_reminders(tables),
         next_url=filters.url(request.path, page=page + 1) + "#people" if page < last_page else "",
         first_url=filters.url(request.path) + "#people" if page > 1 else "",

@@ -83,6 +83,11 @@ class PaperWriter:
         self._context = context
 
     def people(self, table: Table) -> Paper:
+        paper = self.people_without_names(table)
+        return replace(paper, lines=add_names(paper.lines, table))
+
+    def people_without_names(self, table: Table) -> Paper:
+        """Word all but the rows' first text, so that a page can ``add_names`` to its own lines."""
         headings = [t("姓名", "Name")]
         if self._grouping == "team":
             headings.append(t("服务队", "Team"))
@@ -144,8 +149,6 @@ class PaperWriter:
         return name
 
     def _list_people(self, table: Table) -> Iterator[Line]:
-        names = Namesakes(row.person for row in table.rows if row.person.is_named)
-        unnamed = t("志愿者", "A volunteer")
         villages = {
             place: labels.village_label(place) for place in {row.village for row in table.rows}
         }
@@ -158,13 +161,10 @@ class PaperWriter:
         numbers = count(1)
         for group in groups:
             label = labels.group_label(group)
+            team = [label] if is_by_team else []
             for row in group.rows:
-                texts = [names.label(row.person) if row.person.is_named else unnamed]
-                if is_by_team:
-                    texts.append(label)
-                if has_villages:
-                    texts.append(villages[row.village])
-                yield Line(next(numbers), texts, row.sums, row=row)
+                texts = [*team, villages[row.village]] if has_villages else team
+                yield Line(next(numbers), texts, row.sums, "row", row)
             if is_grouped:
                 texts = [labels.count_people(len(group.rows)), label]
                 if is_by_team and has_villages:
@@ -219,6 +219,18 @@ class PaperWriter:
                 total.notice_due.astimezone(self._context.zone) - timedelta(minutes=1)
             ).date()
             yield t("公示至{}。", "On public notice until {}.").format(full_date(last_day))
+
+
+def add_names(lines: Sequence[Line], table: Table) -> list[Line]:
+    """Put each row's name before its other texts. Namesakes are sought in the whole table."""
+    names = Namesakes(row.person for row in table.rows if row.person.is_named)
+    unnamed = t("志愿者", "A volunteer")
+
+    def add_name(line: Line, row: Row) -> Line:
+        name = names.label(row.person) if row.person.is_named else unnamed
+        return Line(line.number, [name, *line.texts], line.sums, line.kind, row)
+
+    return [add_name(line, line.row) if line.row else line for line in lines]
 
 
 def _explain_rounding(lines: Sequence[Line]) -> list[str]:
