@@ -98,6 +98,8 @@ class PersonTotals:
                 for place in subjects.distinct("places")
                 if place.startswith(str(year)) and host_of(place) in hosts
             ]
+            if not places:
+                return
             query: Document = {"places": {"$in": places}, "volunteer_id": {"$exists": True}}
         else:
             query = {"_id": {"$in": [f"{year}|volunteer|{key}" for key in selection.ids]}}

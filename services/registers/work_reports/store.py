@@ -254,5 +254,6 @@ class Items:
 
     def venues(self, ids: Iterable[str]) -> dict[str, Document]:
         """Return the venues' titles and addresses."""
-        rows = self._venues.find({"_id": {"$in": [*ids]}}, ["title", "address"])
+        wanted = [*ids]
+        rows = self._venues.find({"_id": {"$in": wanted}}, ["title", "address"]) if wanted else ()
         return {row["_id"]: row for row in rows}

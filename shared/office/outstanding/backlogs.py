@@ -48,7 +48,7 @@ class BacklogReader(NamedTuple):
 
         Those with nothing pending are left out. Raises NotFound, OutOfScope.
         """
-        path = self.replicas.known_organisation(organisation_id)["path"]
+        path = self._find_path(organisation_id, by)
         by.must_reach("organiser", path)
         start = datetime.combine(first, time(), self.zone)
         end = datetime.combine(last + timedelta(days=1), time(), self.zone)
@@ -59,6 +59,13 @@ class BacklogReader(NamedTuple):
         names = {key: row["name"] for key, row in self.replicas.organisations(groups).items()}
         backlogs = [_sum(key, names.get(key, ""), group) for key, group in groups.items()]
         return sorted(backlogs, key=lambda backlog: -backlog.minutes)
+
+    def _find_path(self, organisation_id: str, by: Identity) -> str:
+        """Return the organisation's path. That of the caller's own office needs no query."""
+        for path in by.paths("organiser"):
+            if path.endswith(f"/{organisation_id}/"):
+                return path
+        return self.replicas.known_organisation(organisation_id)["path"]
 
 
 def _sum(organisation_id: str, name: str, group: Sequence[Pending]) -> Backlog:

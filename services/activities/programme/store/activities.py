@@ -20,7 +20,7 @@ from services.activities.programme.domain.records import Activity
 from services.activities.programme.store.search import ActivityQuery
 from services.activities.programme.store.writer import COLLECTION as COLLECTION
 from services.activities.programme.store.writer import ActivityWriter
-from shared.storage import paging
+from shared.storage import joint_reads, paging
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry, outbox_index
 from shared.storage.repeats import push_command_id
@@ -248,11 +248,15 @@ class Activities(ActivityWriter):
         """
         inside = in_subtrees("organisation_path", paths)
 
-        def fetch(span: Document, order: int, count: int) -> list[Activity]:
+        def read(span: Document, order: int, count: int) -> joint_reads.Read:
+            query = {"starts_at": span, **inside}
             projection = {"title": 1, "starts_at": 1, "shifts": 1, "organisation_path": 1}
-            rows = self.rows.find({"starts_at": span, **inside}, projection, limit=count)
-            return cast(list[Activity], list(rows.sort("starts_at", order)))
+            sort = [("starts_at", order)]
+            return joint_reads.find(COLLECTION, query, projection, sort=sort, limit=count)
 
-        upcoming = fetch({"$gte": now, "$lt": now + ahead}, ASCENDING, limit // 2)
-        started = fetch({"$gte": now - back, "$lt": now}, DESCENDING, limit - len(upcoming))
-        return [*reversed(upcoming), *started]
+        reads = [
+            read({"$gte": now, "$lt": now + ahead}, ASCENDING, limit // 2),
+            read({"$gte": now - back, "$lt": now}, DESCENDING, limit),
+        ]
+        upcoming, started = joint_reads.read_together(self.rows.database, reads)
+        return cast(list[Activity], [*reversed(upcoming), *started][:limit])

@@ -5,7 +5,7 @@ as "page:record:0:000000000007". A *head* is the number and digest of a chain's 
 follows ":" in ASCII, so the range from "page:" to "page;" matches every block.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import cast
 
 import bson
@@ -18,6 +18,7 @@ from services.hours.ledger.domain.blocks import BLOCK, Block, Head, block_id, jo
 from services.hours.ledger.store.chains import HEAD_PREFIX, Ledger
 from shared.storage.mongo import Db, Document
 
+MATCH_HEADS: Document = {"_id": {"$gte": HEAD_PREFIX, "$lt": HEAD_PREFIX[:-1] + ";"}}
 _BATCH_SIZE = 5_000
 _RAW: CodecOptions[RawBSONDocument] = CodecOptions(document_class=RawBSONDocument, tz_aware=True)
 _DECODED: CodecOptions[Document] = CodecOptions(tz_aware=True)
@@ -68,9 +69,11 @@ def last_blocks(
 
 def heads(database: Db, book: Ledger, session: ClientSession | None = None) -> dict[str, Head]:
     """Return the stored head of each of the ledger's chains, by chain name."""
-    rows = database[book.accounts].find(
-        {"_id": {"$gte": HEAD_PREFIX, "$lt": HEAD_PREFIX[:-1] + ";"}}, session=session
-    )
+    return as_heads(database[book.accounts].find(MATCH_HEADS, session=session))
+
+
+def as_heads(rows: Iterable[Document]) -> dict[str, Head]:
+    """Return the heads by chain name, given the accounts that ``MATCH_HEADS`` finds."""
     return {
         row["_id"].removeprefix(HEAD_PREFIX): Head(row.get("number", 0), row.get("digest", b""))
         for row in rows

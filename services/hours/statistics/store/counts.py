@@ -22,7 +22,7 @@ from pymongo.client_session import ClientSession
 from services.hours.ledger.domain.blocks import Block, block_id, block_journal_ids
 from services.hours.ledger.domain.imported import IMPORTED_VOLUME
 from services.hours.ledger.store.chains import RECORD
-from services.hours.ledger_audit.store.scans import heads
+from services.hours.ledger_audit.store.scans import MATCH_HEADS, as_heads, heads
 from services.hours.statistics.domain.counts import (
     JOURNAL_FIELDS,
     Amounts,
@@ -35,6 +35,7 @@ from shared.office.overview.series import Tally
 from shared.office.overview.store import COLLECTION as SERIES
 from shared.office.overview.store import StoredSeries, find_outdated, locator
 from shared.replicas.moves import current_paths
+from shared.storage import joint_reads
 from shared.storage.format import Progress
 from shared.storage.mongo import Db, Document, transaction
 
@@ -67,8 +68,10 @@ class LedgerCounts:
 
     def _uncounted_blocks(self) -> Iterator[list[Block]]:
         """Yield runs of one chain's blocks, each with about a batch of journals."""
-        counted = {row["_id"]: row["number"] for row in self._positions.find()}
-        for name, head in heads(self._database, RECORD).items():
+        reads = [joint_reads.find(POSITIONS, {}), joint_reads.find(RECORD.accounts, MATCH_HEADS)]
+        positions, head_rows = joint_reads.read_together(self._database, reads)
+        counted = {row["_id"]: row["number"] for row in positions}
+        for name, head in as_heads(head_rows).items():
             for after in range(counted.get(name, 0), head.number, _BATCH_SIZE):
                 last = min(after + _BATCH_SIZE, head.number)
                 query = {"_id": {"$gt": block_id(name, after), "$lte": block_id(name, last)}}

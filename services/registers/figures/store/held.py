@@ -32,6 +32,7 @@ from services.registers.figures.domain.held import (
 )
 from services.registers.figures.domain.rows import Line, organisation_id_of
 from services.registers.figures.store.moves import Moves
+from shared.storage import joint_reads
 from shared.storage.mongo import Db, Document
 from shared.storage.read_cache import cacheable
 from shared.storage.subtrees import in_subtrees
@@ -104,12 +105,12 @@ class HeldSums:
     @cacheable
     def summed_links(self, keys: Iterable[str]) -> set[str]:
         """Return the plan items and projects among these ids. Teams and venues have no sheets."""
-        wanted = {*keys}
-        known = set[str]()
-        for name in ("tasks", "projects"):
-            if unknown := wanted - known:
-                known.update(self._database[name].distinct("_id", {"_id": {"$in": [*unknown]}}))
-        return known
+        if not (wanted := [*keys]):
+            return set()
+        query = {"_id": {"$in": wanted}}
+        reads = [joint_reads.find(name, query, {"_id": 1}) for name in ("tasks", "projects")]
+        items, projects = joint_reads.read_together(self._database, reads)
+        return {row["_id"] for row in (*items, *projects)}
 
     def read(self, query: HeldQuery, moves: Moves) -> list[Sums]:
         """Return the sums of each ``Group``, row type and kind."""

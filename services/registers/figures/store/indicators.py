@@ -25,7 +25,7 @@ from services.registers.figures.domain.rows import Line
 from services.registers.figures.store import rows
 from services.registers.figures.store.rollups import field_expression
 from shared.contracts.envelope import format_instant
-from shared.storage.joint_reads import Read, read_together
+from shared.storage.joint_reads import Read, find, read_together
 from shared.storage.mongo import Db, Document
 from shared.storage.rows import indexes_by
 from shared.storage.subtrees import in_subtrees
@@ -178,9 +178,20 @@ class Indicators:
         session: ClientSession | None = None,
     ) -> list[Line]:
         """Return the rows of these indicators, including confidential ones."""
-        query = {"what": "reported", "kind": {"$in": [*keys]}, **organisations}
-        query["day"] = {"$gte": days.first, "$lte": days.last}
+        query = _match_entries(keys, days, organisations)
         return list(self._rows.find(query, _ENTRY_FIELDS, session=session))
+
+    def entry_rows_together(
+        self, requests: Iterable[tuple[set[str], Period]], organisations: Document
+    ) -> list[Line]:
+        """Return the ``entry_rows`` of several sets of indicators, in one round trip."""
+        fields = dict.fromkeys(_ENTRY_FIELDS, 1)
+        reads = [
+            find(self._rows.name, _match_entries(keys, days, organisations), fields)
+            for keys, days in requests
+            if keys
+        ]
+        return [row for rows in read_together(self._rows.database, reads) for row in rows]
 
     def record_sums(self, queries: Sequence[tuple[Figure, Document]]) -> list[list[Document]]:
         """Sum each figure's matching rows as {path, day, value}, in one round trip.
@@ -205,3 +216,8 @@ class Indicators:
         # Each organisation has a fact row under its own id, in which ``until`` is its closing day.
         query = {"_id": {"$in": [*organisation_ids]}, "until": {"$exists": True}}
         return {row["_id"]: row["until"] for row in self._rows.find(query, ["until"])}
+
+
+def _match_entries(keys: Iterable[str], days: Period, organisations: Document) -> Document:
+    period = {"$gte": days.first, "$lte": days.last}
+    return {"what": "reported", "kind": {"$in": [*keys]}, **organisations, "day": period}

@@ -411,8 +411,8 @@ class _Year:
         year = period_of(self.year)
         stocks = {indicator.key for indicator in self.indicators if indicator.kind == "stock"}
         others = {indicator.key for indicator in self.indicators} - stocks
-        rows = store.entry_rows(others, year, self._subtrees) if others else []
-        rows += store.entry_rows(stocks, Period("", year.last), self._subtrees) if stocks else []
+        requests = [(others, year), (stocks, Period("", year.last))]
+        rows = store.entry_rows_together(requests, self._subtrees)
         # Rows that the caller may not read count only in whole half-years. Otherwise the caller
         # could find a confidential row's day by narrowing the period.
         hidden = {indicator.key for indicator in self.indicators if indicator.confidential}
