@@ -23,8 +23,9 @@ _HALF_DAY = 12 * 60
 _ONE_AM = 60
 _ONE_PM = 13 * 60
 _EARLY = 6 * 60  # an earlier time, such as 2:00, may mean the afternoon
-NIGHT_SHIFTS_FROM = 16 * 60
-"""From this start on, an end that is written as an earlier time is probably on the next day."""
+_AFTERNOONS_END_BEFORE = 7 * 60  # on the 12-hour clock
+_NIGHT_SHIFTS_FROM = 16 * 60
+_DAY_SHIFTS_FROM = 8 * 60  # by when a night shift has ended
 
 _EVENING = range(17, 25)  # 晚上12点 is 24:00
 _NIGHT = (*range(18, 25), *range(1, 6))
@@ -177,7 +178,7 @@ def _read_clock(match: re.Match[str]) -> Clock | None:
         minutes,
         day_part,
         day_part_follows=not match["before"],
-        is_24_hour=hour > 12 or hour_text.startswith("0"),
+        is_24_hour=hour > 12 or (hour_text.startswith("0") and not day_part),
         is_next_day=bool(match["next_day"]),
         is_marked=bool(day_part or re.search("[:点时]", match[0])),
     )
@@ -225,22 +226,48 @@ def list_ranges(first: Clock, second: Clock) -> list[tuple[int, int]]:
         # 2:00-4:00 may be all in the afternoon, but 02:00-04:00 and 5:00-12:30 may not.
         starts = _list_starts(first) if end <= _HALF_DAY else [start]
         return [(candidate, candidate + end - start) for candidate in starts]
-    return [(start, candidate) for candidate in _list_ends(first, end)]
+    return [(start, candidate) for candidate in _list_ends(first, second)]
 
 
-def _list_ends(first: Clock, end: int) -> list[int]:
+def is_likeliest_evident(first: Clock, second: Clock) -> bool:
+    """Check whether the first of several meanings of a range can be taken without asking.
+
+    - An end names its part of the day because the start is in another: 8:00-晚上9点 starts in the
+      morning. An earlier start, as in 7:00-晚上9点 or 2:00-下午4:00, may well share it.
+    - A 24-hour start from 16:00 on begins a night shift: 18:00-8:00, but not 18:00-12:30.
+    - After an earlier one, 14:00-5:00 ends that afternoon and 14:00-08:00 on the next day.
+      14:00-8:00 may do either.
+    """
+    start, end = list_ranges(first, second)[0]
+    if first.day_part:
+        return False
+    if second.day_part:
+        return start < _HALF_DAY and (first.is_24_hour or start >= _DAY_SHIFTS_FROM)
+    if start >= _NIGHT_SHIFTS_FROM:
+        return end >= DAY_MINUTES + _ONE_AM
+    return start >= _ONE_PM and (second.is_24_hour or second.minutes < _AFTERNOONS_END_BEFORE)
+
+
+def _list_ends(first: Clock, second: Clock) -> list[int]:
     """List the meanings of an end that is written on the 12-hour clock, or may be.
 
-    晚上7:00-9:00 ends at the first 9:00 after its start. 9:00-5:00 may end in the afternoon or on
-    the next day, and so may 晚上19:00-8:00, whose start is on the 24-hour clock.
+    晚上7:00-9:00 and 晚上19:00-9:00 end at the first 9:00 after their start. 9:00-5:00 may end in
+    the afternoon or on the next day. So may 晚上19:00-8:00, which has the hours of a night shift.
     """
     start = first.minutes
+    end = second.minutes
     soonest = next(later for later in range(end, 3 * DAY_MINUTES, _HALF_DAY) if later > start)
     next_day = end + DAY_MINUTES
-    is_night_shift = first.is_24_hour and start >= NIGHT_SHIFTS_FROM and soonest < DAY_MINUTES
-    if soonest == next_day or (first.day_part and not is_night_shift):
+    if soonest == next_day:
         return [soonest]
-    return [next_day, soonest] if is_night_shift or end == start else [soonest, next_day]
+    is_night_shift = first.is_24_hour and start >= _NIGHT_SHIFTS_FROM and soonest < DAY_MINUTES
+    if first.day_part:
+        is_evening = first.day_part.startswith(("晚", "夜"))
+        may_be_overnight = is_night_shift and is_evening and end <= _DAY_SHIFTS_FROM
+        return [next_day, soonest] if may_be_overnight else [soonest]
+    is_all_24_hour = start >= _ONE_PM and second.is_24_hour
+    is_overnight = is_night_shift or is_all_24_hour or end == start
+    return [next_day, soonest] if is_overnight else [soonest, next_day]
 
 
 def _list_ranges_by_end(first: Clock, second: Clock) -> list[tuple[int, int]]:

@@ -6,8 +6,7 @@ from datetime import time
 
 from shared.parsing.clock_times import (
     DAY_MINUTES,
-    NIGHT_SHIFTS_FROM,
-    Times,
+    is_likeliest_evident,
     read_times,
     split_clocks,
 )
@@ -54,7 +53,8 @@ def parse_times(text: str, _formats: Sequence[str] = ()) -> list[time]:
     times, *others = reading.candidates
     if reading.unused:
         raise SeveralPeriods if times.end and ":" in reading.unused else NoTimes
-    if others and not _is_night_shift(text, times):
+    clocks, _ = split_clocks(text)
+    if others and not (len(clocks) == 2 and is_likeliest_evident(*clocks)):
         raise TimesUnclear
     if times.start == DAY_MINUTES:  # 0:00 would be a day early
         raise DayIsOver
@@ -62,13 +62,6 @@ def parse_times(text: str, _formats: Sequence[str] = ()) -> list[time]:
     if times.start > DAY_MINUTES or (times.end or 0) - times.start > DAY_MINUTES:
         raise NoTimes
     return [_to_time(minutes) for minutes in times if minutes is not None]
-
-
-def _is_night_shift(text: str, likeliest: Times) -> bool:
-    """Check for a range such as 18:00-8:00, whose writer would have put 20:00 for that evening."""
-    has_day_part = any(clock.day_part for clock in split_clocks(text)[0])
-    ends_next_morning = (likeliest.end or 0) >= DAY_MINUTES + 60  # 18:00-12:30 is unclear
-    return likeliest.start >= NIGHT_SHIFTS_FROM and ends_next_morning and not has_day_part
 
 
 def is_single_time(text: str) -> bool:

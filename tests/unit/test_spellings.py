@@ -40,6 +40,10 @@ RANGES = {
     "8时30分-11时": "08:30-11:00",
     "9am-1pm": "09:00-13:00",
     "2-4 pm": "14:00-16:00",
+    "8:00-晚上9点": "08:00-21:00",
+    "晚上19:00-9:00": "19:00-21:00",
+    "晚上07:00-08:00": "19:00-20:00",
+    "下午16:00-5:30": "16:00-17:30",
 }
 TIMES = {"9:30": "09:30", "１４：００": "14:00", "下午两点半": "14:30", "7:15 pm": "19:15"}
 DATES = (
@@ -117,7 +121,9 @@ def test_a_single_time_means_the_same_everywhere(text, time):
     assert hours == {"2026-11-02": count_hours(f"{time}-20:00")}
 
 
-@pytest.mark.parametrize("text", ["9:00-5:00", "2:00-下午4:00", "14:00-5:00", "18:00-12:30"])
+@pytest.mark.parametrize(
+    "text", ["9:00-5:00", "2:00-下午4:00", "14:00-8:00", "18:00-12:30", "晚上19:00-8:00"]
+)
 def test_a_range_with_two_lengths_is_refused_or_asked_about(text):
     with pytest.raises(Invalid, match="am or pm"):
         import_activity(times=text)

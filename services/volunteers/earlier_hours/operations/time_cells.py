@@ -7,7 +7,13 @@ from typing import NamedTuple
 from services.volunteers.earlier_hours.operations.cells import can_read, duration_in
 from services.volunteers.earlier_hours.operations.date_cells import list_clocks, parse_when
 from shared.imports.columns import CellUnreadable
-from shared.parsing.clock_times import DAY_MINUTES, Clock, list_ranges, split_clocks
+from shared.parsing.clock_times import (
+    DAY_MINUTES,
+    Clock,
+    is_likeliest_evident,
+    list_ranges,
+    split_clocks,
+)
 from shared.parsing.numbers import HOURS
 from shared.parsing.partial_dates import UNKNOWN, When
 
@@ -74,7 +80,8 @@ def find_certain_span(start: Clock, end: Clock) -> tuple[int, int] | None:
         return start.minutes, end.minutes
     ranges = list_ranges(start, end)
     first, last = ranges[0]
-    if any(other_last - other_first != last - first for other_first, other_last in ranges):
+    lengths = {other_last - other_first for other_first, other_last in ranges}
+    if len(lengths) > 1 and not is_likeliest_evident(start, end):
         return None
     # 下午1:00-8:00 is in order on the clock's face, although 8:00 is before 13:00.
     is_on_face = start.day_part and not end.day_part and start.minutes >= 13 * 60
