@@ -80,7 +80,7 @@ def import_activity(**cells):
 
 def import_rota(*rows):
     lines = [Line(number, row) for number, row in enumerate(rows, 1)]
-    return read_rota([Sheet("", lines)], ["王兰", "李梅"])
+    return read_rota([Sheet("", lines)], ["王兰", "李梅"]).turns
 
 
 def import_hours(*rows):
