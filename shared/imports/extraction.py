@@ -154,7 +154,7 @@ def _add_defaults_and_proposals(
         table.defaults |= layout.assumed
     layouts = [layout for layout, _ in inferred]
     guesses = list_guesses(layouts, columns)
-    table.unused_text = find_unused_text(inferred, columns)
+    table.unused_text = find_unused_text(inferred, columns, places)
     if layouts and layouts[0].is_on_page:
         offers = (tick for layout in layouts for tick in offer_qualified_columns(layout, columns))
         guesses += {str(tick.on): tick for tick in offers}.values()

@@ -201,6 +201,11 @@ class OrganisationNames(Generic[Node]):
         """List the organisations below the selected one, each after its parent."""
         return [node for key, node in self._by_id.items() if key != self._root_id]
 
+    def list_everyday_names(self) -> set[str]:
+        """Return the places of the active organisations: 青禾村 and 青禾 for 青禾村妇联."""
+        places = {place_of(node["name"]) for node in self._by_id.values()}
+        return places | set(map(without_level, places))
+
     def label(self, path: str) -> str:
         """Return the shortest unique name. A closed organisation gets its active ancestor's."""
         nodes = self._nodes_on(path)

@@ -21,6 +21,8 @@ from shared.imports.columns import Column, has_text
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Heading, Layout
 from shared.imports.masking import mask_numbers
+from shared.imports.organisations import KnownPlaces
+from shared.imports.place_names import name_key
 from shared.imports.questions import Tick, Words
 from shared.imports.reading.defaults import list_free
 from shared.imports.reading.lines import list_note_lines
@@ -51,8 +53,11 @@ _FORM_ENTRY = re.compile(
     r"(?:[(（]\w+[)）])?[:：]\s*[^\s，；。(（]*"
 )
 _LIST_NAME = re.compile("[表册]|名单|台[账帐]")
-# Two phrases of four to seven characters, or an exclamation: 巾帼心向党，奉献新时代.
-_SLOGAN = re.compile(r"[^\W\d]{4,7}[，, ]+[^\W\d]{4,7}[！!]?|.*[！!]")
+# Two phrases of four to seven characters (巾帼心向党，奉献新时代), four or more of any length
+# (奉献、友爱、互助、进步), or an exclamation.
+_SLOGAN = re.compile(
+    r"[^\W\d]{4,7}[，, ]+[^\W\d]{4,7}|(?:[^\W\d]{2,7}[、，, ]+){3,}[^\W\d]{2,7}|.*[！!]"
+)
 
 Tables = Sequence[tuple[Layout, Sequence[Row]]]
 
@@ -83,9 +88,17 @@ class UnusedText(NamedTuple):
         )
 
 
-def find_unused_text(tables: Tables, columns: Sequence[Column]) -> list[UnusedText]:
-    """List the texts of a file that have unused words, in the order of its tables."""
-    return [text for layout, rows in tables for text in _find_in_table(layout, rows, columns)]
+def find_unused_text(
+    tables: Tables, columns: Sequence[Column], places: KnownPlaces | None
+) -> list[UnusedText]:
+    """List the texts of a file that have unused words, in the order of its tables.
+
+    The names of the selected organisation and of those below it are never unused.
+    """
+    own_names = places.list_everyday_names() if places else set()
+    return [
+        text for layout, rows in tables for text in _find_in_table(layout, rows, columns, own_names)
+    ]
 
 
 def is_declined(layout: Layout) -> bool:
@@ -149,14 +162,16 @@ def report_unused_text(unused: Sequence[UnusedText]) -> list[dict[str, str]]:
 
 
 def _find_in_table(
-    layout: Layout, rows: Sequence[Row], columns: Sequence[Column]
+    layout: Layout, rows: Sequence[Row], columns: Sequence[Column], own_names: set[str]
 ) -> Iterator[UnusedText]:
     used = _list_used_words(layout, columns)
     questioned = find_questioned_texts(layout, rows, columns)
     subject = find_subject(columns)
     for kind, text, is_caption in _list_texts(layout):
         own_part = _FORM_ENTRY.sub(" ", text[:_MAX_READ])
-        words = tuple(find_unknown_words(own_part, used))
+        key = name_key(own_part)
+        named = {name for name in own_names if name in key}
+        words = tuple(find_unknown_words(own_part, used | named))
         if text in questioned or not (words or own_part != text):
             continue
         is_read = kind == TITLE and any(c.stated_in and c.stated_in(text) for c in columns)

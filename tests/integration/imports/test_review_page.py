@@ -4,6 +4,9 @@ import pytest
 from webtest import Upload
 
 from shared.imports.review import model, repairs
+from shared.privacy.erasure import ServiceData, erase
+from shared.privacy.redaction import Redactor
+from shared.storage.inventory import Inventory
 from tests.integration.imports.lists import TOWN, VILLAGE
 from tests.integration.volunteers.browsing import form_with
 from tests.support.import_reviews import (
@@ -38,6 +41,7 @@ UNTIDY = """幸福镇巾帼志愿者花名册
 合计,15人
 """
 PLAIN = "姓名,出生年月\n王兰,1970年5月\n李梅,1971年6月\n"
+RECOMMENDED = f"沈桂芳推荐的名单\n{PLAIN}"
 
 
 @pytest.fixture
@@ -176,6 +180,25 @@ def test_a_discarded_preview_loses_its_file(volunteers, browser):
     page.forms["decide"]["consent"] = True
     page.forms["decide"].submit(status=409)
     assert stored(volunteers) == {}
+
+
+def test_discarding_removes_unused_text(volunteers, browser):
+    form = upload(browser, RECOMMENDED).forms["discard"]
+    jobs = volunteers.store.database["imports"]
+    assert "沈桂芳" in str(jobs.find_one()["unused_text"])
+    browser.post(form.action, [*form.submit_fields(), ("discard", "on")])
+    assert jobs.find_one()["unused_text"] == []
+
+
+def test_an_erasure_removes_her_name_from_unused_text(volunteers, browser):
+    upload(browser, RECOMMENDED)
+    database = volunteers.store.database
+    assert "沈桂芳" in str(database["imports"].find_one()["unused_text"])
+    data = ServiceData("volunteers", database, Inventory(personal=()), (), "")
+    erase(data, Redactor(["erased-id"], [], names=["沈桂芳"]))
+    job = database["imports"].find_one()
+    assert "推荐" in str(job["unused_text"])
+    assert "沈桂芳" not in str(job)
 
 
 def test_a_colleagues_newer_or_confirmed_preview_is_not_discarded(volunteers, browser):
