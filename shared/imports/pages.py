@@ -20,7 +20,7 @@ from flask import Response, make_response, redirect, request
 from shared.imports import display, jobs, sheets
 from shared.imports.importer import Importer
 from shared.imports.layout import Layout
-from shared.imports.pasted import build_table
+from shared.imports.pasted import PastedCells, build_table
 from shared.imports.processing import check_preview
 from shared.imports.review.bar import Declaration
 from shared.imports.review.form import Changes, read_changes
@@ -241,7 +241,13 @@ def _read_table(accepts_paste: bool, today: date) -> tuple[str, bytes]:
     """Return the name and content of the uploaded file, or of the pasted list as a text file."""
     if upload := request.files.get("file"):
         return upload.filename or "table", upload.read()
-    headings = (t("姓名", "Name"), t("性别", "Sex"), t("手机号", "Phone"), t("年龄", "Age"))
+    headings = PastedCells(
+        name=t("姓名", "Name"),
+        sex=t("性别", "Sex"),
+        phone=t("手机号", "Phone"),
+        age=t("年龄", "Age"),
+        village=t("所在村", "Village"),
+    )
     text = build_table(_read_pasted(accepts_paste), headings, today)
     return t("粘贴的名单.csv", "Pasted list.csv"), text.encode()
 

@@ -217,3 +217,36 @@ def test_pasted_lines_with_an_age_are_read(service: VolunteersService) -> None:
     form["pasted"] = "1. 王秀英 女 52岁 13800000001\n2. 李桂兰 女 48岁 13800000002\n3. 孙梅"
     review = form.submit(status=303).follow().html.main
     assert "新增 3" in " ".join(review.text.split())
+
+
+@pytest.mark.parametrize("number", ["", "{}. "])
+def test_pasted_lines_give_name_village_and_phone_in_any_order(
+    service: VolunteersService, number: str
+) -> None:
+    lines = [
+        "王秀英 东一村 13905713000",
+        "东一村、李桂兰、女、48岁、13905713001",
+        "13905713002，女，孙梅，东一镇，东一村",
+        "赵小敏,东一村,13905713003",
+    ]
+    form = form_with(browser_as(service, "coordinator").get(IMPORT_PAGE), "file")
+    form["pasted"] = "\n".join(number.format(at) + line for at, line in enumerate(lines, 1))
+    response = form.submit(status=303)
+    review = response.follow()
+    decision = form_posting_to(review, f"{response.headers['Location']}/decide")
+    for box in review.html.select(".declarations input[type=checkbox]"):
+        decision[box["name"]] = True
+    decision.submit()
+    run_worker(service)
+    for at, name in enumerate(["王秀英", "李桂兰", "孙梅", "赵小敏"]):
+        person = service.store.people.collection.find_one({"name": name})
+        assert person["organisation_id"] == service.organisation_id("东一村")
+        assert f"300{at}" in str(review.html.select("tbody tr")[at])
+
+
+def test_a_numbered_line_that_says_more_is_asked_about(service: VolunteersService) -> None:
+    form = form_with(browser_as(service, "coordinator").get(IMPORT_PAGE), "file")
+    form["pasted"] = "1. 王秀英 东一村 13905713000\n2. 周芳 东一村 13905713004（儿子）"
+    text = " ".join(form.submit(status=303).follow().html.main.text.split())
+    assert "新增 1 待确认 1" in text
+    assert "在名单下方" not in text
