@@ -98,7 +98,8 @@ def _notified_events(
     first_time = format_instant(since) if since else ""
     for event in published_events(databases, NOTIFIED_TYPES):
         # A merge has one message of its own, not one for each credit that it moves.
-        # So has a duty's month, not one for each of its shifts.
+        # So has a duty's month, not one for each of its shifts. A corrected back-entry has only
+        # the message of its new credit.
         is_covered = "merged_ids" in event["data"] or "summarised" in event["data"]
         has_message = not is_covered and not _recipients(event) <= closed
         if has_message and event["time"] >= first_time:

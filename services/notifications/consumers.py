@@ -40,7 +40,8 @@ def handlers(
 
     def handle_volunteer_events(batch: Batch) -> None:
         # Skip events that another message covers: credits moved by a merge of profiles
-        # (``merged_ids``), and single shifts of a duty or series (``summarised``).
+        # (``merged_ids``), a duty's or series' single shifts, and replaced credits
+        # (``summarised``).
         covered = {"merged_ids", "summarised"}
         if events := [event for event in batch.events if covered.isdisjoint(event["data"])]:
             notify_volunteers(events, context=context, by=by())

@@ -41,10 +41,21 @@ class HoursFact(Contract):
     void = fields.Boolean(metadata={"description": "The attendance was voided."})
 
 
+class ReplacedCredit(Schema):
+    """The credit that a correction reversed in favour of a new back-entry."""
+
+    minutes_before = integer()
+    reason = text()
+
+
 class HoursCredited(HoursFact):
     """An attendance, back-entry or visit was credited to the volunteer for the first time."""
 
     type = "hours.hours_credited"
+    replaces = fields.Nested(
+        ReplacedCredit(),
+        metadata={"description": "Present in a correction. The reversal has its own event."},
+    )
 
 
 class HoursCorrected(HoursFact):
@@ -60,6 +71,9 @@ class HoursCorrected(HoursFact):
         },
     )
     reason = text()
+    summarised = fields.Boolean(
+        metadata={"description": "The event of the credit that replaces it notifies instead."}
+    )
 
 
 class StarReached(Contract):

@@ -49,6 +49,7 @@ from shared.conditions import require
 from shared.context import request_id
 from shared.contracts.hours_people import BackEntryDeclined
 from shared.ids import command_id
+from shared.json_types import JsonDict
 from shared.refusal import Changed
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import Waiver, decide_alone, waive
@@ -159,8 +160,9 @@ def apply_approved(
     entries: Sequence[Document], *, context: Context, session: ClientSession, at: datetime
 ) -> None:
     """Reverse what the newly approved back-entries correct, and credit them."""
-    reverse_corrected(entries, context=context, session=session, at=at)
-    credit_back_entries([*filter(earns_credit, entries)], context=context, session=session, at=at)
+    replaced = reverse_corrected(entries, context=context, session=session, at=at)
+    earning = [*filter(earns_credit, entries)]
+    credit_back_entries(earning, context=context, session=session, at=at, event_fields=replaced)
 
 
 def credit_back_entries(
@@ -170,6 +172,7 @@ def credit_back_entries(
     session: ClientSession,
     at: datetime,
     next_entries: Mapping[str, int] | None = None,
+    event_fields: Mapping[str, JsonDict] | None = None,
 ) -> None:
     """Credit approved back-entries in the open transaction; overlapping time counts once.
 
@@ -189,7 +192,7 @@ def credit_back_entries(
     credited = group_claims(unreversed_claims(store.journals.near(claims, session)))
     allocations = allocate_all(group_claims(claims), credited, days, store=store, session=session)
     posted = [
-        Entry(person, allocation, next_entries or {}, request_id.get())
+        Entry(person, allocation, next_entries or {}, request_id.get(), event_fields=event_fields)
         for person, allocation in allocations.items()
     ]
     post_journals(posted, context=context, session=session, at=at)

@@ -13,10 +13,12 @@ from pymongo.client_session import ClientSession
 from services.hours.context import Context
 from services.hours.corrections.domain.batches import earns_credit
 from services.hours.corrections.domain.refusals import CorrectedEntryGone
+from services.hours.ledger.domain.journals import minutes_of
 from services.hours.ledger.domain.merges import last_journals
 from services.hours.ledger.operations.reversal import reverse_credits
 from services.hours.store import Store
 from shared.conditions import Unmet
+from shared.json_types import JsonDict
 from shared.storage.mongo import Document
 
 
@@ -38,26 +40,38 @@ def corrected_conditions(
 
 def reverse_corrected(
     lines: Sequence[Document], *, context: Context, session: ClientSession, at: datetime
-) -> None:
+) -> dict[str, JsonDict]:
     """Reverse what these approved lines of one batch replace or remove.
 
     The activities service revises or voids a check-in, whose next revision then corrects the
     ledger. It is reversed here only if a back-entry takes its place, so that both never count.
+
+    Return the further fields of each replacing line's event, by its id. The volunteer then gets one
+    message, "corrected from 3 hours to 2", and none about the reversal.
     """
     store = context.store
     corrections = {line["corrects"]["attendance_id"]: line for line in lines if "corrects" in line}
     if not corrections:
-        return
+        return {}
     corrected = [
         last
         for key, last in last_journals(store.journals.chains(corrections, session)).items()
         if last["kind"] == "credit" and ("evidence" in last or earns_credit(corrections[key]))
     ]
-    reverse_credits(session, corrected, lines[0]["reason"], context=context, at=at)
+    reason = lines[0]["reason"]
+    succeeded_ids = [key for key, line in corrections.items() if earns_credit(line)]
+    summarised = {key: {"summarised": True} for key in succeeded_ids}
+    reverse_credits(session, corrected, reason, context=context, at=at, event_fields=summarised)
     changes = {"is_replaced": True}
     store.back_entries.update_many([*corrections], changes, session, allow_resubmission=True)
-    succeeded_ids = [key for key, line in corrections.items() if earns_credit(line)]
     store.back_entries.update_many(succeeded_ids, {"has_successor": True}, session)
+    return {
+        corrections[credit["attendance_id"]]["_id"]: {
+            "replaces": {"minutes_before": minutes_of(credit), "reason": reason}
+        }
+        for credit in corrected
+        if credit["attendance_id"] in summarised
+    }
 
 
 def with_origin(line: Document, store: Store, session: ClientSession) -> Document:

@@ -46,6 +46,7 @@ from services.hours.rules.domain.book import RuleBook
 from services.hours.rules.domain.stars import has_custom_star_rules, new_stars
 from services.hours.store import Store
 from shared.contracts.envelope import Event
+from shared.json_types import JsonDict
 from shared.storage.outbox import pack_events
 
 Changes = Mapping[str, Mapping[str, TimeClaim | None]]
@@ -139,6 +140,8 @@ class Entry:
     """Further fields by journal id, with which a merge marks its journals."""
     requests: Mapping[str, str] | None = None
     """Request ids by attendance id, which take precedence over ``request_id``."""
+    event_fields: Mapping[str, JsonDict] | None = None
+    """Further fields of the events by attendance id, with which a correction pairs them."""
 
 
 def post_journals(
@@ -209,9 +212,13 @@ def _build_event(entry: Entry, posting: Posting, last: Journal, zone: tzinfo) ->
     """Build the event that notifies the volunteer, from the posting's last journal."""
     request = (entry.requests or {}).get(posting.attendance_id, entry.request_id)
     if posting.credited and not entry_number(last):  # number 0 is the attendance's first journal
-        return hours_credited_event(last, zone, request)
-    before = posting.reversed.count.minutes if posting.reversed else 0
-    return hours_corrected_event(last, before, _reason(entry, posting), zone, request)
+        event = hours_credited_event(last, zone, request)
+    else:
+        before = posting.reversed.count.minutes if posting.reversed else 0
+        event = hours_corrected_event(last, before, _reason(entry, posting), zone, request)
+    if entry.event_fields:
+        event["data"].update(entry.event_fields.get(posting.attendance_id, {}))
+    return event
 
 
 def _reason(entry: Entry, posting: Posting) -> str:

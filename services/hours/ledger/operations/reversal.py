@@ -5,7 +5,7 @@ the other, so one reversal can write several *journals* (ledger entries). A *wai
 coordinator who has no colleague reverse her own hours.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 
 from pymongo.client_session import ClientSession
@@ -28,6 +28,7 @@ from services.hours.ledger.domain.refusals import (
 from services.hours.ledger.domain.time_claims import group_claims
 from services.hours.ledger.operations.posting import Changes, Entry, allocate_all, post_journals
 from shared.context import request_id
+from shared.json_types import JsonDict
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import Waiver, decide_alone, waive
 from shared.storage.repeats import is_retry
@@ -74,6 +75,7 @@ def reverse_credits(
     *,
     context: Context,
     at: datetime,
+    event_fields: Mapping[str, JsonDict] | None = None,
 ) -> list[Journal]:
     """Reverse active credits in the open transaction, and return all the journals written."""
     if not journals:
@@ -89,7 +91,7 @@ def reverse_credits(
     days = DailyLimits(store.rules.book(), context.zone)
     allocations = allocate_all(removals, credited, days, store=store, session=session)
     entries = [
-        Entry(person, allocation, {}, request_id.get(), reason)
+        Entry(person, allocation, {}, request_id.get(), reason, event_fields=event_fields)
         for person, allocation in allocations.items()
     ]
     return post_journals(entries, context=context, session=session, at=at)

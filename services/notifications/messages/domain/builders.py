@@ -131,12 +131,16 @@ def build_message(event: Event, zone: tzinfo) -> Message:
     """
     kind = event["type"].split(".", 1)[-1]
     data = event["data"]
+    wording = kind
+    if kind == "hours_credited" and "replaces" in data:  # to the volunteer, it is a correction
+        wording = "hours_corrected"
+        data = {**data, **data["replaces"]}
     at = datetime.fromisoformat(event["time"])
     texts = {}
     # A variant is another wording, keyed like "sign_up_accepted.organiser". One that has no
     # template falls back to the plain kind.
     variant = credit_variant(kind, data) or template_variant(kind, data)
-    templates = TEMPLATES.get(f"{kind}.{variant}", TEMPLATES[kind])
+    templates = TEMPLATES.get(f"{wording}.{variant}", TEMPLATES[wording])
     for language in LANGUAGES:
         template = templates[language]
         values = _placeholders(data, language, zone)
