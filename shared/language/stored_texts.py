@@ -24,6 +24,7 @@ ACTIVITY_ENDED = "负责人结束了活动 / the organiser ended the activity"
 CHECKED_AT_ENDING = "结束活动时核对 / checked when the activity was ended"
 CHECKED_WITH_BATCH = "已随整批补录核对 / checked with its batch of back-entries"
 FROM_PAPER_SHEET = "据纸质签到表补录 / recorded from a paper sign-in sheet"
+FROM_ACTIVITY_PHOTOS = "以活动照片为凭证 / the photos of the activity are the proof"
 ENDING_UNDONE = "已撤销结束活动 / ending the activity was undone"
 VISIT_TITLE = "关爱服务（走访）"
 VISIT_WITHDRAWN = "走访已作废或时长被驳回 / the visit was voided or its hours were rejected"
@@ -62,6 +63,7 @@ _BILINGUAL = (
     CHECKED_AT_ENDING,
     CHECKED_WITH_BATCH,
     FROM_PAPER_SHEET,
+    FROM_ACTIVITY_PHOTOS,
     ENDING_UNDONE,
     VISIT_WITHDRAWN,
     TAPPED_BY_MISTAKE,

@@ -8,6 +8,8 @@ RECORDED_URL = "/office/schedule/attendance?shift_id={shift_id}"
 """Leads to the month of a duty's or series' shift, and otherwise to the form for that shift."""
 CORRECTION_URL = "/organise/{activity_id}#correction"
 """The form that corrects a past activity's times and attendance."""
+ARCHIVE_URL = "/organise/{activity_id}/archive"
+"""The activity's photos, which may be the proof of its hours."""
 CONSEQUENCES_PATH = "/hours/parts/correction-consequences"
 """The hours service's fragment about the certificates and hand-overs of some attendances."""
 MAX_CONSEQUENCE_IDS = 60  # as many as fit into the path of an nginx include

@@ -42,6 +42,7 @@ from services.activities.sign_ups.operations.whereabouts import log_look_up
 from shared.contracts.activities_batches import BackEntriesSubmitted
 from shared.ids import command_id, id_from
 from shared.json_types import JsonDict
+from shared.language.stored_texts import FROM_ACTIVITY_PHOTOS
 from shared.parsing.identity_numbers import redact
 from shared.people.matching import PersonNotFound
 from shared.refusal import Invalid
@@ -74,6 +75,7 @@ class NewActivity:
 
     activity: Activity
     insert: Callable[[ClientSession], None]
+    has_photos: bool = False  # they are proof of the hours too
 
 
 class LinesRefused(Invalid):
@@ -215,8 +217,18 @@ class PreparedBatch:
             return
         if self._submission.by.volunteer_id in present_ids and self._decides_alone():
             raise refusals.SoleReasonNeeded(field="reason")
-        if not self._submission.photo_ids:
+        if not (self._submission.photo_ids or self._has_activity_photos()):
             raise refusals.ProofNeeded(field="reason")
+
+    def _has_activity_photos(self) -> bool:
+        return self._new_activity is not None and self._new_activity.has_photos
+
+    def _describe_proof(self) -> str:
+        """Return the submitter's reason, or refer the approver to the activity's photos."""
+        submission = self._submission
+        if submission.reason or submission.photo_ids or not self._has_activity_photos():
+            return submission.reason
+        return FROM_ACTIVITY_PHOTOS
 
     def _decides_alone(self) -> bool:
         submission = self._submission
@@ -303,7 +315,7 @@ class PreparedBatch:
             "organisation_path": self._path,
             "filed_by": submission.by.volunteer_id,
             "filed_number": submission.by.number,
-            "reason": redact(submission.reason),
+            "reason": redact(self._describe_proof()),
             "photo_ids": [*dict.fromkeys(submission.photo_ids)],
             "decides_alone": batch["decides_alone"],
             "absent": batch["absent"],

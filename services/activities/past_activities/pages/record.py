@@ -145,8 +145,11 @@ def _save_activity(form: PeopleForm, context: Context) -> Response | Activity | 
             ),
         )
         return None
-    prepared = form.prepare(NewActivity(past.activity, past.insert)) if form.has_lines else None
-    if form.value("do") == "verify":
+    # The script asks to verify only a form that has photos, and leaves their files out.
+    is_verifying = form.value("do") == "verify"
+    new_activity = NewActivity(past.activity, past.insert, bool(message.photos) or is_verifying)
+    prepared = form.prepare(new_activity) if form.has_lines else None
+    if is_verifying:
         return Response(status=204)
     return _store_activity(form, past, prepared, bool(twins), context)
 

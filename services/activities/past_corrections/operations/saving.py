@@ -117,7 +117,7 @@ def find_saved(context: Context) -> SubmittedBatch | None:
 def save_correction(plan: Plan, *, context: Context) -> SubmittedBatch:
     """Store and return the plan's batch. A retry returns the original.
 
-    Raises NoteNeeded, OwnNoteNeeded and the errors of ``check_plan``.
+    Raises NoteNeeded, OwnNoteNeeded, AwaitsDecision and the errors of ``check_plan``.
     """
     store = context.store
     batch_id = command_id()
@@ -139,6 +139,10 @@ def save_correction(plan: Plan, *, context: Context) -> SubmittedBatch:
             return original
         shifts = require_shifts(plan.shifts, plan.correction.by, context)
         current = Plan(shifts, plan.correction, context, plan.naming)
+        if any(
+            isinstance(row.reason, refusals.AwaitsDecision) for row in current.problems.values()
+        ):
+            raise refusals.AwaitsDecision
         if current.fingerprint != plan.fingerprint or current.problems:
             raise refusals.ChangedMeanwhile
         plan.naming.register(session)

@@ -13,6 +13,7 @@ correction. People are added with the fields of the attendance sheet.
 
 from collections.abc import Sequence
 from datetime import UTC, date, datetime, timedelta
+from http import HTTPStatus
 
 from flask import Response, request
 from marshmallow import ValidationError, validate
@@ -120,6 +121,9 @@ class CorrectionForm(SheetForm):
             return None
         if self.attempt(lambda: saving.save_correction(self.plan, context=context)):
             return self._confirm(self.result)
+        if self.status == HTTPStatus.CONFLICT:  # show what another request has just saved
+            shifts = saving.require_shifts(self.plan.shifts, current(), context)
+            self.plan = Plan(shifts, self.plan.correction, context, self.plan.naming)
         if "reason" in self.errors:  # the sheet on a duty's month has a field with that id
             self.errors["note"] = self.errors.pop("reason")
         return None

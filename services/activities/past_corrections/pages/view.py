@@ -118,7 +118,9 @@ class CorrectionView(SheetView):
         self.is_single = len(recorded) == 1 and not is_month
         self.sections = [self._build_section(shift) for shift in recorded]
         batches = {batch["_id"]: batch for shift in recorded for batch in shift.pending_batches}
-        self.pending = [_describe_pending(row) for row in batches.values() if _is_waiting(row)]
+        self.pending = [
+            _describe_pending(row, form) for row in batches.values() if _is_waiting(row)
+        ]
         self.is_crediting = any(
             batch["status"] == SENT or not _is_waiting(batch) for batch in batches.values()
         )
@@ -279,7 +281,7 @@ def _is_waiting(batch: SubmittedBatch) -> bool:
     return not (batch["decides_alone"] and batch["status"] in (SENT, "approved"))
 
 
-def _describe_pending(batch: SubmittedBatch) -> PendingBatch:
+def _describe_pending(batch: SubmittedBatch, form: CorrectionForm) -> PendingBatch:
     at = day(batch["at"])
     if "moved_shifts" in batch:
         text = t(
@@ -291,7 +293,9 @@ def _describe_pending(batch: SubmittedBatch) -> PendingBatch:
             f"{at}提交的补录正在等待审核。如需修改，请先撤回。",
             f"The attendance submitted on {at} awaits approval. To change it, withdraw it first.",
         )
-    return PendingBatch(text, "" if batch["status"] == SENT else f"{BATCHES_URL}/{batch['_id']}")
+    # The script adds the link once the hours service has the batch, but leaves a sent form alone.
+    has_link = batch["status"] != SENT or form.sent
+    return PendingBatch(text, f"{BATCHES_URL}/{batch['_id']}" if has_link else "")
 
 
 def _compare_times(row: RowView, before: Times | None, after: Times | None, shift: Shift) -> None:

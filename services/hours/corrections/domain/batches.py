@@ -10,6 +10,7 @@ from datetime import datetime
 from typing import Any, NotRequired, TypedDict
 
 from services.hours.corrections.domain.submissions import Submission
+from services.hours.ledger.domain.times import to_epoch_minute
 from shared.ids import id_from
 
 # A correction request's statuses in the terms of a back-entry. "filed" means awaiting a decision.
@@ -104,9 +105,10 @@ def attendance_id_of(line: Submission) -> str:
 
 
 def minutes_of(line: Submission) -> int:
+    """Count between whole minutes, as the ledger does: 09:00:40 to 12:00:00 is three hours."""
     if line.get("corrects", {}).get("action") == "remove":
         return 0
-    return int((line["check_out_at"] - line["check_in_at"]).total_seconds() // 60)
+    return to_epoch_minute(line["check_out_at"]) - to_epoch_minute(line["check_in_at"])
 
 
 def derive_status(lines: Sequence[Submission]) -> str:

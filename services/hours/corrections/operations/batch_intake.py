@@ -26,7 +26,7 @@ from services.hours.corrections.operations.batch_state import refresh_batch
 from services.hours.corrections.operations.corrected_credits import with_origin
 from services.hours.corrections.operations.sheet_photos import proof_of_lines, take_photos
 from shared.contracts.envelope import Event
-from shared.language.stored_texts import FROM_PAPER_SHEET
+from shared.language.stored_texts import FROM_ACTIVITY_PHOTOS, FROM_PAPER_SHEET
 from shared.messaging.outcomes import Hold
 from shared.replicas.moves import with_current_paths
 from shared.security.auth import Grant, Identity
@@ -145,7 +145,8 @@ def _find_sole_decider(batch: Batch, context: Context) -> Identity | None:
     # An event has no signed-in caller, so build one. ``waive`` raises the error that it is given
     # unless she may decide alone.
     grants = (Grant("coordinator", path),)
-    reason = batch["reason"] if is_valid_reason(batch["reason"]) else None
+    is_typed = batch["reason"] != FROM_ACTIVITY_PHOTOS
+    reason = batch["reason"] if is_typed and is_valid_reason(batch["reason"]) else None
     by = Identity(batch["filed_by"], batch["filed_number"], grants, alone_reason=reason)
     try:
         waive(NeedsSecondPerson(), by, path, context)

@@ -21,7 +21,9 @@ from services.hours.corrections.views.batches import (
 from services.hours.corrections.views.files import read_batch_photo, read_uploaded_photo
 from services.hours.corrections.web import approve_from_input, as_download, as_upload, review_lines
 from services.hours.page_components.pages.statuses import BADGES
+from shared.language.stored_texts import CORRECTED_REASON, FROM_ACTIVITY_PHOTOS
 from shared.office.back_entry_links import (
+    ARCHIVE_URL,
     BATCHES_URL,
     CORRECTION_URL,
     LIST_URL,
@@ -165,6 +167,8 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
     credited = [line for line in view.lines if line.status == "approved"]
     counted = [line for line in view.lines if line.status in ("filed", "approved")]
     is_coordinator = by.reaches("coordinator", batch["organisation_path"])
+    activity_id = view.lines[0].record["activity_id"]
+    rests_on_archive = batch["reason"] == FROM_ACTIVITY_PHOTOS
     return show(
         "corrections/batch.html",
         title=t("更正", "Correction") if corrects else t("整批补录", "Batch of back-entries"),
@@ -177,7 +181,9 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
         totals=[] if corrects else _sum_by_person(counted),
         recorded_url=RECORDED_URL.format(shift_id=batch["shift_id"]),
         is_correction=corrects,
-        correction_url=CORRECTION_URL.format(activity_id=view.lines[0].record["activity_id"]),
+        correction_url=CORRECTION_URL.format(activity_id=activity_id),
+        archive_url=ARCHIVE_URL.format(activity_id=activity_id) if rests_on_archive else "",
+        is_unexplained=batch["reason"] == CORRECTED_REASON,
         proof_sha256=proof_digest(batch),
         reviews=reviews,
         is_submitter=batch["filed_by"] == by.volunteer_id,

@@ -6,6 +6,7 @@ import pytest
 
 from services.activities.back_entries.operations import following
 from services.activities.past_corrections.operations import saving
+from shared.ids import new_id
 from tests.integration.activities.back_entries.town import SHIFT_MINUTES, at
 from tests.simulation.county import Refused
 from tests.simulation.features.programme import build_shift, publish
@@ -227,7 +228,7 @@ def test_check_ins_stay_check_ins_and_wait_for_the_second_person(town):
     for person in (town.fang, town.lan):
         town.call(f"POST shifts/{shift_id}/sign-ups", person)
     for action, moment in (("in", at(31, 16)), ("out", at(31, 18))):
-        county.wait_until(moment)
+        county.wait_until(moment.replace(second=40))
         rows = [{"volunteer_id": person.id, "action": action} for person in (town.fang, town.lan)]
         town.call(f"POST shifts/{shift_id}/roll-call", rows=rows)
     county.wait_until(at(31, 20))
@@ -237,6 +238,8 @@ def test_check_ins_stay_check_ins_and_wait_for_the_second_person(town):
 
     batch_id = town.call(ROUTE, shifts=[shift], lines=[absent])["batch_id"]
     assert hours(town) == (0, 120, 120)
+    review = town.browser(colleague).get(f"/office/back-entries/batches/{batch_id}")
+    assert "3 h" in [cell.get_text().strip() for cell in review.html.select("#lines td")]
     town.approve(f"back-entries/batches/{batch_id}", colleague)
 
     assert hours(town) == (0, 180, 0)
@@ -396,3 +399,46 @@ def test_the_pages_that_cannot_correct_a_back_entry_lead_to_the_form(town):
         *(f"{held.url}/{tab}" for tab in ("close", "void", "archive")),
     ):
         browser.get(url).mustcontain(f'href="{held.url}#')
+
+
+def test_a_volunteer_gets_one_message_that_states_her_correction(town):
+    held = Held(town)
+    messages = town.county.db.notifications["messages"]
+    earlier_ids = messages.distinct("_id")
+
+    held.correct(end=at(28, 11, 30))
+
+    [message] = messages.find({"volunteer_id": town.fang.id, "_id": {"$nin": earlier_ids}})
+    assert "由3小时更正为2小时30分" in message["texts"]["zh"]["body"]
+    town.verify()
+
+
+def test_the_second_of_two_simultaneous_saves_links_to_the_first(town):
+    held = Held(town)
+    town.appoint(town.sun)
+    shown = preview(town.browser().get(held.url), **{f"end.{held.shift_id}": "11:00"})
+    save_correction = saving.save_correction
+
+    def save_second(plan, *, context):
+        with patch.object(saving, "command_id", return_value=first_id):
+            save_correction(plan, context=context)
+        return save_correction(plan, context=context)
+
+    first_id = new_id()
+    with patch.object(saving, "save_correction", save_second):
+        refused = shown.forms["correction"].submit("do", value="save", status=409)
+
+    assert "awaits approval" in text(refused, "#trouble")
+    refused.mustcontain(f"/office/back-entries/batches/{first_id}", no="save again")
+
+
+def test_the_review_page_says_only_what_is_true_of_a_correction(town):
+    held = Held(town)
+    colleague = town.appoint(town.sun)
+    batch = f"back-entries/batches/{held.correct(end=at(28, 11))}"
+    browser = town.browser(colleague)
+    browser.get(f"/office/{batch}").mustcontain("gave no reason", "The earlier hours count")
+
+    town.approve(batch, colleague)
+
+    browser.get(f"/office/{batch}").mustcontain(no="The earlier hours count")

@@ -143,3 +143,25 @@ def test_the_chooser_lists_recent_shifts_of_an_activity_that_began_long_ago(town
 
     listed = [link["href"] for link in page.html.select("main .item-title")]
     assert listed == [f"/organise/held?shift_id={activity['shifts'][1]['shift_id']}"]
+
+
+def test_a_photo_of_the_activity_is_proof_that_the_approver_can_open(town):
+    colleague = town.appoint(town.lan)
+    form = town.browser().get("/organise/held").forms["sheet-form"]
+    typed = {"title": "包饺子", "day": "2026-03-28", "start": "09:00", "end": "11:00"}
+    for name, value in (typed | {"address": "敬老院", "people": "林梅"}).items():
+        form[name] = value
+    form = form.submit(status=200).forms["sheet-form"]
+    form.submit(status=422).mustcontain("Add a photo")
+
+    form["photo"] = [Upload("dumplings.jpg", photo(), "image/jpeg")]
+    form.submit(status=303)
+    town.settle()
+
+    batch = (
+        f"back-entries/batches/{town.county.db.activities['attendance_batches'].find_one()['_id']}"
+    )
+    review = town.browser(colleague).get(f"/office/{batch}")
+    assert review.click("View the activity.*s photos").html.select("main img")
+    town.approve(batch, colleague)
+    assert town.minutes(town.mei) == SHIFT_MINUTES + 120
