@@ -4,12 +4,13 @@ from datetime import timedelta
 
 from deploy.example import county
 from deploy.example.state import ExampleCounty
+from shared.time.periods import last_day, reported_month
 
 
 def send_notice(example: ExampleCounty) -> None:
     office = example.coordinator
     today = example.today.date()
-    last = today - timedelta(days=1)
+    last = last_day(f"{reported_month(today):%Y-%m}")
     body = {
         "title": "关于报送妇女就业帮扶情况的通知",
         "text": "请各镇汇总所辖各村的数据，按期报送。",
