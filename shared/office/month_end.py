@@ -35,6 +35,8 @@ class MonthStep(NamedTuple):
     href: str
     shortcut: str = ""
     """An address to post to, which does the step without the page at ``href`` and its warnings."""
+    links: Sequence[tuple[str, str]] = ()
+    """The label and address of each record that the step counts."""
 
 
 class ClosingMonth(NamedTuple):

@@ -23,10 +23,11 @@ def at_depth(field: str, depth: int) -> Document:
     return {field: {"$regex": f"^/{'[^/]+/' * depth}$"}}
 
 
-def children_of(field: str, parents: Iterable[str]) -> Document:
-    """Match the documents directly below ``parents``. "/" stands for the top organisation."""
+def children_of(field: str, parents: Iterable[str], *, depth: int = 1) -> Document:
+    """Match the documents ``depth`` levels below ``parents``. "/" is the top organisation."""
     prefixes = ["/[^/]+/" if parent == "/" else re.escape(parent) for parent in parents]
-    return {field: {"$in": [Regex(f"^{prefix}[^/]+/$") for prefix in prefixes]}}
+    levels = "[^/]+/" * depth
+    return {field: {"$in": [Regex(f"^{prefix}{levels}$") for prefix in prefixes]}}
 
 
 def children_or(field: str, parent: str, paths: Iterable[str]) -> Document:

@@ -78,13 +78,18 @@ class HostBacklog(TypedDict):
 
 
 class LowerOffices(NamedTuple):
-    """The organisations directly below those that have towns, and earlier months' backlogs."""
+    """The organisations directly below those that have towns, and earlier months' backlogs.
+
+    A city has its counties, and their towns too.
+    """
 
     offices: Sequence[OrganisationReplica] = ()
     backlogs: Sequence[HostBacklog] = ()  # oldest first
 
     def find(self, path: str) -> OrganisationReplica | None:
-        return next((office for office in self.offices if path.startswith(office["path"])), None)
+        """Return the nearest of the offices at or above ``path``."""
+        above = (office for office in self.offices if path.startswith(office["path"]))
+        return max(above, key=lambda office: len(office["path"]), default=None)
 
 
 def read_lower_offices(
@@ -118,6 +123,8 @@ def _read_host_backlogs(paths: Iterable[str], before: datetime, now: datetime) -
     return joint_reads.Read(collection, [*shifts, *stages])
 
 
-def _read_children(paths: Iterable[str]) -> joint_reads.Read:
+def _read_children(paths: Sequence[str]) -> joint_reads.Read:
     fields = dict.fromkeys(("name", "level", "path", "parent_id"), 1)
-    return joint_reads.find("organisations", children_of("path", paths), fields)
+    towns_of_counties = {**children_of("path", paths, depth=2), "level": "town"}
+    query = {"$or": [children_of("path", paths), towns_of_counties]}
+    return joint_reads.find("organisations", query, fields)

@@ -3,6 +3,8 @@
 from datetime import datetime, time, timedelta, tzinfo
 from typing import NamedTuple, NotRequired, TypedDict, cast
 
+from services.activities.back_entries.domain.records import SENT
+from services.activities.back_entries.store import BATCHES
 from services.activities.bulletins import store as bulletins
 from services.activities.bulletins.domain.records import Bulletin
 from services.activities.outstanding.store import UnconfirmedShift, read_unconfirmed
@@ -44,6 +46,7 @@ class MonthActivity(TypedDict):
     duty_id: NotRequired[str]
     series: NotRequired[str | None]
     counts: list[ShiftPeople]
+    waiting_corrections: NotRequired[list[Document]]  # their ids; only in the closing month
 
 
 class MonthRecords(NamedTuple):
@@ -68,7 +71,7 @@ def read_month(
         own = {"$or": [{"organisation_path": path}, {**own, "person_in_charge_id": caller_id}]}
     held = {**own, "status": {"$in": ["published", "ended", "closed"]}, "voided": None}
     reads = [
-        _read_activities({**held, "starts_at": {"$gte": start, "$lt": end}}),
+        _with_corrections(_read_activities({**held, "starts_at": {"$gte": start, "$lt": end}})),
         _read_activities(
             {**held, "starts_at": {"$gte": end, "$lt": next_end}, "duty_id": {"$exists": True}}
         ),
@@ -133,6 +136,22 @@ def _read_activities(query: Document) -> joint_reads.Read:
         sort=[("starts_at", 1)],
         limit=_MAX_ACTIVITIES,
     )
+    return joint_reads.Read(read.collection, [*read.pipeline, {"$lookup": lookup}])
+
+
+def _with_corrections(read: joint_reads.Read) -> joint_reads.Read:
+    """Add to each activity the corrections that wait for a second person."""
+    waiting = {
+        "moved_shifts": {"$exists": True},  # only a correction has this key
+        "$or": [{"status": "filed"}, {"status": SENT, "decides_alone": False}],
+    }
+    lookup = {
+        "from": BATCHES,
+        "localField": "shifts.shift_id",
+        "foreignField": "shift_ids",
+        "pipeline": [{"$match": waiting}, {"$project": {"_id": 1}}],
+        "as": "waiting_corrections",
+    }
     return joint_reads.Read(read.collection, [*read.pipeline, {"$lookup": lookup}])
 
 

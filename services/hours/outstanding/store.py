@@ -19,6 +19,7 @@ class WaitingBatch(TypedDict):
     filed_by: str
     filed_at: datetime
     minutes: int  # as submitted; the hour rules may credit fewer
+    is_correction: bool
 
 
 def read_waiting(paths: Iterable[str], start: datetime, end: datetime) -> joint_reads.Read:
@@ -34,6 +35,7 @@ def read_waiting(paths: Iterable[str], start: datetime, end: datetime) -> joint_
         "_id": {"$ifNull": ["$batch_id", "$_id"]},
         # The hours that a line corrects are counted already.
         "minutes": {"$sum": {"$cond": ["$corrects", 0, {"$dateDiff": length}]}},
+        "is_correction": {"$max": {"$cond": ["$corrects", True, False]}},
     }
     for name in ("batch_id", "organisation_path", "filed_by", "filed_at"):
         batch[name] = {"$first": f"${name}"}

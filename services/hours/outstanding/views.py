@@ -21,4 +21,4 @@ def _as_pending(batch: WaitingBatch, by: Identity) -> Pending:
     path = batch["organisation_path"]
     href = f"{BATCHES_URL if batch['batch_id'] else LIST_URL}/{batch['_id']}"
     can_approve = by.reaches("coordinator", path) and batch["filed_by"] != by.volunteer_id
-    return Pending(path, batch["minutes"], href, can_settle=can_approve)
+    return Pending(path, batch["minutes"], href, can_approve, batch["is_correction"])

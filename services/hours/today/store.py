@@ -4,17 +4,21 @@ from datetime import datetime, time, tzinfo
 from typing import NamedTuple, cast
 
 from services.hours.handovers.store import TEMPLATES, Template
+from services.hours.ledger.domain.times import to_epoch_minute, volume_of
+from services.hours.ledger.store import journals
 from services.hours.outstanding.store import read_waiting
 from services.hours.reports.store import EXPORTS
 from shared.office.month_end import ClosingMonth
 from shared.storage import joint_reads
-from shared.storage.mongo import Db
+from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
 
 
 class MonthPapers(NamedTuple):
     templates: list[Template]
     downloaded_at: dict[str, datetime]  # the latest time, by the name of the template
     has_waiting_batches: bool
+    changed_at: datetime | None  # the month's latest journal; read only after a download
 
 
 def read_papers(database: Db, month: ClosingMonth, zone: tzinfo) -> MonthPapers:
@@ -34,7 +38,35 @@ def read_papers(database: Db, month: ClosingMonth, zone: tzinfo) -> MonthPapers:
         ),
         joint_reads.find(EXPORTS, downloads, {"template": 1, "at": 1}, sort=[("at", 1)]),
         read_waiting([month.office["path"]], start, end),
+        _read_last_change(downloads, month.office["path"], start, end),
     ]
-    templates, exports, batches = joint_reads.read_together(database, reads)
+    templates, exports, batches, changes = joint_reads.read_together(database, reads)
     downloaded_at = {row["template"]: row["at"] for row in exports}
-    return MonthPapers(cast(list[Template], templates), downloaded_at, bool(batches))
+    changed_at = changes[0]["at"] if changes else None
+    return MonthPapers(cast(list[Template], templates), downloaded_at, bool(batches), changed_at)
+
+
+def _read_last_change(
+    downloads: Document, path: str, start: datetime, end: datetime
+) -> joint_reads.Read:
+    """Describe the query for when the subtree's hours in the period last changed.
+
+    It starts from a download, so that an office without one does not search the ledger.
+    """
+    in_period = {
+        "volume": {"$in": [volume_of(to_epoch_minute(moment)) for moment in (start, end)]},
+        "check_in_at": {"$gte": start, "$lt": end},
+        **in_subtrees("organisation_path", [path]),
+    }
+    lookup = {
+        "from": journals.COLLECTION,
+        "pipeline": [{"$match": in_period}, {"$group": {"_id": None, "at": {"$max": "$at"}}}],
+        "as": "latest",
+    }
+    stages: list[Document] = [
+        *joint_reads.exists(EXPORTS, downloads).pipeline,
+        {"$lookup": lookup},
+        {"$unwind": "$latest"},
+        {"$replaceWith": "$latest"},
+    ]
+    return joint_reads.Read(EXPORTS, stages)

@@ -168,6 +168,11 @@ def _month_stat(name: str, label: str, figure: MonthFigure, href: str) -> Stat:
         # An office in its first year can still compare with the month before.
         before = format_headline(name, amount(figure.trend[-1]))
         note = t(f"前一个月{before}", f"{before} in the month before")
+    elif change < 0:
+        # Attendance is often entered after the month, so only a rise is certain.
+        before = format_headline(name, figure.comparison["previous"])
+        note = t(f"可能尚未登记完（上年同期{before}）", f"May be incomplete (last year: {before})")
+        change = 0
     value = format_headline(name, figure.comparison["current"])
     # The line ends with last month, so beside a zero it would seem to contradict the figure.
     trend = figure.trend if figure.comparison["current"]["value"] else []

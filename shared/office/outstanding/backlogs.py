@@ -19,6 +19,7 @@ class Pending(NamedTuple):
     href: str
     """The page on which it is settled."""
     can_settle: bool
+    is_correction: bool = False
 
 
 class Backlog(NamedTuple):
@@ -30,6 +31,7 @@ class Backlog(NamedTuple):
     minutes: int
     href: str
     can_settle: bool
+    corrections: int = 0  # how many of the total
 
 
 PendingSource = Callable[[Identity, str, datetime, datetime], Sequence[Pending]]
@@ -71,4 +73,7 @@ class BacklogReader(NamedTuple):
 def _sum(organisation_id: str, name: str, group: Sequence[Pending]) -> Backlog:
     first = next((pending for pending in group if pending.can_settle), group[0])
     minutes = sum(pending.minutes for pending in group)
-    return Backlog(organisation_id, name, len(group), minutes, first.href, first.can_settle)
+    corrections = sum(pending.is_correction for pending in group)
+    return Backlog(
+        organisation_id, name, len(group), minutes, first.href, first.can_settle, corrections
+    )

@@ -5,7 +5,7 @@ from typing import Any, Literal, NamedTuple, TypedDict
 
 from shared.language.english import agree
 from shared.office.outstanding.backlogs import Backlog
-from shared.office.outstanding.warning import describe_shifts, format_hours
+from shared.office.outstanding.warning import describe_corrections, describe_shifts, format_hours
 from shared.pages import t
 
 FollowUp = Literal["", "remind", "reminded", "no_account"]
@@ -96,7 +96,9 @@ def _describe_backlogs(unconfirmed: Backlog | None, waiting: Backlog | None) -> 
         hours = format_hours(unconfirmed.minutes)
         text = describe_shifts(unconfirmed.total) + t(f"，最多{hours}小时", f", up to {hours} h")
         yield State(text, "warning", unconfirmed.href)
-    if waiting:
+    if waiting and waiting.corrections == waiting.total:
+        yield State(describe_corrections(waiting.total), "info", waiting.href)
+    elif waiting:
         hours = format_hours(waiting.minutes)
         count = waiting.total
         english = agree(f"{count} [batch|batches] awaiting approval, {hours} h", count)

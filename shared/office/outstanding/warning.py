@@ -49,6 +49,10 @@ def describe_shifts(count: int) -> str:
     return t(f"{count}个班次未确认", agree(f"{count} unconfirmed shift[s]", count))
 
 
+def describe_corrections(count: int) -> str:
+    return _describe_batches(count, count, can_settle=False)
+
+
 def _build_headline(first: date, last: date) -> str:
     is_month = first.day == 1 and last == last_day(f"{first:%Y-%m}")
     if is_month:
@@ -79,17 +83,28 @@ def _list_clauses(
     if rest := shifts[_MAX_NAMED:]:
         yield _sum_rest(len(rest), describe_shifts(sum(row.total for row in rest)))
     for backlog in batches[:_MAX_NAMED]:
-        yield clause(backlog, _describe_batches(backlog.total, can_settle=backlog.can_settle))
+        amount = _describe_batches(
+            backlog.total, backlog.corrections, can_settle=backlog.can_settle
+        )
+        yield clause(backlog, amount)
     if rest := batches[_MAX_NAMED:]:
         count = sum(row.total for row in rest)
-        yield _sum_rest(len(rest), _describe_batches(count, can_settle=False))
+        corrections = sum(row.corrections for row in rest)
+        yield _sum_rest(len(rest), _describe_batches(count, corrections, can_settle=False))
 
 
-def _describe_batches(count: int, *, can_settle: bool) -> str:
-    batches = agree(f"{count} [batch|batches] of back-entries", count)
+def _describe_batches(count: int, corrections: int, *, can_settle: bool) -> str:
+    """Word ``count`` waiting batches, of which some may be ``corrections``."""
+    kinds = []
+    if entries := count - corrections:
+        english = agree(f"{entries} [batch|batches] of back-entries", entries)
+        kinds.append(t(f"{entries}批补录", english))
+    if corrections:
+        kinds.append(t(f"{corrections}项更正", agree(f"{corrections} correction[s]", corrections)))
+    batches = t("和", " and ").join(kinds)
     if can_settle and count == 1:  # of several, the caller may have submitted some herself
-        return t(f"{count}批补录等您审核", f"{batches} awaiting your approval")
-    return t(f"{count}批补录待审核", f"{batches} awaiting approval")
+        return t(f"{batches}等您审核", f"{batches} awaiting your approval")
+    return t(f"{batches}待审核", f"{batches} awaiting approval")
 
 
 def _sum_rest(count: int, amount: str) -> Clause:

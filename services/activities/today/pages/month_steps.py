@@ -1,7 +1,7 @@
 """The activities service's steps in Today's card for the month that is ending."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from datetime import date, datetime
+from datetime import date
 from typing import NamedTuple
 
 from services.activities.back_entries.views import describe_legal_date, find_legal_date
@@ -12,14 +12,12 @@ from services.activities.duties.views.unconfirmed import Unconfirmed
 from services.activities.outstanding.store import UnconfirmedShift
 from services.activities.today.store import MonthActivity, MonthRecords, read_month
 from shared.language.english import agree
-from shared.office.back_entry_links import RECORD_URL, RECORDED_URL
+from shared.office.back_entry_links import CORRECTION_URL, RECORD_URL, RECORDED_URL
 from shared.office.month_end import ClosingMonth, MonthStep, find_closing_month
-from shared.office.outstanding.warning import describe_shifts
+from shared.office.outstanding.warning import describe_corrections, describe_shifts
 from shared.pages import t
 from shared.pages.words import short_date
 from shared.security.auth import Identity
-
-_MAX_TITLES = 2
 
 
 class MonthEnd(NamedTuple):
@@ -46,7 +44,7 @@ def read_month_end(by: Identity, drafts: Sequence[Unconfirmed], context: Context
     }
     steps = [
         *_list_attendance_steps(month, records, context),
-        *_list_activity_steps(month, records, context.clock()),
+        *_list_activity_steps(month, records, context),
         *_list_rota_steps(month, records, own_drafts, context),
     ]
     if by.reaches("coordinator", month.office["path"]):
@@ -100,6 +98,8 @@ def _describe_attendance(days: Sequence[MonthActivity], href: str) -> MonthStep:
             agree(f"{submitted} shift[s] awaiting approval", submitted),
         )
         return MonthStep("attendance", "waiting", [title, text], label, href)
+    if waiting := _describe_waiting_corrections(days):
+        return MonthStep("attendance", "waiting", [title, waiting], label, href)
     if coming := sum(shift["expected"] > 0 for shift in counts):
         text = t(f"还有{coming}个班次，结束后再确认", agree(f"{coming} shift[s] to come", coming))
         return MonthStep("attendance", "waiting", [title, text], label, href)
@@ -112,22 +112,39 @@ def _describe_attendance(days: Sequence[MonthActivity], href: str) -> MonthStep:
     return MonthStep("attendance", "done", detail, label, href)
 
 
+def _describe_waiting_corrections(activities: Sequence[MonthActivity]) -> str:
+    """Say how many corrections of these activities await approval, or return ""."""
+    ids = {batch["_id"] for row in activities for batch in row.get("waiting_corrections", ())}
+    return describe_corrections(len(ids)) if ids else ""
+
+
 def _list_activity_steps(
-    month: ClosingMonth, records: MonthRecords, now: datetime
+    month: ClosingMonth, records: MonthRecords, context: Context
 ) -> Iterator[MonthStep]:
     if not records.holds_activities:
         return
+    now = context.clock()
     held = [row for row in records.activities if "duty_id" not in row and row["starts_at"] <= now]
     if not held:
         text = t(f"{month.first.month}月还没有登记活动", f"None recorded for {month.first:%B}")
         yield MonthStep("activities", "open", [text], t("去登记", "Record one"), RECORD_URL)
         return
-    titles = [*dict.fromkeys(row["title"] for row in held)]
-    names = t("、", ", ").join(titles[:_MAX_TITLES])
-    if titles[_MAX_TITLES:]:
-        names = t(f"{names}等", f"{names} and others")
-    detail = [names, t(f"共{len(held)}场", f"{len(held)} in all")]
-    yield MonthStep("activities", "done", detail, t("还有活动没登记", "Record another"), RECORD_URL)
+    waiting = _describe_waiting_corrections(held)
+    count = t(f"共{len(held)}场，点名称可更正", f"{len(held)} in all; select one to correct it")
+    yield MonthStep(
+        "activities",
+        "waiting" if waiting else "done",
+        [count, waiting],
+        t("还有活动没登记", "Record another"),
+        RECORD_URL,
+        links=[_link_to_correction(activity, context) for activity in reversed(held)],
+    )
+
+
+def _link_to_correction(activity: MonthActivity, context: Context) -> tuple[str, str]:
+    day = activity["starts_at"].astimezone(context.zone).date()
+    label = f"{short_date(day, day)} {activity['title']}"
+    return label, CORRECTION_URL.format(activity_id=activity["_id"])
 
 
 def _list_bulletin_steps(month: ClosingMonth, records: MonthRecords) -> Iterator[MonthStep]:

@@ -32,12 +32,23 @@ def _describe_template(template: Template, month: ClosingMonth, papers: MonthPap
     key = f"{month.first:%Y-%m}"
     is_monthly = template.get("period") == "month"
     href = template_url(template["_id"], key if is_monthly else "")
+    detail = [name, t("已按模板填好", "filled in from its template")]
+    label = t("下载报表", "Download the form")
     if downloaded_at := papers.downloaded_at.get(name):
         day = downloaded_at.astimezone(zone()).date()
         text = t(f"已于{short_date(day, day)}下载", f"downloaded on {short_date(day, day)}")
-        return MonthStep("papers", "done", [name, text], t("查看", "View"), href)
-    detail = [name, t("已按模板填好", "filled in from its template")]
+        detail = [name, text]
+        if papers.has_waiting_batches:
+            advice = t(
+                "还有时长待审核，通过后请重新下载",
+                "hours await approval; download it again after that",
+            )
+            return MonthStep("papers", "waiting", [*detail, advice], t("查看", "View"), href)
+        if papers.changed_at is None or papers.changed_at <= downloaded_at:
+            return MonthStep("papers", "done", detail, t("查看", "View"), href)
+        detail.append(t("此后时长有变动", "the hours have changed since"))
+        label = t("重新下载", "Download again")
     # The page must be seen if it may warn. A county's card does not cover its towns' attendance.
     is_direct = is_monthly and not (papers.has_waiting_batches or month.is_supervising)
     shortcut = month_file_url(template["_id"], key) if is_direct else ""
-    return MonthStep("papers", "open", detail, t("下载报表", "Download the form"), href, shortcut)
+    return MonthStep("papers", "open", detail, label, href, shortcut)

@@ -131,4 +131,43 @@ def test_a_logged_activity_is_on_the_card_and_makes_logging_the_main_button(town
 
     text, is_done, _ = read_line(town, "activities")
     assert ("包饺子" in text, is_done) == (True, True)
+    link = open_today(town).select_one("#month-activities .item-text a")
+    url, _, anchor = link["href"].partition("#")
+    assert anchor in town.browser().get(url).forms
     assert town.browser().get("/office").html.select_one("#main-button")["href"] == "/organise/held"
+
+
+def test_a_correction_reopens_the_attendance_and_the_downloaded_form(town):
+    add_monthly_template(town)
+    town_id = town.county.organisation("East Town").id
+    town.call("POST grants", volunteer_id=town.lan.id, role="coordinator", organisation_id=town_id)
+    town.county.expire_tokens()
+    town.approve(submit_attendance(town), town.lan)
+    browser = town.browser(town.lan)
+
+    def read_card():
+        return gather(browser, browser.get("/office"), "tasks").select_one("#month-end")
+
+    def download():
+        form = read_card().select("#month-papers form")[-1]
+        browser.post(form["action"], {row["name"]: row["value"] for row in form("input")})
+
+    download()
+    assert "2 of 2 done" in read_card().text
+
+    town.county.wait_until(at(31, 18))
+    browser = town.browser(town.lan)
+    shift = {"shift_id": town.shift_ids[13], "end": at(13, 11).isoformat()}
+    batch_id = town.call("POST attendances/corrections", shifts=[shift])["batch_id"]
+    card = read_card()
+    assert "0 of 2 done" in card.text
+    assert "1 correction awaiting approval" in card.select_one("#month-attendance").text
+    assert "hours await approval" in card.select_one("#month-papers").text
+
+    town.approve(f"back-entries/batches/{batch_id}", town.lan)
+    card = read_card()
+    assert "1 of 2 done" in card.text
+    assert "Download again" in card.select_one("#month-papers .buttons").text
+
+    download()
+    assert "2 of 2 done" in read_card().text

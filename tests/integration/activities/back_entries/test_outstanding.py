@@ -4,7 +4,9 @@ from datetime import timedelta
 
 import pytest
 
+from services.activities.outstanding.store import as_lower_offices, read_lower_offices
 from shared.pages.gathering import decode
+from shared.storage.joint_reads import read_together
 from tests.integration.activities.back_entries.town import DUTY_DAYS, MONTH, SHIFT_MINUTES, at
 from tests.support.gathering import gather
 
@@ -169,3 +171,30 @@ def test_a_notices_form_names_who_has_no_account_and_offers_its_text(town):
 
     appoint_in_town(town, town.lan)
     assert east_id not in str(read_note(town.browser().get("/desk/office-notices/new")))
+
+
+def test_a_waiting_correction_is_called_one(town):
+    colleague = town.appoint(town.lan)
+    town.approve(town.submit(town.line(13, town.mei)), colleague)
+    shift = {"shift_id": town.shift_ids[13], "end": at(13, 11).isoformat()}
+    town.call("POST attendances/corrections", shifts=[shift])
+
+    assert "1 correction awaiting approval." in read_warning(town, paper_url(town))
+    assert "1 correction awaiting approval" in read_town_row(town).text
+
+
+def test_a_citys_task_is_about_the_town_and_not_its_county(town):
+    database = town.county.db.activities
+    path = "/"
+    parent_id = None
+    for level in ("city", "county", "town", "village"):
+        path += f"{level}/"
+        row = {"_id": level, "name": level, "level": level, "path": path, "parent_id": parent_id}
+        database["organisations"].insert_one(row)
+        parent_id = level
+
+    reads = read_lower_offices(["/city/"], at(1, 0), at(31, 15))
+    lower = as_lower_offices(*read_together(database, reads))
+
+    assert lower.find(path)["name"] == "town"
+    assert lower.find("/city/county/")["name"] == "county"
