@@ -171,7 +171,7 @@ def _month_stat(name: str, label: str, figure: MonthFigure, href: str) -> Stat:
     elif change < 0:
         # Attendance is often entered after the month, so only a rise is certain.
         before = format_headline(name, figure.comparison["previous"])
-        note = t(f"可能尚未登记完（上年同期{before}）", f"May be incomplete (last year: {before})")
+        note = t(f"上年同期{before}", f"{before} last year")
         change = 0
     value = format_headline(name, figure.comparison["current"])
     # The line ends with last month, so beside a zero it would seem to contradict the figure.

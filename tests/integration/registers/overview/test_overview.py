@@ -163,7 +163,7 @@ def test_todays_figures_appear_once_there_are_hours(app, visitor, deliver):
 def test_today_claims_no_fall_in_a_month_that_may_be_incomplete(app, visitor, deliver):
     deliver([served("li", day) for day in ("2025-06-01", "2025-06-02", "2026-06-01")])
     page = visitor(app, *ORGANISER).get("/registers/parts/today-figures?lang=en").html
-    assert page.select_one(".stat-note").text.strip() == "May be incomplete (last year: 2)"
+    assert page.select_one(".stat-note").text.strip() == "2 last year"
 
 
 def test_today_shows_last_month_in_the_first_days_of_a_year(app, visitor, deliver, clock):
