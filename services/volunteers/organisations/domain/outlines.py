@@ -12,6 +12,7 @@ The example is a town with two children: a village with its area code, and a wor
 import re
 import unicodedata
 from collections.abc import Iterator
+from dataclasses import replace
 from itertools import dropwhile
 from typing import NamedTuple
 
@@ -23,6 +24,7 @@ from shared.refusal import Invalid, Refusal
 MAX_LINES = 500
 _UNIT = ("单位", "unit")
 _MAX_NAME_LENGTH = 100
+_MIN_INDENT = 2
 # The indent that each further column of a table counts as.
 _COLUMN_WIDTH = 4
 _HEADING = re.compile(
@@ -92,6 +94,8 @@ def parse_outline(text: str) -> list[Line]:
         raise TooManyLines(field="rows", most=MAX_LINES)
     if len(rows) > 1 and all(_HEADING.fullmatch(cell) for cell in rows[0].cells if cell):
         rows = rows[1:]
+    if _has_only_stray_spaces(rows):
+        rows = [replace(row, indent=0) for row in rows]
     lines: list[Line] = []
     # The indents of the current line's ancestors. Any deeper indent makes a child, whatever its
     # size.
@@ -129,6 +133,18 @@ def check_level(line: Line, level: str) -> None:
     suggested = _infer_level(line.name)
     if suggested in ("town", "village") and suggested != level and not (line.unit or line.code):
         raise LevelUnclear
+
+
+def _has_only_stray_spaces(rows: list[PastedRow]) -> bool:
+    """Check that no line is indented. " 西村" is untidy after 东村, but a child after 青禾镇."""
+    if any(row.indent >= _MIN_INDENT for row in rows):
+        return False
+    flush: set[str] = set()
+    spaced: set[str] = set()
+    for row in rows:
+        levels = (_infer_level(part) for _, part in _split_row(row))
+        (spaced if row.indent else flush).update(filter(None, levels))
+    return not (flush and spaced and flush.isdisjoint(spaced))
 
 
 def _infer_level(name: str) -> str | None:

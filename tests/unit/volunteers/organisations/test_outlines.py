@@ -35,6 +35,20 @@ def test_indentation_gives_the_depth() -> None:
     ]
 
 
+@pytest.mark.parametrize(
+    ("text", "depths"),
+    [
+        ("东山村\n 西溪村\n南湾社区", [0, 0, 0]),
+        ("1. 东山村\n 2. 西溪村，330603100200\n 3. 南湾", [0, 0, 0]),
+        ("东山\n 西溪", [0, 0]),
+        ("青禾镇\n 东山村\n 西溪村", [0, 1, 1]),
+        ("东山\n  西溪", [0, 1]),
+    ],
+)
+def test_one_space_is_an_indent_only_if_the_names_show_it(text: str, depths: list[int]) -> None:
+    assert [line.depth for line in parse_outline(text)] == depths
+
+
 def test_only_spaces_between_chinese_characters_are_dropped() -> None:
     lines = parse_outline("南 湾社区妇联\n东\u3000河村妇联\nEast River")
     assert [line.name for line in lines] == ["南湾社区妇联", "东河村妇联", "East River"]
