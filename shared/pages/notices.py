@@ -20,16 +20,32 @@ class Undo(NamedTuple):
     fields: Mapping[str, str] = {}
 
 
+class NextStep(NamedTuple):
+    """A link to what users often do after an action."""
+
+    href: str
+    zh: str
+    en: str
+
+
 class Notice(NamedTuple):
     text: str
     undo: Undo | None
     is_refusal: bool = False
+    next_step: NextStep | None = None
 
 
 def leave_notice(
-    response: Response, zh: str, en: str, undo: Undo | None, *, is_refusal: bool = False
+    response: Response,
+    zh: str,
+    en: str,
+    undo: Undo | None,
+    *,
+    is_refusal: bool = False,
+    next_step: NextStep | None = None,
 ) -> None:
-    payload = urlsafe_b64encode(json.dumps([zh, en, undo, is_refusal]).encode()).decode()
+    parts = [zh, en, undo, is_refusal, next_step]
+    payload = urlsafe_b64encode(json.dumps(parts).encode()).decode()
     cookies.put(response, cookies.NOTICE, payload[:_MAX_COOKIE_LENGTH], seconds=60)
 
 
@@ -38,10 +54,12 @@ def read_notice() -> Notice | None:
     try:
         zh, en, *rest = json.loads(urlsafe_b64decode(request.cookies[cookies.NOTICE]))
         undo = rest[0] if rest else None
+        step = NextStep(*map(str, rest[2])) if rest[2:] and rest[2] else None
         return Notice(
             words.t(str(zh), str(en)),
             Undo(safe_local_url(str(undo[0])), dict(undo[1])) if undo else None,
-            is_refusal=rest[1:] == [True],
+            is_refusal=rest[1:2] == [True],
+            next_step=step._replace(href=safe_local_url(step.href)) if step else None,
         )
     except (LookupError, ValueError, TypeError):
         return None

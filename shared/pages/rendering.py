@@ -13,7 +13,7 @@ from shared.ids import new_id
 from shared.language.english import agree
 from shared.pages import cookies, navigation, words
 from shared.pages.assets import asset
-from shared.pages.notices import Undo, leave_notice, read_notice
+from shared.pages.notices import NextStep, Undo, leave_notice, read_notice
 from shared.pages.return_urls import safe_local_url
 from shared.pages.tour import current_tour
 from shared.pages.words import Bilingual
@@ -96,11 +96,17 @@ def include_fragment(path: str) -> Markup:
 
 
 def done(
-    href: str, zh: str, en: str, *, undo: Undo | None = None, is_refusal: bool = False
+    href: str,
+    zh: str,
+    en: str,
+    *,
+    undo: Undo | None = None,
+    is_refusal: bool = False,
+    next_step: NextStep | None = None,
 ) -> Response:
     """Redirect to ``href``, or to ``?then=`` if given, and report the action's result there."""
     response = make_response(redirect(safe_local_url(request.args.get("then") or href), 303))
-    leave_notice(response, zh, en, undo, is_refusal=is_refusal)
+    leave_notice(response, zh, en, undo, is_refusal=is_refusal, next_step=next_step)
     return response
 
 

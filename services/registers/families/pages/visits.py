@@ -10,6 +10,7 @@ the idempotency store.
 from collections.abc import Collection, Sequence
 from http import HTTPStatus
 from typing import Any, NamedTuple
+from urllib.parse import urlencode
 
 from flask import Response, make_response, redirect, request
 
@@ -42,11 +43,12 @@ from services.registers.families.pages.records import (
 from services.registers.families.pages.role_notice import build_role_notice
 from services.registers.families.schemas import START, VisitConfirmation
 from services.registers.rights_desk.cases import incidents
-from shared.cases import CaseField, CasePage, CaseView, DetailRow, Transition
+from shared.cases import Access, CaseField, CasePage, CaseView, DetailRow, Transition
 from shared.cases.tables import build_table
 from shared.conditions import is_blocked
 from shared.language.english import agree
 from shared.pages import Form, Pages, done, show, t, words
+from shared.pages.notices import NextStep
 from shared.refusal import Invalid
 from shared.sole_decisions.waivers import has_no_colleague, is_alone
 from shared.web import allow, current
@@ -296,9 +298,13 @@ class VisitPages(CarePages):
                 "走访已记录，并已上报权益岗。有危险请立即拨打110。",
                 "Recorded and reported. If anyone is in danger, call 110 now.",
             )
+        gift = None if has_ended else self._offer_gift(case)
         if concern:
             return done(
-                url, "走访已记录，求助已转给权益岗办理。", "Recorded and passed on to the desk."
+                url,
+                "走访已记录，求助已转给权益岗办理。",
+                "Recorded and passed on to the desk.",
+                next_step=gift,
             )
         if has_ended and case.get("minutes"):
             return done(
@@ -312,7 +318,15 @@ class VisitPages(CarePages):
                 "走访已记录。不足1分钟，不计时长。",
                 "Visit recorded. It lasted under a minute, so it earns no hours.",
             )
-        return done(url, "走访已记录。", "Visit recorded.")
+        return done(url, "走访已记录。", "Visit recorded.", next_step=gift)
+
+    def _offer_gift(self, visit: CaseView) -> NextStep | None:
+        """Link to a gift for the visited family, if the caller is one of its coordinators."""
+        family = self._family(visit.get("family_id"))
+        if family is None or family.access is not Access.CONTENT:
+            return None
+        query = urlencode({"family_id": family["_id"], "day": visit["day"]})
+        return NextStep(f"/desk/gifts/new?{query}", "登记慰问", "Record a gift")
 
 
 _CLASSES = {

@@ -153,6 +153,19 @@ def test_the_due_list_starts_with_the_overdue_visit(village):
     assert listed(page.click("最久未见面")) == ["甲", "乙"]
 
 
+def test_a_saved_visit_offers_a_gift_for_the_same_family(village):
+    family_id = village.add_family("王桂花")
+    page = village.browser().get(f"/desk/visits/new?family_id={family_id}")
+    [form] = {form for form in page.forms.values() if "outcome" in form.fields}
+    form["day"] = "2026-09-01"
+
+    gift = form.submit("outcome", value="seen").follow().click("登记慰问")
+
+    assert "王桂花" in gift.html.main.text
+    assert not gift.html.select("select[name=family_id]")
+    assert gift.html.select_one("[name=day]")["value"] == "2026-09-01"
+
+
 def test_today_lists_an_overdue_visit_once(village):
     for name, interval in (("甲", 1), ("乙", 180)):
         family_id = village.add_family(name, every_days=interval)
