@@ -6,7 +6,7 @@ member, with May as the entry's ``month``. Confirming the draft *settles* the en
 becomes None. A *cell* is one role of one shift.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any, cast
@@ -221,19 +221,39 @@ def record_leave(
     return _require_leave(duty_id, leave_id, context)
 
 
+def list_vacated(leave: Entry, by: Identity, *, context: Context) -> list[Cell]:
+    """List the cells in which the leave drafts the removal of a confirmed shift, in time order."""
+    duty = get_editable(leave["duty_id"], by, context)
+    volunteer_id = leave["volunteer_id"]
+    return [
+        cell
+        for month in _load_months_of(leave, duty, by, context)
+        for cell in month.cells
+        if (seat := cell.find_seat(volunteer_id))
+        and seat.cause == "leave"
+        and cell.day.isoformat() <= (leave["last_day"] or "")
+        and leave["first_day"] <= cell.last_day.isoformat()
+    ]
+
+
+def _load_months_of(leave: Entry, duty: Duty, by: Identity, context: Context) -> Iterator[Month]:
+    """Yield the months, from this one on, whose shifts the leave may overlap."""
+    # A night shift that starts on the day before also overlaps the leave.
+    eve = date.fromisoformat(leave["first_day"]) - timedelta(days=1)
+    first = max(eve, context.today).replace(day=1)
+    while first.isoformat() <= (leave["last_day"] or ""):
+        yield load_month(duty, first, by, context)
+        first = add_months(first, 1)
+
+
 def cancel_leave(duty_id: str, leave_id: str, by: Identity, *, context: Context) -> Returned:
     """Delete the leave, and draft its member into the shifts that it took. Raises NoSuchLeave."""
 
     def change(this_month: Month, session: ClientSession) -> Returned:
         leave = _require_leave(duty_id, leave_id, context)
         returned = Returned()
-        # A night shift that starts on the day before also overlaps the leave.
-        eve = date.fromisoformat(leave["first_day"]) - timedelta(days=1)
-        first = max(eve, context.today).replace(day=1)
-        while first.isoformat() <= (leave["last_day"] or ""):
-            month = load_month(this_month.duty, first, by, context)
+        for month in _load_months_of(leave, this_month.duty, by, context):
             context.store.duty_entries.put(_give_back(leave, month, returned, context), session)
-            first = add_months(first, 1)
         context.store.duty_entries.delete([leave], session)
         return returned
 

@@ -18,7 +18,7 @@ from flask import Response, abort, make_response, redirect, request
 from services.activities.context import Context
 from services.activities.duties import schemas
 from services.activities.duties.domain.filling import MAX_PEOPLE
-from services.activities.duties.domain.month import Month
+from services.activities.duties.domain.month import ExchangeBlocked, Month
 from services.activities.duties.domain.pattern import MONTHS_AHEAD
 from services.activities.duties.operations import (
     confirmation,
@@ -41,6 +41,7 @@ from services.activities.sign_ups.schemas import ChildrenAlongInput
 from shared.office.listed_people import ADULTS_URL
 from shared.pages import Form, Pages, done, fragment, show, t
 from shared.pages.form_data import form_to_json, load_query
+from shared.pages.words import short_date
 from shared.web import allow, current
 
 
@@ -57,6 +58,25 @@ class _Edit:
         """Redirect to the month with a notice. ``is_refusal`` only styles it as a problem."""
         url = labels.month_url(self.duty_id, self.first) + (f"#s-{shift_id}" if shift_id else "")
         return done(url, zh, en, is_refusal=is_refusal)
+
+    def report_obstacle(self, *seated: tuple[str, str]) -> Response | None:
+        """Say why a person just drafted takes no place, given each (shift id, volunteer id).
+
+        A clash with another activity is not refused, so the draft holds her with that problem.
+        """
+        duty = months.get_editable(self.duty_id, current(), self.context)
+        for cell, seat in months.load_month(duty, self.first, current(), self.context).changes():
+            problem = seat.problem
+            is_seated = (cell.shift_id, seat.volunteer_id) in seated
+            if is_seated and problem and not isinstance(problem, ExchangeBlocked):
+                day = short_date(cell.day, self.context.today)
+                return self.done(
+                    f"{seat.name}不能排在{day}：{problem.text('zh')}原来的安排不变，请另选一人。",
+                    f"{seat.name} cannot take {day}. {problem.text('en')} The shift stays as it "
+                    "was: choose somebody else.",
+                    is_refusal=True,
+                )
+        return None
 
 
 def pages(context: Context) -> Pages:
@@ -170,7 +190,7 @@ def _assign(edit: _Edit) -> Response:
     repeat = body.pop("repeat")
     seat = draft.SeatRequest(edit.duty_id, edit.first, by=current(), **body)
     draft.assign(seat, repeat, context=edit.context)
-    return edit.done(
+    return edit.report_obstacle((seat.shift_id, seat.volunteer_id)) or edit.done(
         "已排入，尚未通知。排好后请点“确认并通知”。",
         "Added. Nobody is notified yet: choose Confirm and notify when you are done.",
         seat.shift_id,
@@ -194,7 +214,7 @@ def _replace(edit: _Edit) -> Response:
     replacement_id = body.pop("replacement_id")
     seat = draft.SeatRequest(edit.duty_id, edit.first, by=current(), **body)
     exchanges.replace_person(seat, replacement_id, context=edit.context)
-    return edit.done(
+    return edit.report_obstacle((seat.shift_id, replacement_id)) or edit.done(
         "已换人，尚未通知。排好后请点“确认并通知”。",
         "Replaced. Nobody is notified yet: choose Confirm and notify when you are done.",
         seat.shift_id,
@@ -213,6 +233,9 @@ def _swap(edit: _Edit) -> Response:
     values |= {"other_shift_id": shift_id, "other_role_id": role_id}
     body = schema.load(values | {"other_volunteer_id": volunteer_id or None})
     swap(edit.duty_id, edit.first, body, edit.context)
+    seated = [(shift_id, body["volunteer_id"]), (body["shift_id"], volunteer_id)]
+    if report := edit.report_obstacle(*seated):
+        return report
     if volunteer_id:
         return edit.done(
             "已对调，尚未通知。排好后请点“确认并通知”。",

@@ -1,6 +1,7 @@
 """The pages that add a duty's people, and set one's availability and leave."""
 
 from typing import NamedTuple, cast
+from urllib.parse import urlencode
 
 from flask import Response, request
 
@@ -15,6 +16,8 @@ from services.activities.replicas.domain import VolunteerReplica
 from shared.office.listed_people import invitation_url
 from shared.office.notes import load_notes, note_of
 from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages.notices import NextStep
+from shared.pages.words import short_date
 from shared.people.directory import Directory
 from shared.people.lists import split_people
 from shared.people.similar_names import SimilarNames
@@ -111,22 +114,15 @@ def person_pages(context: Context) -> Pages:
             fields = cast(Entry, form.load(schemas.DutyMemberInput()))
             members.change_member(duty_id, volunteer_id, fields, caller, context=context)
 
-        def record_leave() -> None:
+        def record_leave() -> Entry:
             body = leave.load(schemas.DutyLeavePeriod())
             period = (body["first_day"], body["last_day"] or body["first_day"])
-            members.record_leave(duty_id, volunteer_id, period, caller, context=context)
+            return members.record_leave(duty_id, volunteer_id, period, caller, context=context)
 
         if form.sent and form.attempt(save):
             return done(url, "已保存。", "Saved.")
         if leave.sent and leave.attempt(record_leave):
-            zh = (
-                "已登记请假。如请假期间已排了她的班，请到该月的月历点“确认并通知”，这些班才会取消。"
-            )
-            en = (
-                "Leave recorded. To cancel her shifts during the leave, choose Confirm and "
-                "notify in that month."
-            )
-            return done(url, zh, en)
+            return _lead_to_cover(leave.result, url, context)
         return show(
             "duties/person.html",
             title=month.people[volunteer_id]["name"],
@@ -172,6 +168,35 @@ def person_pages(context: Context) -> Pages:
         return done(url, zh, en)
 
     return routes
+
+
+def _lead_to_cover(leave: Entry, month_url: str, context: Context) -> Response:
+    """Offer to find a replacement for the first shift that the leave vacates, if any."""
+    cells = members.list_vacated(leave, current(), context=context)
+    if not cells:
+        return done(
+            month_url,
+            "已登记请假。请假期间没有需要取消的班。",
+            "Leave recorded. She has no shift to cancel in that time.",
+        )
+    first = cells[0]
+    day = short_date(first.day, context.today)
+    zh = f"已登记请假，她{day}的班还未取消。请选人顶班，再点“确认并通知”；无人顶班也请确认。"
+    en = (
+        f"Leave recorded, but her shift on {day} is not cancelled yet. Choose a replacement if "
+        "there is one, then Confirm and notify."
+    )
+    if later := cells[1:]:
+        last_day = short_date(later[-1].day, context.today)
+        zh += f"到{last_day}还有{len(later)}个班。"
+        en += f" Further shifts until {last_day}: {len(later)}."
+    if cells[-1].day.replace(day=1) != first.day.replace(day=1):
+        zh += "每个月须分别确认。"
+        en += " Confirm each month separately."
+    editor = urlencode({"cell": first.id, "person": leave["volunteer_id"], "mode": "replace"})
+    url = labels.month_url(leave["duty_id"], first.day)
+    cover = NextStep(f"{url}&{editor}#editor", "选人顶班", "Choose a replacement")
+    return done(url, zh, en, next_step=cover)
 
 
 def _month_url(duty_id: str, context: Context) -> str:

@@ -118,7 +118,7 @@ def test_people_their_leave_and_gaps(service):
     person.forms["leave"]["first_day"] = "2026-12-14"
     text = main_text(person.forms["leave"].submit().follow())
 
-    assert "点“确认并通知”，这些班才会取消" in text
+    assert "请假期间没有需要取消的班" in text
     assert "周一有空 · 12月14日请假" in text
     assert "14日无法补齐：能来的1人已请假。" in text
 

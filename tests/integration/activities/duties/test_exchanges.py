@@ -162,3 +162,36 @@ def test_the_list_shows_a_series_first_date_as_its_next(service):
     page = organiser_browser(service).get("/office/schedule/duties")
 
     assert page.html.select_one(f"a[href='/organise/{activity['activity_id']}/rota']")
+
+
+def test_leave_leads_to_the_choice_of_a_replacement(service, duty, people):
+    mei, fang = people
+    person = organiser_browser(service).get(f"/office{duty.path}/people/{mei}?month=2027-01")
+    person.forms["leave"]["first_day"] = "2026-12-02"
+
+    page = person.forms["leave"].submit().follow()
+
+    assert "12月2日的班还未取消" in main_text(page)
+    form = page.click("选人顶班").forms["replace"]
+    assert "已换人" in main_text(form.submit("replacement_id", value=fang).follow())
+    duty.act("confirm", {})
+    assert (duty.days_of(mei, "confirmed"), duty.days_of(fang, "confirmed")) == ([], [2, 9])
+
+
+def test_a_swap_that_clashes_elsewhere_is_not_reported_as_done(service, duty, people):
+    _, fang = people
+    page = organiser_browser(service).get(duty.url).click("李梅", href="cell=").click("与别人对调")
+    [button] = [row for row in page.html.select("#swap button") if "王芳" in row.text]
+    other_duty = DutyOffice(service, weekdays=["wed"], places=1)
+    other_duty.assign(2, fang)
+    other_duty.act("confirm", {})
+
+    notice = (
+        page.forms["swap"]
+        .submit("other", value=button["value"])
+        .follow()
+        .html.select_one(".notice")
+    )
+
+    assert "王芳不能排在12月2日：此人这个时间已有安排。" in notice.text
+    assert "alert-warning" in notice["class"]
