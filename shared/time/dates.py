@@ -1,6 +1,7 @@
 """Calendar arithmetic: ages, whole months and the year to report on."""
 
 from calendar import monthrange
+from collections.abc import Callable
 from datetime import date
 
 ADULT_AGE = 18
@@ -23,6 +24,13 @@ def years_to_review(today: date, chosen: int) -> list[int]:
     return sorted({chosen, *range(today.year - 7, today.year + 1)}, reverse=True)
 
 
-def year_in_review(today: date) -> int:
-    """Return the year on which annual reports open: the one just ended until February's end."""
-    return today.year - (today.month <= _LAST_REVIEW_MONTH)
+def year_in_review(today: date, has_records: Callable[[int], bool] = lambda _: True) -> int:
+    """Return the year on which annual reports open: the one just ended until February's end.
+
+    That year is skipped unless it ``has_records``, which is asked only in those two months.
+
+    >>> year_in_review(date(2027, 2, 28)), year_in_review(date(2027, 2, 28), lambda year: False)
+    (2026, 2027)
+    """
+    ended = today.year - 1
+    return ended if today.month <= _LAST_REVIEW_MONTH and has_records(ended) else today.year

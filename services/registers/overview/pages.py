@@ -11,6 +11,7 @@ from flask import Response, render_template, request
 from markupsafe import Markup
 
 from services.registers.context import Context
+from services.registers.figures.views.opening_year import find_opening_year
 from services.registers.overview.schemas import BY_HOME, VolunteeringArgs
 from services.registers.overview.views.homes import can_count_by_home, is_village
 from services.registers.overview.views.overview import MonthFigure, OverviewFigures, PlanProgress
@@ -29,7 +30,7 @@ from shared.pages.gathering import contribute, gather
 from shared.pages.rendering import current_site, include_fragment
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.time.dates import year_in_review, years_to_review
+from shared.time.dates import years_to_review
 from shared.web import allow, current
 
 
@@ -49,7 +50,7 @@ def pages(context: Context) -> Pages:
         by = current()
         today = context.today
         home = resolve_organisation(args["organisation_id"], by, context=context, role="organiser")
-        year = args["year"] or year_in_review(today)
+        year = args["year"] or find_opening_year(home, context, ("presence", "session"))
         if year > today.year:
             raise YearNotBegun(field="year")
         query = {"organisation_id": home["_id"], "year": str(year)}

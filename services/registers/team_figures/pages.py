@@ -43,9 +43,13 @@ def team_fragment(context: Context) -> Pages:
             for member in store.copies.team_members([team_id])
             if by.reaches("coordinator", member["organisation_path"])
         )
+
+        def has_hours(year: int) -> bool:
+            return any(sum_minutes(history, year) for history in histories.values())
+
         # Early in a year, show the last one, and the new one only once it has hours.
-        shown_years = {year_in_review(context.today)}
-        if any(sum_minutes(history, context.today.year) for history in histories.values()):
+        shown_years = {year_in_review(context.today, has_hours)}
+        if has_hours(context.today.year):
             shown_years.add(context.today.year)
         years = {
             year: [

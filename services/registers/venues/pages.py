@@ -3,6 +3,7 @@
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import datetime
+from functools import cache
 from typing import Any
 
 import segno
@@ -46,8 +47,13 @@ class VenuePages(CasePages):
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         key = case["_id"]
         today = self.context.today
-        year = year_in_review(today)
-        usage = venue_usage([key], period_of(year), context=self.context)[key]
+
+        @cache
+        def read_usage(year: int) -> dict[str, int]:
+            return venue_usage([key], period_of(year), context=self.context)[key]
+
+        year = year_in_review(today, lambda ended: any(read_usage(ended).values()))
+        usage = read_usage(year)
         last = self.context.store.lines.last_days([key]).get(key)
         figures = [
             DetailRow(

@@ -15,7 +15,6 @@ from shared.pages import Form, Pages, answer, show, t
 from shared.pages.words import full_date, when
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
-from shared.time.dates import year_in_review
 from shared.web import allow, current
 from shared.web.files import FileName
 from shared.web.problems import language
@@ -43,7 +42,7 @@ def pages(context: OfficeContext) -> Pages:
         units, organisation_id = context.select_organisation(
             by, "coordinator", request.args.get("organisation_id")
         )
-        year = year_in_review(today)
+        year = context.find_opening_year(organisation_id)
         initial = {
             "organisation_id": organisation_id,
             "from": date(year, 1, 1),

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Any, NamedTuple
 
-from flask import Response
+from flask import Response, request
 
 from services.hours.page_components.pages.month_chart import MonthChart, build_month_chart
 from services.hours.page_components.pages.office import OfficeContext
@@ -27,7 +27,7 @@ from shared.office.overview.schemas import OverviewArgs
 from shared.pages import Form, Pages, show, t
 from shared.pages.form_data import load_query
 from shared.pages.words import minutes
-from shared.time.dates import year_in_review, years_to_review
+from shared.time.dates import years_to_review
 from shared.web import allow, current
 
 Statistics = Mapping[str, Any]
@@ -80,9 +80,12 @@ def pages(context: OfficeContext) -> Pages:
             # choose from, which must be the same as for the rest of the page.
             filters = load_filters(context, "organiser", is_totals=True)
             section = filters.tables and build_section(filters.tables, filters, context)
-        year = args["year"] or year_in_review(context.today)
         # Beside the table, which the office opens every month, the year is read only on request.
-        shows_year = bool(args["year"]) or not (filters and filters.choice)
+        is_requested = bool(args["year"] or request.args.get("whole_year"))
+        shows_year = is_requested or not (filters and filters.choice)
+        year = args["year"] or (
+            context.find_opening_year(key) if shows_year else context.today.year
+        )
         by_unit = int(bool(filters and filters.shows_units))
         return show(
             "reports/reports.html",

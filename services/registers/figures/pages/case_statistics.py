@@ -1,5 +1,6 @@
 """The statistics of confidential cases (/desk/statistics), to view, print or download."""
 
+from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
 
@@ -7,6 +8,7 @@ from flask import Response
 
 from services.registers.context import Context
 from services.registers.documents.pages import BackLink, is_download, table_response
+from services.registers.figures.domain.figures import period_of
 from services.registers.figures.domain.privacy import StatisticsWithheld
 from services.registers.figures.schemas import CaseStatisticsArgs
 from services.registers.figures.views.case_statistics import (
@@ -17,12 +19,13 @@ from services.registers.figures.views.case_statistics import (
     build_table,
 )
 from services.registers.figures.views.confidential_types import counted_types
+from services.registers.figures.views.opening_year import find_opening_year
 from services.registers.figures.views.queries import parse_statistics_query
 from shared.documents.tables import Table
 from shared.pages import Form, Pages, t
 from shared.pages.charts import Series
 from shared.pages.form_data import load_query
-from shared.time.dates import year_in_review, years_to_review
+from shared.time.dates import years_to_review
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -58,8 +61,11 @@ def pages(context: Context) -> Pages:
     def show_statistics() -> Response:
         """Show the table or, if it is withheld, the reason and the form to choose another."""
         args = load_query(CaseStatisticsArgs())
-        args["year"] = args["year"] or year_in_review(context.today)
         statistics = parse_statistics_query(args, current(), context)
+        if not args["year"]:
+            # Confidential cases do not choose the year, which would reveal that there are some.
+            args["year"] = find_opening_year(statistics.organisation, context)
+            statistics = replace(statistics, period=period_of(args["year"], args["half"]))
         case_type = statistics.entry.case_type
         organisation = statistics.organisation
         year = statistics.period.first[:4]

@@ -26,6 +26,7 @@ from services.registers.figures.schemas import IndicatorValuesArgs
 from services.registers.figures.views.entries import format_value
 from services.registers.figures.views.figures import FigureScope, figure_api_url, figure_page_url
 from services.registers.figures.views.indicators import Reading
+from services.registers.figures.views.opening_year import find_opening_year
 from services.registers.figures.views.queries import read_usable_indicators
 from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseField, CaseView, PageAction
@@ -71,9 +72,13 @@ class IndicatorPages(CasePages):
         args = load_query(IndicatorValuesArgs())
         by = current()
         context = self._context
-        args["year"] = args["year"] or year_in_review(context.today)
-        scope, readings = read_usable_indicators(args, by, context)
-        year = int(scope.period.first[:4])
+        year = args["year"] or year_in_review(context.today)
+        scope, readings = read_usable_indicators(args | {"year": year}, by, context)
+        # A year with a value has records, which spares a query.
+        is_settled = args["year"] or any(reading.value for _, reading in readings)
+        if not is_settled and find_opening_year(scope.organisation, context) != year:
+            year = context.today.year
+            scope, readings = read_usable_indicators(args | {"year": year}, by, context)
         years = sorted({year, *range(context.today.year, context.today.year - _YEARS, -1)})
         earlier = _year_before(scope, args["half"]).readings(scope.indicators)
         rows = [

@@ -1,5 +1,6 @@
 """The list of registers, each with its number of records and one action."""
 
+from dataclasses import replace
 from typing import NamedTuple
 from urllib.parse import urlencode
 
@@ -13,6 +14,7 @@ from services.registers.custom_registers.domain.definitions import role_for
 from services.registers.figures.domain.figures import period_of
 from services.registers.figures.domain.registers import REGISTERS_URL
 from services.registers.figures.views.figures import FigureScope
+from services.registers.figures.views.opening_year import find_opening_year
 from services.registers.logbooks.cases.catalogue import REGISTERS
 from services.registers.replicas.pages import selected_organisation
 from shared.fields import Words
@@ -132,12 +134,19 @@ _DESCRIPTIONS = {
 
 
 def index_page(context: Context) -> Response:
-    """List the registers of a year, which until the end of February is the one just ended."""
+    """List the registers of the chosen year, or else of the organisation's opening year."""
     by = current()
     home = selected_organisation(context)
     today = context.today
-    year = load_query(IndexArgs())["year"] or year_in_review(today)
+    chosen_year = load_query(IndexArgs())["year"]
+    year = chosen_year or year_in_review(today)
     scope = FigureScope(home, period_of(year).until(today.isoformat()), by, context)
+    counts = _count_records(scope)
+    # A year with an activity has records, which spares a query.
+    if not (chosen_year or counts["activities"]) and find_opening_year(home, context) != year:
+        year = today.year
+        scope = replace(scope, period=period_of(year).until(today.isoformat()))
+        counts = _count_records(scope)
     query = {"year": str(year)} if year != today.year else {}
     if request.args.get("organisation_id"):
         query["organisation_id"] = home["_id"]
@@ -149,8 +158,8 @@ def index_page(context: Context) -> Response:
         home=home,
         year=year,
         years=sorted({today.year, today.year - 1, year}, reverse=True),
-        everyday=[_built_in_entry(name, scope, query) for name in everyday],
-        confidential=[_built_in_entry(name, scope, query) for name in confidential],
+        everyday=[_built_in_entry(name, counts.get(name), query) for name in everyday],
+        confidential=[_built_in_entry(name, counts.get(name), query) for name in confidential],
         custom=_custom_entries(context),
         layouts=context.store.layouts.list_for_organisations(home["path"].strip("/").split("/")),
         can_define=by.has("coordinator"),
@@ -162,20 +171,28 @@ def entry_url(name: str) -> str:
     return _DESCRIPTIONS[name].entry_url if current().has("coordinator") else ""
 
 
-def _built_in_entry(name: str, scope: FigureScope, query: dict[str, str]) -> _Entry:
+def _count_records(scope: FigureScope) -> dict[str, int]:
+    """Count the records of each register that shows a count."""
+    return {
+        name: int(register.count_records(scope) or 0)
+        for name, register in REGISTERS.items()
+        if register.count_records
+    }
+
+
+def _built_in_entry(name: str, count: int | None, query: dict[str, str]) -> _Entry:
     """Offer a register with records for download, and an empty one's first step."""
     register = REGISTERS[name]
     description = _DESCRIPTIONS[name]
     href = f"{HREF}/{name}?{urlencode(query)}".removesuffix("?")
     entry = _Entry(t(*register.title), href, description.symbol, [t(*description.contents)])
-    if not register.count_records:
+    if count is None:
         return entry._replace(action=_Link(href, t("查看", "View"), "eye"))
-    count = int(register.count_records(scope) or 0)
     action = None
     if count:
         file_url = f"{HREF}/{name}?{urlencode(query | {'format': 'xlsx'})}"
         action = _Link(file_url, "Excel", "download")
-    elif scope.by.has("coordinator"):
+    elif current().has("coordinator"):
         action = _Link(description.entry_url, t("登记", "Add"), "plus-lg")
     return entry._replace(amount=_format_count(count, description.unit), action=action)
 

@@ -9,7 +9,6 @@ is the column of serial numbers.
 
 import re
 from collections.abc import Sequence
-from datetime import date
 from typing import Any
 
 from flask import Response, request
@@ -20,6 +19,7 @@ from services.registers.context import Context
 from services.registers.documents.cases import export_footer
 from services.registers.documents.pages import BackLink, is_download, table_response
 from services.registers.families.cases.families import FAMILIES
+from services.registers.figures.views.opening_year import find_opening_year
 from services.registers.logbooks.cases.catalogue import register_of, register_rows
 from services.registers.logbooks.cases.definition import MAX_ROWS, NUMBER, Register, Row
 from services.registers.logbooks.domain import Column, NoHeadings, match_headings
@@ -32,8 +32,8 @@ from shared.imports.headings import normalise_heading
 from shared.imports.reading.header import HeaderFinder
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.form_data import load_query
+from shared.replicas.records import OrganisationReplica
 from shared.storage.mongo import Document
-from shared.time.dates import year_in_review
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Input, QueryNumber, Text
@@ -90,16 +90,12 @@ def _numbered_cells(rows: Sequence[Row], columns: Sequence[str]) -> list[list[An
     return [[row.get(column, "") for column in columns] for row in numbered]
 
 
-def _year_just_ended(shown_year: int, today: date) -> int | None:
-    """Return last year if the page shows this year while last year is still being reported on.
-
-    >>> _year_just_ended(2027, date(2027, 1, 15)), _year_just_ended(2027, date(2027, 3, 1))
-    (2026, None)
-    """
-    reviewed_year = year_in_review(today)
-    if shown_year == today.year and reviewed_year < today.year:
-        return reviewed_year
-    return None
+def _year_just_ended(shown_year: int, home: OrganisationReplica, context: Context) -> int | None:
+    """Return last year if the page shows this year while last year is still being reported on."""
+    if shown_year != context.today.year:
+        return None
+    reviewed_year = find_opening_year(home, context)
+    return reviewed_year if reviewed_year < shown_year else None
 
 
 def _register_page(context: Context, name: str) -> Response:
@@ -155,7 +151,7 @@ def _register_page(context: Context, name: str) -> Response:
         screen_texts=_screen_texts(rows),
         entry_url=entry_url(name),
         title_column=title_columns[0] if title_columns else -1,
-        ended_year=_year_just_ended(year, context.today),
+        ended_year=_year_just_ended(year, home, context),
         status=unmask.status,
         years=_year_options(year, context.today.year),
         unmask=unmask if definition.unmasked_rows else None,

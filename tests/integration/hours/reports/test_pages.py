@@ -124,9 +124,12 @@ def test_annual_statistics_open_on_the_year_just_ended_until_march(office_site, 
         page = office_site.open().get("/office/reports").click(href="#year$")
         return page.html.select_one("#scope").text
 
+    office_site.credit_attendance()
+    office_site.service.context.store.counts.catch_up()
     assert heading(2027, 1, 1).endswith("2026")
-    assert heading(2028, 2, 29).endswith("2027")
-    assert heading(2028, 3, 1).endswith("2028")
+    assert heading(2027, 2, 28).endswith("2026")
+    assert heading(2027, 3, 1).endswith("2027")
+    assert heading(2028, 1, 1).endswith("2028")  # 2027 has no hours
 
 
 def test_the_menu_reads_no_hours_of_another_county(office_site):

@@ -100,6 +100,22 @@ def test_leap_day_is_compared_with_the_end_of_february(deliver, measures, clock)
     assert values(measures(year=2028)["hours"]["total"]) == [0, 1]
 
 
+@pytest.mark.parametrize(
+    "path", ["/office/overview", "/desk/registers", "/desk/indicators", "/desk/statistics"]
+)
+def test_february_opens_on_last_year_only_if_it_has_records(app, visitor, deliver, clock, path):
+    clock.now = datetime(2027, 2, 10, 4, tzinfo=UTC)
+    browser = visitor(app, "0" * 24, [("coordinator", TOWN_PATH)])
+
+    def shown_year():
+        return browser.get(path).html.select_one("[name=year] [selected], .chip[aria-current]").text
+
+    deliver([served("li", "2027-01-05")])
+    assert "2027" in shown_year()
+    deliver([served("li", "2026-12-05")])
+    assert "2026" in shown_year()
+
+
 def test_village_organiser_cannot_read_the_town_or_a_future_year(app, visitor):
     browser = visitor(app, "0" * 24, [("organiser", VILLAGE_PATH)])
     assert TOWN not in browser.get("/office/overview").text
