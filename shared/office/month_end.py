@@ -36,7 +36,7 @@ class MonthStep(NamedTuple):
     shortcut: str = ""
     """An address to post to, which does the step without the page at ``href`` and its warnings."""
     links: Sequence[tuple[str, str]] = ()
-    """The label and address of each record that the step counts."""
+    """The label and address of each further link, such as a record that the step counts."""
 
 
 class ClosingMonth(NamedTuple):

@@ -135,7 +135,7 @@ def _list_activity_steps(
         "activities",
         "waiting" if waiting else "done",
         [count, waiting],
-        t("还有活动没登记", "Record another"),
+        t("再登记一场", "Record another"),
         RECORD_URL,
         links=[_link_to_correction(activity, context) for activity in reversed(held)],
     )

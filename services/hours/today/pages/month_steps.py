@@ -1,7 +1,7 @@
 """The hours service's steps in Today's card for the month that is ending: the forms to send."""
 
 from services.hours.context import Context
-from services.hours.handovers.pages.urls import month_file_url, template_url
+from services.hours.handovers.pages.urls import TEMPLATES_URL, month_file_url, template_url
 from services.hours.handovers.store import Template
 from services.hours.today.store import MonthPapers, read_papers
 from shared.office.hours_table_links import PAPER_URL
@@ -24,7 +24,9 @@ def list_month_steps(by: Identity, *, context: Context) -> list[MonthStep]:
     # Nothing records that this table was sent, so its step is never open or done.
     detail = [t("时长统计表", "Table of hours"), t("可打印或下载", "to print or download")]
     href = f"{PAPER_URL}?organisation_id={month.office['_id']}&period={month.first:%Y-%m}"
-    return [MonthStep("papers", "optional", detail, t("打开时长表", "Open the table"), href)]
+    label = t("打开时长表", "Open the table")
+    links = [(t("上传上级的报表模板", "Upload the county's form"), TEMPLATES_URL)]
+    return [MonthStep("papers", "optional", detail, label, href, links=links)]
 
 
 def _describe_template(template: Template, month: ClosingMonth, papers: MonthPapers) -> MonthStep:

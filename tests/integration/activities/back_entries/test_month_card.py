@@ -74,6 +74,14 @@ def test_next_months_duty_is_arranged_from_its_line(town):
     assert ("places filled" in text, is_done) == (True, True)
 
 
+def test_a_town_without_a_template_is_offered_to_upload_one(town):
+    town_id = town.county.organisation("East Town").id
+    town.call("POST grants", volunteer_id=town.lan.id, role="coordinator", organisation_id=town_id)
+    town.county.expire_tokens()
+    link = open_today(town, town.lan).select_one("#month-papers a[href$='/templates']")
+    assert "Upload" in town.browser(town.lan).get(link["href"]).html.main.text
+
+
 def add_monthly_template(town):
     upload = {"organisation_id": town.county.organisation("East Town").id, "name": "月报表"}
     upload["file"] = (BytesIO("姓名,服务时长\n".encode()), "a.csv")
