@@ -217,7 +217,11 @@ def page_blueprints(context: Context) -> list[Pages]:
         activity_lists.pages(context),
         hand_over.pages(context),
         actions.pages(context),
-        publish.pages(context, partial(tour_steps.propose_activity, context)),
+        publish.pages(
+            context,
+            partial(tour_steps.propose_activity, context),
+            partial(tour_steps.adopt_activity, context),
+        ),
         series.pages(context),
         series_rota_pages.pages(context),
         questions.pages(context),

@@ -174,6 +174,7 @@ class ActivityBase(TypedDict, total=False):
     in_charge_gone: bool  # the person in charge has left, is suspended or has lost her role
     charge_ended: bool  # she lost the role through which she was in charge; see charge.py
     in_charge_since: datetime  # when she was appointed or kept, if not at its creation
+    is_from_tour: bool  # created in the example's guided tour
     is_joining_off: bool  # nobody can join at the door
     cancelled_at: datetime | None
     handed_over_from: str | None  # its organisation before a merger

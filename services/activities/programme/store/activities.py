@@ -122,9 +122,13 @@ class Activities(ActivityWriter):
             self.rows.find_one({"shifts.shift_id": shift_id}, {"outbox": 0}, session=session),
         )
 
-    def list_published_by(self, volunteer_id: str, *, since: datetime) -> list[Activity]:
-        """Return the activities that this person has published, oldest first, without duties."""
-        query = {"created_by": volunteer_id, "published_at": {"$gte": since}, "duty_id": None}
+    def mark_from_tour(self, activity_id: str) -> None:
+        """Note that the example's guided tour created this activity."""
+        self.annotate({"_id": activity_id}, {"$set": {"is_from_tour": True}})
+
+    def list_from_tour(self, volunteer_id: str, *, since: datetime) -> list[Activity]:
+        """Return the activities that this person has published in a guided tour, oldest first."""
+        query = {"created_by": volunteer_id, "published_at": {"$gte": since}, "is_from_tour": True}
         return cast(list[Activity], list(self.rows.find(query, sort=[("published_at", 1)])))
 
     def existing_ids(self, ids: Sequence[str]) -> set[str]:

@@ -39,8 +39,13 @@ from shared.web import allow, current
 from shared.web.problems import language
 
 
-def pages(context: Context, propose: Callable[[], JsonDict] = dict) -> Pages:
-    """Build the page. ``propose`` returns further values for the empty form."""
+def pages(
+    context: Context, propose: Callable[[], JsonDict], on_created: Callable[[str], None]
+) -> Pages:
+    """Build the page.
+
+    ``propose`` returns further values for the empty form. ``on_created`` gets a new activity's id.
+    """
     routes = Pages("publish", __name__, url_prefix="/organise")
 
     @routes.route("/new", methods=["GET", "POST"])
@@ -51,6 +56,7 @@ def pages(context: Context, propose: Callable[[], JsonDict] = dict) -> Pages:
         # The buttons that add or remove a row also submit the form, but save nothing.
         wants_to_save = form.sent and not form.apply_row_action()
         if wants_to_save and form.attempt(lambda: _create_activity(form, copied, context)):
+            on_created(form.result["_id"])
             return _redirect_after_create(form.result, request.form.get("weeks", "0"))
         return render_form(form, None, copied, context)
 

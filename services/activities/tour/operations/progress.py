@@ -1,4 +1,4 @@
-"""Work out the guided tour's progress from the records, so that nothing is stored.
+"""Work out the guided tour's progress from the records of its activity.
 
 In the tour, a visitor plays an example organiser and an example volunteer, from publishing an
 activity to reading the roster. Hours count in whole clock minutes, so the volunteer would earn
@@ -81,10 +81,10 @@ def propose_times(volunteer_id: str, *, context: Context) -> tuple[datetime, dat
 
 
 def tour_progress(visit: Visit, *, context: Context) -> Progress:
-    """Return the stage of the first activity that the organiser has published during the visit."""
+    """Return the stage of the first activity that was published in the tour during the visit."""
     store = context.store
     now = context.clock()
-    published = store.activities.list_published_by(visit.organiser_id, since=visit.started)
+    published = store.activities.list_from_tour(visit.organiser_id, since=visit.started)
     if not published:
         return Progress("publish")
     activity = published[0]

@@ -58,9 +58,7 @@ def begin_visit(
     if earlier:
         end_visit(earlier, script, by, context=context)
     since = visit.started - _OLDEST_UNFINISHED
-    for activity in context.store.activities.list_published_by(visit.organiser_id, since=since):
-        if activity["title"] != script.fields["title"]:
-            continue
+    for activity in context.store.activities.list_from_tour(visit.organiser_id, since=since):
         published_at = required(activity["published_at"])
         if visit.started - published_at < _ABANDONED_AFTER and _is_under_way(
             visit._replace(started=published_at), context
@@ -110,6 +108,7 @@ def _publish(visit: Visit, script: Script, by: Identity, context: Context) -> No
     activity = publish_draft(
         PublishDraft({**script.fields, "shifts": [shift]}, by), context=context
     )
+    context.store.activities.mark_from_tour(activity["_id"])
     if required(tour_progress(visit, context=context).activity)["_id"] != activity["_id"]:
         _end(activity, script, by, context)  # another browser was quicker
 

@@ -76,6 +76,13 @@ def pages(context: Context) -> Pages:
     return routes
 
 
+def adopt_activity(context: Context, activity_id: str) -> None:
+    """Let the tour follow a new activity, if its form was sent from the tour's screen."""
+    tour = current_tour()
+    if tour and tour.screen:
+        context.store.activities.mark_from_tour(activity_id)
+
+
 def propose_activity(context: Context) -> JsonDict:
     """Return the values that prefill a new activity in the tour's screen, and otherwise none."""
     tour = current_tour()
