@@ -25,6 +25,7 @@ from services.activities.attendance.domain.check_in_rules import (
     lockout_refusal,
     own_code_refusal,
 )
+from services.activities.attendance.domain.codes import CodeExpired
 from services.activities.attendance.domain.records import CheckInView, CheckOutView
 from services.activities.attendance.operations.check_in import serialise_check_in
 from services.activities.attendance.operations.proofs import (
@@ -35,6 +36,7 @@ from services.activities.attendance.operations.proofs import (
 )
 from services.activities.attendance.store.updates import CheckOutUpdate
 from services.activities.context import Context
+from services.activities.programme.domain.records import required
 from services.activities.sign_ups.domain.intervals import (
     check_out_of,
     may_check_out,
@@ -55,18 +57,22 @@ class _Departure:
     sign_up_id: str
     proof: Proof
     at: datetime
+    scanned_at: datetime | None
 
 
-def check_out(claim: PresenceClaim, *, context: Context) -> CheckOutView:
+def check_out(
+    claim: PresenceClaim, *, scanned_at: datetime | None = None, context: Context
+) -> CheckOutView:
     """Check the volunteer out and return the closed interval.
 
     A retry returns the same result, even after the code expires if it has an idempotency key.
+    ``scanned_at`` is the time of an earlier scan that proves the claim. The interval ends then.
 
     Raises the errors of prove_presence, and NotSignedUp, NotCheckedIn, CheckOutForgotten, OwnCode,
     TooManyTries, Busy.
     """
     try:
-        return _check_out(claim, context.clock(), context)
+        return _check_out(claim, scanned_at, context)
     except Refusal:
         # A retry may be refused, as for an expired code, although its first attempt succeeded.
         if row := context.store.sign_ups.get_by_current_command(claim.volunteer_id):
@@ -74,9 +80,10 @@ def check_out(claim: PresenceClaim, *, context: Context) -> CheckOutView:
         raise
 
 
-def _check_out(claim: PresenceClaim, now: datetime, context: Context) -> CheckOutView:
+def _check_out(claim: PresenceClaim, scanned_at: datetime | None, context: Context) -> CheckOutView:
+    now = context.clock()
     proof = prove_presence(claim, now, context=context)
-    departure = _Departure(id_from(proof.shift_id, claim.volunteer_id), proof, now)
+    departure = _Departure(id_from(proof.shift_id, claim.volunteer_id), proof, now, scanned_at)
     process = partial(_check_out_batch, context=context)
     for _ in range(_ATTEMPTS):
         if view := context.store.batches.submit("check-out", departure, process):
@@ -125,7 +132,7 @@ def _decide(
     # A retry or a second tap gets the interval that is already stored.
     if is_retry(row) or not may_check_out(row, now):
         return serialise_interval(row, row["intervals"][-1])
-    return _build_self_check_out(row, proof, now)
+    return _build_self_check_out(row, departure)
 
 
 def _find_closed(write: CheckOutUpdate, row: SignUp | None) -> CheckOutView | None:
@@ -139,10 +146,14 @@ def _find_closed(write: CheckOutUpdate, row: SignUp | None) -> CheckOutView | No
     return None
 
 
-def _build_self_check_out(row: SignUp, proof: Proof, now: datetime) -> CheckOutUpdate:
+def _build_self_check_out(row: SignUp, departure: _Departure) -> CheckOutUpdate:
+    proof = departure.proof
+    now = departure.at
     if proof.by_code and (error := own_code_refusal(row)):
         raise error
-    interval = check_out_of(row, now, proof.method, None)
+    if departure.scanned_at and departure.scanned_at < required(row["open"])["at"]:
+        raise CodeExpired()  # she has checked in again since that scan
+    interval = check_out_of(row, departure.scanned_at or now, proof.method, None)
     return build_check_out(row, interval, now, *(proof.marks if proof.at_kiosk else ()))
 
 

@@ -23,8 +23,10 @@ from services.activities.attendance.domain.check_in_rules import check_in_refusa
 from services.activities.attendance.domain.codes import CodeExpired, CodeNotOurs
 from services.activities.attendance.domain.scans import Action
 from services.activities.attendance.domain.tickets import DoorTicket
+from services.activities.attendance.operations.check_out import check_out
 from services.activities.attendance.operations.proofs import (
     PresenceClaim,
+    Proof,
     get_check_in_codes,
     get_check_in_rules,
 )
@@ -128,6 +130,21 @@ def _record_form(form: Form, action: Action, context: Context) -> ScanResult:
     return ScanResult(record_claim(form.load(ClaimInput()), action, context)["sign_up_id"])
 
 
+def _record_scan(form: Form, action: Action, context: Context) -> ScanResult:
+    """Record a scan. If its code has changed since, a check-out counts from the page's ticket."""
+    try:
+        return _record_form(form, action, context)
+    except CodeExpired:
+        if action != "out" or not form.value("ticket"):
+            raise
+    ticket = joining.read_own_ticket(form.value("ticket"), context)
+    if ticket.evidence != "qr":
+        raise CodeNotOurs()
+    proof = Proof(ticket.shift_id, "qr", shared_day=False)
+    claim = PresenceClaim(current().volunteer_id, by=current(), proof=proof)
+    return ScanResult(check_out(claim, scanned_at=ticket.at, context=context)["sign_up_id"])
+
+
 def _allows_location(shift_id: str, store: Store) -> bool:
     activity = store.activities.get_by_shift(shift_id)
     return bool(activity and activity["check_in"]["location"])
@@ -145,7 +162,7 @@ def _add_scan_routes(routes: Pages, context: Context) -> None:
     @allow("volunteer", provisional=True)
     def submit_scanned_code(token: str, way: Action) -> Any:
         form = Form()
-        if form.attempt(lambda: _record_form(form, way, context)):
+        if form.attempt(lambda: _record_scan(form, way, context)):
             return _redirect_after(way, form.result)
         return _render_scan_page(token, form, context)
 
@@ -194,12 +211,18 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
     # For an ordinary check-in or check-out of the scanned shift, the form sends no ``choice``.
     # The POST then records it directly, without reading the scan again.
     is_explicit = not choices and reading.is_plain and reading.row["shift_id"] == shift_id
+    tickets = {
+        each.choice: joining.sign_own_ticket(DoorTicket(each.row["shift_id"], now, "qr"), context)
+        for each in choices or [reading]
+        if each.action == "out" and each.is_plain
+    }
     return page(
         title=questions.word_question(offered, language()) if choices else title,
         row=reading.row,
         refusal=None,
         reading=reading,
         is_explicit=is_explicit,
+        tickets=tickets,
         choices=choices,
         labels=questions.word_answers(offered, language()),
         unfinished_notice=questions.UNFINISHED_NOTICE,

@@ -120,9 +120,14 @@ def read_own_ticket(text: str, context: Context) -> DoorTicket:
     return read_ticket(text, current().volunteer_id, _secret(context), context.clock())
 
 
+def sign_own_ticket(ticket: DoorTicket, context: Context) -> str:
+    """Encode a ticket for the caller."""
+    return sign_ticket(ticket, current().volunteer_id, _secret(context))
+
+
 def joining_url(ticket: DoorTicket, context: Context) -> str:
     """Return the address at which the caller can use the ticket."""
-    return f"/c/join/{sign_ticket(ticket, current().volunteer_id, _secret(context))}"
+    return f"/c/join/{sign_own_ticket(ticket, context)}"
 
 
 def redirect_visitor(token: str, context: Context) -> Any:

@@ -76,6 +76,23 @@ def test_expired_code_asks_for_a_new_scan(service: ActivitiesService) -> None:
     assert "这不是有效的签到码" in main_text(browser.get("/c/" + "x" * 39, status=409))
 
 
+def test_check_out_keeps_the_time_of_its_scan(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=1)
+    browser = browser_for(service, scenario.people[0])
+    scenario.check_in(scenario.people[0])
+    scenario.advance(minutes=40)
+    scanned_at = service.clock.now
+    form = form_posting_to(scan(scenario, browser), "/out")
+    other_tab = form_posting_to(scan(scenario, browser), "/out")
+    scenario.advance(minutes=5)
+    for _ in range(2):
+        form.submit(status=303)
+    assert [row["check_out_at"] for row in scenario.row()["intervals"]] == [scanned_at]
+    scenario.check_in(scenario.people[0])
+    other_tab.submit(status=409)
+    assert scenario.row()["open"]
+
+
 def test_digits_check_in_without_choosing_a_shift(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service)
     browser = browser_for(service, scenario.people[0])
