@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from flask import Response, request
+from flask import Response, make_response, redirect, request
 from marshmallow import fields, validate
 
 from services.volunteers.accounts.pages import cookies
@@ -54,15 +54,15 @@ class EntryPage(Entry):
     residence_code = Text(load_default=None, max=20)
 
 
-class DoorPage(RegistrationInput):
-    """The short self-registration form, for somebody who stands at an activity's door."""
+class ShortPage(RegistrationInput):
+    """The short self-registration form, for somebody who has come for an activity."""
 
     sex = fields.String(load_default=None, validate=validate.OneOf(volunteers.SEXES))
     birth_date = Text(load_default=None, max=20)
     residence_code = Text(load_default=None, max=20)
 
 
-class RegistrationPage(DoorPage):
+class RegistrationPage(ShortPage):
     """The self-registration form, with password confirmation."""
 
     password_again = Secret(required=True)
@@ -86,9 +86,8 @@ def pages(context: Context, claim: _ClaimPage) -> Pages:
     def register() -> Response:
         """Register a volunteer and sign them in."""
         next_url = safe_local_url(request.args.get("next"))
-        destination = find_destination(next_url)
-        if destination and destination.is_door:
-            return _register_at_door(destination, next_url, claim, context)
+        if destination := find_destination(next_url):
+            return _register_for_activity(destination, next_url, claim, context)
         suggestion = suggest_organisation(context.store)
         form = _build_form(suggestion.selected_id)
         steps = Steps(form, RegistrationPage, context)
@@ -110,7 +109,6 @@ def pages(context: Context, claim: _ClaimPage) -> Pages:
             context,
             nearby=suggestion.nearby,
             step=steps.view(),
-            destination=destination,
             sign_in_url=f"/sign-in?next={quote_local_url(next_url)}",
         )
 
@@ -145,7 +143,7 @@ def pages(context: Context, claim: _ClaimPage) -> Pages:
     return routes
 
 
-def _register_at_door(
+def _register_for_activity(
     destination: Destination, next_url: str, claim: _ClaimPage, context: Context
 ) -> Response:
     """Ask on one page for her real-name details, her consent and a password.
@@ -156,18 +154,21 @@ def _register_at_door(
     form = _build_form(host_id)
 
     def submit() -> Response:
-        fields = form.load(DoorPage())
+        fields = form.load(ShortPage())
         # This names the field that she typed, where the age comes from her ID number.
         check_applicant(fields, context=context)
         # ``new`` tells the organiser why she waits.
-        return _register(fields, f"{next_url}&new=1", claim, context)
+        url = f"{next_url}&new=1" if destination.is_door else next_url
+        return _register(fields, url, claim, context, destination=destination)
 
     if picker.submit_unless_search(form, submit):
         response: Response = form.result
         return response
     return _render_page(
-        "registration/at_door.html",
-        t("注册并签到", "Register and check in"),
+        "registration/for_activity.html",
+        t("注册并签到", "Register and check in")
+        if destination.is_door
+        else t("注册并继续报名", "Register and continue"),
         form,
         context,
         nearby=suggest_organisation(context.store).nearby,
@@ -183,6 +184,7 @@ def _register(
     context: Context,
     *,
     has_history: bool = False,
+    destination: Destination | None = None,
 ) -> Response:
     registration = build_own_registration({**fields, "language": language()}, store=context.store)
     try:
@@ -192,18 +194,33 @@ def _register(
     next_url = with_link_offer(next_url, person["_id"], context)
     # The code for a claim proves the phone too.
     next_url = with_phone_proof(next_url, person, context, sends_code=not has_history)
-    response = done(
-        f"/me/claim?next={quote_local_url(next_url)}" if has_history else next_url,
-        f"注册成功，{person['name']}！您的志愿者编号是 {person['number']}。"
-        "如您以前参加过活动或已在妇联的名单上，妇联可能存有您的时长和已排的班。"
-        "已排的班请照常参加，到场时请负责人当面核对即可。",
-        f"Welcome, {person['name']}! Your volunteer number is {person['number']}. "
-        "If you have volunteered before or are on its list, "
-        "the office may hold earlier hours and shifts for you. "
-        "Go to those shifts as arranged, and ask the organiser there to check with you.",
-    )
+    if has_history:
+        next_url = f"/me/claim?next={quote_local_url(next_url)}"
+    response = _welcome(person, next_url, destination)
     tokens = sign_in_with_password(person["number"], fields["password"], context=context)
     return cookies.start_session(response, tokens, context.settings)
+
+
+def _welcome(person: Volunteer, next_url: str, destination: Destination | None) -> Response:
+    """Redirect a new volunteer. At a door there is no notice, so that her check-in comes first.
+
+    The advice on earlier hours must not depend on a matching record, which it would disclose.
+    """
+    if destination and destination.is_door:
+        return make_response(redirect(next_url, 303))
+    zh = f"注册成功，{person['name']}！您的志愿者编号是 {person['number']}。"
+    en = f"Welcome, {person['name']}! Your volunteer number is {person['number']}."
+    if destination is None:
+        zh += (
+            "如您以前参加过活动或已在妇联的名单上，妇联可能存有您的时长和已排的班。"
+            "已排的班请照常参加，到场时请负责人当面核对即可。"
+        )
+        en += (
+            " If you have volunteered before or are on its list, "
+            "the office may hold earlier hours and shifts for you. "
+            "Go to those shifts as arranged, and ask the organiser there to check with you."
+        )
+    return done(next_url, zh, en)
 
 
 def _build_form(organisation_id: str) -> Form:

@@ -4,7 +4,7 @@ from typing import Any
 
 from tests.integration.volunteers.browsing import form_with
 from tests.integration.volunteers.conftest import VolunteersService
-from tests.integration.volunteers.registration.registration_pages_helpers import answers, fill
+from tests.integration.volunteers.registration.registration_pages_helpers import answers
 from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import card
 
@@ -28,6 +28,7 @@ def filled_door_form(service: VolunteersService, **overrides: str) -> Any:
 def test_one_short_form_leads_straight_back_to_the_code(service: VolunteersService) -> None:
     response = filled_door_form(service).submit(status=303)
     assert response.location == f"{DOOR_URL}&new=1"
+    assert not any(text.startswith("notice=") for text in response.headers.getall("Set-Cookie"))
     [person] = service.store.people.find_by_phone("+8613712345678")
     assert person["organisation_id"] == service.organisation_id("东一村")
 
@@ -41,10 +42,13 @@ def test_a_child_is_asked_for_her_guardian(service: VolunteersService) -> None:
     assert not service.store.people.find_by_phone("+8613712345678")
 
 
-def test_a_shared_activity_stays_in_view_at_every_step(service: VolunteersService) -> None:
-    activity_id = "a1" * 12
-    page = open_browser(service.app).get(f"/register?next=/activities/{activity_id}")
-    for _ in range(2):
-        assert f"/activities/parts/in-view?activity_id={activity_id}" in page.text
-        page = fill(page, answers(service)).submit()
-    assert page.html.select_one("[data-leads-to]")["data-leads-to"] == f"/activities/{activity_id}"
+def test_a_shared_link_has_the_short_form_too(service: VolunteersService) -> None:
+    path = f"/activities/{'a1' * 12}"
+    query = {"next": path, "organisation_id": service.organisation_id("东一镇")}
+    page = open_browser(service.app).get("/register", query)
+    assert f"/activities/parts/in-view?activity_id={'a1' * 12}" in page.text
+    assert page.html.select_one("[data-leads-to]")["data-leads-to"] == path
+    form = form_with(page, "password")
+    for name in ASKED:
+        form[name] = answers(service)[name]
+    assert form.submit(status=303).location.endswith(path)
