@@ -86,16 +86,19 @@ def test_only_her_coordinators_see_her_shifts_with_other_hosts(service: Activiti
     coordinator = browser_for(service, READER, [("coordinator", PATHS[TOWN])])
     profile = coordinator.get(f"/activities/parts/people/{mei}")
     history = profile.click("查看全部并导出")
-    assert len(names(history)) == 2
+    assert len(history.html.select("tbody tr")) == 2
+    person = service.store.people.get(mei)
+    assert person["name"] not in history.html.tbody.text
+    assert main_text(history).count(person["phone"][-4:]) == 1
     assert history.html.select(".stat-value") == profile.html.select(".stat-value")
     assert len(history.click("导出 CSV").body.splitlines()) == 3
 
     url = f"/office/rosters?volunteer_id={mei}"
     own = browser_for(service, READER, [("organiser", PATHS[TOWN])]).get(url)
-    assert len(names(own)) == 1
+    assert len(own.html.select("tbody tr")) == 1
     assert "只有您管理范围内的活动" in main_text(own)
     outsider = browser_for(service, READER, [("coordinator", PATHS[OTHER])])
-    assert not names(outsider.get(url))
+    assert not outsider.get(url).html.select("tbody tr")
     number = service.store.people.get(mei)["number"]
     file = outsider.get(f"/office/rosters/export.csv?volunteer_id={mei}")
     assert number not in file.headers["Content-Disposition"]
