@@ -109,7 +109,7 @@ def _deadline_and_conflict(
     live = row["status"] == "accepted" and row["end"] > now
     return {
         "withdraw_until": until if until is not None and until >= now else None,
-        "overlaps": rules.find_clash(busy, row) if live else None,
+        "overlaps": rules.find_clash(busy, row) if live and not rules.has_left(row) else None,
     }
 
 

@@ -68,8 +68,8 @@ class NotAnApplication(Conflict):
 class TimesOverlap(Conflict):
     """Raised when the volunteer is accepted for an overlapping shift. Back-to-back is allowed."""
 
-    zh = "时间与已报名的“{title}”（{start}至{end}）重叠。"
-    en = "This shift clashes with an existing sign-up for “{title}” ({start} to {end})."
+    zh = "时间与已报名的“{title}”（{period_zh}）重叠。"
+    en = "This shift clashes with an existing sign-up for “{title}” ({period_en})."
 
 
 class NotFree(TimesOverlap):
@@ -94,12 +94,28 @@ def reserve_busy_time(
 ) -> list[BusyTime]:
     """Return the busy times with this sign-up added. Raises TimesOverlap."""
     if other := find_clash(busy, row):
-        raise TimesOverlap(
-            title=other["title"],
-            start=format_local_time(other["start"], zone),
-            end=format_local_time(other["end"], zone),
-        )
+        zh, en = _word_period(other["start"].astimezone(zone), other["end"].astimezone(zone))
+        raise TimesOverlap(title=other["title"], period_zh=zh, period_en=en)
     return add_busy_time(busy, row, now)
+
+
+def _word_period(start: datetime, end: datetime) -> tuple[str, str]:
+    """Word local times as pages do: 1月2日 周六 09:00–11:00 and Sat 2 Jan 09:00–11:00."""
+    start_zh, start_en = _word_time(start)
+    if end - start > timedelta(days=1):
+        end_zh, end_en = _word_time(end)
+        return f"{start_zh}–{end_zh}", f"{start_en}–{end_en}"
+    return f"{start_zh}–{end:%H:%M}", f"{start_en}–{end:%H:%M}"
+
+
+def _word_time(at: datetime) -> tuple[str, str]:
+    weekday = "一二三四五六日"[at.weekday()]
+    return f"{at.month}月{at.day}日 周{weekday} {at:%H:%M}", f"{at:%a} {at.day} {at:%b %H:%M}"
+
+
+def has_left(row: SignUp) -> bool:
+    """Return whether the volunteer has checked out of this shift and has not come back."""
+    return not row["open"] and has_attendance(row)
 
 
 def add_busy_time(busy: Sequence[BusyTime], row: SignUp, now: datetime) -> list[BusyTime]:

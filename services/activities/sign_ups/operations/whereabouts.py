@@ -63,8 +63,15 @@ def reserve_time(
 
     ``organiser`` is None if the volunteer or her guardian signs up. Raises TimesOverlap, or NotFree
     if the organiser may not see the other shift.
+
+    A shift that she has checked out of gives way. If she returns to it, the ledger counts the
+    overlapping minutes once.
     """
-    clash = rules.find_clash(busy, row)
+    while clash := rules.find_clash(busy, row):
+        other = context.store.sign_ups.get(clash["sign_up_id"])
+        if other is None or not rules.has_left(other):
+            break
+        busy = rules.remove_busy_time(busy, other)
     if clash and organiser and not can_see_clash(organiser, row["volunteer_id"], clash, context):
         raise rules.NotFree()
     return rules.reserve_busy_time(busy, row, context.clock(), context.zone)

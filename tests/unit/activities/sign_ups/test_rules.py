@@ -38,10 +38,7 @@ def test_clash_refusal_names_the_other_activity() -> None:
     busy = rules.add_busy_time([], row(2, 4, "other"), NOW)
     with pytest.raises(rules.TimesOverlap) as refusal:
         rules.reserve_busy_time(busy, row(3, 5), NOW, ZONE)
-    assert (
-        refusal.value.text("zh")
-        == "时间与已报名的“讲座”（2026-11-21 11:00至2026-11-21 13:00）重叠。"
-    )
+    assert refusal.value.text("zh") == "时间与已报名的“讲座”（11月21日 周六 11:00–13:00）重叠。"
 
 
 def test_sign_up_does_not_clash_with_itself() -> None:
