@@ -56,6 +56,7 @@ _TABS = {
     "summary": ("/summary", Bilingual("照片和总结", "Photos and summary")),
     "archive": ("/archive", Bilingual("活动档案", "Archive")),
 }
+_SHARING_LEADS_FOR = timedelta(minutes=15)  # after publishing, even if check-in is open
 
 
 class Action(NamedTuple):
@@ -213,14 +214,12 @@ def _has_taken_place(state: _Situation) -> bool:
 
 def _primary_action(state: _Situation) -> Action | None:
     if state.stage == "running":
-        href = f"/onsite/{state.current_shift_id}"
-        return Action(href, t("现场签到", "Take attendance"), "qr-code-scan")
+        published_at = state.activity["published_at"]
+        is_new = published_at is not None and state.now - published_at < _SHARING_LEADS_FOR
+        return _share(state) if is_new and _is_shareable(state) else _take_attendance(state)
     if state.stage == "published":
         message = Action(f"{state.url}/message", t("发消息", "Send message"), "chat-left-text")
-        invitation = _invitation(state)
-        # A group's members can answer only if there is a place, and a shelter is not advertised.
-        is_shareable = _is_recruiting(state) and state.activity["address"] != WITHHELD_ADDRESS
-        return _share(state) if is_shareable else invitation or message
+        return _share(state) if _is_shareable(state) else _invitation(state) or message
     if not state.manages:
         return None
     if state.stage == "draft":
@@ -228,6 +227,16 @@ def _primary_action(state: _Situation) -> Action | None:
     if state.stage == "ended":
         return Action(f"{state.url}/close", t("结束并结项", "End and close"), "check2-circle")
     return _copy(state)
+
+
+def _take_attendance(state: _Situation) -> Action:
+    href = f"/onsite/{state.current_shift_id}"
+    return Action(href, t("现场签到", "Take attendance"), "qr-code-scan")
+
+
+def _is_shareable(state: _Situation) -> bool:
+    """Return whether a group's members could get a place. A shelter is not advertised."""
+    return _is_recruiting(state) and state.activity["address"] != WITHHELD_ADDRESS
 
 
 def _is_recruiting(state: _Situation) -> bool:
@@ -270,7 +279,9 @@ def _more_actions(state: _Situation) -> list[Action]:
         t("恢复活动", "Restore activity") if stage == "voided" else t("作废活动", "Void activity")
     )
     has_started = bool(activity["starts_at"] and activity["starts_at"] < state.now)
+    attendance = _take_attendance(state)
     candidates = [
+        (stage == "running" and _primary_action(state) != attendance, attendance),
         (
             # For an ended activity, an organiser has this link as her main button instead.
             has_started and (state.is_open or (stage == "ended" and not manages)),

@@ -65,10 +65,11 @@ class ArrivalLine:
 
 @dataclass(frozen=True, slots=True)
 class ArrivalList:
-    """The lines that fit on a page, and the number of people who wait beyond them."""
+    """The lines that fit on a page, how many wait beyond them, and how many have joined in all."""
 
     lines: list[ArrivalLine]
     more_waiting: int
+    joined_count: int
 
 
 def list_arrivals_at_door(shift_ids: Sequence[str], context: Context) -> list[ArrivalLine]:
@@ -87,7 +88,8 @@ def shortlist_arrivals(
         shown += [row for row in rows if arrival_state(row) != "waiting"][-MAX_DECIDED_SHOWN:]
     shown_ids = {row["_id"] for row in shown}
     lines = _build_lines([row for row in rows if row["_id"] in shown_ids], context)
-    return ArrivalList(lines, max(0, len(waiting) - MAX_WAITING_SHOWN))
+    joined_count = sum(arrival_state(row) == "joined" for row in rows)
+    return ArrivalList(lines, max(0, len(waiting) - MAX_WAITING_SHOWN), joined_count)
 
 
 def _load(shift_ids: Sequence[str], context: Context) -> list[SignUp]:

@@ -19,6 +19,7 @@ from services.activities.programme.domain.role_credits import SERVICE, get_credi
 from services.activities.programme.views import describe_location
 from services.activities.sign_ups import views as sign_ups_views
 from services.activities.sign_ups.domain import companions
+from services.activities.sign_ups.domain.arrivals import arrival_state
 from services.activities.sign_ups.domain.questions import has_form
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.roster_rows import UNMET_LABELS, roster_flags
@@ -139,6 +140,7 @@ def _render_sign_up(sign_up_id: str, form: Form, context: Context) -> Response:
         location=describe_location(sign_up["activity"], context.store),
         map_url=map_url(sign_up["address"], to_coordinates(sign_up["activity"]["point"])),
         phone=dial(sign_up["contact"]["phone"]) if sign_up["contact"] else "",
+        is_turned_away=arrival_state(sign_up) == "turned_away",
         family=family,
         # Children who only come along take no place and earn no hours, unlike ``family``.
         can_bring_children=companions.can_bring_children(sign_up, now)

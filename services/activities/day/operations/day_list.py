@@ -2,7 +2,7 @@
 
 import hashlib
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from services.activities.agreements.operations.acceptance import flag_pending
 from services.activities.attendance.domain.roll_call import undoable_action
@@ -30,6 +30,7 @@ from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 
 PAGE_SIZE = 50
+_LAST_PART = timedelta(minutes=15)
 _EXPECTED = ("accepted", "no_show")
 _WAITING = ("waitlisted", "applied")
 
@@ -119,6 +120,7 @@ class DayList:
     counts: dict[str, int]
     version: str
     arrivals: ArrivalList | None = None
+    leads_with_code: bool = False
 
     def has(self, key: str) -> bool:
         """Return whether the sign-up or volunteer with this id is shown."""
@@ -184,9 +186,9 @@ def read_list(
         person = replace(person, version=_fingerprint(person, day.phase))
         groups.setdefault("" if row["status"] in _WAITING else row["role_id"], []).append(person)
     is_anyone_absent = counts["absent"] > 0
-    version = _fingerprint(
-        groups, arrivals, next_cursor, day.phase, day.has_started, day.shift, is_anyone_absent
-    )
+    leads_with_code = _leads_with_code(day, counts, arrivals, now)
+    stage = (day.phase, day.has_started, is_anyone_absent, leads_with_code)
+    version = _fingerprint(groups, arrivals, next_cursor, day.shift, stage)
     if version == known:
         return DayList({}, next_cursor, counts, version)
     # The access log records how many rows and phone numbers were shown.
@@ -198,7 +200,24 @@ def read_list(
         counts,
         version,
         arrivals,
+        leads_with_code,
     )
+
+
+def _leads_with_code(
+    day: Day, counts: dict[str, int], arrivals: ArrivalList, now: datetime
+) -> bool:
+    """Return whether people are still to check in, so that the code matters more than ending."""
+    if not day.can_add_people:
+        return False
+    if not (day.has_started and counts["came"]):
+        return True
+    if day.shift["end"] - now <= _LAST_PART:
+        return False
+    is_anyone_waiting = any(line.state == "waiting" for line in arrivals.lines)
+    # If everybody so far has simply turned up, there is no list that could be complete.
+    has_no_list = counts["expected"] <= arrivals.joined_count
+    return counts["absent"] > 0 or is_anyone_waiting or has_no_list
 
 
 def _fingerprint(*values: object) -> str:

@@ -252,6 +252,67 @@ def test_overlapping_shift_is_refused_even_for_a_wait(service: ActivitiesService
     assert join(door, person_id).json["type"].endswith("times-overlap")
 
 
+@pytest.mark.parametrize("evidence", ["url", "digits"])
+def test_shift_that_she_has_left_does_not_block_her(
+    service: ActivitiesService, evidence: str
+) -> None:
+    elsewhere = service.publish_activity(shifts=[shift_fields(service, 49, 2)])
+    first = ShiftScenario(service, people=1)
+    [person_id] = first.people
+    first.check_in(person_id)
+    first.advance(minutes=30)
+    path = f"/shifts/{shift_id_of(elsewhere)}/code"
+    code = service.request("GET", path, by=first.organiser_headers()).json or {}
+    body = {"token" if evidence == "url" else "digits": code[evidence]}
+    assert join(first, person_id, **body).json["type"].endswith("times-overlap")
+    first.check_out(person_id)
+    assert join(first, person_id, **body).json["state"] in ("joined", "waiting")
+    sign_up_id = id_from(shift_id_of(elsewhere), person_id)
+    if evidence == "digits":
+        service.request("POST", f"/sign-ups/{sign_up_id}/accept", by=first.organiser_headers())
+    assert service.get_sign_up(sign_up_id)["open"]
+    for key in (sign_up_id, first.sign_up_ids[0]):
+        assert "时间冲突" not in browser_for(service, person_id).get(f"/my/shifts/{key}").text
+
+
+def test_not_here_tells_her_what_to_do(door: ShiftScenario) -> None:
+    person_id = wait_at_door(door)
+    decide(door, person_id, "not-here")
+    path = f"/c/attendances/{id_from(door.shift_id, person_id)}"
+    page = browser_for(door.service, person_id).get(path).follow()
+    assert "如果您在现场" in main_text(page)
+    assert page.html.find("a", href=path)
+
+
+def test_code_leads_the_days_page_while_people_are_to_come(door: ShiftScenario) -> None:
+    def main_button() -> str:
+        page = organiser_browser(door.service).get(f"/onsite/{door.shift_id}")
+        return str(page.html.select_one(".action-bar .btn-primary").text.strip())
+
+    join(door, door.service.put_volunteer())
+    assert main_button() == "出示签到码"
+    door.check_in(door.people[0])
+    assert main_button() == "结束活动"
+    wait_at_door(door)
+    assert main_button() == "出示签到码"
+    door.advance(minutes=110)
+    assert main_button() == "结束活动"
+
+
+def test_sharing_leads_after_publishing_although_check_in_is_open(
+    service: ActivitiesService,
+) -> None:
+    activity = service.publish_activity(shifts=[shift_fields(service, 1, 2)])
+    start = service.store.activities.get_by_shift(shift_id_of(activity))["starts_at"]
+    service.clock.now = start - timedelta(minutes=10)
+    key = activity["activity_id"]
+    for age, ending in ((1, "/poster"), (20, shift_id_of(activity))):
+        published_at = service.clock.now - timedelta(minutes=age)
+        service.store.activities.annotate({"_id": key}, {"$set": {"published_at": published_at}})
+        page = organiser_browser(service).get(f"/organise/{key}")
+        assert page.html.select_one("main a.btn-primary")["href"].endswith(ending)
+
+
 def test_agreement_must_be_accepted_at_the_door(door: ShiftScenario) -> None:
     edit_activity(door, agreements=["注意安全。"])
     person_id = door.service.put_volunteer()
