@@ -11,6 +11,7 @@ from flask import Response, render_template, request
 from markupsafe import Markup
 
 from services.registers.context import Context
+from services.registers.figures.views.opening_year import find_opening_year
 from services.registers.overview.schemas import BY_HOME, VolunteeringArgs
 from services.registers.overview.views.homes import can_count_by_home, is_village
 from services.registers.overview.views.overview import MonthFigure, OverviewFigures, PlanProgress
@@ -29,7 +30,7 @@ from shared.pages.gathering import contribute, gather
 from shared.pages.rendering import current_site, include_fragment
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.time.dates import year_in_review, years_to_review
+from shared.time.dates import years_to_review
 from shared.web import allow, current
 
 
@@ -49,7 +50,7 @@ def pages(context: Context) -> Pages:
         by = current()
         today = context.today
         home = resolve_organisation(args["organisation_id"], by, context=context, role="organiser")
-        year = args["year"] or year_in_review(today)
+        year = args["year"] or find_opening_year(home, context, ("presence", "session"))
         if year > today.year:
             raise YearNotBegun(field="year")
         query = {"organisation_id": home["_id"], "year": str(year)}
@@ -168,6 +169,11 @@ def _month_stat(name: str, label: str, figure: MonthFigure, href: str) -> Stat:
         # An office in its first year can still compare with the month before.
         before = format_headline(name, amount(figure.trend[-1]))
         note = t(f"前一个月{before}", f"{before} in the month before")
+    elif change < 0:
+        # Attendance is often entered after the month, so only a rise is certain.
+        before = format_headline(name, figure.comparison["previous"])
+        note = t(f"上年同期{before}", f"{before} last year")
+        change = 0
     value = format_headline(name, figure.comparison["current"])
     # The line ends with last month, so beside a zero it would seem to contradict the figure.
     trend = figure.trend if figure.comparison["current"]["value"] else []
