@@ -1,8 +1,6 @@
 """Check a job's file: validate its rows, and store its review and its open questions.
 
 A *review* is what the preview page shows: the tables as they were read, and each row's result.
-*Choices* are the uploader's corrections (choices.py). A *proposal* is a guess, such as a column's
-meaning, that a strict import needs confirmed. jobs.py describes the keys of a job and its outcome.
 
 In an outcome, ``unmapped`` means that the file cannot be read until questions are answered, and
 ``unconfirmed`` that proposals are open. Both are True or None, never False, because confirming a

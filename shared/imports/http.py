@@ -1,8 +1,7 @@
 """The import API routes, shared by every service that imports tables.
 
-A *preview* is a checked job whose file is kept until it is confirmed. *Choices* are the uploader's
-corrections to it. A *proposal* is a guess that is already applied, and holds up only a *strict*
-import. A question's ``count`` is the number of rows that it holds up.
+A *preview* is a checked job whose file is kept until it is confirmed. A question's ``count`` is the
+number of rows that it holds up.
 """
 
 from collections.abc import Callable

@@ -6,13 +6,6 @@ Take a sheet with the title 2025年服务时长, the header 姓名 | 时长, and
 The title is in ``above`` and the last two lines are in ``below``. Of those, 王芳's is in
 ``data`` and the total in ``skipped``. ``fields`` gives each heading its *meaning*, a field of the
 import, and ``stated`` may hold the year from the title.
-
-A *caption* is the sheet's name, a title or a section title. A heading is *declared* if the import
-lists it, and *chosen* if the uploader has picked its field. Doubts take three forms:
-
-- a *question* blocks the file until it is answered;
-- a *proposal* is a guess that is already applied, and only needs confirming;
-- an *offer* is one checkbox (``Tick``) in the proposal that collects the smaller guesses.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence

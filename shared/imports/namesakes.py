@@ -4,9 +4,7 @@ A row may say only 王芳, and two volunteers may have that name (*namesakes*). 
 its team and any *masked* number, such as 138****8000, narrow the candidates. One answer applies to
 all rows with the same name and details, unless the uploader asks to choose row by row.
 
-``row.answers`` maps a question's key to a volunteer number, SKIP or BY_ROW. ``row.inherited`` maps
-a field to the earlier row that supplied it, as through a merged cell. ``row.captioned`` lists the
-fields that came from a title or the sheet's name.
+``row.answers`` maps a question's key to a volunteer number, SKIP or BY_ROW.
 """
 
 import re

@@ -4,8 +4,7 @@ A doubtful line counts as a record, so that it is imported or refused, and never
 
 The results go into the ``Layout``: ``data`` has the records, ``skipped`` a reason by line number,
 and ``sections`` the section titles. Lines in ``doubtful`` or ``possible_totals`` stay in ``data``,
-and are refused until the uploader says what they are. A *verbatim* table is an export of Kindhours,
-which has no totals or notes.
+and are refused until the uploader says what they are.
 """
 
 import re

@@ -6,8 +6,7 @@ starts with the quotation mark OPENING is taken as written.
 
 A column that ``identifies`` is used to find a stored person, rather than to create one. With
 ``keeps_distinctions``, 王芳（大） stays whole. ``row.doubt`` refuses a row until its question is
-answered. A table is *mapped* if a mapping file names its columns, and *verbatim* if Kindhours
-exported it.
+answered.
 """
 
 import re

@@ -6,10 +6,6 @@ That raises two questions, which this module answers from the headings or puts t
 1. Which column names the person to import? Its heading is called ``own`` throughout.
 2. Whose is the phone number? The columns between one name column and the next are that name's
    *block*, and a detail in another person's block may be that person's.
-
-A heading's ``parts`` are its header lines from the top. ``layout.assign(heading, "")`` stops using
-a column unless the uploader chose its field, and adding it to ``covered`` keeps other rules from
-proposing it. A ``Tick`` is a checkbox that confirms a guess.
 """
 
 import re

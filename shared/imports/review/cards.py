@@ -3,10 +3,7 @@
 A card is one decision. Questions of a group share a card, and the ticks of a proposal may need
 several. The terms come from shared/imports/questions.py:
 
-- A *proposal* is a question whose first option is already applied, and awaits confirmation.
-- A *tick* is a yes-or-no part of a question. ``on`` and ``off`` hold the choices for each answer,
-  and ``is_on`` is the proposed answer. With ``is_open``, none is proposed and the user must decide.
-- A *group* is a label under which the first options of many questions are accepted at once.
+A *group* is a label under which the first options of many questions are accepted at once.
 
 For example, a proposal about a status column has a tick that is on for "approved" and one that is
 off for "withdrawn". Its one card asks about "withdrawn", and either answer accepts "approved".

@@ -1,8 +1,6 @@
 """Read the review page's form. Only what differs from the page as it was shown becomes a choice.
 
-A *choice* is a correction to an import, such as "2.5" at the path ("cells", "C7"); see
-shared/imports/choices.py. A *card* is one decision on the page, and a *tick* a yes-or-no part of a
-question; see cards.py.
+A *card* is one decision on the page, and a *tick* a yes-or-no part of a question; see cards.py.
 
 Fields are numbered, because a heading or a question's key may be any text. The answers are:
 

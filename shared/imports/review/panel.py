@@ -10,10 +10,9 @@ A *card* is one decision about an uploaded file (cards.py), and has one of four 
 A tick's ``on`` and ``off`` hold the corrections (shared/imports/choices.py) that yes and no would
 make, and the wording is chosen by what they change. form.py reads the form fields named here.
 
-A tick's ``is_on`` is the proposed answer, and with ``is_open`` there is none. A card with a
-``column`` decides which rows count by that column's values, which are in its ticks under "counted",
-as {heading: {value: "keep" or "skip"}}. ``concerns`` has the number of rows and a few names for
-each of a card's ``subjects``. In an option's text, " · " separates label and detail.
+A card with a ``column`` decides which rows count by that column's values, which are in its ticks
+under "counted", as {heading: {value: "keep" or "skip"}}. ``concerns`` has the number of rows and a
+few names for each of a card's ``subjects``. In an option's text, " · " separates label and detail.
 """
 
 import re

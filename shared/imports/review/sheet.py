@@ -1,8 +1,7 @@
 """Describe a table's columns, captions and lines as the review shows them.
 
 The input is a ``Layout``, a table found in an uploaded file. The output is the stored types of
-model.py, with ID numbers and secret values masked. A *caption* is a sheet's name, a title or a
-section title, and may state a field for its rows, as a title with 2019年 states the year.
+model.py, with ID numbers and secret values masked.
 
 ``layout.choices`` holds the uploader's corrections, which override what was detected:
 

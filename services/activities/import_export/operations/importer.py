@@ -2,10 +2,7 @@
 
 Importing a file again creates no duplicates; see domain/repeats.py.
 
-The import framework calls ``interpret`` once, ``group_of`` for each row, and ``entry`` for each
-group. It skips the entries with a key that ``known`` returns, and passes the rest to ``write``. An
-error that is ``asking`` a question shows it on the review page, and the next run finds the answer
-in ``row.answers``. ``external_id`` is the activity's number in the file.
+``external_id`` is the activity's number in the file.
 """
 
 from collections.abc import Sequence

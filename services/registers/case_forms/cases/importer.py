@@ -1,8 +1,7 @@
 """The base class of this service's spreadsheet importers.
 
-A *job* is one upload, made for one organisation. ``seal`` and ``unseal`` encrypt and decrypt its
-stored data. A subclass adds the keys of rows that are already stored to ``_already_imported``, and
-``known`` reports them to the import framework.
+A subclass adds the keys of rows that are already stored to ``_already_imported``, and ``known``
+reports them to the import framework.
 """
 
 from collections.abc import Sequence

@@ -4,13 +4,6 @@ A *seat* is a post on the committee, a place as delegate, or both. A woman who i
 one file or two, gets one record. Her *post* is her role in the federation, and her *job* is her
 work elsewhere. A member record stores her name as ``title``. Its ``entry`` says how she joined
 after the election, and is empty if she was elected with the term.
-
-``row.choose`` returns the user's answer to a question, or raises an error that asks it.
-
-The framework calls ``interpret`` with the tables' layouts, ``entry`` for each row, and ``write``
-for each batch of entries. ``layout.headings_of("")`` lists the unused columns. ``layout.stated``
-has values that a title gives for all rows, and ``row.captioned`` names the fields filled that way.
-A *strict* import asks more questions; every upload on a page is strict.
 """
 
 import re

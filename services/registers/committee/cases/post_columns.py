@@ -5,13 +5,8 @@
 
 Each name becomes a row with its post. The details after a column of names belong to that column.
 
-A *holder* is a person named under a post. ``layout`` is the import's proposed reading of the table,
-which this module changes in place. One column of names, ``first``, is mapped to the field "name",
-and every generated row carries its name there.
-
-``layout.fields`` maps heading names to fields. A heading's ``parts`` are its header lines from the
-top, and it is *chosen* if the user has picked its field. ``covered`` headings need no confirmation.
-``stated`` values come from a title, not from a cell.
+A *holder* is a person named under a post. One column of names, ``first``, is mapped to the field
+"name", and every generated row carries its name there.
 """
 
 import re

@@ -10,10 +10,8 @@ values, the user chooses to update, skip or add. Any other line is added.
 - ``staged`` is what ``entry`` passes to ``write``. It includes the definition's revision, so that a
   line is not written if the columns have changed in between.
 
-``entry`` returns None to skip a line. An ``Entry`` has keys, and counts as already imported if
-``known`` returns any of them. ``error.asking(question)`` blocks the line until the user answers;
-the file is then checked again with the answer in ``row.answers``. To *claim* a stored row stops a
-second, equal line from matching it, where equal lines are separate rows.
+To *claim* a stored row stops a second, equal line from matching it, where equal lines are separate
+rows.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

@@ -9,10 +9,7 @@ she first entered. Releases 0.3 and 0.4 read some sheets differently, so their r
 too. ``row.findings`` is the text of the table's titles and headings.
 
 A ``family`` holds its main person's details at the top level, and the others in ``members``.
-``guardian`` is an entrusted carer. CHILD_TYPES are the types of need that imply a child. A *strict*
-import asks more questions; every upload on a page is strict. ``row.choose`` returns the user's
-answer, or raises the given error with the question. ``row.captioned`` names the fields that a title
-filled.
+``guardian`` is an entrusted carer. CHILD_TYPES are the types of need that imply a child.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

@@ -4,10 +4,6 @@ The *keeper* is the person in charge. A shelter's address is *withheld*: it is n
 ``since`` is the day from which a venue counts, and ``since_period`` the date as stated, if that is
 no full day. "2016" gives 2016-12-31 and "2016"; a blank cell gives today and "" (unknown).
 ``model_since`` dates the recognition as a model venue in the same way.
-
-The import framework calls ``interpret`` to adjust the columns, ``entry`` for each row, ``check``
-for a refused row's further problems, and ``write`` to save. An error with ``asking`` puts a
-question to the user, whose reply is in ``row.answers`` when the row is read again.
 """
 
 import json

@@ -11,9 +11,7 @@ An *amount* is a number of minutes with a period and an activity. Its stored key
 hours brought forward, and a *caption* is a hash of a table's title and sheet name.
 
 A *period* is "2019-03-05", "2019-03", "2019" or "", and DAY, MONTH and YEAR are the lengths of
-those texts. The record ID is the row's "reference". A *strict* import, such as one from the page,
-asks more questions. ``plan_of(row)`` is how the row's table was interpreted. A field is in
-``row.captioned`` if it came from a title, and in ``row.inherited`` if it came from a row above.
+those texts. The record ID is the row's "reference".
 """
 
 import re

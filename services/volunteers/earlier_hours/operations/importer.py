@@ -6,11 +6,10 @@ recognised by the ledger entry in its "Record ID" column.
 An *amount* is a number of minutes with a period and an activity, and one row may hold several. In
 the file of a *time bank*, which also lists hours spent, an *account* is one person's rows.
 
-The import framework calls ``interpret`` for the tables, ``look_up`` for each batch, ``entry`` for
-each row, and finally ``write``. An entry's record has ``volunteer_id``, ``rows`` (its new amounts)
-and ``caption`` (a hash of the table's title). It has ``person`` if a profile is to be created. A
-time bank's record has ``bank``, which is None unless the row brings a balance, and a summary's has
-``total``. For ``compared_with``, see dependencies.py.
+An entry's record has ``volunteer_id``, ``rows`` (its new amounts) and ``caption`` (a hash of the
+table's title). It has ``person`` if a profile is to be created. A time bank's record has ``bank``,
+which is None unless the row brings a balance, and a summary's has ``total``. For ``compared_with``,
+see dependencies.py.
 
 A person's ``named_id`` is the profile that the row names, and her ``volunteer_id`` the one that was
 kept after any merges. Rows are stored under the first, and compared under the second. Warnings are

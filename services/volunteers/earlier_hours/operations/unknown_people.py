@@ -4,8 +4,7 @@ A *newcomer* is such a person. To *plan* one is to build her profile, which is s
 import is written. Rows with the same details share one profile.
 
 ``documents`` are the possible readings of the row's one ID number. ``listed.key()`` identifies a
-person by organisation, name, phone, birth date and sex. ``row.home`` is the organisation that the
-sheet's title names.
+person by organisation, name, phone, birth date and sex.
 """
 
 from collections import defaultdict

@@ -3,8 +3,7 @@
 To *plan* a team is to build it without storing it yet. If people from two villages name the same
 new team, the user chooses between one team in the nearest organisation above both, and one in each.
 
-``home`` is a member's organisation. An error with ``asking`` puts a question to the user, and the
-file is then read again with the reply in ``row.answers``.
+``home`` is a member's organisation.
 """
 
 import re

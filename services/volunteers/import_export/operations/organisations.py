@@ -4,9 +4,8 @@ To *plan* a row is to build its organisation without storing it, so that a villa
 from further down the file. An ``Entry`` with an empty record stands for an organisation that exists
 already or was in an earlier row.
 
-The import framework calls ``group_of`` for all rows, then ``entry`` for each, and finally
-``write``. It skips an entry with a key that ``known`` reports. A row's "parent_id" is the parent's
-name as typed. A record's ``places`` are missing ancestors that the user chose to create.
+A row's "parent_id" is the parent's name as typed. A record's ``places`` are missing ancestors that
+the user chose to create.
 """
 
 import re

@@ -1,8 +1,4 @@
-"""Turn a row of a list of people into a registration, asking about what it leaves open.
-
-An error with ``asking`` puts a question to the user, and the file is then read again with the reply
-in ``row.answers``. ``row.present`` lists the columns that the sheet has.
-"""
+"""Turn a row of a list of people into a registration, asking about what it leaves open."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress

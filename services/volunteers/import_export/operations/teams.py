@@ -4,9 +4,7 @@ A team may take several rows. ``entry`` *plans* each row without storing anythin
 stores the result. A profile's *holder* is the one that it was merged into, or else itself.
 
 A record has the fields of ``_TeamRow``, and the organisations (``places``) and ``people`` to create
-first. ``row.home`` is the organisation that the sheet's title names. SELECTED is the cell text
-本级, which means the import's own organisation. ``Doubts`` collects a row's questions, to ask them
-all at once.
+first.
 """
 
 import json

@@ -9,11 +9,6 @@ A *list key* identifies a row without any ID by its organisation, name, phone, b
 and by its *occurrence*, which numbers identical rows from 1. A row with an ID has occurrence 0. So
 uploading "王兰, 东村" a second time adds nobody. A record's ``listing`` holds the further writes
 that its row needs, such as new teams; see saving.py.
-
-The import framework calls ``group_of`` for all rows, then ``look_up`` for each batch and ``entry``
-for each row, and finally ``write``. It skips an entry with a key that ``known`` reports. ``Doubts``
-collects a row's questions, to ask them all at once. A profile is ``by_name_only`` while it is
-incomplete, and ``row.parts`` are the cells of the remark columns.
 """
 
 from collections import Counter

@@ -8,15 +8,9 @@ The shared reader takes a unit from the heading, the title or a note. This modul
 
 The *native* unit is that of the register's column. 万元 is 10,000 yuan.
 
-``layout.is_on_page`` means that a user reviews the import on its page, so weaker doubts are worth a
-question. ``assume`` applies a reading without asking, and a ``Tick`` is a checkbox that confirms
-one.
-
-``heading`` is the sheet's column, ``own`` the register's, and ``column`` the import's definition of
-the latter. Only the kind "number" is summed. ``cells`` and ``numbers`` are keyed by row number.
+Only the kind "number" is summed. ``cells`` and ``numbers`` are keyed by row number.
 ``size_of("万元", "元")`` is 10,000, and None for units that do not convert. A ``Money`` text comes
-from a cell with a currency format. ``layout.ask`` blocks the file until it is answered, whereas a
-*doubt* is an error, with a question, on single rows.
+from a cell with a currency format.
 """
 
 import re

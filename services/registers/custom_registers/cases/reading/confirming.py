@@ -1,9 +1,7 @@
 """Word a table's guesses as the lines of one confirmation, each with an example under it.
 
 When a spreadsheet is imported into a register, the review page shows each guess as a checkbox, such
-as "放款额 → 贷款金额 · such as 5万元". That is a ``Tick``: its Chinese and English text, the
-choices to apply if it is ticked, and those if it is not. ``heading`` is the sheet's column, ``own``
-the register's, and ``column`` the import's definition of the latter.
+as "放款额 → 贷款金额 · such as 5万元".
 
 ``Choices`` are corrections to the import. Their first argument maps headings to fields, so
 ``Choices({name: ""})`` leaves a column out. ``values`` replaces cell texts, and ``confirmed``

@@ -2,7 +2,7 @@
 
 A *column* belongs to the register, and a *heading* to the uploaded sheet. ``likeness`` rates each
 pair, and ``HeadingMatcher`` assigns the best pairs. The *owner* is the organisation to which a row
-belongs. A heading with the field "" is unused.
+belongs.
 
 On the review page (``layout.is_on_page``) the user confirms each proposal, so a likely match is
 enough. Any other import needs a sure one.
@@ -10,10 +10,6 @@ enough. Any other import needs a sure one.
 A ``Likeness`` compares by certainty (UNLIKELY < UNKNOWN < LIKELY < SURE) and then by score. A
 heading's ``parts`` are its header lines from the top. ``part_key`` is unrelated: it is the field of
 headings, such as 男 and 女, that are added up to fill a summed column (kind "number").
-
-``layout.assign`` never overrides the user's choice. ``ask`` blocks the file until it is answered,
-``propose`` has an applied guess confirmed, and ``offers`` are checkboxes. Fields in ``covered`` get
-no further proposal.
 """
 
 import re

@@ -5,9 +5,6 @@ A register need not require any column, so a signature or a bare total would be 
 Examples are "填表人：王芳" below the table, or a line with only 1300 below the amounts 500 and 800.
 The first is skipped, and the user is asked about the second. A line that the user chose to keep is
 left alone.
-
-Both functions edit ``layout``. Its ``data`` has the lines taken for records, and ``skipped`` maps
-the other lines' numbers to a (Chinese, English) reason. ``possible_totals`` causes the question.
 """
 
 import re

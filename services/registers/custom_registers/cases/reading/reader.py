@@ -9,7 +9,7 @@ under a title with 2025年 as 2025-03-05, and adds the *parts* 男 and 女 to ge
 count, or "" if they count for as long as they exist. A *verbatim* layout is an export of Kindhours.
 
 ``_own`` has the register's columns that a sheet can fill. OWNER_COLUMN (the row's organisation),
-ENDED_COLUMN, ID_COLUMN and YEAR are built in. ``row.present`` names the fields that its sheet has.
+ENDED_COLUMN, ID_COLUMN and YEAR are built in.
 """
 
 import re

@@ -4,9 +4,8 @@ The largest table gives the title, the columns, and the way in which rows count:
 the year of their date (loans granted), or as a "stock" for as long as they exist (workshops). The
 *owner* column names the organisation to which each row belongs.
 
-A ``Layout`` is one table of the file, with its records in ``data``. A heading's ``parts`` are its
-header lines from the top. The kind "number" is summed and "plain_number" is not. ``names_people``
-marks personal data, and limits the register to coordinators.
+The kind "number" is summed and "plain_number" is not. ``names_people`` marks personal data, and
+limits the register to coordinators.
 """
 
 import re

@@ -7,14 +7,6 @@ One row can describe several people:
 The child is the row's *own person*. A heading's *owner* is the person whom it names (父亲), and its
 *detail* is what it holds (a phone number). A heading without an owner, such as 性别, is judged by
 the name column to its left. Where that leaves doubt, the user is asked.
-
-In a ``Layout``, the field "" means that a column is unused, and a *chosen* column is one whose
-field the user has set.
-
-Headings in ``layout.covered`` need no confirmation, those in ``uncertain`` always get one, and
-``readings`` words it. ``is_on_page`` is false for an upload by API or command. ``stated`` and
-``section_fields`` name the fields that titles give. A heading's ``parts`` are its header lines from
-the top. A *situation* (field "types") is the reason why a family needs care.
 """
 
 import re

@@ -8,8 +8,7 @@ In the ``_find…`` methods, ``previous`` is the household of the row above, and
 household that the row starts if it joins no other. A *doubt* becomes a question to the user,
 unless later rows resolve it.
 
-``row.values`` has every field, with None for an empty one, and ``row.present`` names those that the
-sheet has. A ``_find…`` method returns the household to join, or None to start ``own``.
+A ``_find…`` method returns the household to join, or None to start ``own``.
 """
 
 import re

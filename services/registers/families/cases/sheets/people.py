@@ -3,11 +3,10 @@
 Each row has its *own person* in ``row.values``, and may describe *relatives* in further columns,
 such as 父亲电话. Those cells are in ``row.parts``, each with a heading that names its person. HEAD
 is 户主, the head of household. The first person becomes the family's *main person*, and the rest
-its ``members``. A *situation* (field "types") is the reason why the family needs care.
+its ``members``.
 
 A person is a dict of PERSON_FIELDS. Its ``age`` is "adult", "child" or None, not a number. The
-temporary key ``is_adult`` says that her role implies an adult. ``row.inherited`` names the fields
-that come from the row above, as through a merged cell.
+temporary key ``is_adult`` says that her role implies an adult.
 """
 
 import re

@@ -1,11 +1,9 @@
 """Show the unused columns that may change a row's hours, and offer to deduct or add them.
 
-An *offer* (``Tick``) is a checkbox in the review of an imported table. ``on`` and ``off`` are the
-effects of accepting and declining it. These offers start declined (``is_on=False``). If the heading
-itself says to add or deduct, no answer is preselected (``is_open``), so the user must decide.
+The offers start declined (``is_on=False``). If the heading itself says to add or deduct, no
+answer is preselected (``is_open``), so the user must decide.
 
-A ``Layout`` is one table, and a ``Heading`` one of its columns. In ``meanings``, ``is_other`` marks
-a heading of counts, points or the like.
+In ``meanings``, ``is_other`` marks a heading of counts, points or the like.
 """
 
 import re

@@ -1,12 +1,7 @@
 """Date the columns whose headings are clear only beside their neighbours: 1, 2, 3 or 12月, 1月.
 
 For example, the headings 1 to 12 are months, and 1 to 31 are days. ``meanings`` holds what each
-heading says, and is updated in place. A *tick* is a mark such as √ in place of a number of hours.
-
-A ``Layout`` is one table, and ``layout.stated`` holds what its titles or sheet name say of all
-rows. ``layout.ask`` blocks the import until the user answers, and the file is then read again with
-``layout.answers``. A heading's ``parts`` are its lines from the top. In a ``When``, 0 means
-unknown.
+heading says, and is updated in place.
 """
 
 import re

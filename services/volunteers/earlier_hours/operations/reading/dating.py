@@ -1,6 +1,5 @@
 """Decide which columns and captions date a table's hours.
 
-A *caption* is the sheet's name or a title, and ``layout.stated`` holds the dates found in captions.
 Under the title 2019年志愿服务时长 (hours of 2019), a row dated 3月5日 is read as 2019-03-05. A row
 that has its own year keeps it.
 """

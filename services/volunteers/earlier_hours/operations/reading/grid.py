@@ -8,10 +8,6 @@ For example::
 The three months are *periods*, and 上年结转 (brought forward) is a *balance*. They get the field
 "amounts" and are imported. 一季度 (first quarter) gets "subtotals" and is checked against its
 months. 年龄 (age) stays unused. A grid may also have a column per *activity*, and ticks for hours.
-
-A *tick* in a cell is a mark such as √. The class ``Tick`` and ``tick_column`` are unrelated: they
-offer the user a checkbox, whose guessed answer is ``is_on``. ``layout.is_on_page`` marks an import
-through the web page, where the user confirms every guess, except for columns in ``layout.covered``.
 """
 
 import re

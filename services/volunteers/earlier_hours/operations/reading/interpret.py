@@ -7,8 +7,7 @@ Offices keep hours in many shapes. Both of these say that 王兰 served 2 hours 
 
 ``interpret`` receives each table as a ``Layout``, in which familiar headings already have a field.
 It corrects those fields in place, stores a ``TableInterpretation`` (the *plan*) in
-``layout.findings``, and adds a question for the user wherever the file is ambiguous. The package's
-docstring defines the other terms.
+``layout.findings``, and adds a question for the user wherever the file is ambiguous.
 """
 
 import re

@@ -4,17 +4,6 @@ Usually that is the column 姓名 (name). Without one, it may be a column such a
 duty), or a *caption*: a sheet named 王兰, or the line 姓名：王兰 above the table. In a cell,
 同上, 同前 and 〃 mean "as above".
 
-A ``Layout`` is one table of an uploaded spreadsheet, and the functions change it in place:
-
-assign       Gives a column a meaning, or "" for unused, unless the user has *chosen* one.
-stated       The values that captions give to all rows.
-ask          Adds a *question*, which blocks the import until the user answers it.
-offers       Checkboxes (``Tick``) for smaller guesses. ``is_on`` is the guessed answer. With
-             ``is_open``, the page preselects neither answer, so the user must decide.
-covered      The columns already dealt with, for which later steps propose nothing more.
-is_on_page   True for an import through the web page. The user confirms every guess there, so
-             weaker evidence is enough.
-
 ``unchosen`` lists the unused columns about which the user has said nothing. ``holds`` checks that
 at least half of a sample of a column's filled cells pass a test.
 """

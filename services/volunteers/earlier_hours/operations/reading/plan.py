@@ -1,8 +1,7 @@
 """The result of interpreting a table, which tells how to read each of its rows.
 
 That result is the table's *plan*. For the columns 1月 | 2月 | 合计 (January, February, total), it
-has a ``Slot`` for each month. A *field* is a column's meaning, such as "hours", and a *tick* is a
-mark such as √ in place of a number. The package's docstring defines the other terms.
+has a ``Slot`` for each month.
 """
 
 from collections import Counter

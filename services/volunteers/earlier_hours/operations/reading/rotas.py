@@ -3,9 +3,6 @@
 For example, 日期 | 白班 | 夜班 | 时长 (date, day shift, night shift, hours) has names under both
 shifts. If a row's people share its day and hours, the user may join those columns into one.
 Otherwise the table is refused, with a pointer to the import of a duty's rota.
-
-A ``Layout`` is one table, and ``is_verbatim`` marks an export of Kindhours. ``holds`` checks that
-at least half of a sample of a column's filled cells pass a test.
 """
 
 import re

@@ -2,10 +2,6 @@
 
 A *span* is a start and an end. 8:30-11:30 and 14:00-16:30 make 330 minutes. For 9:00-2:00, the user
 is asked whether it ends that afternoon or the next day.
-
-A ``Moment`` is a date (``when``, whose unknown parts are 0) and the minutes since midnight.
-``row.choose`` returns the user's answer, or raises the error with the question. ``field`` is the
-column that an error names.
 """
 
 from collections.abc import Sequence

@@ -3,10 +3,8 @@
 In 1月 | 2月 | 3月 | 一季度, the months are the *parts*, and the quarter *covers* them. Reading a
 row checks a subtotal against the parts that it covers, and never adds it to them.
 
-``layout.assign`` gives a column its field. "amounts" are the parts and the *balances* (hours
-brought forward). A row is refused if its "total" or "subtotals" differ from them, but only warned
-of if its "running" total does. "" leaves a column out. A heading ``is_cumulative`` if it says 累计
-or the like, and ``Heading.parts`` are its lines from the top.
+"amounts" are the parts and the *balances* (hours brought forward). A row is refused if its "total"
+or "subtotals" differ from them, but only warned of if its "running" total does.
 """
 
 from collections.abc import Sequence

@@ -3,8 +3,7 @@
 If a sheet named 汇总 (summary) gives 王兰 5 hours, and two monthly sheets give her 2 and 3,
 the summary is left out. If the numbers differ, the user is asked which tables to import.
 
-A ``Layout`` is one table, and setting its ``problem`` leaves it out. It is unhashable, so ``id()``
-is its key. A ``Service`` is one valid row, and a *caption* is a sheet's name or a title.
+A ``Layout`` is unhashable, so ``id()`` is its key.
 """
 
 import re

@@ -3,8 +3,7 @@
 An *amount* is a number of minutes with a period and an activity. For example, summaries.py compares
 a person's amounts in a summary sheet with those in the monthly sheets.
 
-A ``Layout`` is one table. It is unhashable, so ``id()`` is its key. An amount with ``is_balance``
-is brought forward from before the table.
+A ``Layout`` is unhashable, so ``id()`` is its key.
 """
 
 from collections import Counter, defaultdict

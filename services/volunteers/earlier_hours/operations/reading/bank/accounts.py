@@ -1,20 +1,9 @@
 """Add up each person's rows of a time bank, and compare the result with the stated balance.
 
-In a *time bank*, volunteers deposit the hours that they serve and spend them on rewards. Importing
-its spreadsheet gives each person hours served, which spending never lowers, and a balance for the
-person's *wallet* of time credits. An opening balance of 10 hours, 4 served and 2 spent make an
-``Account`` with a balance of 12. If the sheet says 15, the account keeps 12 and records 15 as its
-``stated_balance``. The code counts in minutes.
-
-A ``Layout`` is one table. Its ``findings`` (the *plan*) say how to read it, and its ``problem``
-says why it is not imported. The plan's ``Bank`` has these flags:
-
-is_carried         Its balances go into wallets. False for points that have no rate in hours.
-counts_as_service  Its figures are also hours served. If False, they change only the wallet.
-derives_service    It lists no deposits, so the hours served are the balance plus the spending.
-is_passbook        A person may have several rows, such as one per deposit or withdrawal.
-is_periodic        Its figures cover a period, not all time. That is so in most passbooks, and
-                   also with one row per person under a heading such as "deposited this month".
+Importing a bank's file gives each person hours served, which spending never lowers, and a balance
+for the person's *wallet* of time credits. An opening balance of 10 hours, 4 served and 2 spent make
+an ``Account`` with a balance of 12. If the sheet says 15, the account keeps 12 and records 15 as
+its ``stated_balance``. The code counts in minutes.
 
 A *correction* cancels earlier service. It is subtracted from the deposit itself, so the computed
 balance drops earlier than the sheet's, and ``early`` holds the difference. In hours::

@@ -7,9 +7,8 @@ A *passbook* is a time bank's table with one line for each deposit or withdrawal
     敬老探访 (a visit)         | 2            | 12                SERVED
     兑换大米 (redeemed rice)   | 5            | 7                 SPENT
 
-The user is asked about the words of lines that remain UNKNOWN. ``layout`` is the table,
-``headings_of("")`` lists its unused columns, and ``is_on_page`` marks an import through the web
-page. In ``names_deposits`` and ``names_spending``, "names" is a verb: the lines mention them.
+The user is asked about the words of lines that remain UNKNOWN. In ``names_deposits`` and
+``names_spending``, "names" is a verb: the lines mention them.
 
 SERVED counts a line's hours as service. RECEIVED (a gift), REFUND and SPENT change only the
 balance, CORRECTION cancels earlier service, and TOTAL repeats other lines. An *index* counts the

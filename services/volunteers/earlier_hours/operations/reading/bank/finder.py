@@ -9,18 +9,8 @@ These columns get the fields "name", "opening", "hours", "spent" and "balance". 
 balance that opens the volunteer's *wallet*, but never the hours served. A *passbook* has a line for
 each deposit or withdrawal instead, and a column that holds both gets the field "change".
 
-A column's ``Role`` is what its heading suggests. Its *field* is the final decision, where "" means
-unused. The flags of ``Bank`` are defined in ../bank_model.py: notably, ``is_carried`` is False for
-points that have no rate in hours. *Own deposits* are a column that raises the balance in place of
-the hours served. ``is_alone`` says that the file has no other table to read.
-
-``layout.covered`` holds the columns whose meaning needs no further confirmation, and
-``layout.is_on_page`` marks an import through the web page, where the user confirms every guess.
-
-Among the roles, PLAIN has only words for hours or totals (服务时长), and OTHER_OUTFLOW is spending
-only in a bank (捐赠). A heading ``is_cumulative`` for all time (累计), ``is_periodic`` for the
-current period (本月), and ``is_dated`` for a named one (3月). FIELDS are the fields that only a
-bank has. A *grid* has a column of hours per period, with the field "amounts".
+A column's ``Role`` is what its heading suggests. *Own deposits* are a column that raises the
+balance in place of the hours served. ``is_alone`` says that the file has no other table to read.
 """
 
 import re

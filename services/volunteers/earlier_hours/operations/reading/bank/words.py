@@ -1,9 +1,8 @@
 """The words with which time banks head their columns and describe their lines.
 
-In a *time bank*, volunteers deposit the hours that they serve and spend them on rewards. A heading
-has a ``Role`` only if, without its period, unit and filler words, all of it matches that role. So
-本月兑换（小时） (redeemed this month, hours) is spending, while 兑换物品 (goods redeemed) and
-消费维权 (consumer rights) are not.
+A heading has a ``Role`` only if, without its period, unit and filler words, all of it matches that
+role. So 本月兑换（小时） (redeemed this month, hours) is spending, while 兑换物品 (goods redeemed)
+and 消费维权 (consumer rights) are not.
 """
 
 import re
