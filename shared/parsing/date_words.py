@@ -9,6 +9,8 @@ from datetime import datetime, timedelta
 from shared.parsing.numbers import number_in
 
 YEAR = r"(?:19|20)\d\d"
+# A year that is not part of a longer number: 2026年, but not 20260308.
+YEAR_IN_TEXT = re.compile(rf"(?<!\d){YEAR}(?!\d)")
 MONTH = r"(?:1[0-2]|0?[1-9])"
 DAY = r"(?:3[01]|[12]\d|0?[1-9])"
 TO = r" ?(?:[-‐-―~〜至到]+|to) ?"

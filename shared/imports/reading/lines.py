@@ -27,7 +27,7 @@ UNUSED_ONLY = ("仅未使用的列有内容", "only unused columns are filled in
 TOTAL_ROW = ("合计行", "total row")
 _HIDDEN = ("被隐藏或筛选掉", "hidden or filtered out")
 _BELOW = ("在名单下方", "below the list")
-_NOTE = ("备注或签字行", "note or signature")
+NOTE_ROW = ("备注或签字行", "note or signature")
 _SECTION = ("小标题", "section title")
 _EXAMPLE = ("示例行", "example row")
 _REPEATED_HEADER = ("重复的表头", "repeated header")
@@ -117,7 +117,7 @@ def is_form_line(texts: Sequence[str]) -> bool:
 
 def list_note_lines(layout: Layout) -> list[Line]:
     """List the notes and signatures between and under the records."""
-    return [line for line in layout.below if layout.skipped.get(line.number) in (_NOTE, _BELOW)]
+    return [line for line in layout.below if layout.skipped.get(line.number) in (NOTE_ROW, _BELOW)]
 
 
 def sort_again(layout: Layout, columns: Sequence[Column]) -> None:
@@ -231,12 +231,12 @@ class LineSorter:
         if len(texts) == 1 and line.number not in self._joined:
             return self._lone(line, filled)
         if len(texts) == 2 and self._is_labelled_note(line, filled):
-            return _NOTE
+            return NOTE_ROW
         is_note = len(texts) <= 6 and line.number not in self._joined and is_form_line(texts)
         is_subject_first = min(filled) in self._subjects and not (
             is_form_line(texts[:1]) or _ISSUER.search(texts[0])
         )
-        return _NOTE if is_note and not is_subject_first else None
+        return NOTE_ROW if is_note and not is_subject_first else None
 
     def _is_labelled_note(self, line: Line, filled: dict[int, str]) -> bool:
         """Check for a label and its text where a name belongs. A doubtful line is recorded."""
@@ -310,7 +310,7 @@ class LineSorter:
         [(position, text)] = filled.items()
         if is_signature(text):  # but 主席： may head the chairs
             is_label = text.endswith((":", "：")) and any(read(text) for read in self._readers)
-            return _SECTION if is_label else _NOTE
+            return _SECTION if is_label else NOTE_ROW
         if line.number in self._across or numbering_style(text):
             return _SECTION
         if self._width > 1 and len(text) <= 10 and stated_year(text):
@@ -320,7 +320,7 @@ class LineSorter:
             if position not in self._keys:
                 return _SECTION if position not in self._used or position == 0 else None
             self._layout.doubtful.add(line.number)
-        return _NOTE if is_form_line([text]) else None
+        return NOTE_ROW if is_form_line([text]) else None
 
     def _is_solid(self, line: Line, filled: dict[int, str]) -> bool:
         """Check for a line that is a record wherever it stands."""
@@ -340,8 +340,8 @@ class LineSorter:
         """Classify the sparse lines after the last full record."""
         layout = self._layout
         has_full_records = bool(layout.data)
-        first_note = self._find_after_records(_NOTE)
-        first_note_or_total = self._find_after_records(_NOTE, TOTAL_ROW)
+        first_note = self._find_after_records(NOTE_ROW)
+        first_note_or_total = self._find_after_records(NOTE_ROW, TOTAL_ROW)
         for line in tail:
             # A note or a total ends the list, but a name alone still counts under a total.
             end = first_note if self._is_lone_name(line) else first_note_or_total
@@ -356,7 +356,7 @@ class LineSorter:
         # A section title with no record under it heads nothing.
         last = layout.data[-1].number if layout.data else 0
         for number, reason in layout.skipped.items():
-            if number > last and reason in (_NOTE, _SECTION):
+            if number > last and reason in (NOTE_ROW, _SECTION):
                 layout.skipped[number] = _BELOW
                 layout.sections.pop(number, None)
 

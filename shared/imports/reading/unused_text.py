@@ -25,6 +25,7 @@ from shared.imports.organisations import KnownPlaces
 from shared.imports.place_names import name_key
 from shared.imports.questions import Tick, Words
 from shared.imports.reading.defaults import list_free
+from shared.imports.reading.facets import Tables
 from shared.imports.reading.lines import list_note_lines
 from shared.imports.reading.notes import find_questioned_texts
 from shared.imports.reading.ordinary_words import DATE, find_unknown_words
@@ -58,8 +59,6 @@ _LIST_NAME = re.compile("[表册]|名单|台[账帐]")
 _SLOGAN = re.compile(
     r"[^\W\d]{4,7}[，, ]+[^\W\d]{4,7}|(?:[^\W\d]{2,7}[、，, ]+){3,}[^\W\d]{2,7}|.*[！!]"
 )
-
-Tables = Sequence[tuple[Layout, Sequence[Row]]]
 
 
 class UnusedText(NamedTuple):

@@ -36,14 +36,13 @@ from shared.imports.columns import normalise_code
 from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.questions import Option, Question, Tick, answer
 from shared.imports.years import YEAR, propose_own_years
+from shared.parsing.date_words import YEAR_IN_TEXT
 from shared.parsing.dates import DayUnclear
 from shared.parsing.periods import lacks_year, parse_last_period, parse_whole_span
 from shared.refusal import Invalid
 from shared.time.periods import first_day
 
 YEAR_HEADINGS = (YEAR.zh, *YEAR.also)
-# A year that is not part of a longer number: 2026年, but not 20260308.
-_YEAR = re.compile(r"(?<!\d)(?:19|20)\d\d(?!\d)")
 # The day on which the table was filled in: 填表日期：2026年1月5日, but not 2026年台账.
 _FILING_DAY = re.compile(r"(?:日期|时间)[:：] *(\d{4}\D\d\d?\D\d\d?)")
 # A day that may have lost a final zero: 3.1 or 12.3, but not 3.8.
@@ -154,8 +153,8 @@ def _settle_year(
     latest = min(filter(None, (filed and _read_day(filed[1]), today)))
     texts = (text for cells in columns.values() for text in cells.values())
     # Offer the years written in the cells, then those named in captions, then recent ones.
-    written = Counter(match[0] for text in texts if (match := _YEAR.match(text)))
-    named = _YEAR.findall(_FILING_DAY.sub("", captions))
+    written = Counter(match[0] for text in texts if (match := YEAR_IN_TEXT.match(text)))
+    named = YEAR_IN_TEXT.findall(_FILING_DAY.sub("", captions))
     recent = map(str, range(latest.year, latest.year - _YEARS_OFFERED, -1))
     years = dict.fromkeys([*(year for year, _ in written.most_common(3)), *named[:3], *recent])
     # Years that would put a date in the future go last: in January, 3月5日 means last year.
@@ -183,7 +182,7 @@ def _take_years_from_above(layout: Layout, columns: Mapping[Heading, Cells]) -> 
     for heading, cells in columns.items():
         year = ""
         for number, text in cells.items():
-            if match := _YEAR.match(text):
+            if match := YEAR_IN_TEXT.match(text):
                 year = match[0]
             elif lacks_year(text):
                 if not year or _SHORT_DAY.fullmatch(text):

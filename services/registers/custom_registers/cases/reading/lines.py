@@ -15,10 +15,10 @@ from shared.imports.choices import KEEP
 from shared.imports.columns import has_text
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading, Layout
+from shared.imports.reading.lines import NOTE_ROW
 from shared.parsing.amounts import amount_in
 from shared.spreadsheets import Line
 
-_SIGNATURE = ("备注或签字行", "note or signature")
 _COLUMN_NUMBERS = ("栏次行", "column numbers")
 # The start of a closing line: 填表人, 分管领导： or 以上合计1300元.
 _SIGNER = re.compile(
@@ -45,7 +45,7 @@ def skip_form_lines(layout: Layout) -> None:
     for line in reversed(layout.data):
         if not _SIGNER.match("".join(next(filter(has_text, line.cells), "").split())):
             break
-        skipped[line.number] = _SIGNATURE
+        skipped[line.number] = NOTE_ROW
     layout.skipped |= {n: reason for n, reason in skipped.items() if not _is_kept(layout, n)}
     layout.data = [line for line in layout.data if line.number not in layout.skipped]
 

@@ -17,6 +17,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
 )
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Question, answer
+from shared.parsing.date_words import YEAR, YEAR_IN_TEXT
 from shared.parsing.partial_dates import When, split_when
 from shared.parsing.weekdays import WEEKDAY, list_weekdays
 
@@ -121,9 +122,9 @@ def _count_new_years(dates: Sequence[When]) -> list[int]:
 def _first_year(layout: Layout, monthly: Sequence[Heading]) -> int:
     """Ask in which year months start that run past December, since a title names only one."""
     key = f"first year of {layout.reference(layout.header[0].number)}"
-    if re.fullmatch(r"(?:19|20)\d\d", year := layout.answers.get(key, "")):
+    if YEAR_IN_TEXT.fullmatch(year := layout.answers.get(key, "")):
         return int(year)
-    stated = re.findall(r"(?:19|20)\d\d", " ".join([layout.sheet_name, *layout.titles]))
+    stated = re.findall(YEAR, " ".join([layout.sheet_name, *layout.titles]))
     years = dict.fromkeys(str(int(year) - back) for year in stated for back in (0, 1))
     name = label(monthly[:1])
     zh = f"各月跨了年。“{name}”是哪一年？"

@@ -44,6 +44,7 @@ from shared.imports.headings import normalise_heading
 from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.questions import Option, Question, Tick, answer
 from shared.imports.years import propose_own_years
+from shared.parsing.date_words import YEAR_IN_TEXT
 from shared.parsing.durations import read_minutes
 from shared.parsing.partial_dates import UNKNOWN, When, split_when
 
@@ -315,7 +316,7 @@ def settle_year(layout: Layout, plan: TableInterpretation) -> None:
         return
     key = f"year of {layout.reference(layout.header[0].number)}"
     answered = layout.answers.get(key, "").strip().rstrip("年")
-    if re.fullmatch(r"(?:19|20)\d\d", answered):
+    if YEAR_IN_TEXT.fullmatch(answered):
         layout.stated["year"] = [Statement("", answered)]
         return
     if answered == UNDATED:
@@ -343,7 +344,7 @@ def _has_date_without_year(layout: Layout) -> bool:
 
 def _build_year_question(layout: Layout, key: str) -> Question:
     """Build the question for a table's year, with an option for each year in its captions."""
-    years = re.findall(r"(?<!\d)(?:19|20)\d\d(?!\d)", " ".join([layout.sheet_name, *layout.titles]))
+    years = YEAR_IN_TEXT.findall(" ".join([layout.sheet_name, *layout.titles]))
     zh = f"工作表“{layout.label}”" if layout.label else "表"
     en = f" in sheet “{layout.label}”" if layout.label else ""
     options = [answer(key, year, f"{year}年", year) for year in dict.fromkeys(years)]
