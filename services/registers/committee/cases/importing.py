@@ -68,7 +68,7 @@ from shared.time.periods import first_day, is_day, last_day
 
 _FIELDS = {field.name: field for field in MEMBERS.fields}
 _NUMERAL = r"(\d{1,2}|[一二三四五六七八九十]{1,3})"
-_SEATS = {zh: (zh, en) for zh, en in (*domain.POSTS.values(), domain.DELEGATE)}
+_SEAT_LABELS = {zh: (zh, en) for zh, en in (*domain.POSTS.values(), domain.DELEGATE)}
 _POST_HEADINGS = ("妇联职务", "执委会职务", "妇联任职", "担任职务", "当选职务", "妇联内职务")
 # The upper heading, if any, of columns that tick a post:
 # 妇联职务 or 任职情况(打√), but not 原任职务.
@@ -90,13 +90,13 @@ _PLACE = re.compile(
 # A note that a member joined after the election: 增补 or 2025年3月接任, but not 2025年3月离任.
 _JOINED = re.compile("[增替递]补|补选|20\\d\\d[年./-].{0,8}(?:接[替任]|[新起]任|[任到][职任]|当选)")
 # Words in the heading of a date of taking office, as in 任职时间 or 当选日期.
-_SINCE = "任|当选|就职|[起开]始|[进加]入|(?i:since|elected|start)"
-_DATED = re.compile(r"20\d\d[年./-][\d月日./-]*")
+_TOOK_OFFICE = "任|当选|就职|[起开]始|[进加]入|(?i:since|elected|start)"
+_DATE_IN_TEXT = re.compile(r"20\d\d[年./-][\d月日./-]*")
 _WITH_TERM = "从本届开始之日起任职", "in office from the start of the term"
-_COPIED = (*domain.PERSONAL_DETAILS, "entry", "joined_on", "entry_reason")
+_COPIED_FIELDS = (*domain.PERSONAL_DETAILS, "entry", "joined_on", "entry_reason")
 
 
-class _Findings(NamedTuple):
+class _TableNotes(NamedTuple):
     title: str
     notes: dict[int, str]
     """By row, an unused cell that may say that the member joined after the election."""
@@ -104,8 +104,8 @@ class _Findings(NamedTuple):
     """By row, a date in a column such as 任职时间. Only a strict import asks about it."""
 
 
-def _findings(source: ParsedRow | Layout) -> _Findings:
-    return source.findings if isinstance(source.findings, _Findings) else _Findings("", {}, {})
+def _notes_of(source: ParsedRow | Layout) -> _TableNotes:
+    return source.findings if isinstance(source.findings, _TableNotes) else _TableNotes("", {}, {})
 
 
 class TermMissing(Invalid):
@@ -278,7 +278,9 @@ class CommitteeImporter(RegisterImporter):
             )
             title = " ".join([*filter(None, titles)][:2])
             chairs = read_post_columns(layout, COLUMNS)
-            layout.findings = _Findings(title, _find_notes(layout), _find_dates(layout))
+            layout.findings = _TableNotes(
+                title, _find_joining_notes(layout), _find_joining_dates(layout)
+            )
             _assign_ticks(layout)
             _ask_about_unused(layout, chairs)
             layout.covered.add(TITLE)  # see _find_office
@@ -289,8 +291,8 @@ class CommitteeImporter(RegisterImporter):
         today = self._context.today.isoformat()
         values = row.values
         term = self._find_term(row, job)
-        member = blank_member(term["_id"]) | _seat_of(row, self._post_of(row, term))._asdict()
-        member |= {name: values[name] for name in _COPIED if values[name]}
+        member = blank_member(term["_id"]) | _seat_of(row, self._choose_post(row, term))._asdict()
+        member |= {name: values[name] for name in _COPIED_FIELDS if values[name]}
         # Remove the spaces that pad a Chinese name: 王 芳 becomes 王芳.
         member["title"] = re.sub(rf"(?<=[{HAN}])\s+(?=[{HAN}])", "", values["name"])
         member["workplace"] = "".join(filter(None, (values["workplace"], values["job"])))
@@ -303,8 +305,8 @@ class CommitteeImporter(RegisterImporter):
         # This fingerprint is stored, so that the row is recognised after the record is edited.
         member["import_key"] = id_from(term["_id"], *details, member["phone"] or "")
         stored = self._find_stored(member, row)
-        dated = _findings(row).dates.get(row.number) if is_strict(job) else None
-        note = _findings(row).notes.get(row.number, dated)
+        dated = _notes_of(row).dates.get(row.number) if is_strict(job) else None
+        note = _notes_of(row).notes.get(row.number, dated)
         if note and not (stored or values["entry"]):
             member |= _settle_joining(row, note, term, today)
         if member["post"] == "chair" and not (member["entry"] or (stored and stored["post"])):
@@ -371,7 +373,7 @@ class CommitteeImporter(RegisterImporter):
     def _find_office(self, row: ParsedRow, job: Document) -> OrganisationReplica:
         """Return the row's organisation. Ask if the title names another than the selected one."""
         office = self._find_organisation(row, job)
-        if row.values["organisation"] or not (title := _PLACE.search(_findings(row).title)):
+        if row.values["organisation"] or not (title := _PLACE.search(_notes_of(row).title)):
             return office
         place = re.sub(r"^\d+年度?", "", title[0])
         named = self._names_within(office["_id"]).matches(place)
@@ -403,7 +405,7 @@ class CommitteeImporter(RegisterImporter):
             return term
         raise TermMissing(field="ordinal", name=office["name"])
 
-    def _post_of(self, row: ParsedRow, term: Record) -> str | None:
+    def _choose_post(self, row: ParsedRow, term: Record) -> str | None:
         """Return the member's post. Ask if her section or job suggests another than the title."""
         post = _stated_post(row)
         name = row.values["name"]
@@ -413,7 +415,7 @@ class CommitteeImporter(RegisterImporter):
         zh = f"{name}担任什么？"
         en = f"What is the post of {name}?"
         choose = partial(row.choose, RowAgainstTitle(field="post"))
-        if re.search("候选|人选", _findings(row).title):
+        if re.search("候选|人选", _notes_of(row).title):
             texts = (
                 "这是候选人名单。请跳过未当选的人。",
                 "Skip the candidates who were not elected.",
@@ -423,7 +425,9 @@ class CommitteeImporter(RegisterImporter):
         if "post" in row.captioned and not _seat_in(without_numbering(section)):
             key = f"post of {name} in {row.reference}"
             if re.search(_OTHER_SEATS, section):
-                return choose(key, (f"“{section}”中的{zh}", f"Under “{section}”: {en}"), _SEATS)
+                return choose(
+                    key, (f"“{section}”中的{zh}", f"Under “{section}”: {en}"), _SEAT_LABELS
+                )
             # In 东村妇联副主席, job[1] is 东村 and job[2] is 副主席. Ask only if that place is at
             # this committee's level or is unnamed: a village's chair can be a plain town member.
             if job and post == "执委" and (not job[1] or level_of(f"本{job[1]}") == level):
@@ -443,7 +447,7 @@ class CommitteeImporter(RegisterImporter):
         texts = zh, f"{en} Several committees need an Organisation column."
         key = f"post of second chair {name} in {row.reference}"
         error = RowAgainstTitle(field="post")
-        return _seat_of(row, row.choose(error, key, texts, _SEATS))._asdict()
+        return _seat_of(row, row.choose(error, key, texts, _SEAT_LABELS))._asdict()
 
     def _find_villages(self, row: ParsedRow, term: Record) -> list[str]:
         names = self._names_within(term["organisation_id"])
@@ -507,7 +511,7 @@ def _stated_post(row: ParsedRow) -> str | None:
     return "、".join(filter(None, (*ticked, row.values["post"]))) or None
 
 
-def _find_notes(layout: Layout) -> dict[int, str]:
+def _find_joining_notes(layout: Layout) -> dict[int, str]:
     """Return by row the unused cells that say that a member joined later, such as 2025年3月增补.
 
     Any other dated note may say that she left. It is included only once the user keeps its row.
@@ -517,11 +521,14 @@ def _find_notes(layout: Layout) -> dict[int, str]:
         for heading in layout.headings_of("")
         for line in layout.data
         if _JOINED.search(text := heading.text_in(line))
-        or (layout.choices.counted.get(heading.name, {}).get(text) == KEEP and _DATED.search(text))
+        or (
+            layout.choices.counted.get(heading.name, {}).get(text) == KEEP
+            and _DATE_IN_TEXT.search(text)
+        )
     }
 
 
-def _find_dates(layout: Layout) -> dict[int, str]:
+def _find_joining_dates(layout: Layout) -> dict[int, str]:
     """Return by row an unused date that may be when she took office: "任职时间 2025.3".
 
     Dates of birth, of joining the Party or League, of starting work and of graduating are skipped.
@@ -531,8 +538,8 @@ def _find_dates(layout: Layout) -> dict[int, str]:
         for heading in reversed(layout.headings_of(""))  # a start stands before an end
         if not re.search("生|党|团|工作|毕业|(?i:birth)", heading.label)
         for line in layout.data
-        if _DATED.search(text := heading.text_in(line))
-        if _DATED.fullmatch(text) or re.search(_SINCE, heading.label)
+        if _DATE_IN_TEXT.search(text := heading.text_in(line))
+        if _DATE_IN_TEXT.fullmatch(text) or re.search(_TOOK_OFFICE, heading.label)
     }
 
 
@@ -548,7 +555,7 @@ def _settle_joining(row: ParsedRow, note: str, term: Record, today: str) -> Docu
     start = term["starts"]
     labels = {}
     with suppress(Invalid):
-        dated = _DATED.search(note)
+        dated = _DATE_IN_TEXT.search(note)
         period = parse_span(dated[0] if dated else note).first
         if str(last_day(period)) <= start:
             return {}
@@ -581,7 +588,7 @@ def _ask_about_unused(layout: Layout, chairs: int) -> None:
     posts = [text for heading in layout.headings_of("post") for text in layout.texts(heading)]
     chairs += sum(bool(re.search("(?<!副)主席", text)) for text in posts)  # not 副主席, a deputy
     # Several chairs, or a title such as 各村妇联执委名单, suggest a list of several committees.
-    has_several_committees = chairs > 1 or re.search("[村各]|社区", _findings(layout).title)
+    has_several_committees = chairs > 1 or re.search("[村各]|社区", _notes_of(layout).title)
     candidates = layout.headings_of("")
     if chairs > 1:
         candidates = candidates + layout.headings_of("workplace")
@@ -643,11 +650,13 @@ def _seat_of(row: ParsedRow, text: str | None) -> domain.Seat:
     if not (text or is_delegate):
         key = "members without post"
         wording = "没有写职务的人员担任什么？", "What is the post of those who have none?"
-        text = row.answers.get(key) or row.choose(CellMissing(field="post"), key, wording, _SEATS)
+        text = row.answers.get(key) or row.choose(
+            CellMissing(field="post"), key, wording, _SEAT_LABELS
+        )
     try:
         seat = domain.parse_seat(text) if text else domain.Seat(None, is_delegate)
     except domain.PostUnknown as error:
-        options = [(value, *label) for value, label in _SEATS.items()]
+        options = [(value, *label) for value, label in _SEAT_LABELS.items()]
         raise error.asking(unknown_value("post", text or "", options, typed=True)) from None
     return seat._replace(is_delegate=seat.is_delegate or is_delegate)
 

@@ -197,7 +197,7 @@ class VolunteerImporter(Importer):
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         """Build a volunteer, or an addition to one. Raises registration errors and questions."""
-        self._start(job)
+        self._load_once(job)
         self._load_holders(job)
         row = rows[0]
         doubts = Doubts()
@@ -241,7 +241,7 @@ class VolunteerImporter(Importer):
 
     def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:
         """Check the document, phone and organisation of a row that has other errors."""
-        self._start(job)
+        self._load_once(job)
         doubts = Doubts()
         region = self._context.settings.phone_region
         yield from failures(
@@ -306,7 +306,7 @@ class VolunteerImporter(Importer):
         """Decrypt the uploaded file."""
         return self._store.vault.decrypt_file(data, job_id)
 
-    def _start(self, job: Document) -> None:
+    def _load_once(self, job: Document) -> None:
         """Load the places, teams and known people, once for the whole file."""
         if not self._is_started:
             self._places = Places(job, self._context)
@@ -354,7 +354,7 @@ class VolunteerImporter(Importer):
             listed = listed._replace(team_ids=[each.team["_id"] for each in memberships])
             holder = self._find_namesake(row, listed, external_key, occurrence)
         if holder:
-            entry = self._add_to(holder, person, row, memberships, external_key, job)
+            entry = self._build_addition(holder, person, row, memberships, external_key, job)
             return self._with_remark(entry, holder, row, job)
         self._check_not_erased(person, row, listed, occurrence, job)
         self._check_team_not_renamed(values, job)
@@ -394,7 +394,7 @@ class VolunteerImporter(Importer):
         self, person: Volunteer, row: ParsedRow, memberships: Sequence[Membership]
     ) -> ListedRecord:
         """Build a new volunteer's record, with the places and teams that must be created for it."""
-        teams = zip(self._join(person, row, memberships), memberships, strict=True)
+        teams = zip(self._join_teams(person, row, memberships), memberships, strict=True)
         new_teams = [team for team, each in teams if each.is_new]
         record = cast(ListedRecord, dict(person))
         stored_ids = (each.team["_id"] for each in memberships if not each.is_new)
@@ -415,7 +415,7 @@ class VolunteerImporter(Importer):
         job: Document,
     ) -> Volunteer:
         details = (listed.phones, listed.born, listed.sex)
-        area = self._area(listed.organisation)
+        area = self._find_area_code(listed.organisation)
         person = build_person(
             build_registration(row, document, external_key or "", details, area, self._context),
             person_id=new_id(),
@@ -439,7 +439,7 @@ class VolunteerImporter(Importer):
         name = (person["name"],)
         today = self._context.today
         holders = [self._holders[key] for key in keys if key in self._holders]
-        for records in map(self._with_number_partner, holders):
+        for records in map(self._add_number_partner, holders):
             if all(differences(PersonDetails(name), dict(record), today) for record in records):
                 raise RegisteredToAnother(field="name")
         # The other exported files refer to this number.
@@ -448,7 +448,7 @@ class VolunteerImporter(Importer):
             raise RegisteredUnderOtherNumber(field="number")
         return next(iter(holders), None)
 
-    def _with_number_partner(self, holder: Volunteer) -> list[Volunteer]:
+    def _add_number_partner(self, holder: Volunteer) -> list[Volunteer]:
         """Add the record with which this one has exchanged numbers: a file may have either name."""
         exchange = holder.get("number_exchange")
         return [holder, self._store.people.get(exchange["with_id"])] if exchange else [holder]
@@ -464,7 +464,7 @@ class VolunteerImporter(Importer):
                 return self._people.get(holder_id) or self._store.people.get(holder_id)
         return self._people.match(listed, row, occurrence)
 
-    def _add_to(
+    def _build_addition(
         self,
         holder: Volunteer,
         person: Volunteer,
@@ -497,7 +497,7 @@ class VolunteerImporter(Importer):
             self._check_team_not_renamed(row.values, job)
         listing = Listing(
             places=self._places.planned_in(person["organisation_path"]),
-            teams=self._join(kept, row, joining) if can_join else [],
+            teams=self._join_teams(kept, row, joining) if can_join else [],
             completes=holder["_id"],
             key=external_key,
         )
@@ -511,7 +511,7 @@ class VolunteerImporter(Importer):
                 memberships.append(self._teams.find(name, home, row))
         return [*filter(None, memberships)]
 
-    def _join(
+    def _join_teams(
         self, person: Volunteer, row: ParsedRow, memberships: Sequence[Membership]
     ) -> list[TeamPlace]:
         """Add the teams to ``person`` in place, and check the limits, counting earlier rows.
@@ -579,7 +579,7 @@ class VolunteerImporter(Importer):
             build_external_key(key, *listed_as) for key in self._predecessor_ids if all(listed_as)
         ]
 
-    def _area(self, organisation: Organisation) -> str | None:
+    def _find_area_code(self, organisation: Organisation) -> str | None:
         """Return an organisation's area code. A planned one uses its nearest stored ancestor."""
         planned = self._places.planned_in(organisation["path"])
         key = (planned[0]["parent_id"] or "") if planned else organisation["_id"]

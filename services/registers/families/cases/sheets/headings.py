@@ -46,12 +46,12 @@ from shared.parsing.date_words import numeral_to_digits
 from shared.refusal import Invalid
 
 # The owner of headings about the person cared for, such as 儿童姓名. HEAD is 户主.
-_SUBJECT = "对象"
+_CARED_FOR = "对象"
 _MEMBER = "成员"
-_RELATIVE = "relative_"
+_RELATIVE_PREFIX = "relative_"
 # The words for each owner. Under the key "", the matching word itself is the owner, such as 奶奶.
 _OWNERS = {
-    _SUBJECT: "(?:结对|受助|被?帮扶|关爱|慰问|走访|服务|[资补]助)?"
+    _CARED_FOR: "(?:结对|受助|被?帮扶|关爱|慰问|走访|服务|[资补]助)?"
     "(?:(?:农村)?(?:留守|困境|残疾|流动)?儿童|孤儿|孩子|受[助益]人|被(?:慰问|帮扶|走访)人"
     "|学生|未成年人|(?:救助)?对象|本人|申请人|患者"
     "|(?:困难|困境|贫困|留守|单亲|残疾|两癌|空巢|独居)?(?:妇女|老人))|child(?:'s)?",
@@ -100,7 +100,7 @@ class PersonHeading(Heading):
     person = ""
 
 
-class _Meaning(NamedTuple):
+class _HeadingMeaning(NamedTuple):
     """The person whom a heading names, if any, and the detail that it holds."""
 
     owner: str
@@ -115,8 +115,8 @@ def interpret(layouts: Sequence[Layout], today: date) -> None:
         proposed = dict(layout.fields)
         # The rows carry this text, so that later checks can look for words such as 户主 in it.
         layout.findings = " ".join([*layout.titles, *(item.name for item in layout.headings)])
-        _People(layout, today).assign()
-        _assign_ticks(layout)
+        _PersonColumns(layout, today).assign()
+        _assign_situation_columns(layout)
         if layout.fields != proposed:  # a line with only a newly known column is a record
             sort_again(layout, COLUMNS)
         _assign_household_marks(layout)
@@ -139,7 +139,7 @@ def _is_yes_or_no(text: str) -> bool:
     return False
 
 
-def _assign_ticks(layout: Layout) -> None:
+def _assign_situation_columns(layout: Layout) -> None:
     """Find tick columns. One with other texts too counts only if nothing else gives situations."""
     has_types = "types" in {*layout.fields.values(), *layout.stated, *layout.choices.constants}
     for heading in filter(ticked_type, layout.headings_of("")):
@@ -202,7 +202,7 @@ def _assign_serial(layout: Layout, heading: Heading) -> None:
         layout.ask(ask_to_choose(f"households by {name}", zh, en, labels, ("headings", name)))
 
 
-def _list_of_helpers(layout: Layout) -> list[Heading]:
+def _list_helper_columns(layout: Layout) -> list[Heading]:
     """List the columns under an upper heading about helpers, which are left unused.
 
     An upload by API or command keeps them if the table has no other column of names.
@@ -217,7 +217,7 @@ def _is_about_helper(group: str) -> bool:
     return bool(_HELPER.search(group)) and not group.startswith(("被", "受"))
 
 
-def _owner_in(text: str) -> tuple[str, str]:
+def _split_owner(text: str) -> tuple[str, str]:
     """Split 家庭成员二姓名 into 成员2 and 姓名."""
     for owner, words in _OWNERS.items():
         if match := re.match(f"({words})(?:{_NUMBER})?(?:(?:基本)?(?:信息|情况)$|的)?", text):
@@ -225,15 +225,15 @@ def _owner_in(text: str) -> tuple[str, str]:
     return "", text
 
 
-def _read_heading(heading: Heading, field: str) -> _Meaning | None:
+def _read_heading(heading: Heading, field: str) -> _HeadingMeaning | None:
     """Read a heading's owner and detail, falling back on the ``field`` proposed for it."""
     *groups, title = [*map(normalise_heading, heading.parts)] or [""]
     owner_first = re.sub(r"^(.+)\((\D+)\)$", r"\2\1", title)  # 电话(父亲) becomes 父亲电话
-    owner, rest = _owner_in(owner_first)
+    owner, rest = _split_owner(owner_first)
     if owner and title.endswith(("情况", "信息")) and not rest:  # 父亲情况 names no one detail
         return None
     # Without an owner of its own, a heading takes that of the nearest heading above it.
-    for group_owner, remainder in map(_owner_in, reversed(groups)):
+    for group_owner, remainder in map(_split_owner, reversed(groups)):
         if not owner and not remainder:
             owner = group_owner
     if owner and not rest:  # 父亲 alone stands for his name
@@ -241,46 +241,46 @@ def _read_heading(heading: Heading, field: str) -> _Meaning | None:
     for detail, words in _DETAILS.items():
         if match := re.fullmatch(f"(?:{words})(?:{_NUMBER})?", rest):
             if detail == "relation" and HEAD in rest and owner == HEAD:
-                return _Meaning("", detail)  # 与户主关系 cannot describe the head
+                return _HeadingMeaning("", detail)  # 与户主关系 cannot describe the head
             return _numbered_meaning(owner, detail, numeral_to_digits(match[1] or ""))
     if field == "guardian":
-        return _Meaning("监护人", "name")
-    return _Meaning("", field) if field in PERSON_FIELDS else None
+        return _HeadingMeaning("监护人", "name")
+    return _HeadingMeaning("", field) if field in PERSON_FIELDS else None
 
 
-def _numbered_meaning(owner: str, detail: str, number: str) -> _Meaning | None:
+def _numbered_meaning(owner: str, detail: str, number: str) -> _HeadingMeaning | None:
     """Apply the number that ends a heading: 姓名2 is a second member, but 电话2 only a phone.
 
     >>> _numbered_meaning("", "name", "2")
-    _Meaning(owner='成员2', detail='name')
+    _HeadingMeaning(owner='成员2', detail='name')
     >>> _numbered_meaning("", "phone", "2") is None
     True
     """
     if owner or not number:
-        return _Meaning(owner + number, detail)
+        return _HeadingMeaning(owner + number, detail)
     if detail == "phone":
         return None
-    return _Meaning(_MEMBER + number, detail)
+    return _HeadingMeaning(_MEMBER + number, detail)
 
 
-def _chosen_meaning(field: str, from_heading: _Meaning | None) -> _Meaning | None:
+def _chosen_meaning(field: str, from_heading: _HeadingMeaning | None) -> _HeadingMeaning | None:
     """Return the meaning of a field that the user chose. The heading only says which relative."""
     if field == "head":
-        return _Meaning(HEAD, "name")
+        return _HeadingMeaning(HEAD, "name")
     if field in ("name", "member"):
-        return _Meaning(_SUBJECT, "name")
+        return _HeadingMeaning(_CARED_FOR, "name")
     if field in PERSON_FIELDS:
-        return _Meaning(_SUBJECT, field)
+        return _HeadingMeaning(_CARED_FOR, field)
     relative = ""
-    if from_heading and from_heading.owner != _SUBJECT:
+    if from_heading and from_heading.owner != _CARED_FOR:
         relative = from_heading.owner
     if field == "guardian" and from_heading:
-        return _Meaning(relative, "name")
-    detail = field.removeprefix(_RELATIVE)
-    return _Meaning(relative, detail) if detail in PERSON_FIELDS else None
+        return _HeadingMeaning(relative, "name")
+    detail = field.removeprefix(_RELATIVE_PREFIX)
+    return _HeadingMeaning(relative, detail) if detail in PERSON_FIELDS else None
 
 
-class _People:
+class _PersonColumns:
     """The people in each row of one table: the row's own person, the head, and relatives."""
 
     def __init__(self, layout: Layout, today: date) -> None:
@@ -289,7 +289,7 @@ class _People:
         self._meanings = dict(self._read_meanings())
         self._names: dict[Heading, str] = {}
         """The name columns, each with its person. The row's own person is ""."""
-        self._own_owners = {_SUBJECT}
+        self._own_owners = {_CARED_FOR}
         self._doubtful_ages: set[Heading] = set()
         """Columns that stay unused, so that no child becomes an adult by another's age."""
 
@@ -304,7 +304,7 @@ class _People:
             if person == "":
                 self._layout.assign(heading, detail)
             elif person and (person in self._names.values() or person in reachable):
-                self._give(heading, person, detail)
+                self._assign_to_relative(heading, person, detail)
             else:
                 self._layout.assign(heading, "")
         described = {person for person, _ in details.values()}
@@ -314,9 +314,9 @@ class _People:
             # With only a name, the carer is a text on the family and not one of its members.
             elif person == "监护人" and person not in described:
                 self._layout.assign(heading, "guardian")
-                self._tag(heading, person)
+                self._tag_with_person(heading, person)
             elif person:
-                self._give(heading, person, "name")
+                self._assign_to_relative(heading, person, "name")
 
     def _ask_for_carer(self) -> None:
         layout = self._layout
@@ -346,10 +346,10 @@ class _People:
                 is_unused = is_carers_age or heading in self._doubtful_ages
                 yield heading, (None if is_unused else person, meaning.detail)
 
-    def _read_meanings(self) -> Iterator[tuple[Heading, _Meaning]]:
+    def _read_meanings(self) -> Iterator[tuple[Heading, _HeadingMeaning]]:
         """Yield the columns about the family's people, and mark those about helpers as unused."""
         layout = self._layout
-        of_helpers = _list_of_helpers(layout)
+        of_helpers = _list_helper_columns(layout)
         for heading in layout.headings:
             field = layout.fields.get(heading.name, "")
             meaning = _read_heading(heading, field)
@@ -362,7 +362,7 @@ class _People:
             elif meaning and self._accept_meaning(heading, field, meaning):
                 yield heading, meaning
 
-    def _accept_meaning(self, heading: Heading, field: str, meaning: _Meaning) -> bool:
+    def _accept_meaning(self, heading: Heading, field: str, meaning: _HeadingMeaning) -> bool:
         """Return whether a heading's meaning holds, and mark a fully explicit one as covered."""
         layout = self._layout
         if field not in ("", "head", "member", "guardian", *PERSON_FIELDS):
@@ -396,7 +396,7 @@ class _People:
             if heading in own:
                 self._names[heading] = ""
                 continue
-            person = _MEMBER if owner in ("", _SUBJECT) else owner
+            person = _MEMBER if owner in ("", _CARED_FOR) else owner
             if person in self._names.values():  # tell two of one role apart by the column's letter
                 person = f"{person} {heading.letter}"
             self._names[heading] = person
@@ -414,7 +414,7 @@ class _People:
         chosen_as_relatives = [
             heading
             for heading in owners
-            if layout.is_chosen(heading) and _RELATIVE in layout.fields[heading.name]
+            if layout.is_chosen(heading) and _RELATIVE_PREFIX in layout.fields[heading.name]
         ]
 
         def columns_of(*people: str) -> list[Heading]:
@@ -424,13 +424,13 @@ class _People:
                 if owner in people and heading not in chosen_as_relatives
             ]
 
-        own = columns_of(_SUBJECT, "")
+        own = columns_of(_CARED_FOR, "")
         if chosen := [heading for heading in own if layout.is_chosen(heading)]:
             return chosen, "name"
         # Several plain 姓名 beside 户主 are the head's relatives, if their upper headings allow it.
         heads = columns_of(HEAD)
         may_be_kin = all(_KIN.search(heading.label) for heading in own if len(heading.parts) > 1)
-        are_relatives = heads and len(own) > 1 and may_be_kin and not columns_of(_SUBJECT)
+        are_relatives = heads and len(own) > 1 and may_be_kin and not columns_of(_CARED_FOR)
         if own and not are_relatives:
             distinct_contents = {tuple(texts) for texts in map(layout.texts, own) if any(texts)}
             if len(distinct_contents) > 1:
@@ -441,7 +441,7 @@ class _People:
         if len(members) == 1 and self._has_a_row_per_member(members[0], owners):
             self._own_owners.add(_MEMBER)
             return members, "member"
-        own = heads or columns_of(f"{_SUBJECT}1") or columns_of(f"{_MEMBER}1")
+        own = heads or columns_of(f"{_CARED_FOR}1") or columns_of(f"{_MEMBER}1")
         self._own_owners = {owners[heading] for heading in own}
         return own, "name"
 
@@ -450,13 +450,13 @@ class _People:
         texts = self._layout.texts(heading)
         return is_alone and all(split_people(text) == [(text, "")] for text in texts if text)
 
-    def _person_of(self, heading: Heading, meaning: _Meaning) -> str | None:
+    def _person_of(self, heading: Heading, meaning: _HeadingMeaning) -> str | None:
         """Return whom a detail describes: by its heading, or else by the name to its left."""
         left = [name for name in self._names if name.position < heading.position]
         nearest = self._names[left[-1]] if left else ""
         if meaning.owner in self._own_owners:
             return ""
-        if meaning.owner == _SUBJECT:
+        if meaning.owner == _CARED_FOR:
             return nearest or None
         if meaning.owner:
             return nearest if nearest.startswith(f"{meaning.owner} ") else meaning.owner
@@ -465,7 +465,7 @@ class _People:
         return self._person_by_position(heading, meaning, left)
 
     def _person_by_position(
-        self, heading: Heading, meaning: _Meaning, left: Sequence[Heading]
+        self, heading: Heading, meaning: _HeadingMeaning, left: Sequence[Heading]
     ) -> str | None:
         """Decide whom a detail without an owner describes, from the name columns to its ``left``.
 
@@ -490,7 +490,7 @@ class _People:
         if is_repeated or (detail != "phone" and is_before_own_name):
             return nearest
         if detail in _PRIVATE_DETAILS:
-            return self._judge(heading, detail, name_column)
+            return self._judge_by_ages(heading, detail, name_column)
         if heading.position == name_column.position + 1 or detail == "phone":
             self._layout.uncertain.add(heading.name)
         return ""
@@ -512,14 +512,14 @@ class _People:
         person = self._names[name]
         roles = filter(is_likely_adult, set(layout.texts(heading)))
         # Compare by the first character, so that both 父 and 爸爸 (父亲) agree with 父亲.
-        differs = any(person[0] not in (_owner_in(role)[0] or role) for role in roles)
+        differs = any(person[0] not in (_split_owner(role)[0] or role) for role in roles)
         if not (differs and re.match(ELDER, person)):
             return person
         if layout.is_on_page and not layout.questions:
             self._ask_whose(heading, "relation", name)
         return None
 
-    def _judge(self, heading: Heading, detail: str, name: Heading) -> str:
+    def _judge_by_ages(self, heading: Heading, detail: str, name: Heading) -> str:
         """Decide by the ages whether a detail after a relative's name is hers, or ask.
 
         In 儿童姓名 | 监护人 | 出生日期, the dates are the guardian's if all give an age of 20 or
@@ -531,7 +531,7 @@ class _People:
         person = self._names[name]
         if not any(layout.texts(heading)) or not any(layout.texts(name)):
             return ""
-        is_carer = not re.match(f"{_MEMBER}|{_SUBJECT}|{DESCENDANT}", person)
+        is_carer = not re.match(f"{_MEMBER}|{_CARED_FOR}|{DESCENDANT}", person)
         names_child = re.search("儿|孩|学生|child", "".join(self._own_name.parts), re.I)
         ages = self._ages_beside(heading, name)
         is_young = any(age < _YOUNGEST_CARER for age in ages)
@@ -554,7 +554,7 @@ class _People:
             return
         options = [
             Option(f"{label}的", f"That of {label}", Choices({heading.name: field}))
-            for who, field in ((self._own_name, detail), (name, _RELATIVE + detail))
+            for who, field in ((self._own_name, detail), (name, _RELATIVE_PREFIX + detail))
             for label in [quote_column(self._layout, who)]
         ]
         options.append(Option("别人的，不导入", "Someone else's", Choices({heading.name: ""})))
@@ -600,12 +600,12 @@ class _People:
         ]
         self._layout.ask(question._replace(options=[*question.options, *options]))
 
-    def _give(self, heading: Heading, person: str, detail: str) -> None:
-        self._layout.assign(heading, _RELATIVE + detail)
+    def _assign_to_relative(self, heading: Heading, person: str, detail: str) -> None:
+        self._layout.assign(heading, _RELATIVE_PREFIX + detail)
         self._layout.readings[heading.name] = f"属于{person}", f"belongs to {person}"
-        self._tag(heading, person)
+        self._tag_with_person(heading, person)
 
-    def _tag(self, heading: Heading, person: str) -> None:
+    def _tag_with_person(self, heading: Heading, person: str) -> None:
         """Replace a heading with one that names its person, by which rows group their cells."""
         tagged = PersonHeading(*heading)
         tagged.person = person

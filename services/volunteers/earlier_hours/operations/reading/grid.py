@@ -61,7 +61,7 @@ from shared.imports.units import split_unit
 from shared.parsing.durations import read_minutes
 from shared.parsing.partial_dates import When
 
-_KINDS = ("信用", "荣誉")  # credit hours and honorary hours
+_HOUR_KINDS = ("信用", "荣誉")  # credit hours and honorary hours
 # Money and scores. This never decides: it turns a proposal into a question, or unticks it.
 # Matches "交通费" (fares), "满意度" (satisfaction); not "消费维权" (consumer rights, an activity).
 MONEY = re.compile(
@@ -102,7 +102,7 @@ class GridFinder:
     def run(self) -> None:
         layout = self._layout
         for heading, meaning in self.meanings.items():
-            if meaning.is_other and self._field(heading) in DURATION_FIELDS:
+            if meaning.is_other and self._field_of(heading) in DURATION_FIELDS:
                 layout.assign(heading, "")  # the whole heading speaks of counts or points
         if layout.is_on_page and not layout.headings_of(*DURATION_FIELDS, "amounts"):
             self._prefer_approved()
@@ -115,23 +115,23 @@ class GridFinder:
         served = self._assign_amounts(candidates)
 
         # The columns are known. The remaining steps are about their cells.
-        self._find_spans(served)
+        self._record_merged_cells(served)
         settle_marks(layout, served, self._marked)
         repeat_weekly_ticks(layout, self._plan, served)
         self._offer_absences()
-        layout.covered |= {item.name for item in served if self._is_known(item)}
+        layout.covered |= {item.name for item in served if self._needs_no_confirmation(item)}
 
     def _assign_amounts(self, candidates: Sequence[Heading]) -> list[Heading]:
         """Assign the columns of hours and their subtotals. Return the former, in order."""
         layout = self._layout
-        pairs = self._find_pairs()
+        pairs = self._find_repeated_services()
         certain = [*layout.headings_of("amounts", "service_counts"), *pairs]
         balances = [item for item in candidates if self.meanings[item].is_balance]
         undecided = [item for item in candidates if item not in (*balances, *certain)]
-        periods, activities, subtotals = self._sort(undecided, certain)
+        periods, activities, subtotals = self._classify(undecided, certain)
         served = certain + self._select(periods, activities, subtotals, balances)
         if served or subtotals or layout.headings_of(*DURATION_FIELDS):
-            served += filter(self._is_earlier, balances)
+            served += filter(self._is_separate_balance, balances)
         served.sort(key=lambda heading: heading.position)
         for heading in served:
             # A column that the user chose as "service_counts" keeps that field, and only gets a
@@ -171,7 +171,7 @@ class GridFinder:
                 on, off = (Choices(values={"amounts": {text: new}}) for new in ("0", text))
                 layout.offers.append(Tick(f"“{text}” → 0 小时", f"“{text}” → 0 h", on, off))
 
-    def _is_known(self, heading: Heading) -> bool:
+    def _needs_no_confirmation(self, heading: Heading) -> bool:
         """Check for a heading that is wholly a period, under no title about something else."""
         meaning = self.meanings[heading]
         layout = self._layout
@@ -180,7 +180,7 @@ class GridFinder:
         is_usual = holds(layout, heading, cells.is_amount)
         return is_period and is_usual and (is_hours or not (layout.titles or layout.sheet))
 
-    def _is_earlier(self, balance: Heading) -> bool:
+    def _is_separate_balance(self, balance: Heading) -> bool:
         """Ask about 历年累计, which may or may not include the table's own hours.
 
         Return whether a balance is imported besides them. Only 历年 and 历史 leave a doubt.
@@ -201,14 +201,14 @@ class GridFinder:
         year = self._layout.answers.get(f"amounts of {heading.name}")
         return read_heading((year,) if year else heading.parts)
 
-    def _field(self, heading: Heading) -> str:
+    def _field_of(self, heading: Heading) -> str:
         return self._layout.fields.get(heading.name, "")
 
     def _is_candidate(self, heading: Heading) -> bool:
         """Check whether a column may belong to the grid, as hours or as a subtotal."""
         layout = self._layout
         meaning = self.meanings[heading]
-        field = self._field(heading)
+        field = self._field_of(heading)
         if layout.is_chosen(heading):
             return field in ("amounts", "service_counts", "subtotals")
         if restates_minutes(layout):
@@ -267,7 +267,7 @@ class GridFinder:
             return True  # even if most of its cells are unreadable
         return heading in self._marked or holds_amounts(layout, heading)
 
-    def _find_pairs(self) -> dict[Heading, Slot]:
+    def _find_repeated_services(self) -> dict[Heading, Slot]:
         """Pair the columns of a table that repeats 日期, 活动, 时长 for each service."""
         layout = self._layout
         hours = layout.headings_of("hours")
@@ -285,19 +285,19 @@ class GridFinder:
                     slots[heading] = slots[heading]._replace(**{f"{name}_heading": own.name})  # type: ignore[arg-type]
         return slots
 
-    def _sort(
+    def _classify(
         self, candidates: Sequence[Heading], certain: Sequence[Heading]
     ) -> tuple[list[Heading], list[Heading], list[Heading]]:
         """Divide columns into periods, activities and subtotals."""
         periods = list[Heading]()
         activities = list[Heading]()
         subtotals = list[Heading]()
-        parts = [item for item in (*candidates, *certain) if self._field(item) != "subtotals"]
+        parts = [item for item in (*candidates, *certain) if self._field_of(item) != "subtotals"]
         for heading in candidates:
             meaning = self.meanings[heading]
             inner = [item for item in parts if lies_in(self.meanings, item, heading)]
-            is_plain = meaning.is_dated and meaning.title in ("", *_KINDS)
-            if self._field(heading) == "subtotals" or (inner and not meaning.title):
+            is_plain = meaning.is_dated and meaning.title in ("", *_HOUR_KINDS)
+            if self._field_of(heading) == "subtotals" or (inner and not meaning.title):
                 subtotals.append(heading)
             elif is_plain or (meaning.is_dated and meaning.title == meaning.measure):
                 periods.append(heading)
@@ -362,7 +362,7 @@ class GridFinder:
         """Accept several activities' hours if the table's only other hours are cumulative."""
         are_cumulative = all(self.meanings[item].is_cumulative for item in known)
         timed = [item for item in activities if self.meanings[item].is_time]
-        if are_cumulative and len(timed) > 1 and self._are_apart(timed):
+        if are_cumulative and len(timed) > 1 and self._are_separate_services(timed):
             return timed
         return []
 
@@ -371,10 +371,10 @@ class GridFinder:
     ) -> list[Heading]:
         """Return the columns that headings or titles call hours, and ask about the others."""
         layout = self._layout
-        has_spans = self._has_spans()
-        sure = self._list_called_hours(columns, periods, has_spans=has_spans)
+        has_clock_ranges = self._has_clock_ranges()
+        sure = self._list_called_hours(columns, periods, has_clock_ranges=has_clock_ranges)
         doubtful = [item for item in columns if item not in sure and filled(layout, item)]
-        has_source = bool(sure) or has_spans
+        has_source = bool(sure) or has_clock_ranges
         if has_source:
             are_unlikely = all(map(_names_money_or_score, doubtful))
         else:
@@ -389,11 +389,11 @@ class GridFinder:
         return sure
 
     def _list_called_hours(
-        self, columns: Sequence[Heading], periods: Sequence[Heading], *, has_spans: bool
+        self, columns: Sequence[Heading], periods: Sequence[Heading], *, has_clock_ranges: bool
     ) -> list[Heading]:
         """List the columns whose heading says hours, or for which the captions imply it."""
         has_money = any(MONEY.search(item.name) for item in columns)
-        if self._says_hours and not (self._says_other or periods or has_money or has_spans):
+        if self._says_hours and not (self._says_other or periods or has_money or has_clock_ranges):
             implied = columns
         elif self._says_hours or not self._says_other:
             implied = periods
@@ -405,7 +405,7 @@ class GridFinder:
             if self.meanings[item].is_time or (item in implied and not _SCORE.search(item.name))
         ]
 
-    def _are_apart(self, headings: Sequence[Heading]) -> bool:
+    def _are_separate_services(self, headings: Sequence[Heading]) -> bool:
         """Check that no heading qualifies its hours, as 申报时长 (claimed hours) does."""
         return not any(self.meanings[item].measure for item in headings)
 
@@ -414,16 +414,16 @@ class GridFinder:
         meanings = [self.meanings[item] for item in periods]
         if all(item.is_time or item.when == When(item.when.year) for item in meanings):
             return True
-        return all(self._field(item) == "total" for item in known) and not self._says_other
+        return all(self._field_of(item) == "total" for item in known) and not self._says_other
 
     def _select_ticks(self, columns: Sequence[Heading], known: Sequence[Heading]) -> list[Heading]:
         """Return the columns of a table of ticks, or [] if it has no ticks or states its hours."""
         layout = self._layout
         ticked = [item for item in columns if has_ticks(layout, item, self._marked)]
-        ticked += [item for item in columns if item not in ticked and self._counts_ticks(item)]
+        ticked += [item for item in columns if item not in ticked and self._uses_one_as_tick(item)]
         if not ticked or any(self.meanings[item].is_time for item in known):
             return []
-        if known and not self._is_count(ticked, known[0]):
+        if known and not self._is_tick_count(ticked, known[0]):
             return []
         for heading in known:
             layout.assign(heading, "")  # the total counts ticks, and not hours
@@ -443,7 +443,7 @@ class GridFinder:
             skip = Option("不导入此列", "Leave this column out", choose([item], ""))
             layout.ask(_ask_for_length(layout, f"length of {item.name}", [item], ticked, skip))
 
-    def _is_count(self, ticked: Sequence[Heading], total: Heading) -> bool:
+    def _is_tick_count(self, ticked: Sequence[Heading], total: Heading) -> bool:
         """Check that each row's total is blank or the number of its ticks."""
         rows = zip(*map(self._layout.texts, (total, *ticked)), strict=True)
         return all(
@@ -451,7 +451,7 @@ class GridFinder:
             for text, *marks in rows
         )
 
-    def _counts_ticks(self, heading: Heading) -> bool:
+    def _uses_one_as_tick(self, heading: Heading) -> bool:
         """Check for 1 as a tick under a heading that gives the activity's length."""
         texts = set(filled(self._layout, heading)) - {"0"}
         return bool(self.meanings[heading].tick_minutes) and texts == {"1"}
@@ -469,7 +469,7 @@ class GridFinder:
     def _is_period(self, heading: Heading) -> bool:
         return self.meanings[heading].is_dated and not self.meanings[heading].title
 
-    def _has_spans(self) -> bool:
+    def _has_clock_ranges(self) -> bool:
         """Check for end times, or for ranges such as 9:00-11:30."""
         layout = self._layout
         has_range = any(holds(layout, item, is_time_range) for item in layout.headings)
@@ -508,7 +508,7 @@ class GridFinder:
         by_measure: dict[str, list[Heading]] = {}
         for heading in columns:
             measure = self.meanings[heading].measure
-            by_measure.setdefault("" if measure in _KINDS else measure, []).append(heading)
+            by_measure.setdefault("" if measure in _HOUR_KINDS else measure, []).append(heading)
         if len(columns) == 2 and not any(self.meanings[item].is_dated for item in columns):
             layout = self._layout
             first, second = sorted(columns, key=lambda item: not _APPROVED.search(item.label))
@@ -538,7 +538,7 @@ class GridFinder:
             meaning.when,
             "" if _NO_ACTIVITY.fullmatch(meaning.title) else meaning.title,
             self._tick_minutes(heading),
-            self._counts_ticks(heading),
+            self._uses_one_as_tick(heading),
             is_honorary=meaning.measure == "荣誉",
         )
 
@@ -553,7 +553,7 @@ class GridFinder:
             if all(abs((own or 0) - (other or 0)) <= 3 for own, other in pairs):
                 layout.assign(heading, "")
 
-    def _find_spans(self, served: Sequence[Heading]) -> None:
+    def _record_merged_cells(self, served: Sequence[Heading]) -> None:
         """Record the cells of hours that are merged across several columns."""
         by_position = {heading.position: heading.name for heading in served}
         for top, left, _, right in self._layout.merges:

@@ -105,7 +105,7 @@ class BankFinder:
         if not self._is_bank(passbook):
             return
         self._plan.bank = self._bank
-        self._assign_details(passbook.type_column if passbook else None)
+        self._assign_passbook_details(passbook.type_column if passbook else None)
         if self._wallet_is_in_points(passbook) and not self._settle_points():
             return
         # Order matters. Each step takes its columns out of ``_meanings``, and the later ones read
@@ -117,7 +117,7 @@ class BankFinder:
         if not self._layout.headings_of(*FIELDS):  # every line has turned out to be service
             self._plan.bank = None
 
-    def _with(self, *roles: Role) -> list[Heading]:
+    def _with_role(self, *roles: Role) -> list[Heading]:
         """List the columns with one of these roles that ``_assign`` has not dealt with yet."""
         return [heading for heading, meaning in self._meanings.items() if meaning.role in roles]
 
@@ -132,9 +132,9 @@ class BankFinder:
     def _drop_other_measures(self) -> None:
         """Ignore spending and balances of money, and the 剩余时长 (hours remaining) of a target."""
         others = " ".join(item.label for item in self._layout.headings)
-        has_money = _MONEY.search(f"{others} {self._captions}") and not self._adds_up()
-        has_target = _TARGET.search(others) and not self._with(Role.SPENT)
-        for heading in self._with(*_OUTFLOWS, Role.BALANCE):
+        has_money = _MONEY.search(f"{others} {self._captions}") and not self._balances_add_up()
+        has_target = _TARGET.search(others) and not self._with_role(Role.SPENT)
+        for heading in self._with_role(*_OUTFLOWS, Role.BALANCE):
             is_money = has_money and not (self._is_time(heading) or self._is_points(heading))
             is_money = is_money and not BANK_CAPTION.search(self._captions)
             if is_money or (has_target and "剩余" in heading.name):
@@ -146,16 +146,18 @@ class BankFinder:
     def _is_points(self, heading: Heading) -> bool:
         return self._meanings[heading].is_points
 
-    def _adds_up(self) -> bool:
+    def _balances_add_up(self) -> bool:
         """Check that the hours served, less the spending, are the balance in most rows."""
-        served = [item for item in self._with(Role.PLAIN, Role.DEPOSIT) if self._is_time(item)]
-        spent = self._with(*_OUTFLOWS)
-        balances = self._with(Role.BALANCE)
+        served = [item for item in self._with_role(Role.PLAIN, Role.DEPOSIT) if self._is_time(item)]
+        spent = self._with_role(*_OUTFLOWS)
+        balances = self._with_role(Role.BALANCE)
         if not (served and spent and balances):
             return False
-        return _are_equal(self._sum(served[-1:]), self._sum([*spent, balances[-1]]))
+        return _mostly_agree(
+            self._sum_minutes(served[-1:]), self._sum_minutes([*spent, balances[-1]])
+        )
 
-    def _sum(self, headings: Sequence[Heading]) -> list[int]:
+    def _sum_minutes(self, headings: Sequence[Heading]) -> list[int]:
         """Add up each row's minutes in some columns, without their signs."""
         sums = [0] * len(self._layout.data)
         for heading in headings:
@@ -171,7 +173,7 @@ class BankFinder:
             return chosen[0]
         own = [
             heading
-            for heading in self._with(*_INFLOWS)
+            for heading in self._with_role(*_INFLOWS)
             if not (self._meanings[heading].is_cumulative or self._meanings[heading].is_dated)
             if filled(self._layout, heading)
         ]
@@ -187,14 +189,16 @@ class BankFinder:
         """Look for spending or a balance: first in the headings, then in a passbook's lines."""
         layout = self._layout
         is_titled = BANK_CAPTION.search(self._captions)
-        has_outflow = self._with(Role.OTHER_OUTFLOW) and (is_titled or self._with(Role.DEPOSIT))
-        if layout.headings_of(*FIELDS) or self._with(Role.SPENT, Role.BALANCE) or has_outflow:
+        has_outflow = self._with_role(Role.OTHER_OUTFLOW) and (
+            is_titled or self._with_role(Role.DEPOSIT)
+        )
+        if layout.headings_of(*FIELDS) or self._with_role(Role.SPENT, Role.BALANCE) or has_outflow:
             return True
         if passbook is None:
             return False
         if passbook.names_spending or self._lists_spending():
             return True
-        is_change = any(self._meanings[item].is_time for item in self._with(Role.CHANGE))
+        is_change = any(self._meanings[item].is_time for item in self._with_role(Role.CHANGE))
         if not (is_titled or is_change or passbook.names_deposits):
             return False
         types = passbook.read_types(None, has_spent_column=False, asks=False).values()
@@ -205,7 +209,7 @@ class BankFinder:
         amount = self._amount_column()
         if (
             not amount
-            or self._with(Role.SPENT, Role.DEPOSIT)
+            or self._with_role(Role.SPENT, Role.DEPOSIT)
             or re.search("服务|志愿", amount.label)
         ):
             return False
@@ -213,14 +217,14 @@ class BankFinder:
         is_listed = any(map(_SPENDING_CAPTION.search, captions))
         return is_listed and not _SERVICE_CAPTION.search(self._captions)
 
-    def _assign_details(self, type_column: Heading | None) -> None:
+    def _assign_passbook_details(self, type_column: Heading | None) -> None:
         """Decide whether the table is a passbook, and find its lines' date and description."""
         layout = self._layout
         if not layout.headings_of("date"):
             self._assign_date()
         is_dated = bool(layout.headings_of("date", "year", "month", "day", "quarter"))
         is_dated = is_dated or any(item.name == "时间" for item in layout.headings)
-        self._bank.is_passbook = is_dated or _repeats(layout)
+        self._bank.is_passbook = is_dated or _has_repeated_people(layout)
         is_periodic = any(meaning.is_periodic for meaning in self._meanings.values())
         self._bank.is_periodic = self._bank.is_passbook or is_periodic
         if self._bank.is_passbook and not layout.headings_of("title"):
@@ -230,7 +234,7 @@ class BankFinder:
         """Date the rows by a column such as 交易日期, unless each row is one person's totals."""
         layout = self._layout
         has_totals = any(meaning.is_cumulative for meaning in self._meanings.values())
-        if has_totals and not _repeats(layout):
+        if has_totals and not _has_repeated_people(layout):
             return
         for heading in unchosen(layout):
             if _DAY_HEADING.fullmatch(heading.name) and not _holds_figures(layout, heading):
@@ -250,13 +254,15 @@ class BankFinder:
 
     def _wallet_is_in_points(self, passbook: Passbook | None) -> bool:
         """Tell points from hours, and forget the columns of the one that does not count."""
-        wallet = self._with(*_OUTFLOWS, Role.BALANCE)
+        wallet = self._with_role(*_OUTFLOWS, Role.BALANCE)
         if not wallet and passbook and (amount := self._amount_column()) in self._meanings:
             wallet = [amount]
         in_points = [item for item in self._meanings if self._is_points(item)]
         is_titled = POINTS.search(self._captions.replace("时间币", ""))
         is_coin = all("时间币" in item.label for item in in_points if item in wallet)
-        if is_coin and self._adds_up():  # the sums show that one 时间币 (time coin) is one hour
+        if (
+            is_coin and self._balances_add_up()
+        ):  # the sums show that one 时间币 (time coin) is one hour
             for heading in (item for item in in_points if item not in wallet):
                 del self._meanings[heading]
             return False
@@ -278,7 +284,7 @@ class BankFinder:
         hours = [item for item in self._meanings if self._is_time(item)]
         hours += [item for item in layout.headings_of("end", "times") if layout.sample(item)]
         in_points = [item for item in self._meanings if item not in hours]
-        names = label(self._with(Role.BALANCE) or in_points)
+        names = label(self._with_role(Role.BALANCE) or in_points)
         if not points.apply_rate(layout, bank):
             bank.is_carried = False
             if hours:
@@ -293,21 +299,21 @@ class BankFinder:
         if hours:
             for heading in hours:
                 self._meanings.pop(heading, None)
-            self._assign_own_deposits(self._with(*_INFLOWS))
+            self._assign_wallet_deposits(self._with_role(*_INFLOWS))
         else:
             bank.counts_as_service = layout.answers.get(points.SERVICE) == points.ALSO_SERVED
         return True
 
     def _find_rate(self, hours: Heading) -> Decimal | None:
         """Return the points of one hour, if all rows have the same."""
-        for earned in (item for item in self._with(*_INFLOWS) if not self._is_time(item)):
-            pairs = zip(self._sum([earned]), self._sum([hours]), strict=True)
+        for earned in (item for item in self._with_role(*_INFLOWS) if not self._is_time(item)):
+            pairs = zip(self._sum_minutes([earned]), self._sum_minutes([hours]), strict=True)
             rates = {Decimal(own) / minutes for own, minutes in pairs if own and minutes}
             if len(rates) == 1:
                 return round(rates.pop(), 2).normalize()
         return None
 
-    def _assign_own_deposits(self, deposits: Sequence[Heading]) -> None:
+    def _assign_wallet_deposits(self, deposits: Sequence[Heading]) -> None:
         """Let one of these columns raise the balance, in place of the hours served."""
         # Prefer the period's deposits to those of all time. "received" adds nothing to the hours
         # served.
@@ -316,7 +322,7 @@ class BankFinder:
             self._assign(heading, "received" if heading == ranked[0] else "")
         self._bank.has_own_deposits = bool(deposits)
 
-    def _split(self, headings: Sequence[Heading]) -> tuple[list[Heading], list[Heading]]:
+    def _split_by_period(self, headings: Sequence[Heading]) -> tuple[list[Heading], list[Heading]]:
         """Divide columns into those of the period and the cumulative ones.
 
         本年 (this year) counts as cumulative beside a shorter period, such as 本月 (this month).
@@ -332,8 +338,8 @@ class BankFinder:
         """Assign the spending of the period to "spent", and that of all time to "spent_total"."""
         if self._lists_spending() and (amount := self._amount_column()):
             self._assign(amount, "spent")
-        own, totals = self._split(self._with(*_OUTFLOWS))
-        has_total = any(self._meanings[item].is_cumulative for item in self._with(*_INFLOWS))
+        own, totals = self._split_by_period(self._with_role(*_OUTFLOWS))
+        has_total = any(self._meanings[item].is_cumulative for item in self._with_role(*_INFLOWS))
         is_recent = own and not totals and all(self._meanings[item].is_periodic for item in own)
         self._bank.omits_earlier_spending = bool(has_total and is_recent)
         # A column such as 支出合计 (sum of spending) replaces the columns that it adds up.
@@ -349,32 +355,32 @@ class BankFinder:
     def _assign_balances(self) -> None:
         """Use the last balance. One that stands before all movements opens the account."""
         layout = self._layout
-        balances = self._with(Role.BALANCE)
-        moving = [*self._with(*_INFLOWS), *layout.headings_of("spent")]
-        may_open = balances[1:] and moving and not self._with(Role.OPENING)
+        balances = self._with_role(Role.BALANCE)
+        moving = [*self._with_role(*_INFLOWS), *layout.headings_of("spent")]
+        may_open = balances[1:] and moving and not self._with_role(Role.OPENING)
         if may_open and all(balances[0].position < item.position for item in moving):
             self._assign(balances.pop(0), "opening")
         for heading in balances:
             is_used = heading == balances[-1] and not layout.headings_of("balance")
             self._assign(heading, "balance" if is_used else "")
-        totals = [h for h in self._with(Role.PLAIN) if not re.search("服务|志愿", h.label)]
-        if totals and not layout.headings_of("balance") and self._is_net(totals[-1]):
+        totals = [h for h in self._with_role(Role.PLAIN) if not re.search("服务|志愿", h.label)]
+        if totals and not layout.headings_of("balance") and self._is_balance_total(totals[-1]):
             self._assign(totals[-1], "balance")
 
-    def _is_net(self, total: Heading) -> bool:
+    def _is_balance_total(self, total: Heading) -> bool:
         """Check for a 累计 that is a balance: 10 brought forward + 4 served - 2 spent = 12."""
         layout = self._layout
         if not (outflows := layout.headings_of("spent")):
             passbook = self._read_passbook() if self._amount_column() != total else None
             return bool(passbook and -1 in passbook.directions(total).values())
-        served = [item for item in self._with(*_INFLOWS, Role.RECEIVED) if item != total]
-        served = self._split(served)[0]
-        opening = self._with(Role.OPENING)[:1]
+        served = [item for item in self._with_role(*_INFLOWS, Role.RECEIVED) if item != total]
+        served = self._split_by_period(served)[0]
+        opening = self._with_role(Role.OPENING)[:1]
         rows = zip(
             people_in_rows(layout),
-            self._sum([*opening, *served]),
-            self._sum(outflows),
-            self._sum([total]),
+            self._sum_minutes([*opening, *served]),
+            self._sum_minutes(outflows),
+            self._sum_minutes([total]),
             strict=True,
         )
         last: dict[str, int] = {}
@@ -399,7 +405,7 @@ class BankFinder:
             bank.is_passbook = bank.is_passbook or bool(bank.entry_types)
         if passbook.type_column and passbook.type_column in layout.headings_of(""):
             self._assign(passbook.type_column, "entry_type")
-        is_bare = amount in self._with(Role.CHANGE) and not has_column
+        is_bare = amount in self._with_role(Role.CHANGE) and not has_column
         if bank.entry_types or bank.points_per_hour or not bank.is_carried or is_bare:
             self._assign(amount, "change")
 
@@ -407,37 +413,39 @@ class BankFinder:
         """Assign the columns that raise the balance: gifts, a passbook's amounts and deposits."""
         layout = self._layout
         bank = self._bank
-        for heading in self._with(Role.RECEIVED):
+        for heading in self._with_role(Role.RECEIVED):
             self._assign(heading, "received")
         if amount := self._amount_column():
             self._assign_entries(Passbook(layout, amount), amount)
         is_in_points = bool(bank.points_per_hour) or not bank.is_carried
-        for heading in self._with(Role.DEPOSIT):
+        for heading in self._with_role(Role.DEPOSIT):
             if self._meanings[heading].is_dated:  # such as 3月存入 (deposited in March)
                 self._assign(heading, "received" if is_in_points else "amounts")
         undated = [
-            h for h in self._with(Role.PLAIN, Role.DEPOSIT) if not self._meanings[h].is_dated
+            h for h in self._with_role(Role.PLAIN, Role.DEPOSIT) if not self._meanings[h].is_dated
         ]
-        own, totals = self._split(undated)
+        own, totals = self._split_by_period(undated)
         if is_in_points:
             for heading in totals:
                 has_inflow = layout.headings_of("change", "received")
                 self._assign(heading, "" if has_inflow else "change")
             return
-        self._assign_served(self._without_own_deposits(own), self._without_own_deposits(totals))
+        self._assign_served(
+            self._without_wallet_deposits(own), self._without_wallet_deposits(totals)
+        )
         self._assign_changes(has_served=bool(own or totals))
 
     def _assign_changes(self, *, has_served: bool) -> None:
         """Assign a column such as 变动时长 (change). Beside service, it only fills the wallet."""
-        changes = [item for item in self._with(Role.CHANGE) if self._is_time(item)]
+        changes = [item for item in self._with_role(Role.CHANGE) if self._is_time(item)]
         if not changes or self._layout.headings_of("change"):
             return
         if len(changes) == 1 and not has_served:
             self._assign(changes[0], "change")
         elif not (self._bank.has_own_deposits or self._layout.headings_of("spent")):
-            self._assign_own_deposits(changes)
+            self._assign_wallet_deposits(changes)
 
-    def _without_own_deposits(self, headings: Sequence[Heading]) -> list[Heading]:
+    def _without_wallet_deposits(self, headings: Sequence[Heading]) -> list[Heading]:
         """Return the columns of hours served. 存入 beside 服务时长 only fills the wallet."""
         deposits = [item for item in headings if self._meanings[item].role is Role.DEPOSIT]
         others = [item for item in headings if item not in deposits]
@@ -446,7 +454,7 @@ class BankFinder:
         if self._bank.has_own_deposits:
             self._assign(deposits[0], "")
         else:
-            self._assign_own_deposits(deposits)
+            self._assign_wallet_deposits(deposits)
         return others
 
     def _assign_served(self, own: list[Heading], totals: list[Heading]) -> None:
@@ -459,7 +467,9 @@ class BankFinder:
         layout = self._layout
         is_grid = layout.headings_of("amounts") or any(m.is_dated for m in self._meanings.values())
         if is_grid:
-            for heading in [item for item in own + totals if item in self._with(Role.DEPOSIT)][:1]:
+            for heading in [item for item in own + totals if item in self._with_role(Role.DEPOSIT)][
+                :1
+            ]:
                 self._assign(heading, "total")
             return
         has_own = bool(layout.headings_of("change"))
@@ -483,7 +493,7 @@ class BankFinder:
         """Name the opening balance, unless it is one of the parts of a grid's 合计."""
         layout = self._layout
         is_grid = any(meaning.is_dated for meaning in self._meanings.values())
-        for heading in self._with(Role.OPENING):
+        for heading in self._with_role(Role.OPENING):
             name = heading.parts[-1]
             if is_grid and BALANCE.search(name) and not NOT_SERVED.search(name):
                 continue
@@ -578,7 +588,7 @@ def _holds_figures(layout: Layout, heading: Heading) -> bool:
     return holds(layout, heading, is_figure) or not filled(layout, heading)
 
 
-def _repeats(layout: Layout) -> bool:
+def _has_repeated_people(layout: Layout) -> bool:
     """Check that people have several rows, which a few namesakes would not explain.
 
     There must be at least 1.5 rows per name, and at least two more rows than names.
@@ -591,7 +601,7 @@ def _repeats(layout: Layout) -> bool:
     )
 
 
-def _are_equal(first: Sequence[int], second: Sequence[int]) -> bool:
+def _mostly_agree(first: Sequence[int], second: Sequence[int]) -> bool:
     """Check that two columns of minutes agree in most of the rows in which the first is not 0."""
     agree = [
         abs(own - other) <= _TOLERANCE for own, other in zip(first, second, strict=True) if own
