@@ -44,10 +44,10 @@ from services.registers.families.cases.filing import (
     filed_above,
 )
 from services.registers.families.cases.policy import is_local_coordinator
-from services.registers.families.cases.sheets import headings
 from services.registers.families.cases.sheets.adults import mark_adults
 from services.registers.families.cases.sheets.columns import COLUMNS
 from services.registers.families.cases.sheets.households import Households
+from services.registers.families.cases.sheets.interpret import interpret
 from services.registers.families.cases.sheets.people import (
     build_family,
     drop_parent_as_carer,
@@ -131,7 +131,7 @@ class FamilyImporter(RegisterImporter):
         """The present family's values as release 0.4 stored them, where they may differ."""
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
-        headings.interpret(layouts, self._context.today)
+        interpret(layouts, self._context.today)
 
     def group_of(self, row: ParsedRow) -> object:
         return self._households.key_of(row)

@@ -15,8 +15,8 @@ import pytest
 from xlsxwriter import Workbook
 
 from services.registers.families.cases.sheets.columns import COLUMNS
-from services.registers.families.cases.sheets.headings import interpret
 from services.registers.families.cases.sheets.households import Households
+from services.registers.families.cases.sheets.interpret import interpret
 from services.registers.families.cases.sheets.people import build_family
 from services.registers.families.domain import children_of, complete_people
 from shared.imports.choices import Choices

@@ -4,7 +4,8 @@ from datetime import date
 from functools import partial
 
 from services.registers.committee.cases.importing import CommitteeImporter
-from services.registers.families.cases.sheets import columns, headings
+from services.registers.families.cases.sheets import columns
+from services.registers.families.cases.sheets.interpret import interpret as interpret_families
 from services.volunteers.earlier_hours.operations.columns import COLUMNS as HOUR_COLUMNS
 from services.volunteers.earlier_hours.operations.reading.interpret import interpret
 from services.volunteers.registration.operations.columns import COLUMNS
@@ -18,7 +19,7 @@ ON_PAGE = {"for_review": True, "on_page": True}
 HOURS = HOUR_COLUMNS, interpret
 PEOPLE = COLUMNS, None
 COMMITTEE = CommitteeImporter.columns, CommitteeImporter.interpret
-FAMILIES = columns.COLUMNS, partial(headings.interpret, today=date(2026, 1, 1))
+FAMILIES = columns.COLUMNS, partial(interpret_families, today=date(2026, 1, 1))
 
 
 def as_ticked(question):

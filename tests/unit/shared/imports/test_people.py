@@ -9,7 +9,7 @@ import pytest
 
 from services.registers.committee.cases import importing as committee
 from services.registers.families.cases.sheets import columns as families
-from services.registers.families.cases.sheets.headings import interpret
+from services.registers.families.cases.sheets.interpret import interpret
 from services.volunteers.registration.operations.columns import COLUMNS as VOLUNTEERS
 from shared.imports.choices import Choices
 from shared.imports.extraction import extract_table

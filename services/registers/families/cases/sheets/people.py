@@ -17,7 +17,6 @@ from services.registers.families.cases.families import FAMILIES
 from services.registers.families.cases.fields import BY_NAME, MEMBERS
 from services.registers.families.cases.sheets.categories import accepted_types
 from services.registers.families.cases.sheets.columns import PERSON_FIELDS, Birth, parse_age_group
-from services.registers.families.cases.sheets.headings import ticked_type
 from services.registers.families.cases.sheets.relations import (
     HEAD,
     is_adult_role,
@@ -25,6 +24,7 @@ from services.registers.families.cases.sheets.relations import (
     shows_adult_head,
     split_people,
 )
+from services.registers.families.cases.sheets.situation_columns import ticked_type
 from services.registers.families.domain import CHILD_TYPES, is_adult_by_birth, is_same_name
 from shared.imports.columns import CellMissing, CellTooLong, CellUnreadable
 from shared.imports.importer import ParsedRow
