@@ -1,0 +1,1 @@
+"""How offices lay out lists of committee members. ``..importing`` stores their rows."""
