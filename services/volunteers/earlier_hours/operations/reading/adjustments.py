@@ -12,7 +12,7 @@ from dataclasses import replace
 
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.headings import DEDUCTED, NOT_SERVED
-from services.volunteers.earlier_hours.operations.reading.grid import MONEY
+from services.volunteers.earlier_hours.operations.reading.grid.evidence import MONEY
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
     Meanings,

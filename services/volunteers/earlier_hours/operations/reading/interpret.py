@@ -27,7 +27,7 @@ from services.volunteers.earlier_hours.operations.reading.bank.finder import (
     settle_service,
 )
 from services.volunteers.earlier_hours.operations.reading.durations import settle_durations
-from services.volunteers.earlier_hours.operations.reading.grid import GridFinder
+from services.volunteers.earlier_hours.operations.reading.grid.finder import GridFinder
 from services.volunteers.earlier_hours.operations.reading.newer_headings import (
     settle_newer_headings,
 )
