@@ -73,7 +73,7 @@ def _span_column(name: str, zh: str, en: str, parse: Parse, *also: str) -> Colum
 
 
 def _bank_column(name: str, zh: str, en: str, *, repeats: bool = False) -> Column:
-    """Declare a figure of a time bank. reading/bank/finder.py finds it by its heading."""
+    """Declare a figure of a time bank. reading/bank finds it by its heading."""
     return replace(_unlisted(name, zh, en, cells.parse_figure), unit=HOURS, repeats=repeats)
 
 

@@ -20,9 +20,9 @@ from services.volunteers.earlier_hours.operations.headings import TIME_WORD
 from services.volunteers.earlier_hours.operations.reading import balances, dating, naming, summaries
 from services.volunteers.earlier_hours.operations.reading.adjustments import offer_adjustments
 from services.volunteers.earlier_hours.operations.reading.bank.accounts import open_accounts
-from services.volunteers.earlier_hours.operations.reading.bank.finder import (
-    BankFinder,
-    name_holders,
+from services.volunteers.earlier_hours.operations.reading.bank.finder import BankFinder
+from services.volunteers.earlier_hours.operations.reading.bank.holders import name_holders
+from services.volunteers.earlier_hours.operations.reading.bank.served_hours import (
     needs_hours,
     settle_service,
 )

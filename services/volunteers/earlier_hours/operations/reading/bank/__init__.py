@@ -1,5 +1,13 @@
 """Read the books of an existing time bank, where hours served, hours spent and balance differ.
 
-``finder`` gives a table's columns their meanings, with the help of ``words``, ``entry_types`` and
-``points``. ``accounts`` adds up each person's rows, which ``..bank_figures`` reads.
+In a time bank, volunteers deposit the hours that they serve and spend them on rewards::
+
+    姓名 | 上月结余 | 本月存入 | 本月兑换 | 余额
+    王兰 | 10       | 4        | 2        | 12
+
+These columns get the fields "name", "opening", "hours", "spent" and "balance". Spending lowers the
+balance that opens the volunteer's *wallet*, but never the hours served.
+
+``finder`` recognises such a table, and ``figure_fields`` gives its columns their meanings.
+``accounts`` adds up each person's rows, which ``..bank_figures`` reads.
 """
