@@ -1,9 +1,7 @@
 """Divide a review's open questions into cards, of which the page shows one at a time.
 
-A card is one decision. Questions of a group share a card, and the ticks of a proposal may need
-several. The terms come from shared/imports/questions.py:
-
-A *group* is a label under which the first options of many questions are accepted at once.
+A card is one decision. Questions of a ``group`` share a card, and the ticks of a proposal may need
+several.
 
 For example, a proposal about a status column has a tick that is on for "approved" and one that is
 off for "withdrawn". Its one card asks about "withdrawn", and either answer accepts "approved".

@@ -3,9 +3,8 @@
 A *book* is the accounts that one time bank gave for one person. Its latest balance counts: after
 February's 12 hours, March's 14 add 2, and January's 10 add nothing.
 
-In a *time bank*, volunteers deposit hours and spend them. An *account* is one file's figures for
-one person, and her *wallet* is her time credits in Kindhours. A *complete* account states the whole
-balance, while an incomplete one only lists lines that may continue earlier ones.
+A *complete* account states the whole balance, while an incomplete one only lists lines that may
+continue earlier ones.
 
 A *cumulative* account states the spending of all time, and ``until`` is the last period that an
 account covers. A *group* is what one earlier import holds for the person. In a ``CarriedAccount``,

@@ -3,11 +3,8 @@
 A doubt about a balance never holds up hours served in an import that asks no questions. The balance
 is then left out with a warning, and a later upload adds it.
 
-The file comes from a *time bank*, where volunteers deposit hours and spend them. An *account* is
-one person's rows, and to *carry over* its balance is to turn it into time credits. A *book* is her
-accounts from earlier imports; see bank_books.py. A *strict* import, such as one from the page, asks
-questions. For example, if 10 hours were deposited and 3 spent but the sheet says that 8 are left,
-it asks whether to carry over 7, 8 or nothing.
+If 10 hours were deposited and 3 spent but the sheet says that 8 are left, a strict import asks
+whether to carry over 7, 8 or nothing.
 
 An account's ``figures`` are computed from its rows, and are None if that failed. Its
 ``stated_balance`` is set only if the sheet disagrees with them, whereas ``is_stated`` says that the

@@ -3,9 +3,6 @@
 Nothing counts twice: see history.py. Nor does a row that this installation exported, which is
 recognised by the ledger entry in its "Record ID" column.
 
-An *amount* is a number of minutes with a period and an activity, and one row may hold several. In
-the file of a *time bank*, which also lists hours spent, an *account* is one person's rows.
-
 An entry's record has ``volunteer_id``, ``rows`` (its new amounts) and ``caption`` (a hash of the
 table's title). It has ``person`` if a profile is to be created. A time bank's record has ``bank``,
 which is None unless the row brings a balance, and a summary's has ``total``. For ``compared_with``,

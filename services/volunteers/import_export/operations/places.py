@@ -4,9 +4,7 @@ A *place* is an organisation. For an unknown 柯桥街道新民村, the user is 
 village 新民村 under the town 柯桥街道. It is then *planned*: later rows can find it, and
 ``create_places`` stores it when the import is written.
 
-``names.matches`` lists the organisations that a text may mean. ``names.find`` returns the only one
-or raises, and gives the import's own organisation for an empty text. An *everyday name* lacks the
-suffix 妇联.
+An *everyday name* lacks the suffix 妇联.
 """
 
 from collections.abc import Iterable, Sequence

@@ -3,9 +3,7 @@
 When a spreadsheet is imported into a register, the review page shows each guess as a checkbox, such
 as "放款额 → 贷款金额 · such as 5万元".
 
-``Choices`` are corrections to the import. Their first argument maps headings to fields, so
-``Choices({name: ""})`` leaves a column out. ``values`` replaces cell texts, and ``confirmed``
-records accepted matches. ``assume`` applies choices at once, unless the user has made others.
+``assume`` applies choices at once, unless the user has made others.
 """
 
 from collections.abc import Sequence

@@ -6,8 +6,8 @@
 - 3.1 may be 1 March, or 10 March after the spreadsheet dropped the zero of 3.10.
 - 1月5日 below 12月20日 may be in the following year.
 
-YEAR is a helper field that completes dates without a year. A ``Tick`` is a checkbox on the review
-page (``is_on_page``); unticking it stores ASK, which brings up the full question.
+YEAR is a helper field that completes dates without a year. Unticking a checkbox on the review
+page stores ASK, which brings up the full question.
 """
 
 import re

@@ -7,9 +7,9 @@ belongs.
 On the review page (``layout.is_on_page``) the user confirms each proposal, so a likely match is
 enough. Any other import needs a sure one.
 
-A ``Likeness`` compares by certainty (UNLIKELY < UNKNOWN < LIKELY < SURE) and then by score. A
-heading's ``parts`` are its header lines from the top. ``part_key`` is unrelated: it is the field of
-headings, such as 男 and 女, that are added up to fill a summed column (kind "number").
+A ``Likeness`` compares by certainty (UNLIKELY < UNKNOWN < LIKELY < SURE) and then by score.
+``part_key`` is the field of headings, such as 男 and 女, that are added up to fill a summed column
+(kind "number").
 """
 
 import re

@@ -7,8 +7,8 @@ and *other* to the sheet's heading.
 ``vocabulary`` finds three things in a name: its *measure* (such as money or people), its *subject*
 (such as a loan), and its *qualifiers*, which narrow it (such as women only).
 
-A *mild* qualifier, such as 女 or 累计, may still describe the whole. A heading's ``parts`` are its
-header lines from the top, and ``texts`` is a sample of its filled cells.
+A *mild* qualifier, such as 女 or 累计, may still describe the whole. ``texts`` is a sample of a
+column's filled cells.
 
 The caller assigns the best pairs first, by certainty and then by score. SURE is enough in any
 import, and LIKELY on the review page, where the user confirms it. UNKNOWN is offered unticked.

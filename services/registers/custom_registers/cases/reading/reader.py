@@ -6,7 +6,7 @@ headings to the register's columns, decides dates and units, and adds questions 
 under a title with 2025年 as 2025-03-05, and adds the *parts* 男 and 女 to get 人数.
 
 ``title_key`` is the column that names a row. ``_period_key`` is the date column by whose year rows
-count, or "" if they count for as long as they exist. A *verbatim* layout is an export of Kindhours.
+count, or "" if they count for as long as they exist.
 
 ``_own`` has the register's columns that a sheet can fill. OWNER_COLUMN (the row's organisation),
 ENDED_COLUMN, ID_COLUMN and YEAR are built in.

@@ -1,8 +1,7 @@
 """Suggest the type, unit and options of a new register's column from its heading and its cells.
 
 For example, 贷款金额（万元） over 5 and 8 becomes a "number" in 万元, which is added up. 年龄
-becomes a "plain_number", which is not. A heading's ``parts`` are its header lines from the top, and
-its *measure* is what it counts, such as money or people.
+becomes a "plain_number", which is not.
 
 ``texts`` has filled cells of the column; without any, the heading alone decides. A ``subject`` is a
 heading without its unit and brackets. The user can correct every suggestion.

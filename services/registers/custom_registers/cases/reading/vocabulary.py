@@ -5,8 +5,7 @@ The import uses them to recognise a register's column under another heading. In 
 A ``subject`` parameter is different: it is a heading as ``subject_of`` returns it. ``native`` is
 the unit of the register's column. The order of patterns matters to ``find_first``.
 
-Other modules compare the groups' names as strings, so search for a name before changing it. A
-heading's ``parts`` are its header lines from the top.
+Other modules compare the groups' names as strings, so search for a name before changing it.
 """
 
 import re

@@ -2,9 +2,6 @@
 
 A *situation*, or type, is the reason why a family needs care: a key of ``FAMILY_TYPES``. For
 example, the cell 低保户 and the title 农村低保名单 both mean "low_income".
-
-Its arguments are a Chinese and an English text, the choices if ticked and if not, and whether it
-starts ticked. ``FAMILY_TYPES`` maps each key to (Chinese, English) labels.
 """
 
 import re

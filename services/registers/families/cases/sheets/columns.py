@@ -3,12 +3,6 @@
 ``FAMILY_COLUMNS`` are those of the template. ``COLUMNS`` adds *unlisted* ones, which offices' own
 tables or our export may have. A ``relative_…`` column holds a detail of another person in the same
 row, such as 父亲电话. A required column may be missing if the table has one named in ``unless``.
-
-Other options of a ``Column``: ``repeats`` lets several columns have the field. ``same_for_all``
-offers one value for all rows, and ``stated_in`` reads one from a title. ``looks_like`` recognises
-the field by the cells of an unused column. ``further`` is the field of a second column that adds to
-the list. ``default`` is only the review page's wording of what applies without a value.
-``keeps_distinctions`` allows a name such as 王芳（大）.
 """
 
 import re

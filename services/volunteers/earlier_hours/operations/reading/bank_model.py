@@ -1,9 +1,4 @@
-"""The findings about a time bank's tables, and about each person's account in them.
-
-In a *time bank*, volunteers deposit the hours that they serve and spend them on rewards. A
-*passbook* is a table with one line for each deposit or withdrawal. What is left is *carried* over
-into the volunteer's *wallet* of time credits: 10 hours served and 3 spent put 7 into it.
-"""
+"""The findings about a time bank's tables, and about each person's account in them."""
 
 from dataclasses import dataclass, field
 from decimal import Decimal

@@ -3,9 +3,6 @@
 Usually that is the column 姓名 (name). Without one, it may be a column such as 值班人员 (person on
 duty), or a *caption*: a sheet named 王兰, or the line 姓名：王兰 above the table. In a cell,
 同上, 同前 and 〃 mean "as above".
-
-``unchosen`` lists the unused columns about which the user has said nothing. ``holds`` checks that
-at least half of a sample of a column's filled cells pass a test.
 """
 
 import re
