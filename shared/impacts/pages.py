@@ -4,7 +4,7 @@ An *impact* lists the people and shifts that an action would affect; see domain.
 the action even for a GET, as a preview that stops before anything is saved.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import NamedTuple
@@ -82,17 +82,27 @@ def describe_impact(impact: Impact, today: date) -> Summary:
         day_count=len(impact.days),
         days=[short_date(day, today) for day in impact.days[:_MAX_DAYS]],
         people_count=len(impact.people),
-        people=[_describe_person(person) for person in impact.named[:_MAX_NAMES]],
+        people=_describe_people(impact.named)[:_MAX_NAMES],
         messages=_describe_messages(impact.notified),
     )
 
 
+def _describe_people(people: Sequence[NamedPerson]) -> list[str]:
+    """Return the names, with each person's share unless all the shares are equal."""
+    shares = {(person.reversed_minutes, person.seats) for person in people}
+    if len(shares) == 1:
+        return [person.name for person in people]
+    return [_describe_person(person) for person in people]
+
+
 def _describe_person(person: NamedPerson) -> str:
-    """Return a person's name with the hours to be reversed, or else with the number of shifts."""
+    """Return a person's name with the hours to be reversed, or else with her several shifts."""
     if person.reversed_minutes:
         length = minutes(person.reversed_minutes)
         return t(f"{person.name}（{length}）", f"{person.name} ({length})")
-    return t(f"{person.name}（{person.seats}次）", f"{person.name} ({person.seats})")
+    if person.seats > 1:
+        return t(f"{person.name}（{person.seats}次）", f"{person.name} ({person.seats} shifts)")
+    return person.name
 
 
 def _describe_outcomes(impact: Impact) -> list[str]:

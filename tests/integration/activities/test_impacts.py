@@ -56,13 +56,15 @@ def test_the_preview_saves_nothing_and_counts_what_then_happens(service, ids, ac
 
 def test_the_page_asks_again_about_somebody_who_has_signed_up_since(service, ids):
     page = organiser_browser(service, "en").get(f"/organise/shifts/{ids['shift']}/cancel")
-    assert "2 people: " in page.html.select_one("#impact").text
+    assert "2 people" in page.html.select_one("#impact").text
     service.sign_up(ids["shift"], service.put_volunteer(name="赵兰"))
     page.forms["confirm"]["reason"] = "下雨"
 
     page = page.forms["confirm"].submit(status=409)
 
-    assert "赵兰 (1)" in page.html.select_one("#impact").text
+    impact = page.html.select_one("#impact").text
+    assert "赵兰" in impact
+    assert "(1" not in impact
     assert page.forms["confirm"]["reason"].value.strip() == "下雨"
     assert page.forms["confirm"].submit().status_code == 303
 

@@ -534,9 +534,8 @@ def test_hours_are_uploaded_approved_and_reversed_in_the_browser(services):
         if field == "reason":
             question = page.click("撤销导入")
             impact = " ".join(question.html.select_one("#impact").text.split())
-            assert (
-                "135小时30分。 涉及2人：沈桂香（132小时30分）、李梅（3小时） 将通知2人。" in impact
-            )
+            assert "135小时30分。 涉及2人 沈桂香（132小时30分）、李梅（3小时）" in impact
+            assert "将通知2人。" in impact
             form = question.forms["confirm"]
             form["reason"] = "表格有误"
         else:
