@@ -13,6 +13,7 @@ import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cache
+from itertools import groupby
 from typing import NamedTuple
 
 from shared.pages.menu import MENU, RIGHTS_DESK, SETTINGS, TODAY, MenuPage, Section, Tab
@@ -179,6 +180,8 @@ class Navigation:
         """Return the way from the section to the page that ``back`` names by URL and label."""
         if self.is_tab_page:
             return []
+        if back and back[1] == t("返回", "Back"):  # it names no place, so it ends no trail
+            return [Link(str(back[0]), str(back[1]))]
         links = [self._section_link(self.section)] if self.section else []
         if self.location:
             page = self.location.page
@@ -192,15 +195,15 @@ class Navigation:
             links += [Link(row.href, t(row.zh, row.en)) for row in parents if self._is_listed(row)]
         if back:
             links.append(Link(str(back[0]), str(back[1])))
-        if len(links) > 1 and links[0].label == links[1].label:  # Families, and its tab Families
-            del links[0]
         # Of several links to one path, keep the first one's place and label, and the last one's
         # URL.
         by_href: dict[str, Link] = {}
         for link in links:
             path = link.href.partition("?")[0]  # ``back`` may add the list's filters
             by_href[path] = by_href.get(path, link)._replace(href=link.href)
-        return [link for link in by_href.values() if link.href != self.path]
+        trail = [link for link in by_href.values() if link.href != self.path]
+        # Of neighbours with one label, such as Families and its tab Families, keep the nearer page.
+        return [list(same)[-1] for _, same in groupby(trail, key=lambda link: link.label)]
 
     def _is_listed(self, page: MenuPage) -> bool:
         if not page.is_listed or page.role not in self.roles or not self._is_used(page):

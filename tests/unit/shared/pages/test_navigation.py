@@ -76,6 +76,17 @@ def test_a_record_has_breadcrumbs_instead_of_the_sections_tabs():
     assert labels(trail) == ["Volunteers", "Teams", "River Guardians"]
 
 
+def test_breadcrumbs_never_repeat_a_label():
+    back = ("/office/teams/1", "Teams")
+    trail = build_navigation("/office/teams/1/edit", COORDINATOR).breadcrumbs(back)
+    assert [link[:2] for link in trail[1:]] == [back]
+
+
+def test_a_plain_way_back_stands_alone():
+    trail = build_navigation("/office/teams/1/edit", COORDINATOR).breadcrumbs(("/organise", "Back"))
+    assert labels(trail) == ["Back"]
+
+
 def test_a_way_back_with_filters_replaces_the_plain_link_to_its_list():
     back = ("/office/rules?organisation_id=1", "Hour rules")
     trail = build_navigation("/office/rules/change", COORDINATOR).breadcrumbs(back)
