@@ -39,6 +39,8 @@ def test_directory_opens_with_people_and_logs_the_list(service: VolunteersServic
     assert row.select("td")[-1].text == "2024"
     assert "查看了包含您的名单" in browser_as(service, "volunteer").get("/me/accesses").text
     counts = page.click("各组织志愿者人数")
+    *parts, total = (int(row.td.text) for row in counts.html.select("tbody tr"))
+    assert sum(parts) == total == 4
     assert "共4人" in counts.click("东区", href="organisation_id=[0-9a-f]+$").text
 
 
