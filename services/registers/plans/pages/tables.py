@@ -235,6 +235,25 @@ def _total_points(lines: list[PlanRow]) -> tuple[float, float]:
     return sum(line.item["weight"] or 0 for line in lines), round(proposed, 1)
 
 
+def _assessed_targets(targets: Sequence[Progress]) -> str:
+    """Return the targets. On the page, each of several starts its line with its name."""
+    if is_download() or len(targets) < 2:
+        return targets_cell(targets, "wanted")
+    # An indicator's text, and every English one, already says what is counted.
+    return join_targets(
+        t("" if row.indicator else row.target.zh, "") + targets_cell([row], "wanted")
+        for row in targets
+    )
+
+
+def _assessed_completion(targets: Sequence[Progress]) -> list[str]:
+    """Return the rates and what remains. On the page, each is on the line of its target."""
+    if is_download() or len(targets) < 2:
+        return _completion_cells(targets)
+    rates, remainders = zip(*(_completion_cells([row]) for row in targets), strict=True)
+    return [join_targets(rates), join_targets(text or "–" for text in remainders)]
+
+
 def _assessment(lines: list[PlanRow], year: int, name: str) -> Table:
     heads = [
         t("序号", "No."),
@@ -254,11 +273,11 @@ def _assessment(lines: list[PlanRow], year: int, name: str) -> Table:
             number,
             line.item["title"],
             line.item["weight"],
-            targets_cell(line.progress, "wanted"),
+            _assessed_targets(line.progress),
             line.result,
             suggested_points(line.item, line.progress),
             "",
-            *_completion_cells(line.progress),
+            *_assessed_completion(line.progress),
             "",
             "",
         ]

@@ -166,7 +166,8 @@ def test_the_assessment_names_each_rate_and_gives_no_score_without_points(call, 
     body = {"title": "宣讲", "organisation_id": VILLAGE, "year": 2026, "sessions": 1, "people": 9}
     call("/api/v1/tasks", body | {"first_month": 1, "last_month": 12}, status=201)
     page = visitor(app, "0" * 24, [("coordinator", VILLAGE_PATH)]).get("/desk/plan/2026/assessment")
-    assert "活动场次0%\n受益人次0%" in page.text
+    assert "场\n受益人次" in page.text
+    assert "0%\n0%" in page.text
     assert [cell.text for cell in page.html.select("tbody td:nth-child(8)")] == ["", ""]
 
 
