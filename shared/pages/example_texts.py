@@ -21,7 +21,8 @@ from werkzeug.datastructures import ImmutableMultiDict, MultiDict
 
 from shared.web.problems import language
 
-_UNTRANSLATED_PAGES = ("/office/guide", "/guide")  # they quote both languages
+_GUIDE_PAGES = ("/office/guide", "/guide")  # their text quotes both languages
+_MAIN = re.compile(r"(<main\b.*</main>)", re.DOTALL)
 _MARKUP = re.compile(
     # An option without a value submits its text.
     r"(<textarea\b.*?</textarea>|<option(?![^>]*\svalue=)[^>]*>[^<]*|<!--.*?-->|<[^>]*>)",
@@ -136,8 +137,12 @@ def translate_response(response: Response) -> Response:
     """Translate the example's content in an HTML response, if there is an example."""
     translator = _current_translator()
     is_page = response.mimetype == "text/html" and not response.is_streamed
-    if translator and is_page and not request.path.startswith(_UNTRANSLATED_PAGES):
-        response.set_data(translator.translate_page(response.get_data(as_text=True)))
+    if translator and is_page:
+        html = response.get_data(as_text=True)
+        # Of a guide page, translate only the frame, which the split leaves at the even indexes.
+        parts = _MAIN.split(html) if request.path.startswith(_GUIDE_PAGES) else [html]
+        parts[::2] = map(translator.translate_page, parts[::2])
+        response.set_data("".join(parts))
     return response
 
 

@@ -10,7 +10,7 @@ from services.activities.context import Context
 from services.activities.past_activities.operations import LogPastActivity
 from services.activities.past_activities.schemas import HeldInput
 from services.activities.past_activities.web import to_message
-from services.activities.programme.domain.general_kind import suggest_kind
+from services.activities.programme.domain.general_kind import name_general_kind, suggest_kind
 from services.activities.programme.domain.records import Activity
 from services.activities.publishing.pages.form import organisation_options
 from services.activities.publishing.views import list_recent
@@ -37,7 +37,7 @@ def default_values(context: Context) -> JsonDict:
     own = [path.strip("/").rpartition("/")[2] for path in by.paths("organiser")]
     return {
         "organisation_id": next((key for key in recent + own if key in ids), ""),
-        "kind": suggest_kind(context.store.organiser_queries.kinds(by.paths("organiser")), t),
+        "kind": name_general_kind(t),
         "day": context.today.isoformat(),
         "proposed.day": context.today.isoformat(),  # so that a 接龙's date may replace it
         "training": "on" if request.args.get("training") else "",
@@ -55,7 +55,7 @@ def values_from_start_now(context: Context) -> JsonDict:
     return values
 
 
-def read_activity(form: Form) -> LogPastActivity:
+def read_activity(form: Form, context: Context) -> LogPastActivity:
     """Return the request to log the activity. Raises ValidationError, naming every faulty field."""
     errors: JsonDict = {}
     # The form's trainees are written names, which are read with the other people.
@@ -72,6 +72,9 @@ def read_activity(form: Form) -> LogPastActivity:
             errors |= error.messages_dict
     if errors:
         raise ValidationError(errors)
+    if values["kind"] == name_general_kind(t):  # the office keeps its own spelling of it
+        kinds = context.store.organiser_queries.kinds(current().paths("organiser"))
+        values["kind"] = suggest_kind(kinds, t)
     photos = [upload.read() for upload in request.files.getlist("photo") if upload]
     return to_message(values, photos)
 

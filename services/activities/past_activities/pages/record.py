@@ -114,7 +114,7 @@ def _save_activity(form: PeopleForm, context: Context) -> Response | Activity | 
     Without saving, return the stored activity that it seems to duplicate, or None if staff have yet
     to review the pasted names.
     """
-    message = activity_form.read_activity(form)
+    message = activity_form.read_activity(form, context)
     past = PastActivity(message, context)
     twins = [] if form.ticked("separate") else activity_form.list_twins(message, context)
     if duplicate := next(

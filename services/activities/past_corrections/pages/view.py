@@ -22,6 +22,7 @@ from services.activities.programme.domain.records import Record, Shift
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.sign_ups.domain.intervals import interval_minutes
 from shared.language.english import agree
+from shared.language.places import place_name
 from shared.office.back_entry_links import (
     BATCHES_URL,
     CONSEQUENCES_PATH,
@@ -213,7 +214,8 @@ class CorrectionView(SheetView):
     def _start_row(self, key: str, volunteer_id: str) -> RowView:
         person = self._people.get(volunteer_id, {})
         village = self._villages.get(person.get("organisation_id", ""))
-        return RowView(key, self._namesakes.label(person), village["name"] if village else "")
+        name = village["name"] if village else ""
+        return RowView(key, self._namesakes.label(person), t(place_name(name), name))
 
     def _build_added(self, change: Change) -> RowView:
         key = change.line.key

@@ -6,12 +6,12 @@ a county's table, a grid at "/county/town/village/grid/" has the unit "town" and
 from today's if it has moved since.
 """
 
-import re
 from collections.abc import Iterable, Mapping
 from functools import cached_property
 from typing import Any, NamedTuple
 
-_FEDERATION = re.compile(r"(?<=..)(妇女联合会|妇联)$")
+from shared.language.places import place_name
+
 _LOCAL_LEVELS = ("village", "grid")
 
 
@@ -30,7 +30,7 @@ def name_village(village: Village | None, language: str) -> str:
     if village is None:
         return "其他单位" if language == "zh" else "Elsewhere"
     if language == "zh":
-        return " ".join(_FEDERATION.sub("", name) for name in village.names)
+        return " ".join(place_name(name) for name in village.names)
     return " ".join(village.names)
 
 

@@ -62,6 +62,21 @@ def test_form_validates_and_saves_the_results(service: ActivitiesService) -> Non
     assert row["results"] == {"guests": 60, "goods": {"宣传册": 10_000}, "fen": 0}
 
 
+def test_english_form_suggests_english_but_keeps_the_offices_category(
+    service: ActivitiesService,
+) -> None:
+    earlier = past_activity_fields(service, kind="志愿服务")
+    service.request("POST", "/activities/held", earlier, by=service.organiser_headers())
+    form = organiser_browser(service, "en").get("/organise/held").forms[0]
+    assert form["kind"].value == "Volunteer service"
+    form["title"], form["organisation_id"] = "Street cleaning", COUNTY
+    form["start"], form["end"], form["guests"] = "06:00", "07:00", "5"
+
+    form.submit(status=303)
+
+    assert [row["kind"] for row in service.store.activities.rows.find()] == ["志愿服务"] * 2
+
+
 def test_reopened_activity_is_closed_again_by_the_job(service: ActivitiesService) -> None:
     activity_id = service.request(
         "POST", "/activities/held", past_activity_fields(service), by=service.organiser_headers()

@@ -3,6 +3,7 @@
 import tomllib
 
 import pytest
+from flask import Flask, Response
 from werkzeug.datastructures import MultiDict
 
 from deploy.example.language import CATALOGUE
@@ -18,6 +19,14 @@ def test_a_title_is_translated_inside_a_sentence_and_a_label():
     chinese = '<a aria-label="Open: 儿童绘本共读">邵琳 applied for 儿童绘本共读</a>'
     english = chinese.replace("儿童绘本共读", "Children&#39;s story time")
     assert TO_ENGLISH.translate_page(chinese) == english
+
+
+def test_a_guide_page_has_its_frame_translated_but_not_its_text(monkeypatch):
+    monkeypatch.setattr(example_texts, "_current_translator", lambda: TO_ENGLISH)
+    page = Response('<nav>关爱儿童</nav><main id="content">关爱儿童</main>')
+    with Flask(__name__).test_request_context("/office/guide/hours"):
+        html = example_texts.translate_response(page).get_data(as_text=True)
+    assert html == '<nav>Children</nav><main id="content">关爱儿童</main>'
 
 
 def test_the_longest_english_phrase_wins_on_a_chinese_page():
