@@ -31,10 +31,8 @@ _ID = re.compile("[0-9a-f]{24}")
 _MAX_LINK_OPTIONS = 200
 _MAX_PERSON_TEXT = 40  # the length of a person field
 _SHORT_OPTION_BYTES = 28  # nine Chinese characters
-_SHORT_KINDS = (
-    *("number", "minutes", "measure", "money", "date", "moment"),
-    *("text", "phone", "choice", "organisation", "person"),
-)
+_FIGURE_KINDS = ("number", "minutes", "measure", "money", "date", "moment")
+_SHORT_KINDS = (*_FIGURE_KINDS, "text", "phone", "choice", "organisation", "person")
 
 
 class Control(NamedTuple):
@@ -48,6 +46,11 @@ class Control(NamedTuple):
     def is_short(self) -> bool:
         """Whether the control can share a line with another."""
         return self.field.kind in _SHORT_KINDS and not self.field.radios
+
+    @property
+    def is_figure(self) -> bool:
+        """Whether it takes a number or a date, and so stays narrow on a line of its own."""
+        return self.field.kind in _FIGURE_KINDS and not self.options
 
     @property
     def has_short_options(self) -> bool:

@@ -362,7 +362,7 @@ _HOURS = Section(
                 MenuPage(
                     "/office/shop",
                     "凭码领取",
-                    "Collection",
+                    "Collect a reward",
                     "organiser",
                     once_used=_once("rewards"),
                 ),

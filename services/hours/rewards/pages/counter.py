@@ -124,7 +124,7 @@ def _show_counter(typed_code: str, form: Form, context: OfficeContext) -> Respon
         )
     return show(
         "rewards/counter.html",
-        title=t("凭码领取", "Collection"),
+        title=t("凭码领取", "Collect a reward"),
         code=code,
         waiting=waiting,
         organisation=dict(units).get(key, "").strip(),

@@ -666,8 +666,8 @@ NOMINATIONS: CaseType = CaseType(
     on_edit=_edit,
     on_save=_request_summary,
     description=(
-        "各项评选的推荐及其审核进度。",
-        "Nominations for awards, and how far their review has come.",
+        "为评选推荐人选，并在这里跟进审核进度。",
+        "Nominate someone for an award, and follow the review here.",
     ),
 )
 

@@ -140,7 +140,7 @@ TERM_FIELDS = (
         minimum=1,
         maximum=99,
         unit="届",
-        hint=("第五届填 5。", "Enter 5 for the fifth term."),
+        hint=("只填数字。", "Enter the number only."),
     ),
     CaseField(name="starts", zh="选举日期", en="election date", kind="date"),
     CaseField(

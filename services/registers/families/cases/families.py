@@ -478,8 +478,8 @@ PAIRINGS = CaseType(
             "status",
         ),
         summary=(
-            "志愿者、服务队与家庭或村（社区）的结对。",
-            "Who supports which family or village.",
+            "安排志愿者或服务队与家庭、村（社区）结对。",
+            "Pair volunteers or teams with the families and villages they support.",
         ),
         rank=by_urgency,
         heading=("family_id", "village_id"),

@@ -265,7 +265,10 @@ TASKS = CaseType(
     detail_rows=_detail_rows,
     detail_actions=_detail_actions,
     **OFFICE_RECORD,
-    description=("年度工作计划中的各项任务。", "The tasks of the year's work plan."),
+    description=(
+        "把全年要做的工作逐项列入计划，定下目标和时间，即可跟踪进度。",
+        "Add each task of the year's plan, with its target and dates, to follow its progress.",
+    ),
 )
 
 

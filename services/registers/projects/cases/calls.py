@@ -311,8 +311,8 @@ APPLICATIONS = CaseType(
     detail_rows=_application_details,
     **OFFICE_RECORD | {"policy": ApplicationPolicy(create_role="organiser", read_role="organiser")},
     description=(
-        "各组织向项目征集提交的申报。",
-        "Proposals that organisations submit to a call for projects.",
+        "向项目征集提交申报，并在这里查看结果。",
+        "Submit a proposal to a call for projects, and see the decision here.",
     ),
 )
 
