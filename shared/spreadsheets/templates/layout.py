@@ -32,7 +32,7 @@ _CLOSING = re.compile(
 # A hint under a heading: 必填 (required), 请选择 (please choose).
 INSTRUCTION = re.compile(
     r"[必选]填|填写|请[填输选勿]|格式|不超过|下拉|required|optional"
-    r"|单位\s*[:：为]?\s*(?:小时|分钟)|为单位|整数|位小数|yyyy|hh:mm",
+    r"|单位\s*[:：为]?\s*[\d.半]*个?(?:小时|分钟)|为单位|整数|位小数|yyyy|hh:mm",
     re.I,
 )
 # Another system's name for a column: idCard, birth_date.
@@ -51,7 +51,7 @@ class TableColumn(TypedDict):
     position: int  # from 0
     heading: str  # the lines of a heading of several rows are joined by " / "
     has_formula: bool
-    example: NotRequired[str]  # from the first removed row, if ``Vocabulary.keeps_example``
+    example: NotRequired[str]  # from the first removed row, by ``Vocabulary.reduce_example``
 
 
 class Layout(TypedDict):
@@ -71,8 +71,8 @@ class Vocabulary(NamedTuple):
 
     is_known: Callable[[str], bool]
     is_personal: Callable[[str], bool]
-    keeps_example: Callable[[str], bool]
-    """True where an example shows a unit or format, and tells nothing about a person."""
+    reduce_example: Callable[[str, str], str]
+    """From a heading and its example, the part that shows a unit or format but no person."""
 
 
 @dataclass(frozen=True)
@@ -137,9 +137,9 @@ def find_table(sheet: SheetText, heading_row: int, vocabulary: Vocabulary) -> Ta
     ]
     first_example = rows[examples[0]] if examples else {}
     for column in columns:
-        text = first_example.get(column["position"])
-        if text and vocabulary.keeps_example(column["heading"]):
-            column["example"] = replace_mobile_numbers(text, "")[:200]
+        text = replace_mobile_numbers(first_example.get(column["position"], ""), "")
+        if example := vocabulary.reduce_example(column["heading"], text):
+            column["example"] = example[:200]
     return Table(layout, examples)
 
 

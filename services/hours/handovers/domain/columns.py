@@ -45,6 +45,10 @@ class Column:
     def allows(self, text: str) -> bool:
         return not self.options or text in self.options
 
+    def has_word(self, text: str) -> bool:
+        """Check for a word of the receiver's list, or one that was chosen for a value of ours."""
+        return self.holds in RENAMEABLE and text in (*self.options, *self._words.values())
+
     def write(self, values: Mapping[str, Value]) -> Value:
         """Return this column's cell for a row, whose ``values`` are named by content."""
         if self.holds == FIXED:

@@ -10,6 +10,7 @@ import unicodedata
 from collections.abc import Sequence
 from typing import NamedTuple, NotRequired, TypedDict
 
+from services.hours.handovers.domain.formats import FORMATS, find_example_format
 from services.hours.handovers.domain.refusals import (
     EssentialColumnMissing,
     FixedTextMissing,
@@ -68,7 +69,7 @@ class ColumnChoice(TypedDict):
 
 # Parts of the patterns, which match headings in lower case without spaces: optional prefixes such
 # as "volunteer" and "service", and the words for a duration.
-_WHOSE = "(?:志愿者|人员|volunteer)?"
+_WHOSE = "(?:志愿者|(?:服务)?人员|volunteer)?"
 _WHAT = "(?:志愿)?(?:服务|活动|项目|service)?"
 _PERIOD = "(?:本[次月期]|当月)?"
 _DURATION = f"{_WHAT}总?(?:时长|时数|工时|小时数?|分钟数?)"
@@ -85,7 +86,9 @@ CONTENTS = {
     EMPTY: Content("不填", "Leave empty"),
     FIXED: Content("固定文字", "Fixed text"),
     "serial": Content("序号", "Row number", "序号?|no|#"),
-    "name": Content("姓名", "Name", f"{_WHOSE}(?:真实|full)?(?:姓名|名字|name)|志愿者|volunteer"),
+    "name": Content(
+        "姓名", "Name", f"{_WHOSE}(?:真实|full)?(?:姓名|名字|name)|志愿者|服务人员|volunteer"
+    ),
     IDENTITY_NUMBER: Content(
         "证件号码",
         "ID number",
@@ -207,9 +210,18 @@ def is_personal(heading: str) -> bool:
     return recognise(heading) in _PERSONAL
 
 
-def keeps_example(heading: str) -> bool:
-    """Check for a column whose example shows a unit, a format or a code, but no person."""
-    return recognise(heading) in {*DURATIONS, *_OF_ONE_SERVICE, "sex", "identity_kind"}
+def reduce_example(heading: str, example: str) -> str:
+    """Return what an example shows of a unit, a format or a code, and nothing about a person.
+
+    >>> [reduce_example("出生年月", example) for example in ("1980.01", "80.1")]
+    ['yyyy.MM', '00.0']
+    """
+    holds = recognise(heading)
+    if holds == "birth_date":
+        pattern, written = find_example_format(example) or ("", "")
+        return re.sub(r"\d", "0", example.replace(written, pattern))
+    counts = ("times", "people", "activities")
+    return example if holds in {*DURATIONS, *FORMATS, *counts, "sex", "identity_kind"} else ""
 
 
 def strip_remarks(heading: str) -> str:

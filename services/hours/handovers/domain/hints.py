@@ -58,12 +58,15 @@ _SATISFIED = {
     "times": "人?次|整数",
     "people": "人|名|整数",
     "activities": "场|次|个|整数",
-    "hours": r"可?(?:以|为|含|带)?小数|(?<![\d.])(?:1?\d|\d+\.\d+)(?![\d.])(?:小时)?$",
-    contents.YEAR_HOURS: r"(?<![\d.])\d+(?:\.\d+)?$",
-    "minutes": r"(?<![\d.])\d+(?:分钟)?$",
-    "whole_hours": r"\d+$",
-    "extra_minutes": r"\d+$",
+    "hours": "可?(?:以|为|含|带)?小数",
     **dict.fromkeys(("start", "end", "start_time", "end_time"), "24小时制|精确到分钟?"),
+}
+# The numbers that look like those we write. An example of 120 hours probably means minutes.
+_OUR_NUMBERS = {
+    "hours": r"1?\d|\d+\.\d+",
+    contents.YEAR_HOURS: r"\d+(?:\.\d+)?",
+    **dict.fromkeys(("minutes", "whole_hours", "extra_minutes"), r"\d+"),
+    **dict.fromkeys(("times", "people", "activities"), r"\d+"),
 }
 # A note may name columns by a part of their heading.
 _SHORT_NAMES = {
@@ -139,9 +142,10 @@ def _read_own_hints(
     # The upper rows of a heading qualify it, as 上月 does in "上月 / 服务时长".
     *groups, last = heading.split(" / ")
     remarks = _BRACKETED.findall(heading)
-    if contents.recognise(last):
+    if contents.recognise(last) and not _is_one_name(groups, last):
         remarks += [group for group in groups if not _GROUP_HEADING.fullmatch(group)]
-    for hint in (*remarks, *guidance.hints):
+    hints = [hint for hint in guidance.hints if not _is_our_number(hint, holds)]
+    for hint in (*remarks, *hints):
         # Another name for the column, such as idCard or a translation.
         is_known = contents.is_known(hint) and not _BRACKETED.search(hint)
         is_name = is_known or bool(_FIELD_KEY.fullmatch(hint))
@@ -152,6 +156,16 @@ def _read_own_hints(
     return demands
 
 
+def _is_one_name(groups: Sequence[str], last: str) -> bool:
+    """Check for Chinese headings that read as one known name, as "本月服务 / 次数" does."""
+    upper = "".join(groups)
+    return not re.search("[A-Za-z]", upper) and bool(contents.recognise(upper + last))
+
+
+def _is_our_number(text: str, holds: str) -> bool:
+    return holds in _OUR_NUMBERS and bool(re.fullmatch(_OUR_NUMBERS[holds], _normalise(text)))
+
+
 def _read_example(example: str, guidance: ColumnGuidance, demands: Demands, holds: str) -> None:
     """Read the cell of a removed example row, which may have been a hint after all."""
     # The reader has respelled a date in a cell with a date format, so its spelling says nothing.
@@ -159,7 +173,8 @@ def _read_example(example: str, guidance: ColumnGuidance, demands: Demands, hold
     if example and not is_respelled:
         demands.hints.append(example)
         for clause in _split_clauses(example):
-            _read_clause(clause, demands, holds, names=())
+            if not _is_our_number(clause, holds):
+                _read_clause(clause, demands, holds, names=())
 
 
 def _read_clause(
@@ -216,6 +231,10 @@ def _strip_understood(text: str, holds: str, names: Sequence[str]) -> str:
     text = text.casefold()
     for name in sorted(names, key=len, reverse=True):
         text = text.replace(name, "")
+    if holds in _OUR_NUMBERS:
+        # A number is used only as an example: that of "如2.5", but not that of "单位：0.5小时".
+        number = rf"(?:{_OUR_NUMBERS[holds]})(?:{'分钟' if holds == 'minutes' else '小时'})?"
+        text = re.sub(rf"(?:[如例]|e\.g\.|example)[:\s]*{number}\W*$", "", text)
     if holds in _SATISFIED:
         text = re.sub(_SATISFIED[holds], "", text)
     return _FILLER.sub("", text)

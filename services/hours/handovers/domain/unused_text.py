@@ -81,7 +81,8 @@ def check_column(
     yield from _check_cells(column, demands, [cell for cell in cells if as_text(cell)], rows)
     unread_rule = column.guidance.validation.unread
     for text in (*demands.unread, *filter(None, [unread_rule])):
-        yield Breach("not_understood", text)
+        if not column.has_word(text):
+            yield Breach("not_understood", text)
 
 
 def _check_settings(column: Column, demands: Demands) -> Iterator[Breach]:

@@ -159,16 +159,25 @@ class FileWriter:
         }
         values = self.describe(file_rows)
         rows = [{at: column.write(row) for at, column in columns.items()} for row in values]
-        # An activity that women of two villages attended is in both rows, but counts once.
-        activities = count_activities(service for row in file_rows for service in row.services)
+        totals = self.add_up(values, count_file_activities(file_rows))
+        return fill(template["extension"], template["content"], layout, rows, totals, self.facts)
+
+    def add_up(self, rows: Sequence[RowValues], activity_count: int) -> dict[int, Value]:
+        """Return the cells of the total row by position."""
+        template = self.template
         totals: dict[int, Value] = {}
-        for position, column in columns.items():
+        for place, column in zip(template["layout"]["columns"], self.columns, strict=True):
             is_repeated = template["row_unit"] == "service" and column.holds in _OF_HER_PERIOD
             if column.holds == "activities":
-                totals[position] = activities
+                totals[place["position"]] = activity_count
             elif column.holds in _SUMMED and not is_repeated:
-                totals[position] = _add_up(column, values)
-        return fill(template["extension"], template["content"], layout, rows, totals, self.facts)
+                totals[place["position"]] = _add_up(column, rows)
+        return totals
+
+
+def count_file_activities(file_rows: Sequence[FileRow]) -> int:
+    """Count an activity once, although it is in the row of each village whose women attended."""
+    return count_activities(service for row in file_rows for service in row.services)
 
 
 def build_file(

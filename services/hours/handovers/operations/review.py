@@ -17,7 +17,12 @@ from services.hours.handovers.domain.unused_text import (
     is_accepted,
 )
 from services.hours.handovers.operations.cells import RowValues
-from services.hours.handovers.operations.files import FileContents, FileWriter, list_rows
+from services.hours.handovers.operations.files import (
+    FileContents,
+    FileWriter,
+    count_file_activities,
+    list_rows,
+)
 from services.hours.handovers.store import Template
 from shared.people.document_kinds import DOCUMENT_KINDS
 from shared.security.auth import Identity
@@ -35,6 +40,7 @@ class Review:
     writer: FileWriter
     volunteer_ids: list[str]  # one for each row, and empty for a village's
     rows: list[RowValues]
+    activity_count: int
     demands: TemplateDemands
     all_unused: list[UnusedText]
 
@@ -61,7 +67,8 @@ def review_file(
     held = [column.holds for column in writer.columns]
     demands = read_demands(template["layout"], writer.guidance, held)
     unused = list(_list_unused(writer, demands, rows))
-    return Review(writer, [row.volunteer_id for row in file_rows], rows, demands, unused)
+    volunteer_ids = [row.volunteer_id for row in file_rows]
+    return Review(writer, volunteer_ids, rows, count_file_activities(file_rows), demands, unused)
 
 
 def _list_unused(

@@ -26,7 +26,7 @@ from shared.spreadsheets.templates.guidance import Guidance, read_guidance
 from shared.spreadsheets.templates.layout import Layout, Vocabulary
 from shared.storage.repeats import is_retry
 
-VOCABULARY = Vocabulary(contents.is_known, contents.is_personal, contents.keeps_example)
+VOCABULARY = Vocabulary(contents.is_known, contents.is_personal, contents.reduce_example)
 
 
 class Upload(NamedTuple):

@@ -144,10 +144,12 @@ def _describe(review: Review, context: OfficeContext) -> JsonDict:
     writer = review.writer
     rows = review.rows[:SHOWN_ROWS] or [make_example_row(writer, context)]
     layout = writer.template["layout"]
-    lines = {row.number: complete_line(row, writer.facts) for row in writer.guidance.label_rows}
+    label_rows = [row for row in writer.guidance.label_rows if row.number != layout["total_row"]]
+    lines = {row.number: complete_line(row, writer.facts) for row in label_rows}
     columns = zip(writer.template["columns"], writer.columns, review.demands.columns, strict=True)
     return {
         "views": [_describe_column(*parts, rows, review) for parts in columns],
+        "totals": _list_totals(review, rows) if layout["total_row"] else [],
         "row_count": len(review.rows),
         "head": [line for number, line in lines.items() if number < layout["heading_row"]],
         "foot": [line for number, line in lines.items() if number > layout["heading_row"]],
@@ -155,6 +157,20 @@ def _describe(review: Review, context: OfficeContext) -> JsonDict:
         "unused_text": review.unused_text,
         "has_doubts": any(unused["reason"] in DOUBTS for unused in review.all_unused),
     }
+
+
+def _list_totals(review: Review, shown_rows: list[RowValues]) -> list[str]:
+    """Return the total row's cells: the template's own text, or else the whole file's total."""
+    writer = review.writer
+    layout = writer.template["layout"]
+    if review.rows:
+        totals = writer.add_up(review.rows, review.activity_count)
+    else:
+        totals = writer.add_up(shown_rows, activity_count=1)
+    texts = {row.number: row.texts for row in writer.guidance.label_rows}
+    labels = texts.get(layout["total_row"] or 0, {})
+    positions = (column["position"] for column in layout["columns"])
+    return [labels.get(position) or as_text(totals.get(position)) for position in positions]
 
 
 def _describe_column(

@@ -73,6 +73,13 @@ def test_another_unit_drops_the_format_of_the_earlier_one_in_the_made_up_row(off
     assert read_sample(form.submit("preview").follow()) == [["示例", "148"]]
 
 
+def test_the_sample_has_the_files_totals(office_site, service):
+    serve(service, "first")
+    serve(service, "second", day=-1)
+    page = upload(office_site.open(), "服务人员,服务日期,服务时长\n\n合计".encode())
+    assert [cell.text for cell in page.html.select("#sample tfoot td")] == ["合计", "", "4.94"]
+
+
 def test_the_sample_names_and_logs_only_whom_the_file_would_name(office_site, service):
     child = person(FILER, PATH, name="李小孩", birth_date="2012-01-01", revision=2)
     service.replicate(VolunteerRegistered, child)

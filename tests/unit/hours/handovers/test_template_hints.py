@@ -23,6 +23,8 @@ VALUES = {
     "name": "王秀英",
     "sex": "女",
     "identity_kind": "居民身份证",
+    "birth_date": Moment(date(1967, 3, 12), "1967-03-12"),
+    "times": 1,
     "kind": "助老",
     "date": Moment(date(2026, 5, 4), "2026-05-04"),
     "start": Moment(START, "2026-05-04 09:02"),
@@ -79,6 +81,9 @@ FOLLOWED = [
     ),
     ([["姓名", "签到时间(HH:mm)", "服务时长（小时）"]], ["09:02", "2.47"]),
     ([["Name", "Date (DD/MM/YYYY)", "Duration (minutes)"]], ["04/05/2026", "148"]),
+    ([HEAD, ["必填", "必填", "单位：小时，如2.5"]], ["2026-05-04", "2.47"]),
+    ([["姓名", "出生年月", "服务次数"], ["例：李四", 1980.01, 3]], ["1967.03", "1"]),
+    ([["服务人员", "服务时长"]], ["2.47"]),
 ]
 
 
@@ -110,6 +115,8 @@ def test_a_made_up_word_in_a_hint_is_reported(rows):
         ("请勿填写分钟", "2.47", "not_understood"),
         ("必填，不足30分钟不计", "2.47", "not_understood"),
         ("必填，以0.5小时为单位", "2.47", "not_understood"),
+        ("单位：0.5小时", "2.47", "not_understood"),
+        ("请填写0.5", "2.47", "not_understood"),
         ("请填写整数", "2.47", "outside_limit"),
     ],
 )
@@ -120,6 +127,50 @@ def test_a_hint_that_is_not_followed_is_reported(hint, cell, reason):
 
 def test_an_example_that_looks_like_minutes_is_reported():
     assert review(["姓名", "服务时长"], ["张三", 120]) == (["2.47"], [("not_understood", "120")])
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        [["姓名", "服务时长（0.5小时）"]],
+        [["姓名", "服务时长（分钟）"], ["", "单位：10分钟"]],
+        [["姓名", "服务时长"], ["张三", "2.5小时"]],
+        [["姓名", "服务次数"], ["张三", "3次"]],
+        [["姓名", "出生年月"], ["张三", "80.1"]],
+    ],
+)
+def test_an_unused_number_or_an_example_of_another_shape_is_reported(rows):
+    assert [reason for reason, _ in review(*rows)[1]] == ["not_understood"]
+
+
+def test_a_row_that_states_an_amount_as_the_unit_stays():
+    blank = blank_of(HEAD, ["", "", "单位：0.5小时"])
+    assert blank.layout["first_row"] == 3
+
+
+def test_only_the_shape_of_an_examples_birth_date_is_stored():
+    blank = blank_of(["姓名", "出生日期"], ["张三", "1980.01.23"])
+    assert blank.layout["columns"][1]["example"] == "yyyy.MM.dd"
+
+
+def test_an_example_from_the_drop_down_list_is_followed():
+    def add_list(_, sheet):
+        sheet.data_validation("B2:B9", {"validate": "list", "source": ["M", "F"]})
+
+    rows = (["姓名", "性别"], ["张三", "M"])
+    assert review(*rows, extra=add_list) == (["F"], [])
+    assert review(*rows) == (["女"], [("not_understood", "M")])
+
+
+@pytest.mark.parametrize(
+    ("group", "is_reported"), [("本月服务", False), ("上月服务", True), ("Last month", True)]
+)
+def test_an_upper_heading_is_used_if_it_completes_the_columns_name(group, is_reported):
+    def merge(book, sheet):
+        sheet.merge_range("A1:A2", "姓名", book.add_format())
+        sheet.merge_range("B1:C1", group, book.add_format())
+
+    assert bool(review([], ["", "次数", "时长（小时）"], extra=merge)[1]) == is_reported
 
 
 def test_hours_and_minutes_under_one_heading_add_up_to_the_time_served():
