@@ -105,12 +105,41 @@ def build_rows(sheet: Sheet, prefix: str, names: KnownNames) -> list[Row]:
 def _copy_dittos(row: Row, above: Row) -> None:
     """Replace each 同上 (as above) with the cell above. A merged one does so in every column."""
     copies: dict[Cell, Cell] = {}  # a merged cell above stays one cell
+    beside: dict[int, Cell] = {}
     for column, cell in row.cells.items():
         source = above.cells.get(column)
         if source and source is not cell and cell.text in _DITTO:
             tokens = [replace(token) for token in source.tokens]
             copy = replace(source, where=cell.where, tokens=tokens)
             row.cells[column] = copies.setdefault(source, copy)
+            for blank in _list_blanks_beside(column, row, above):
+                other = above.cells[blank]
+                beside[blank] = copies.setdefault(other, _copy_as_doubtful(other, cell))
+    row.cells = dict(sorted((row.cells | beside).items()))
+
+
+def _list_blanks_beside(column: int, row: Row, above: Row) -> Iterator[int]:
+    """Yield the blank columns under other people, for whom a name's 同上 may stand too."""
+    own = _list_names(above.cells[column])
+    for step in (-1, 1) if own else ():
+        at = column + step
+        while at not in row.cells and _list_names(above.cells.get(at)) - own:
+            yield at
+            at += step
+
+
+def _list_names(cell: Cell | None) -> set[str]:
+    return {token.text for token in select(cell.tokens, kinds.NAME)} if cell else set()
+
+
+def _copy_as_doubtful(source: Cell, ditto: Cell) -> Cell:
+    """Copy a cell with the ditto as a remark after each name, so that staff are asked."""
+    tokens = []
+    for token in source.tokens:
+        tokens.append(replace(token))
+        if token.kind == kinds.NAME:
+            tokens += [Token(" ", " "), Token(kinds.WORD, _DITTO[0])]
+    return replace(source, where=ditto.where, tokens=tokens)
 
 
 def join_cells(row: Row) -> Cell:

@@ -118,7 +118,12 @@ def find_unused(mention: Mention, where: str, finder: UnusedFinder) -> list[Unus
         for token in mention.sentence
     ]
     words = finder.list_words(tokens, kinds.WORD)
-    return describe(where, mention.sentence, words, "note" if own else "cell")
+    texts = describe(where, mention.sentence, words, "cell")
+    # Her own remark is only a note, unless it sets days against each other: 每周五（13日除外）.
+    has_several_days = len(select(mention.sentence, kinds.DATE + kinds.WEEKDAY)) > 1
+    if own and not (has_several_days and any(text.needs_days for text in texts)):
+        return describe(where, mention.sentence, words, "note")
+    return texts
 
 
 def _take_bracket(gap: list[Token]) -> list[Token]:

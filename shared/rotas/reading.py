@@ -140,13 +140,21 @@ def _apply_sheet_names(readings: dict[Cell, Reading], finder: UnusedFinder) -> l
 
 
 def _drop_quoted(turn: Turn) -> Turn:
-    """Drop the unused text that the question about the turn's remark shows anyway."""
+    """Drop the unused text that the question about the turn's remark shows anyway.
+
+    If that text needs its days chosen, its question replaces the one about the remark instead.
+    """
     if not turn.remark:
         return turn
+    for text in turn.unused:
+        if text.needs_days and all(word in text.words for word in turn.remark.split()):
+            return replace(turn, remark="")
     unquoted = (
         text
         for text in turn.unused
-        if text.where != turn.where or any(word not in turn.remark for word in text.words.split())
+        if text.needs_days
+        or text.where != turn.where
+        or any(word not in turn.remark for word in text.words.split())
     )
     return replace(turn, unused=tuple(unquoted))
 

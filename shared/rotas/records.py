@@ -91,6 +91,7 @@ class UnusedText(NamedTuple):
     words: str
     is_pressing: bool = False  # the words probably change who serves when
     days: tuple[Slot, ...] = ()  # the only days that it governs, if it is a note that names some
+    needs_days: bool = False  # it contradicts the days that were read, so staff must choose them
 
 
 @dataclass(frozen=True, slots=True)

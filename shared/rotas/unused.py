@@ -38,7 +38,9 @@ class UnusedFinder:
         """Return the cell's text if it has unused words, and otherwise nothing."""
         if (cell, source) not in self._found:
             unused_kinds = _UNUSED_KINDS[source]
-            words = self.list_words(cell.tokens, unused_kinds)
+            signs = vocabulary.CHAT_SIGNS.findall(cell.text) if source != "cell" else []
+            tokens = [token for token in cell.tokens if token.text not in signs]
+            words = self.list_words(tokens, unused_kinds)
             self._found[cell, source] = describe(cell.where, cell.tokens, words, source)
         return self._found[cell, source]
 
@@ -63,13 +65,38 @@ def describe(
     where: str, tokens: Sequence[Token], words: Sequence[str], source: Source
 ) -> list[UnusedText]:
     """Return the text of these tokens with its unused ``words``, or nothing if there are none."""
-    if not words:
+    gives_days = source in ("cell", "heading")
+    dropped = _list_dropped_days(tokens) if gives_days else []
+    if not (words or dropped):
         return []
-    joined = " ".join(words)[:_MAX_TEXT]
+    joined = " ".join((*dropped, *words))[:_MAX_TEXT]
+    needs_days = bool(dropped) or (gives_days and _contradicts_days(tokens, joined))
     if source == "cell" and select(tokens, kinds.DATE + kinds.WEEKDAY):
         source = "days"
-    is_pressing = _is_pressing(tokens, joined, source)
-    return [UnusedText(source, where, quote(tokens, _MAX_TEXT), joined, is_pressing)]
+    is_pressing = needs_days or _is_pressing(tokens, joined, source)
+    text = quote(tokens, _MAX_TEXT)
+    return [UnusedText(source, where, text, joined, is_pressing, needs_days=needs_days)]
+
+
+def _list_dropped_days(tokens: Sequence[Token]) -> list[str]:
+    """Return the 每周五 of 每周五（13日）, which is read as no more than that date's weekday."""
+    dropped = []
+    for pair in pairwise(select(tokens, kinds.DATE + kinds.WEEKDAY + kinds.NAME)):
+        if any(token.slot.first and not token.slot.last for token in pair):
+            dropped += [token.text for token in pair if token.slot.is_weekly]
+    return dropped
+
+
+def _contradicts_days(tokens: Sequence[Token], words: str) -> bool:
+    """Check for words that exclude some of the days beside them, or reach beyond them."""
+    days = select(tokens, kinds.DATE + kinds.WEEKDAY)
+    # The duty's own calendar follows a standing rule such as 每周五（节假日除外）.
+    if not days or (len(days) == 1 and vocabulary.CONDITIONS.search(words)):
+        return False
+    if vocabulary.CANCELS.search(words) or vocabulary.OPEN_ENDED.search(quote(tokens)):
+        return True
+    has_one_date = any(token.slot.first and not token.slot.last for token in days)
+    return not has_one_date and bool(vocabulary.PERIODS.search(words))
 
 
 def _is_pressing(tokens: Sequence[Token], words: str, source: Source) -> bool:

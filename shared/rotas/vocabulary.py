@@ -31,6 +31,12 @@ ORDINARY = re.compile("|".join((_DOCUMENT, _OFFICE, _PEOPLE, _DAYS_AND_SHIFTS)))
 DISTRICT = re.compile(f"[{HAN}]{{2}}(?:[省市县镇乡村]|社区|街道|区)")
 """A place in a title, such as 青禾镇. Of a longer name, the first characters stay unused."""
 
+CHAT_SIGNS = re.compile(
+    r"(?<=@)(?:所有人|全体成员|all\b)|(?<=\[)(?:玫瑰|爱心|太阳|抱拳|握手|合十|强|胜利|ok|拳头|加油"
+    r"|鼓掌|微笑|愉快|呲牙|偷笑|憨笑|笑脸|捂脸|拥抱|庆祝|烟花|爆竹|礼物|咖啡|月亮|红包|福)(?=\])"
+)
+"""WeChat's call to everyone and its copied emoji. Other brackets may matter, as [作废] does."""
+
 LEGEND = re.compile(
     rf"表示|代表|图例|符号|空白|迟到|早退|正常|[打画划]|(?<![{HAN}a-z])[{HAN}a-z]为?(?![{HAN}a-z])"
 )

@@ -18,7 +18,7 @@ from services.activities.duties.domain.rota_shifts import (
     describe_time,
     match_shift,
 )
-from services.activities.duties.domain.rota_texts import TextQuestions, find_issue
+from services.activities.duties.domain.rota_texts import TextQuestions, describe_mark, find_issue
 from services.activities.duties.domain.rotas import (
     ALL,
     HERE,
@@ -194,11 +194,9 @@ class Locator:
         cells = self._cells[day]
         shifts = turn.slot.shifts or ("",)
         if turn.mark:
-            subject = " ".join(
-                filter(None, (turn.mark, turn.mark_words and f"({turn.mark_words})"))
-            )
+            subject, about = describe_mark(turn)
             options = (YES,) if turn.slot.shifts else self._list_shift_options()
-            answer = ask(self._rota, "mark", subject, options, about=str(bool(turn.slot.shifts)))
+            answer = ask(self._rota, "mark", subject, options, about=about)
             if answer != YES:
                 yield from (ShiftTurn(position, turn, cell, "") for cell in _choose(answer, cells))
                 return

@@ -2,7 +2,8 @@
 
 Each text is one question, however many turns it governs. Staff answer that it changes nothing
 (YES), leave out all that it governs (SKIP), or tick the days that count. For the heading 上半月
-(first half of the month) over the Mondays, they tick the first two Mondays.
+(first half of the month) over the Mondays, they tick the first two Mondays. YES is not offered for
+a text that contradicts the days that were read, such as 每周五（13日除外）.
 
 Ticked days are stored as one answer: "2026-11-02,2026-11-09".
 """
@@ -35,11 +36,19 @@ def text_key(text: UnusedText) -> str:
     return question_key("text", text.source, text.words if text.source == "title" else text.text)
 
 
+def describe_mark(turn: Turn) -> tuple[str, str]:
+    """Return the subject of the question about a turn's mark, and what tells equal ones apart."""
+    subject = f"{turn.mark} ({turn.mark_words})" if turn.mark_words else turn.mark
+    return subject, str(bool(turn.slot.shifts))
+
+
 def list_remembered_keys(reading: Reading) -> set[str]:
     """Return the keys of the questions whose answers hold for the same text in a later rota."""
     remarks = {turn.remark for turn in reading.turns if not _ABOUT_ONE_OCCASION.search(turn.remark)}
     remark_keys = {question_key("remark", remark, "") for remark in remarks}
-    return remark_keys | set(map(text_key, reading.unused))
+    marked = (turn for turn in reading.turns if not _ABOUT_ONE_OCCASION.search(turn.mark))
+    mark_keys = {question_key("mark", *describe_mark(turn)) for turn in marked if turn.mark}
+    return remark_keys | mark_keys | set(map(text_key, reading.unused))
 
 
 def write_ticks(days: Iterable[date]) -> str:
@@ -77,7 +86,9 @@ class TextQuestions:
         # The reader may have the wrong days altogether, as for 周末除外 (except weekends). If a
         # text gives all its turns the same days, any day can be ticked in their place.
         self._redatable = {
-            text for text in slots if text.source == "days" and len(slots[text]) == 1
+            text
+            for text in slots
+            if (text.source == "days" or text.needs_days) and len(slots[text]) == 1
         }
 
     def list_ticked(self, turn: Turn) -> list[date]:
@@ -104,7 +115,8 @@ class TextQuestions:
             if is_asked and is_governed:
                 days = self._days if text in self._redatable else (day,)
                 key = self._keys[text]
-                question = Issue("text", text.text, (YES, SKIP), key, text=text, days=days)
+                options = (SKIP,) if text.needs_days else (YES, SKIP)
+                question = Issue("text", text.text, options, key, text=text, days=days)
                 if issue := find_issue(self._rota, question, day):
                     yield issue
 

@@ -90,6 +90,7 @@ class StoredText(TypedDict):
     source: Source
     is_pressing: bool
     slots: list[StoredSlot]
+    needs_days: NotRequired[bool]
 
 
 class Rota(TypedDict):
@@ -146,6 +147,8 @@ def ask(
     """Return the answer. ``about`` tells equal subjects apart. Raises NotPlaced without one."""
     key = question_key(kind, subject, about)
     answer = rota["answers"].get(key)
+    if kind == "mark" and answer not in (*options, SKIP):
+        answer = None  # it was remembered for a shift that the duty does not have now
     if answer is None or answer == SKIP:
         raise NotPlaced(Issue(kind, subject, (*options, SKIP), key, is_skipped=answer == SKIP))
     return answer

@@ -60,6 +60,7 @@ def _store_text(text: UnusedText) -> StoredText:
         "texts": [text.where, text.text, text.words],
         "source": text.source,
         "is_pressing": text.is_pressing,
+        "needs_days": text.needs_days,
         "slots": [_store_slot(slot) for slot in text.days],
     }
 
@@ -67,7 +68,8 @@ def _store_text(text: UnusedText) -> StoredText:
 def _load_text(stored: StoredText) -> UnusedText:
     where, text, words = stored["texts"]
     days = tuple(map(_load_slot, stored["slots"]))
-    return UnusedText(stored["source"], where, text, words, stored["is_pressing"], days)
+    needs_days = stored.get("needs_days", False)
+    return UnusedText(stored["source"], where, text, words, stored["is_pressing"], days, needs_days)
 
 
 def _store_slot(slot: Slot) -> StoredSlot:

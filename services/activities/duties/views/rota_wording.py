@@ -99,6 +99,11 @@ ANSWERS = {
 
 def describe_text(text: UnusedText) -> str:
     source = _SOURCES[text.source]
+    if text.needs_days:
+        return t(
+            f"{source}“{text.text}”中的“{text.words}”没有读懂，请勾选要排的日期。",
+            f"“{text.words}” in {source} “{text.text}” was not understood. Tick the days to place.",
+        )
     if text.words == text.text:
         return t(
             f"{source}“{text.text}”影响以下排班吗？",

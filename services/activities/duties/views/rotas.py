@@ -67,6 +67,11 @@ class Group(NamedTuple):
     def is_aside(self) -> bool:
         return self.kind in _ASIDES
 
+    @property
+    def needs_days(self) -> bool:
+        """Whether ticking days is the only answer that places anybody."""
+        return bool(self.days) and all(option.value == rotas.SKIP for option in self.options)
+
     @staticmethod
     def name_day(day: date) -> str:
         return f"{short_date(day, day)} {t(*list(WEEKDAYS.values())[day.weekday()])}"

@@ -356,6 +356,27 @@ def test_ticked_days_replace_those_that_an_unread_exception_inverts(service):
     assert upload(duty, *rows).html.select(".rota-question"), "an undo forgets its answers"
 
 
+def test_days_that_their_cell_contradicts_cannot_be_accepted_as_read(service):
+    duty = RotaOffice(service)
+    page = upload(duty, "12月值班表", "时间|值班人", "每周五（11日除外）|沈桂芳")
+    [rota] = duty.rotas()
+    [question] = rota["questions"]
+    as_read = {"rota_id": rota["rota_id"], "key": question["key"], "value": "yes"}
+    assert duty.call("POST", f"/months/{DECEMBER}/rotas/answers", as_read).status_code == 422
+
+    tick(page, 4, 18, 25).follow()
+    assert duty.seats() == [f"{day} 沈桂芳 drafted" for day in (4, 18, 25)]
+
+
+def test_the_meaning_of_a_mark_is_remembered(service):
+    duty = RotaOffice(service, times=TWO_SHIFTS)
+    duty.answer(duty.paste("12月值班表\n姓名\t2\t4\t7\n沈桂芳\t◎\t\t上"), "mark", value="all")
+
+    rota = duty.paste("1月值班表\n姓名\t4\t6\t8\n顾玉兰\t◎\t\t上", JANUARY)
+
+    assert (rota["questions"], rota["drafted"]) == ([], 3)
+
+
 def test_each_unread_heading_is_one_question_about_its_column(service):
     duty = RotaOffice(service)
     rota = duty.paste("12月值班表\n星期\t上半月\t下半月\n周一\t沈桂芳\t顾玉兰\n周三\t陶春梅\t")

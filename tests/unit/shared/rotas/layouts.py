@@ -350,7 +350,7 @@ LAYOUTS = {
         11月9日 原王芳，现李娟
         11月10日 @顾玉兰 陶春梅△
         注：△表示请假""",
-        "王芳 11 下午 remark; 王芳 5 remark; 李娟 5 remark; 沈桂芳 6 下午 remark; 王芳 9 remark; "
+        "王芳 11 下午 ticks; 王芳 5 remark; 李娟 5 remark; 沈桂芳 6 下午 remark; 王芳 9 remark; "
         "李娟 9 remark; 顾玉兰 10; 陶春梅 10 off",
     ),
     "phones under merged shifts": Layout(

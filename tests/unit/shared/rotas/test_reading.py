@@ -22,6 +22,7 @@ def describe(turns):
             when = reason.issue.kind
         notes = [turn.is_off and "off", turn.role, turn.mark and f"mark={turn.mark}"]
         notes.append(turn.remark and turn.role != "signer" and "remark")
+        notes.append(any(text.needs_days for text in turn.unused) and "ticks")
         described.append(" ".join(filter(None, [turn.name, when, *turn.slot.shifts, *notes])))
     return described
 

@@ -45,6 +45,9 @@ def list_doubts(*sheets, own_names=()):
         (f"青禾镇妇联2026年11月巾帼志愿者排班表\n{TABLE}\n注：请提前十分钟到岗", []),
         (f"{TABLE}\n注：月底交值班记录", ["王芳 月底交", "李娟 月底交"]),
         ("时间|值班人\n1、3、5周的周一|王芳", ["王芳 5周的!"]),
+        ("时间|值班人\n每周五、13日|王芳", ["王芳 每周五!"]),
+        ("@所有人 姐妹们，11月值班安排如下[玫瑰]\n11月2日 王芳", []),
+        ("@所有人 姐妹们，11月值班安排如下[作废]\n11月2日 王芳", ["王芳 作废!"]),
         ("时间|值班人\n11月20日以后|王芳", ["王芳 以后!"]),
         ("姓名|周一|备注\n王芳|√|隔周", ["王芳 隔周!"]),
         ("周一|周二\n王芳|\n11月9日不开门", ["王芳 不开门!"]),
@@ -82,3 +85,29 @@ def test_a_post_is_no_signature(post):
     sheet = build_sheet(f"日期|{post}|引导岗\n11月2日|王芳|李娟")
 
     assert [turn.role for turn in read_rota([sheet], PEOPLE).turns] == ["", ""]
+
+
+@pytest.mark.parametrize(
+    ("text", "needs_days"),
+    [
+        ("时间|值班人\n每周五（13日除外）|王芳", True),
+        ("时间|值班人\n周五（13日除外）|王芳", True),
+        ("时间|值班人\n1日-14日（周末及节假日除外）|王芳", True),
+        ("时间|值班人\n每月最后一个周五|王芳", True),
+        ("每周五（13日除外）：王芳", True),
+        ("每周五（13日除外）\n王芳", True),
+        ("时间|值班人\n每周五（节假日除外）|王芳", False),
+        ("时间|值班人\n11月2日（赶集）|王芳", False),
+    ],
+)
+def test_a_text_that_contradicts_the_days_read_needs_ticked_days(text, needs_days):
+    [turn] = read_rota([build_sheet(text)], PEOPLE).turns
+
+    assert ([text.needs_days for text in turn.unused], turn.remark) == ([needs_days], "")
+
+
+def test_a_ditto_may_also_stand_for_the_blank_cell_beside_it():
+    sheet = build_sheet("日期|值班人员|\n11月2日|王芳|李娟\n11月3日|同上|", "B1:C1")
+    turns = read_rota([sheet], PEOPLE).turns
+
+    assert [(turn.name, turn.remark) for turn in turns[2:]] == [("王芳", ""), ("李娟", "同上")]
