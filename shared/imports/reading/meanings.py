@@ -25,7 +25,7 @@ from shared.imports.headings import HeadingIndex, is_serial_heading
 from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.questions import Option, Question, answer, ask_to_choose
 from shared.imports.reading.name_lists import split_phone
-from shared.imports.reading.other_people import ANOTHERS
+from shared.imports.reading.other_people import says_anothers
 from shared.imports.surveys import WENJUANXING_CHANNEL, WENJUANXING_MARK, AnswersAreNumbers
 from shared.imports.units import size_of, split_unit, stated_units, unit_captions, unit_options
 from shared.people.names import is_full_name
@@ -270,7 +270,7 @@ def _likeliest_first(layout: Layout, column: Column, headings: Sequence[Heading]
             for t in texts
         )
         # Someone else's column, such as 家长电话 (parent's phone), scores 1 at most.
-        return count / _SAMPLE_SIZE if ANOTHERS.search(heading.label) else count
+        return count / _SAMPLE_SIZE if says_anothers(layout, heading) else count
 
     return sorted(headings, key=score, reverse=True)
 

@@ -43,6 +43,20 @@ ANOTHERS = re.compile(
     "紧急|[父母夫妻]|子女|家[属长人]|配偶|对象|监护|单位|办公|备用|干部|领导|[组队]长"
     "|(?:记录|填[表报]|审核|负责|联系|经办|推荐|介绍|排班|走访|[监计]票)人"
 )
+# A member of the household, who may also be the person to import: 户主 (head of the household).
+_HOUSEHOLD = re.compile("户主|老[公伴]|爱人|儿[子媳]|女[儿婿]|亲属|非本人")
+
+
+def says_own(heading: Heading) -> bool:
+    """Check for 本人 (the person herself), as in 本人电话."""
+    return bool(re.search("(?<!非)本人", heading.label))
+
+
+def says_anothers(layout: Layout, heading: Heading) -> bool:
+    """Check whether a heading names someone else. 户主电话 does, except beside 户主姓名."""
+    own = next(iter(layout.headings_of("name")), heading)
+    members = _HOUSEHOLD.findall(heading.label)
+    return bool(ANOTHERS.search(heading.label)) or any(word not in own.label for word in members)
 
 
 def is_own_detail(layout: Layout, heading: Heading) -> bool:
@@ -50,9 +64,9 @@ def is_own_detail(layout: Layout, heading: Heading) -> bool:
     own = next(iter(layout.headings_of("name")), heading)
     start = own.position if own.position < heading.position else -1
     between = (item for item in layout.headings if start < item.position < heading.position)
-    if "本人" in heading.label:  # "the person herself"
+    if says_own(heading):
         return True
-    if ANOTHERS.search(heading.label):
+    if says_anothers(layout, heading):
         return False
     return not any(_names_another(layout, other, own) for other in between)
 

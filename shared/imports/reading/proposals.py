@@ -21,7 +21,7 @@ from shared.imports.phone_notes import propose_noted_phones
 from shared.imports.questions import Option, Question, Tick, ask_with_ticks
 from shared.imports.reading.meanings import read_caption, units_in_heading
 from shared.imports.reading.name_lists import bare_name
-from shared.imports.reading.other_people import ANOTHERS, is_own_detail
+from shared.imports.reading.other_people import ANOTHERS, is_own_detail, says_own
 from shared.imports.units import size_of, unit_options, with_unit
 from shared.people.names import is_full_name
 
@@ -34,6 +34,7 @@ _MAX_EXAMPLES = 3
 _CARED_FOR = re.compile("(?<![用账])户|儿童|孩|老人|妈|受[助益]|帮扶|慰问")
 # A phone heading with a qualifier: 家长电话 or 电话（家）, but not the usual 联系电话.
 _QUALIFIED = re.compile("[(（]|.(?<!联系|移动)(?:电话|手机|联系方式)")
+_PHONE = re.compile("电话|手机|联系方式")
 # An upper heading about the row's own person: 基本信息, 志愿者信息, but not 家长信息 (parent).
 _OWN_GROUP = re.compile(
     "(?:[本个]人|人员|志愿者|队员|执委|儿童)?(?:基[本础])?(?:信息|情况|资料)|本人|联[系络]方式"
@@ -148,6 +149,9 @@ def _offer_unused(layout: Layout, column: Column) -> Iterator[Tick]:
     values, words = _KINDS[column.name]
     is_free = True  # no column is ticked for this field yet
     unused = [] if layout.awaits_person else layout.headings_of("")
+    own_phones = [h for h in unused if says_own(h) and _PHONE.search(h.label)]
+    if column.name == "phone" and own_phones:
+        unused = own_phones  # even if 本人电话 is empty or declined, no other number is hers
     for heading in (h for h in unused if re.search(words, h.label, re.I)):
         name = heading.name
         texts = _sample(layout, heading)

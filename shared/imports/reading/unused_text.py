@@ -29,7 +29,7 @@ from shared.imports.reading.facets import Tables
 from shared.imports.reading.lines import list_note_lines
 from shared.imports.reading.notes import find_questioned_texts
 from shared.imports.reading.ordinary_words import DATE, find_unknown_words
-from shared.imports.reading.other_people import ANOTHERS
+from shared.imports.reading.other_people import says_anothers
 from shared.imports.reading.proposals import offer_column
 from shared.imports.reading.void_values import Subject, Verdict, find_subject, judge_text
 from shared.imports.rows import Row
@@ -142,7 +142,7 @@ def offer_qualified_columns(layout: Layout, columns: Sequence[Column]) -> Iterat
     missing = [c for c in columns if c.listed and c.name not in provided | layout.covered]
     for heading in list_free(layout):
         line = layout.sample(heading)
-        if line is None or ANOTHERS.search(heading.label):
+        if line is None or says_anothers(layout, heading):
             continue
         text = heading.text_in(line)
         for column in missing:

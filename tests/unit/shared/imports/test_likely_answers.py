@@ -231,7 +231,7 @@ def test_whose_a_phone_is_holds_only_after_the_same_person():
         (HOURS, "姓名,时长,其他|王兰,2,|李梅,2,由金丽华代班", 1),
         (HOURS, "姓名,时长,说明" + "".join(f"|王兰,2,|李梅,2,早走{n}分" for n in range(20)), 20),
         (PEOPLE, f"姓名,电话（父/母）|王兰,{PHONE}", 1),
-        (PEOPLE, f"姓名,儿子电话|王兰,{PHONE}", 1),
+        (PEOPLE, f"姓名,常用电话|王兰,{PHONE}", 1),
         (PEOPLE, f"姓名,长号|王兰,{PHONE}", 0),
         (HOURS, f"姓名,时长,丈夫姓名,电话|王兰,2,李强,{PHONE}", 1),
         (FAMILIES, f"姓名,类别,丈夫姓名,电话|王兰,低保,李强,{PHONE}", 1),
