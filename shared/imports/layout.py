@@ -128,6 +128,8 @@ class Layout:
     """The heading, value and cells of each row that is left out for that value."""
     assumed: dict[str, Reason] = field(default_factory=dict)
     """The readings that need no question, worded for the review's defaults."""
+    titles_across: list[str] = field(default_factory=list)
+    """If tables stand side by side, the texts above all of them."""
 
     @property
     def key(self) -> str:

@@ -33,6 +33,13 @@ _MAX_QUOTED = 200
 _NUMBER = "(number)"
 # An amount, a date or a time: ¥200, 2026年3月1日, 上午8:30, but not a single digit.
 _NUMERIC = re.compile(r"(?:[¥￥]|[上中下]午|[早晚]上)?\d[\d\s.,:：/*xX~年月日元岁分%-]+")
+# A number, a duration, a count or a frequency: 2, 半天 (half a day), 两次 (twice), 每天 (daily).
+_QUANTITY = re.compile(
+    r"\d|[一二两三四五六七八九十半双多各]个?半?(?:[天日次回趟场班周月倍晚]|小时|钟头|分钟)|[全整]天"
+    r"|每(?!位)|\b(?:each|every|per|daily|weekly|monthly|twice|hours?|minutes?)\b",
+    re.I,
+)
+_MAX_QUANTITIES = 5
 _LABELS = {"": ("未填写", "(blank)"), _NUMBER: ("填有数字或日期", "(a number or date)")}
 
 Tables = Sequence[tuple[Layout, Sequence[Row]]]
@@ -79,6 +86,12 @@ def list_facets(tables: Tables, columns: Sequence[Column]) -> Iterator[Question]
         ticks += (_tick(facet, columns) for facet in own[:_MAX_LISTED])
         if rest := own[_MAX_LISTED:]:
             ticks.append(_tick_rest(name, [facet.value for facet in rest]))
+        if _may_restate_hours(name, subject, columns, tables):
+            remarks = _find_quantities(name, rows, own, tables)
+            facets += remarks
+            ticks += (_tick(facet, columns) for facet in remarks[:_MAX_QUANTITIES])
+            if rest := remarks[_MAX_QUANTITIES:]:
+                ticks.append(_tick_rest(name, [facet.value for facet in rest]))
     if not facets:
         return
     question = _ask(facets, ticks, columns)
@@ -138,6 +151,34 @@ def _find_facets(name: str, rows: Sequence[Row], subject: Subject, tables: Table
             listed[value].append(row)
     facets = (_Facet(name, value, verdicts[value], own) for value, own in listed.items())
     return sorted(facets, key=lambda facet: -facet.verdict)
+
+
+def _may_restate_hours(
+    name: str, subject: Subject, columns: Sequence[Column], tables: Tables
+) -> bool:
+    """Check for remarks beside people's hours. Only the review page asks about their quantities."""
+    first_layout, _ = tables[0]
+    has_own_hours = subject is Subject.SERVICE and any(column.identifies for column in columns)
+    judge = ColumnJudge.for_heading(name, subject, ())
+    return first_layout.is_on_page and has_own_hours and judge.is_prose and not judge.is_status
+
+
+def _find_quantities(
+    name: str, rows: Sequence[Row], found: Sequence[_Facet], tables: Tables
+) -> list[_Facet]:
+    """List the further remarks that may change a row's hours, as 每天 (daily) does beside 4."""
+    first_layout, _ = tables[0]
+    chosen = first_layout.choices.counted.get(name, {})
+    by_value: dict[str, list[Row]] = defaultdict(list)
+    for row in rows:
+        if _QUANTITY.search(row.cells[name]):
+            by_value[value_of(row.cells[name])].append(row)
+    asked = {facet.value for facet in found}
+    return [
+        _Facet(name, value, Verdict.UNCLEAR, own)
+        for value, own in by_value.items()
+        if value not in asked and not choice_for(chosen, value)
+    ]
 
 
 def _judge_values(

@@ -37,11 +37,8 @@ def offer_mentioned_rows(
 ) -> Iterator[Tick]:
     """Ask about the rows that an unread section title or a note may speak against."""
     rows_by_quote: dict[str, list[Row]] = defaultdict(list)
-    is_beside_another_table = layout.label != layout.sheet
-    if is_beside_another_table and layout.above:  # this one may list the relatives
-        table_title = layout.headings[0].text_in(layout.above[-1])
-        if ANOTHERS.search(table_title):
-            rows_by_quote[f"“{table_title}”"] += rows
+    for title in _find_title_of_others(layout):
+        rows_by_quote[f"“{title}”"] += rows
     if titles := _find_doubtful_sections(layout, columns):
         for row in rows:
             for title in titles.intersection(row.section.split(" / ")):
@@ -59,7 +56,16 @@ def find_questioned_texts(
     quotes = {quote for quote, _ in _find_rows_in_notes(layout, rows, columns)}
     texts = (*layout.titles, *_list_lone_notes(layout))
     notes = {text for text in texts if any(f"“{text}”" in quote for quote in quotes)}
-    return notes | _find_doubtful_sections(layout, columns)
+    return notes | _find_doubtful_sections(layout, columns) | _find_title_of_others(layout)
+
+
+def _find_title_of_others(layout: Layout) -> set[str]:
+    """Return the title of a table that stands beside another and may list the relatives: 家属."""
+    is_beside_another_table = layout.label != layout.sheet
+    if not (is_beside_another_table and layout.above):
+        return set()
+    title = layout.headings[0].text_in(layout.above[-1])
+    return {title} if ANOTHERS.search(title) else set()
 
 
 def _find_doubtful_sections(layout: Layout, columns: Sequence[Column]) -> set[str]:

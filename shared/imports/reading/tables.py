@@ -20,6 +20,7 @@ from shared.imports.headings import normalise_heading
 from shared.imports.layout import Layout
 from shared.imports.reading.header import Header, HeaderFinder, Parts
 from shared.imports.reading.lines import is_form_line, is_signature, is_total
+from shared.parsing.date_words import YEAR_IN_TEXT
 from shared.spreadsheets import Line, Sheet
 from shared.spreadsheets.columns import column_name
 
@@ -65,7 +66,8 @@ def find_tables(
             choices=choices,
         )
         blocks = _blocks(parts, width) if known_headings is not None else []
-        yield from [_narrow(layout, finder, parts, block) for block in blocks] or [layout]
+        captions = {line.number for line in layout.above if _captions_each(line, blocks)}
+        yield from [_narrow(layout, finder, parts, block, captions) for block in blocks] or [layout]
 
 
 def _chosen_tables(lines: Sequence[Line], name: str, choices: Choices) -> list[tuple[int, Header]]:
@@ -140,9 +142,30 @@ def _blocks(parts: Sequence[Parts], width: int) -> list[range]:
     return [range(*edges) for edges in pairwise([0, *titled[size::size], width])]
 
 
-def _narrow(layout: Layout, finder: HeaderFinder, parts: Sequence[Parts], block: range) -> Layout:
-    """Return one of the tables side by side. A title across all of them belongs to each."""
+def _captions_each(line: Line, blocks: Sequence[range]) -> bool:
+    """Check whether a line has one caption of the same kind over each block: 青禾村 | 溪南村.
+
+    填报单位：青禾村 | 日期：3月5日 is about all blocks, and so is 2019年名单 | （续）.
+    """
+    kinds = set()
+    for block in blocks:
+        texts = [text for text in line.cells[block.start : block.stop] if text]
+        if len(texts) != 1:
+            return False
+        label = re.match(r"(?:.*?[:：])?", texts[0])
+        kinds.add((label and label[0], bool(YEAR_IN_TEXT.search(texts[0]))))
+    return len(kinds) == 1
+
+
+def _narrow(
+    layout: Layout, finder: HeaderFinder, parts: Sequence[Parts], block: range, captions: Set[int]
+) -> Layout:
+    """Return one of the tables side by side. A title across all of them belongs to each.
+
+    ``captions`` are the numbers of the lines above the header that have a text for each table.
+    """
     across = {merge.top for merge in layout.merges if merge.left < block.start <= merge.right}
+    across |= {line.number for line in layout.above} - captions
 
     def narrow(lines: Sequence[Line]) -> list[Line]:
         narrowed = (
@@ -155,6 +178,8 @@ def _narrow(layout: Layout, finder: HeaderFinder, parts: Sequence[Parts], block:
 
     letters = f"{column_name(block.start)}:{column_name(block.stop - 1)}"
     own = replace(layout, header=narrow(layout.header), below=narrow(layout.below)).copy()
+    own.above = narrow(layout.above)
+    own.titles_across = layout.titles
     own.label = f"{layout.sheet} ({letters})".strip()
     own.headings = finder.headings(parts, block)
     return own

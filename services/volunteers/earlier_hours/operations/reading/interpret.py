@@ -28,6 +28,7 @@ from services.volunteers.earlier_hours.operations.reading.bank.served_hours impo
 )
 from services.volunteers.earlier_hours.operations.reading.durations import settle_durations
 from services.volunteers.earlier_hours.operations.reading.grid.finder import GridFinder
+from services.volunteers.earlier_hours.operations.reading.new_year import ask_about_new_year
 from services.volunteers.earlier_hours.operations.reading.newer_headings import (
     settle_newer_headings,
 )
@@ -36,6 +37,7 @@ from services.volunteers.earlier_hours.operations.reading.records_export import 
     settle_records_export,
 )
 from services.volunteers.earlier_hours.operations.reading.rotas import settle_rota
+from services.volunteers.earlier_hours.operations.reading.side_by_side import settle_side_by_side
 from services.volunteers.earlier_hours.operations.reading.sources import SourceFinder
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
@@ -93,6 +95,8 @@ def interpret(layouts: Sequence[Layout]) -> None:
     layouts = [layout for layout in layouts if not settle_rota(layout)]
 
     _find_people(layouts)
+    is_alone = len(layouts) == 1
+    layouts = [layout for layout in layouts if not settle_side_by_side(layout, is_alone=is_alone)]
     tables = [layout for layout in layouts if naming.has_person(layout)]
     if not tables:
         for layout in layouts:
@@ -200,6 +204,7 @@ def _find_dates(layout: Layout, plan: TableInterpretation, *, is_alone: bool) ->
     dating.settle_captions(layout, plan, is_alone=is_alone)
     if not (layout.questions or layout.problem):
         dating.settle_year(layout, plan)  # needs to know whether a caption's year was kept
+        ask_about_new_year(layout)
     dating.ask_about_blanks(layout)
     dating.offer_dates(layout, plan)
     dating.offer_shortened_days(layout)  # also checks the column that was just offered
@@ -295,7 +300,9 @@ def _hash_captions(layout: Layout) -> str:
     """
     name = "" if _DEFAULT_SHEET_NAME.fullmatch(layout.sheet_name) else layout.sheet_name
     # A text with a colon is a line of a form, such as 填表人：王兰 (filled in by), and no title.
-    titles = [text for text in layout.titles if not re.search("[:：]", text)]
+    titles = [
+        text for text in layout.titles_across or layout.titles if not re.search("[:：]", text)
+    ]
     unused = layout.headings_of("")
     batch_columns = (layout.texts(heading) for heading in unused if _BATCH.search(heading.name))
     batches = [texts[0] for texts in batch_columns if len(set(texts)) == 1]

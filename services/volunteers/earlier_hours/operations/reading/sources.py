@@ -23,6 +23,7 @@ from services.volunteers.earlier_hours.operations.headings import (
 from services.volunteers.earlier_hours.operations.reading.amounts import read_own_amounts
 from services.volunteers.earlier_hours.operations.reading.durations import pair_times
 from services.volunteers.earlier_hours.operations.reading.plan import Note, TableInterpretation
+from services.volunteers.earlier_hours.operations.reading.side_by_side import list_others_hours
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
     SAMPLE_SIZE,
@@ -79,8 +80,11 @@ class SourceFinder:
             del self._used[self._starts[0]]  # it only dates the row
 
         # Sort the columns by their cells. A column of whole numbers may be hours and counts alike.
+        others = list_others_hours(layout)
         columns = [
-            item for item in layout.headings_of("", *_FIELDS) if not is_serial_heading(item.name)
+            item
+            for item in layout.headings_of("", *_FIELDS)
+            if not (is_serial_heading(item.name) or item in others)
         ]
         self._ranges = [item for item in columns if holds(layout, item, is_time_range)]
         self._clocks = [item for item in columns if _holds_clock_times(layout, item)]
