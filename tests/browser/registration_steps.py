@@ -1,4 +1,4 @@
-"""Register on the three steps of /register."""
+"""Register on the three steps of /register, or on the one page that an activity leads to."""
 
 from tests.browser.effort import Effort
 from tests.browser.sample_office import PASSWORD
@@ -20,5 +20,15 @@ def register(user: Effort, name: str, number: str, phone: str, **organisation: s
     user.press(CONTINUE)
     user.type("#f-password", PASSWORD)
     user.type("#f-password_again", PASSWORD)
+    user.press("#f-consent_version")
+    user.press(CONTINUE)
+
+
+def register_for_activity(user: Effort, name: str, number: str, phone: str) -> None:
+    """Fill in and send the short form. The activity's page then signs her up by itself."""
+    user.type("#f-name", name)
+    user.type("[id='f-identity.number']", number)
+    user.type("#f-phone", phone)
+    user.type("#f-password", PASSWORD)
     user.press("#f-consent_version")
     user.press(CONTINUE)

@@ -3,7 +3,7 @@
 A change that makes a task longer fails here.
 
 ``user`` is an ``Effort``, which acts on the page and counts. ``user.sum`` is (clicks, fields filled
-in), so (14, 9) means 14 clicks and 9 fields. The pages are in Chinese.
+in), so (11, 7) means 11 clicks and 7 fields. The pages are in Chinese.
 
 ``office`` is the running sample installation, reached through its API;
 ``office.register_volunteer()`` registers a volunteer. ``office.call`` checks sign-ups in or out by
@@ -28,7 +28,7 @@ from tests.browser.effort import Effort
 from tests.browser.migration_steps import move_in, move_out
 from tests.browser.organiser_steps import publish_starting_soon
 from tests.browser.profiles import DESKTOP
-from tests.browser.registration_steps import register
+from tests.browser.registration_steps import register_for_activity
 from tests.browser.sample_office import PASSWORD, SampleOffice
 from tests.browser.scenario_check_in_and_out_helpers import publish_open_activity
 from tests.support.moments import AT_START
@@ -46,7 +46,6 @@ def test_a_volunteer_registers_serves_and_gets_a_certificate(
         user.press(page.get_by_role("link", name=activity["title"]))
         user.press("main a[href^='/register']")
         _register(user, "沈秀英", date(1962, 5, 4), "13915759999")
-        user.press(page.locator("main").get_by_role("button", name="报名"))
         expect(page.locator("main .badge").first).to_have_text("已通过")
         for step in ("签到", "签退"):
             user.press("a[href='/c']:visible")
@@ -59,7 +58,7 @@ def test_a_volunteer_registers_serves_and_gets_a_certificate(
         user.press(page.get_by_role("link", name="开具证明"))
         user.press(page.get_by_role("button", name="开具证明"))
         expect(page.get_by_role("link", name="下载 PDF")).to_be_visible()
-    assert user.sum == (14, 9)
+    assert user.sum == (11, 7)
 
 
 def test_a_newcomer_gets_a_place_from_a_shared_link_in_large_text(
@@ -71,16 +70,14 @@ def test_a_newcomer_gets_a_place_from_a_shared_link_in_large_text(
         page.goto(f"/activities/{activity['activity_id']}?size=large")
         user.press("main a[href^='/register']")
         _register(user, "沈桂花", date(1963, 6, 5), "13915759998")
-        expect(page.locator("h1")).to_have_text(activity["title"])
-        user.press(page.locator("main").get_by_role("button", name="报名"))
         expect(page.locator("main .badge").first).to_have_text("已通过")
-    assert user.sum == (6, 6)
+        expect(page.locator("h1")).to_have_text(activity["title"])
+    assert user.sum == (3, 4)
 
 
 def _register(user: Effort, name: str, born: date, phone: str) -> None:
     number = identity_number("330603", born, "female", Random(7))
-    register(user, name, number, phone, label="青禾村妇联")  # a town hosts the activity
-    expect(user.page.get_by_role("status")).to_contain_text("注册成功")
+    register_for_activity(user, name, number, phone)
 
 
 def test_an_organiser_plans_eight_weeks_with_two_roles(browsers: Browsers) -> None:

@@ -87,7 +87,7 @@ _OWN_RECORDS = {"job_id": "imports", "archive_id": "archives", "batch_id": "back
 # Values of URL and query parameters that come from no record.
 _WORDS = {"name": "places", "kind": "xlsx", "way": "in", "year": "2027", "token": "0" * 12}
 _WORDS |= {"report_photo_id": "0" * 24, "sequence": "1", "attachment_id": "0" * 24}
-_WORDS |= {"guide_page": "volunteers", "file_code": "0" * 16, "drawing": "green"}
+_WORDS |= {"guide_page": "volunteers", "file_code": "0" * 16, "drawing": "green", "ticket": "0"}
 _QUERIES = {
     "organisation_id": "{organisation_id}",
     "volunteer_id": "{volunteer_id}",
@@ -113,6 +113,8 @@ _SECRET = {
     "/messages/wechat/events",  # needs WeChat's signature
     "/api/v1/activities/{activity_id}/emergency-contacts",  # no role grants access
     "/my/shifts/calendar.ics",
+    "/c/join/<string:ticket>",  # needs a ticket from a valid code
+    "/activities/parts/in-view",  # needs that, or an activity's id
     "/api/v1/hours/me/year/card.jpg",  # only for someone with hours in the current year
     "/hours/year/card.jpg",
     "/certificates/<string:number>",
