@@ -74,7 +74,7 @@ def test_answers_outlive_their_question_and_are_hidden_from_team_leaders(service
         "GET", f"/rosters/export?format=csv&{query}", by=ORGANISER
     ).text.splitlines()
     assert head.endswith("问：尺码,问：备注,所属镇街")
-    assert row.endswith("M,'=1+1,妇联c0")
+    assert row.endswith("M,'=1+1,妇联c1")
     leader = service.put_volunteer()
     service.put_team(TEAM, leader_ids=[leader])
     for path in ("/rosters?", "/rosters/export?format=csv&"):
