@@ -27,7 +27,7 @@ from shared.parsing.cells import UNCALCULATED, split_list
 from shared.parsing.durations import exact_minutes
 from shared.parsing.marks import read_answer
 from shared.parsing.numbers import COUNT, number_in
-from shared.parsing.readings import Reading
+from shared.parsing.readings import CellReading
 from shared.parsing.text import clean_text
 from shared.refusal import Invalid, Refusal
 
@@ -316,7 +316,7 @@ def parse_count(text: str, _formats: Sequence[str] = ()) -> int:
     return int(number)
 
 
-def describe_unused(reading: Reading[Any]) -> tuple[str, str]:
+def describe_unused(reading: CellReading[Any]) -> tuple[str, str]:
     """Name the words that follow a readable value, for the end of a refusal in each language."""
     if not (reading.candidates and reading.unused):
         return "", ""

@@ -8,7 +8,7 @@ import unicodedata
 from decimal import Decimal
 
 from shared.parsing.numbers import YUAN, number_in, number_in_own_unit
-from shared.parsing.readings import Reading, read_longest_start
+from shared.parsing.readings import CellReading, read_longest_start
 
 # A multiplier and a unit: 万元, 千人, but not 千克 (kilogram).
 _SCALED = re.compile("(亿|[百千]?万|千(?![克米瓦]))(.+)")
@@ -26,7 +26,7 @@ _ATTENDANCES = {"人次": "人", "户次": "户"}
 _PLAIN_NUMBER = re.compile(r"[-+−]?[\d,]*\.?\d+|[零一二两三四五六七八九十百]+")
 
 
-def read_amount(text: str, native: str) -> Reading[Decimal]:
+def read_amount(text: str, native: str) -> CellReading[Decimal]:
     """Read the amount at the start of a text.
 
     >>> reading = read_amount("3千多", YUAN)  # "more than 3,000"

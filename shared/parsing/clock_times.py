@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from shared.parsing.durations import read_duration
 from shared.parsing.numbers import number_in
-from shared.parsing.readings import Reading
+from shared.parsing.readings import CellReading
 
 DAY_MINUTES = 24 * 60
 _HALF_DAY = 12 * 60
@@ -100,24 +100,26 @@ class Times(NamedTuple):
 
 
 @lru_cache(maxsize=4096)
-def read_times(text: str) -> Reading[Times]:
+def read_times(text: str) -> CellReading[Times]:
     """Read the time, the range, or the time and duration at the start of a text."""
     clocks, rest = split_clocks(text)
     if not clocks:
-        return Reading(unused=text.strip())
+        return CellReading(unused=text.strip())
     if len(clocks) == 1:
         candidates = [Times(start) for start in _list_starts(clocks[0])]
     else:
         candidates = [Times(*minutes) for minutes in list_ranges(*clocks)]
     length, after_length = _split_length(rest)
     if length and len(clocks) == 1:
-        return Reading(tuple(Times(start, start + length) for start, _ in candidates), after_length)
+        return CellReading(
+            tuple(Times(start, start + length) for start, _ in candidates), after_length
+        )
     # A duration after a range is used only if it agrees, as in 9:00-11:00 (2小时).
     if length and (
         agreeing := [times for times in candidates if times.end == times.start + length]
     ):
-        return Reading(tuple(agreeing), after_length)
-    return Reading(tuple(candidates), "" if rest in ("起", "开始") else rest)
+        return CellReading(tuple(agreeing), after_length)
+    return CellReading(tuple(candidates), "" if rest in ("起", "开始") else rest)
 
 
 @lru_cache(maxsize=4096)
@@ -283,4 +285,6 @@ def _list_ranges_by_end(first: Clock, second: Clock) -> list[tuple[int, int]]:
         return [(first.minutes, end)]
     if not starts:
         return [(start, end + DAY_MINUTES) for start in (morning + _HALF_DAY, morning)]
-    return [(start, end) for start in (starts[-1:] if second.day_part_follows else starts)]
+    if second.day_part_follows:
+        return [(starts[-1], end)]
+    return [(start, end) for start in starts]

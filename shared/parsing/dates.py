@@ -19,7 +19,7 @@ from shared.parsing.date_words import (
     write_english_as_chinese,
     write_numerals_as_digits,
 )
-from shared.parsing.readings import Reading
+from shared.parsing.readings import CellReading
 from shared.parsing.weekdays import ENGLISH_WEEKDAY, WEEKDAY, list_weekdays
 from shared.refusal import Invalid
 
@@ -65,7 +65,7 @@ class DayUnclear(Invalid):
     en = "This could be {first} or {second}. Use the format 2026-03-01."
 
 
-def read_date(text: str, formats: Sequence[str] = ()) -> Reading[date]:
+def read_date(text: str, formats: Sequence[str] = ()) -> CellReading[date]:
     """Read the date at the start of a text. Its candidates are in order of time.
 
     ``formats`` (``strptime``) are tried first and are unambiguous. A weekday in the text narrows
@@ -78,16 +78,16 @@ def read_date(text: str, formats: Sequence[str] = ()) -> Reading[date]:
     for pattern in formats:
         if (parsed := _parse_with_format(normalised, pattern)) is not None:
             clock = f"{parsed:%H:%M}{parsed:%z}" if parsed.hour or parsed.minute else ""
-            return Reading((parsed.date(),), f"t{clock}" if clock else "")
+            return CellReading((parsed.date(),), f"t{clock}" if clock else "")
     normalised = _to_numeric_date(normalised.casefold())
     if not (match := next(filter(None, (form.match(normalised) for form in _FORMS)), None)):
-        return Reading(unused=text.strip())
+        return CellReading(unused=text.strip())
     days = [day for order in _FORMS[match.re] for day in _valid_dates(order, match.groups())]
     rest = normalised[match.end() :]
     if weekday := _WEEKDAY.match(rest):
         rest = rest[weekday.end() :]
         days = [day for day in days if day.weekday() in list_weekdays(weekday[1])]
-    return Reading(tuple(sorted(set(days))), rest.strip() if days else text.strip())
+    return CellReading(tuple(sorted(set(days))), rest.strip() if days else text.strip())
 
 
 def possible_dates(text: str, formats: Sequence[str] = ()) -> list[date]:

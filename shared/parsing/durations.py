@@ -6,7 +6,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from functools import lru_cache
 
 from shared.parsing.numbers import HOURS, MINUTES, number_in
-from shared.parsing.readings import Reading, read_longest_start
+from shared.parsing.readings import CellReading, read_longest_start
 
 _NUMBER = r"(?:\d+(?:\.\d+)?|[一二两三四五六七八九十]+)"
 _IN_MINUTES = rf"{_NUMBER} ?(?:分钟|min(?:ute)?s?(?![a-z]))"
@@ -19,7 +19,7 @@ DURATION_IN_TEXT = (
 _STOPWATCH = re.compile(r"(\d{1,5}):([0-5]\d)(?::([0-5]\d))?")
 
 
-def read_duration(text: str, unit: str = "") -> Reading[Decimal]:
+def read_duration(text: str, unit: str = "") -> CellReading[Decimal]:
     """Read the duration at the start of a text, in minutes. ``unit`` applies to a bare number.
 
     >>> [int(minutes) for minutes in read_duration("2").candidates]  # hours or minutes

@@ -12,7 +12,7 @@ import re
 import unicodedata
 from functools import lru_cache
 
-from shared.parsing.readings import Reading
+from shared.parsing.readings import CellReading
 
 TICKS = "√✓✔☑✅"
 CROSSES = "×✗✘✕✖❌"
@@ -37,13 +37,13 @@ _LOOKALIKES = str.maketrans(
 
 
 @lru_cache(maxsize=4096)
-def read_answer(text: str) -> Reading[bool]:
+def read_answer(text: str) -> CellReading[bool]:
     """Read the answer to a question such as 是否党员 (party member?): √, 是, 有, 1 or true."""
     return _read(text, _ANSWERS)
 
 
 @lru_cache(maxsize=4096)
-def read_attendance(text: str) -> Reading[bool]:
+def read_attendance(text: str) -> CellReading[bool]:
     """Read whether someone was there. A number is no mark here, since 1 may be an hour."""
     return _read(text, _ATTENDANCE)
 
@@ -58,10 +58,10 @@ def _normalise(text: str) -> str:
     return unicodedata.normalize("NFKC", text).casefold().replace("\ufe0f", "").strip()
 
 
-def _read(text: str, patterns: _Patterns) -> Reading[bool]:
+def _read(text: str, patterns: _Patterns) -> CellReading[bool]:
     normalised = _normalise(text)
     for candidates, pattern in patterns.items():
         # A letter or digit is a mark only if it ends its word: not the n of Nancy or the 1 of 12.
         if match := re.match(rf"(?:{pattern})(?!(?<=[a-z\d])[a-z\d])", normalised):
-            return Reading(candidates, normalised[match.end() :].strip())
-    return Reading(unused=text.strip())
+            return CellReading(candidates, normalised[match.end() :].strip())
+    return CellReading(unused=text.strip())

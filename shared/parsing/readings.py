@@ -14,7 +14,7 @@ _INSEPARABLE = re.compile(r"\d\d|[a-z][a-z]", re.I)
 
 
 @dataclass(frozen=True, slots=True)
-class Reading(Generic[Meaning]):
+class CellReading(Generic[Meaning]):
     """The possible meanings of the start of a text, likeliest first, and the rest of the text.
 
     A text that was not understood has no candidates, and is unused as a whole.
@@ -31,15 +31,15 @@ class Reading(Generic[Meaning]):
 
 def read_longest_start(
     text: str, list_meanings: Callable[[str], Iterable[Meaning | None]]
-) -> Reading[Meaning]:
+) -> CellReading[Meaning]:
     """Read as much of an amount as ``list_meanings`` accepts, without cutting a number or word."""
     text = text.strip()
     if not _AMOUNT_START.match(text):  # this spares most other texts the loop
-        return Reading(unused=text)
+        return CellReading(unused=text)
     for end in range(min(len(text), _MAX_LENGTH), 0, -1):
         if _INSEPARABLE.fullmatch(text, end - 1, end + 1):
             continue
         meanings = [meaning for meaning in list_meanings(text[:end]) if meaning is not None]
         if meanings:
-            return Reading(tuple(dict.fromkeys(meanings)), text[end:].strip())
-    return Reading(unused=text)
+            return CellReading(tuple(dict.fromkeys(meanings)), text[end:].strip())
+    return CellReading(unused=text)

@@ -121,7 +121,9 @@ def _copy_dittos(row: Row, above: Row) -> None:
 def _list_blanks_beside(column: int, row: Row, above: Row) -> Iterator[int]:
     """Yield the blank columns under other people, for whom a name's 同上 may stand too."""
     own = _list_names(above.cells[column])
-    for step in (-1, 1) if own else ():
+    if not own:
+        return
+    for step in (-1, 1):
         at = column + step
         while at not in row.cells and _list_names(above.cells.get(at)) - own:
             yield at

@@ -21,7 +21,7 @@ from shared.rotas.lines import LineReader
 from shared.rotas.marks import Key
 from shared.rotas.names import KnownNames
 from shared.rotas.notes import apply_note
-from shared.rotas.records import Reading, Slot, Turn
+from shared.rotas.records import RotaReading, Slot, Turn
 from shared.rotas.sequences import complete_days
 from shared.rotas.stand_ins import seat_stand_ins
 from shared.rotas.tables import TableReader
@@ -58,7 +58,7 @@ def _too_large() -> RotaTooLarge:
 
 def read_pasted_rota(
     text: str, known_names: Iterable[str], own_names: Iterable[str] = ()
-) -> Reading:
+) -> RotaReading:
     """Read a message, or cells that were copied from a table. A message's ``where`` is a line."""
     if len(text) > MAX_CHARACTERS:
         raise _too_large()
@@ -80,12 +80,12 @@ def read_pasted_rota(
         )
         for turn in reading.turns
     ]
-    return Reading(turns, list(texts.values()))
+    return RotaReading(turns, list(texts.values()))
 
 
 def read_rota(
     sheets: Sequence[Sheet], known_names: Iterable[str], own_names: Iterable[str] = ()
-) -> Reading:
+) -> RotaReading:
     """Return a turn for each name or mark, in the order of the file, and the unused text.
 
     ``known_names`` are those of the office's people. ``own_names`` are those of the duty, its place
@@ -95,7 +95,7 @@ def read_rota(
     _check_size(sheets)
     names = KnownNames(known_names)
     finder = UnusedFinder(own_names)
-    readings: dict[Cell, Reading] = {}  # by the sheet's name
+    readings: dict[Cell, RotaReading] = {}  # by the sheet's name
     for sheet in sheets:
         prefix = f"{sheet.name}!" if len(sheets) > 1 else ""
         sheet_name = build_cell(sheet.name, sheet.name, names)
@@ -114,10 +114,10 @@ def read_rota(
     turns = list(dict.fromkeys(map(_drop_quoted, seat_stand_ins(turns))))
     note_texts = [text for reading in readings.values() for text in reading.unused]
     governing = [text for turn in turns for text in turn.unused]
-    return Reading(turns, list(dict.fromkeys(governing + note_texts)))
+    return RotaReading(turns, list(dict.fromkeys(governing + note_texts)))
 
 
-def _apply_sheet_names(readings: dict[Cell, Reading], finder: UnusedFinder) -> list[Turn]:
+def _apply_sheet_names(readings: dict[Cell, RotaReading], finder: UnusedFinder) -> list[Turn]:
     """Return all turns with the unused text of their sheets' names.
 
     Sheets that staff the same shifts may be versions of one rota, such as 值班表 and 值班表(新). If
@@ -201,7 +201,7 @@ def _split_columns(sheet: Sheet, names: KnownNames) -> Sheet:
     return replace(sheet, lines=lines)
 
 
-def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFinder) -> Reading:
+def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFinder) -> RotaReading:
     """Return a sheet's turns, and the unused text of its notes."""
     rows = _mark_lines(build_rows(sheet, prefix, names), sheet, names)
     rows = [row for row in mark_senders(rows, names) if not structure.is_total(row)]
@@ -225,7 +225,7 @@ def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFind
     if len(lines.notes) * len(turns) > _MAX_REFERENCE_WORK:
         raise _too_large()
     note_texts = [text for note in lines.notes for text in apply_note(note, turns, finder)]
-    return Reading(turns, note_texts)
+    return RotaReading(turns, note_texts)
 
 
 def _may_be_key(row: Row) -> bool:

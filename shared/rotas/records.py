@@ -118,7 +118,7 @@ class Turn:
         return replace(self, unused=tuple(dict.fromkeys((*self.unused, *texts))))
 
 
-class Reading(NamedTuple):
+class RotaReading(NamedTuple):
     """A rota's turns, and each text with unused words, whether or not it governs a turn."""
 
     turns: list[Turn]

@@ -26,7 +26,7 @@ _DAYS_AND_SHIFTS = (
     rf"|(?<![{HAN}])[年月日号周份岗无的第至到名次时注节](?![{HAN}])"
 )
 ORDINARY = re.compile("|".join((_DOCUMENT, _OFFICE, _PEOPLE, _DAYS_AND_SHIFTS)))
-"""Words that say what a rota is, whose it is and who serves, as in 妇联志愿者排班表."""
+"""Words that say what a rota is, whose it is and who serves, as in 妇联志愿者值班表."""
 
 DISTRICT = re.compile(f"[{HAN}]{{2}}(?:[省市县镇乡村]|社区|街道|区)")
 """A place in a title, such as 青禾镇. Of a longer name, the first characters stay unused."""

@@ -49,6 +49,7 @@ PURE = {
     "shared.json_types",
     "shared.language.english",
     "shared.language.numerals",
+    "shared.language.places",
     "shared.language.stored_texts",
     "shared.office.overview.series",
     "shared.parsing.cells",

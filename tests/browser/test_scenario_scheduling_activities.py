@@ -33,7 +33,7 @@ def test_an_organiser_plans_the_activity_and_repeats_copy_weekly(
         open_own_activities(page)
         page.locator("main a[href='/organise/new']").first.click()
         _fill(page, profile, title)
-        _plan(page, office.clock.now() + ahead)
+        _plan(page, profile, office.clock.now() + ahead)
         assert_layout(page)
         last = page.locator("[name='shifts.1.roles.1.name']")
         last.fill(page.locator("[name='shifts.1.roles.0.name']").input_value())
@@ -72,7 +72,7 @@ def _fill(page: Page, profile: BrowserProfile, title: str) -> None:
         page.locator("input, textarea").and_(page.get_by_label(label)).first.fill(text)
 
 
-def _plan(page: Page, start: datetime) -> None:
+def _plan(page: Page, profile: BrowserProfile, start: datetime) -> None:
     """Add a role, then a shift, which gets the same roles. Move that to the next day."""
     for name, moment in (("start", start), ("end", start + timedelta(hours=2))):
         page.locator(f"[name='shifts.0.{name}']").fill(f"{moment.astimezone(_ZONE):%Y-%m-%dT%H:%M}")
@@ -86,7 +86,11 @@ def _plan(page: Page, start: datetime) -> None:
     next_day = (start + timedelta(days=1)).astimezone(_ZONE)
     second.fill(f"{next_day:%Y-%m-%dT%H:%M}")
     end = page.locator("[name='shifts.1.end']")
-    expect(end).to_have_value(f"{next_day + timedelta(hours=2):%Y-%m-%dT%H:%M}")
+    end_text = f"{next_day + timedelta(hours=2):%Y-%m-%dT%H:%M}"
+    if profile.script:
+        expect(end).to_have_value(end_text)
+    else:
+        end.fill(end_text)
 
 
 def publish(page: Page, profile: BrowserProfile) -> None:

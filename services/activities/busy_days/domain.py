@@ -4,11 +4,17 @@ from collections.abc import Iterable, Iterator
 from datetime import date, datetime, timedelta, tzinfo
 from typing import TypedDict
 
-from services.activities.duties.domain.records import Entry
 from services.activities.replicas.domain import BusyTime
 from shared.contracts.volunteer_fields import DAY_PARTS
 
 _LONGEST = timedelta(weeks=1)
+
+
+class Leave(TypedDict):
+    """The days for which a volunteer has asked a duty for leave."""
+
+    first_day: str
+    last_day: str | None  # None until further notice
 
 
 class Span(TypedDict):
@@ -34,7 +40,7 @@ def iter_day_parts(start: datetime, end: datetime, zone: tzinfo) -> Iterator[tup
 
 
 def build_spans(
-    shifts: Iterable[BusyTime], leave: Iterable[Entry], today: date, zone: tzinfo
+    shifts: Iterable[BusyTime], leave: Iterable[Leave], today: date, zone: tzinfo
 ) -> list[Span]:
     """Return the spans from today on, in order. Leave takes whole days.
 

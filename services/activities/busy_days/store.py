@@ -14,8 +14,7 @@ from typing import cast
 from pymongo import IndexModel
 from pymongo.errors import DuplicateKeyError
 
-from services.activities.busy_days.domain import Span, build_spans
-from services.activities.duties.domain.records import Entry
+from services.activities.busy_days.domain import Leave, Span, build_spans
 from shared.contracts.activities_busy_days import BusyDaysChanged
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db
@@ -65,9 +64,9 @@ def _find_spans(database: Db, now: datetime, zone: tzinfo) -> dict[str, list[Spa
     booked = {"busy.end": {"$gt": datetime.combine(today, time(), zone)}}
     people = database["people"].find(booked, ["busy.start", "busy.end"])
     shifts = {person["_id"]: person["busy"] for person in people}
-    leave: dict[str, list[Entry]] = defaultdict(list)
+    leave: dict[str, list[Leave]] = defaultdict(list)
     for entry in database["duty_entries"].find({"kind": "leave", "last_day": {"$gte": str(today)}}):
-        leave[entry["volunteer_id"]].append(cast(Entry, entry))
+        leave[entry["volunteer_id"]].append(cast(Leave, entry))
     return {
         key: build_spans(shifts.get(key, ()), leave[key], today, zone)
         for key in shifts.keys() | leave.keys()

@@ -12,7 +12,7 @@ from services.activities.context import Context
 from services.activities.past_corrections.domain.changes import Edit
 from services.activities.past_corrections.domain.refusals import ChangedMeanwhile
 from services.activities.past_corrections.operations import saving
-from services.activities.past_corrections.operations.planning import Correction, Plan
+from services.activities.past_corrections.operations.planning import Correction, CorrectionPlan
 from services.activities.past_corrections.web import measure_effect
 from shared.json_types import JsonDict
 from shared.web import allow, current
@@ -111,7 +111,7 @@ class PastCorrectionPreview(Schema):
     fingerprint = fields.String()
 
 
-def _build_plan(body: JsonDict, context: Context) -> Plan:
+def _build_plan(body: JsonDict, context: Context) -> CorrectionPlan:
     """Return the plan if it can be saved. Raises ValidationError, which names each problem."""
     by = current()
     shifts = saving.require_shifts([row["shift_id"] for row in body["shifts"]], by, context)
@@ -129,7 +129,9 @@ def _build_plan(body: JsonDict, context: Context) -> Plan:
             edits[attendance_id] = Edit(came, line["check_in_at"], line["check_out_at"])
         else:
             added.append(Line(str(index), **line))
-    plan = Plan(shifts, Correction(by, times, edits, added, reason=body["reason"]), context)
+    plan = CorrectionPlan(
+        shifts, Correction(by, times, edits, added, reason=body["reason"]), context
+    )
     try:
         saving.check_plan(plan)
     except LinesRefused as refusal:

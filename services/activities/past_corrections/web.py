@@ -8,7 +8,7 @@ from services.activities.closing.domain.hours import count_hours
 from services.activities.closing.views.hours import rules_as_attended
 from services.activities.context import Context
 from services.activities.past_corrections.domain.changes import Change
-from services.activities.past_corrections.operations.planning import Plan
+from services.activities.past_corrections.operations.planning import CorrectionPlan
 from services.activities.sign_ups.domain.intervals import (
     is_reversed,
     list_valid_intervals,
@@ -24,7 +24,7 @@ class Effect(NamedTuple):
     differences: dict[str, int]  # by volunteer id; negative for a loss
 
 
-def measure_effect(plan: Plan, context: Context) -> Effect:
+def measure_effect(plan: CorrectionPlan, context: Context) -> Effect:
     """Count the lines that have no problem, with their volunteers' other service on those days."""
     changes = [change for change in plan.changes if change.line.key not in plan.problems]
     if not changes:
@@ -60,7 +60,7 @@ def measure_effect(plan: Plan, context: Context) -> Effect:
     return Effect(minutes, differences)
 
 
-def _build_row(change: Change, plan: Plan) -> SignUp:
+def _build_row(change: Change, plan: CorrectionPlan) -> SignUp:
     """Return as much of the corrected sign-up as counting needs."""
     line = change.line
     shift = plan.rules[line.shift_id].shift

@@ -24,7 +24,7 @@ from services.activities.duties.domain.rotas import (
     Unplaced,
     question_key,
 )
-from shared.rotas.records import Reading, Slot, Turn, UnusedText
+from shared.rotas.records import RotaReading, Slot, Turn, UnusedText
 
 _ALL_TEXTS_KEY = question_key("texts", "", "")
 # A missing signature or a 待定 (undecided) may turn out otherwise the next time.
@@ -42,7 +42,7 @@ def describe_mark(turn: Turn) -> tuple[str, str]:
     return subject, str(bool(turn.slot.shifts))
 
 
-def list_remembered_keys(reading: Reading) -> set[str]:
+def list_remembered_keys(reading: RotaReading) -> set[str]:
     """Return the keys of the questions whose answers hold for the same text in a later rota."""
     remarks = {turn.remark for turn in reading.turns if not _ABOUT_ONE_OCCASION.search(turn.remark)}
     remark_keys = {question_key("remark", remark, "") for remark in remarks}

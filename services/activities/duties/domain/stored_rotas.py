@@ -4,12 +4,12 @@ from collections.abc import Mapping
 
 from services.activities.duties.domain.rotas import Rota, StoredSlot, StoredText, StoredTurn
 from shared.parsing.days_in_text import Day
-from shared.rotas.records import Reading, Slot, Turn, UnusedText
+from shared.rotas.records import RotaReading, Slot, Turn, UnusedText
 
 _MAX_OTHER_TEXTS = 50  # that govern no turn
 
 
-def store_reading(reading: Reading) -> tuple[list[StoredTurn], list[StoredText]]:
+def store_reading(reading: RotaReading) -> tuple[list[StoredTurn], list[StoredText]]:
     """Return the turns and the unused texts. A title is stored once, however many turns it has."""
     governing = dict.fromkeys(text for turn in reading.turns for text in turn.unused)
     others = [text for text in reading.unused if text not in governing]
@@ -18,9 +18,9 @@ def store_reading(reading: Reading) -> tuple[list[StoredTurn], list[StoredText]]
     return turns, [_store_text(text) for text in positions]
 
 
-def load_reading(rota: Rota) -> Reading:
+def load_reading(rota: Rota) -> RotaReading:
     texts = [_load_text(stored) for stored in rota.get("unused_text", ())]
-    return Reading([_load_turn(stored, texts) for stored in rota["turns"]], texts)
+    return RotaReading([_load_turn(stored, texts) for stored in rota["turns"]], texts)
 
 
 def _store_turn(turn: Turn, positions: Mapping[UnusedText, int]) -> StoredTurn:

@@ -45,7 +45,7 @@ from services.activities.publishing.operations.drafts import UnknownPerson
 from shared.ids import command_id, id_from
 from shared.imports.rows import mask_long_numbers
 from shared.rotas.reading import read_pasted_rota, read_rota
-from shared.rotas.records import Reading
+from shared.rotas.records import RotaReading
 from shared.security.auth import Identity
 from shared.spreadsheets import read_sheets
 
@@ -312,7 +312,7 @@ def _check_answer(issue: Issue, value: str, search: NameSearch) -> None:
 def _copy_for(rota: Rota, month: str, plan: RotaChanges, context: Context) -> Rota:
     """Return another month's part as an import of its own, with the answers so far."""
     all_turns = load_reading(rota).turns
-    part = Reading([all_turns[at] for at in sorted(plan.elsewhere[month])], unused=[])
+    part = RotaReading([all_turns[at] for at in sorted(plan.elsewhere[month])], unused=[])
     turns, unused_text = store_reading(part)
     # Whether to replace people, and whether date or weekday is right, is asked again there.
     own_keys = [rotas.question_key(kind, "", "") for kind in ("replace", "weekday")]

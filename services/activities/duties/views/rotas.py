@@ -24,7 +24,7 @@ from shared.contracts.volunteer_fields import WEEKDAYS
 from shared.pages import t
 from shared.pages.words import short_date
 from shared.people.namesakes import Namesakes
-from shared.rotas.records import Reading, UnusedText
+from shared.rotas.records import RotaReading, UnusedText
 from shared.time.public_holidays import holiday_on
 from shared.web.problems import language
 
@@ -277,7 +277,7 @@ def _is_placed(entry: Entry) -> bool:
     return entry["kind"] != "member" and entry.get("listing", "listed") == "listed"
 
 
-def _list_unused_text(reading: Reading, rows: Sequence[Unplaced]) -> list[UnusedTextView]:
+def _list_unused_text(reading: RotaReading, rows: Sequence[Unplaced]) -> list[UnusedTextView]:
     """List each unused text once, however many cells have it."""
     asked = {row.issue.text.text for row in rows if row.issue.text}
     counts = Counter(

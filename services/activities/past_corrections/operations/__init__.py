@@ -1,1 +1,1 @@
-"""Plan, save and undo a correction."""
+"""CorrectionPlan, save and undo a correction."""

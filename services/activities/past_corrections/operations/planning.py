@@ -46,7 +46,7 @@ class Correction:
     is_undo: bool = False  # it names every time, so that no other attendance follows a shift
 
 
-class Plan:
+class CorrectionPlan:
     """The changes of a correction, and its ``problems`` by the key of a shift or line.
 
     Creating a plan writes only the access log. ``naming`` reuses an earlier plan's look-up.

@@ -23,7 +23,7 @@ from services.activities.past_corrections.domain import refusals
 from services.activities.past_corrections.domain.changes import Change, Edit
 from services.activities.past_corrections.domain.entries import RecordedShift
 from services.activities.past_corrections.operations.loading import load_shifts
-from services.activities.past_corrections.operations.planning import Correction, Plan
+from services.activities.past_corrections.operations.planning import Correction, CorrectionPlan
 from services.activities.programme.domain.not_found import NoSuchShift
 from services.activities.programme.store.writer import Announcement
 from shared.contracts.activities import ActivityClosed
@@ -62,17 +62,17 @@ def require_shifts(
     raise line_refusals.TooManyLines(maximum=MAX_LINES)
 
 
-def decides_alone(plan: Plan, context: Context) -> bool:
+def decides_alone(plan: CorrectionPlan, context: Context) -> bool:
     """Return whether the caller approves the correction herself, as nobody else could."""
     return is_alone(plan.correction.by, _find_path(plan), context)
 
 
-def _find_path(plan: Plan) -> str:
+def _find_path(plan: CorrectionPlan) -> str:
     shifts = {key: shift.past for key, shift in plan.shifts.items()}
     return find_common_path(shifts, plan.correction.by)
 
 
-def find_note_refusal(plan: Plan, context: Context) -> Refusal | None:
+def find_note_refusal(plan: CorrectionPlan, context: Context) -> Refusal | None:
     """Return why the correction needs a note, if it does.
 
     A person without any earlier attendance needs proof, like every back-entry. A coordinator who
@@ -91,13 +91,13 @@ def find_note_refusal(plan: Plan, context: Context) -> Refusal | None:
     return None
 
 
-def _may_gain(change: Change, plan: Plan) -> bool:
+def _may_gain(change: Change, plan: CorrectionPlan) -> bool:
     """Return whether a line has more time, or a longer shift lets more of a check-in count."""
     is_longer = plan.rules[change.line.shift_id].is_longer
     return not change.line.is_absent and (change.adds_time or is_longer)
 
 
-def check_plan(plan: Plan) -> None:
+def check_plan(plan: CorrectionPlan) -> None:
     """Raise ChangedMeanwhile, LinesRefused, NothingChanged or TooManyLines."""
     if plan.is_outdated:
         raise refusals.ChangedMeanwhile
@@ -114,7 +114,7 @@ def find_saved(context: Context) -> SubmittedBatch | None:
     return context.store.back_entries.get_batch(command_id())
 
 
-def save_correction(plan: Plan, *, context: Context) -> SubmittedBatch:
+def save_correction(plan: CorrectionPlan, *, context: Context) -> SubmittedBatch:
     """Store and return the plan's batch. A retry returns the original.
 
     Raises NoteNeeded, OwnNoteNeeded, AwaitsDecision and the errors of ``check_plan``.
@@ -138,7 +138,7 @@ def save_correction(plan: Plan, *, context: Context) -> SubmittedBatch:
         if original := store.back_entries.get_batch(batch_id):
             return original
         shifts = require_shifts(plan.shifts, plan.correction.by, context)
-        current = Plan(shifts, plan.correction, context, plan.naming)
+        current = CorrectionPlan(shifts, plan.correction, context, plan.naming)
         if any(
             isinstance(row.reason, refusals.AwaitsDecision) for row in current.problems.values()
         ):
@@ -153,7 +153,9 @@ def save_correction(plan: Plan, *, context: Context) -> SubmittedBatch:
     return batch
 
 
-def _store(batch_id: str, plan: Plan, context: Context, session: ClientSession) -> SubmittedBatch:
+def _store(
+    batch_id: str, plan: CorrectionPlan, context: Context, session: ClientSession
+) -> SubmittedBatch:
     now = context.clock()
     marks = [
         _build_mark(batch_id, position, change, now) for position, change in enumerate(plan.changes)
@@ -209,7 +211,9 @@ def _build_mark(batch_id: str, position: int, change: Change, now: datetime) -> 
     return mark
 
 
-def _save_guests(plan: Plan, guests: int, context: Context, session: ClientSession) -> int:
+def _save_guests(
+    plan: CorrectionPlan, guests: int, context: Context, session: ClientSession
+) -> int:
     """Store the number of people reached, which needs no approval. Return the previous one."""
     activity_id = next(iter(plan.shifts.values())).past.activity["_id"]
     activity = context.store.activities.require(activity_id, session)
@@ -220,7 +224,9 @@ def _save_guests(plan: Plan, guests: int, context: Context, session: ClientSessi
     return int(results["guests"])
 
 
-def _build_event(batch: SubmittedBatch, path: str, marks: Sequence[Mark], plan: Plan) -> JsonDict:
+def _build_event(
+    batch: SubmittedBatch, path: str, marks: Sequence[Mark], plan: CorrectionPlan
+) -> JsonDict:
     lines = []
     for mark, change in zip(marks, plan.changes, strict=True):
         recorded = plan.shifts[mark["shift_id"]]
@@ -287,7 +293,7 @@ def undo_correction(batch_id: str, by: Identity, *, context: Context) -> Submitt
         reason=CORRECTION_UNDONE,
         is_undo=True,
     )
-    plan = Plan(shifts, correction, context)
+    plan = CorrectionPlan(shifts, correction, context)
     if plan.problems:
         raise next(iter(plan.problems.values())).reason
     return save_correction(plan, context=context)

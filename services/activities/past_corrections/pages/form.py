@@ -35,7 +35,7 @@ from services.activities.past_corrections.domain.changes import Edit
 from services.activities.past_corrections.domain.entries import Entry, RecordedShift
 from services.activities.past_corrections.domain.refusals import ChangedMeanwhile
 from services.activities.past_corrections.operations import saving
-from services.activities.past_corrections.operations.planning import Correction, Plan
+from services.activities.past_corrections.operations.planning import Correction, CorrectionPlan
 from services.activities.programme.domain.records import Shift
 from shared.ids import id_from
 from shared.office.back_entry_links import BATCHES_URL
@@ -90,7 +90,7 @@ class CorrectionForm(SheetForm):
         self.url = url
         self.has_guests = has_guests
         self.asks_for_review = False
-        self.plan = Plan(
+        self.plan = CorrectionPlan(
             shifts, self._read(shifts) if self.sent else Correction(current()), context
         )
         self.outcomes = self.plan.naming.outcomes
@@ -123,7 +123,7 @@ class CorrectionForm(SheetForm):
             return self._confirm(self.result)
         if self.status == HTTPStatus.CONFLICT:  # show what another request has just saved
             shifts = saving.require_shifts(self.plan.shifts, current(), context)
-            self.plan = Plan(shifts, self.plan.correction, context, self.plan.naming)
+            self.plan = CorrectionPlan(shifts, self.plan.correction, context, self.plan.naming)
         if "reason" in self.errors:  # the sheet on a duty's month has a field with that id
             self.errors["note"] = self.errors.pop("reason")
         return None

@@ -7,8 +7,8 @@ April. A row that names several people gives each of them its hours, or an equal
 from services.volunteers.earlier_hours.domain import (
     Amount,
 )
-from services.volunteers.earlier_hours.operations.reading.bank.service import read_bank_service
 from services.volunteers.earlier_hours.operations.reading.bank_model import FIELDS
+from services.volunteers.earlier_hours.operations.reading.bank_service import read_bank_service
 from services.volunteers.earlier_hours.operations.reading.plan import (
     plan_of,
 )
