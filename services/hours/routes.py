@@ -14,11 +14,12 @@ from services.hours.context import Context
 from services.hours.corrections.api import back_entries, batches, requests, reversals
 from services.hours.corrections.pages import back_entries as back_entries_pages
 from services.hours.corrections.pages import batches as batch_pages
-from services.hours.corrections.pages import consequences, entries, my_requests, office_requests
+from services.hours.corrections.pages import entries, my_requests, office_requests
 from services.hours.deadlines import api as deadlines_api
 from services.hours.extra_hours import api as extra_hours_api
 from services.hours.extra_hours import pages as extra_hours_pages
 from services.hours.handovers import api as handovers_api
+from services.hours.handovers.pages import consequences
 from services.hours.handovers.pages import handing_over as handover_pages
 from services.hours.handovers.pages import months as handover_month_pages
 from services.hours.handovers.pages import review as handover_review_pages

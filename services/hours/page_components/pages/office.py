@@ -11,7 +11,6 @@ from services.hours.context import Context
 from shared.pages import Bilingual, done
 from shared.refusal import Refusal
 from shared.security.auth import Identity
-from shared.time.dates import year_in_review
 from shared.web.files import FileName, serve_file
 from shared.web.problems import language
 from shared.web.schemas import CursorArgs, Id
@@ -40,13 +39,6 @@ class OfficeContext(Context):
         """Return the organisation choices and the selected id, by default the first (or empty)."""
         units = self.organisation_choices(by, role)
         return units, requested_id or (units[0][0] if units else "")
-
-    def find_opening_year(self, organisation_id: str) -> int:
-        """Return the year in review, or this year if the subtree had no hours in that one."""
-        series = self.store.counts.series
-        return year_in_review(
-            self.today, lambda year: bool(series.of_subtree(year, organisation_id).counts)
-        )
 
 
 def get_denial_message(check: Callable[[], object]) -> str | None:

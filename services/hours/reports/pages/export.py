@@ -8,6 +8,7 @@ from flask import Response, request
 from services.hours.certificates.domain.period import DateRange
 from services.hours.page_components.pages.office import OfficeContext, download
 from services.hours.reports.operations import log_export, record_export_progress
+from services.hours.reports.pages.opening_year import find_opening_year
 from services.hours.reports.schemas import ExportArgs
 from services.hours.reports.views import Export, as_csv, as_xlsx
 from shared.ids import new_id
@@ -42,7 +43,7 @@ def pages(context: OfficeContext) -> Pages:
         units, organisation_id = context.select_organisation(
             by, "coordinator", request.args.get("organisation_id")
         )
-        year = context.find_opening_year(organisation_id)
+        year = find_opening_year(organisation_id, context)
         initial = {
             "organisation_id": organisation_id,
             "from": date(year, 1, 1),

@@ -17,6 +17,7 @@ from services.hours.person_totals.pages.filters import load_filters
 from services.hours.person_totals.pages.paper import DOWNLOAD_URL
 from services.hours.person_totals.pages.section import build_section
 from services.hours.person_totals.views.labels import format_hours
+from services.hours.reports.pages.opening_year import find_opening_year
 from services.hours.statistics.views import (
     year_totals,
 )
@@ -84,7 +85,7 @@ def pages(context: OfficeContext) -> Pages:
         is_requested = bool(args["year"] or request.args.get("whole_year"))
         shows_year = is_requested or not (filters and filters.choice)
         year = args["year"] or (
-            context.find_opening_year(key) if shows_year else context.today.year
+            find_opening_year(key, context) if shows_year else context.today.year
         )
         by_unit = int(bool(filters and filters.shows_units))
         return show(

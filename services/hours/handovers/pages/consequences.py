@@ -3,7 +3,7 @@
 from flask import Response, request
 
 from services.hours.context import Context
-from services.hours.corrections.views.consequences import find_consequences
+from services.hours.handovers.views import find_consequences
 from shared.office.back_entry_links import CONSEQUENCES_PATH, MAX_CONSEQUENCE_IDS
 from shared.pages import Pages, fragment
 from shared.web import allow, current
@@ -18,6 +18,6 @@ def pages(context: Context) -> Pages:
         """Describe the attendances in ``?ids=``, which dots separate."""
         ids = [key for key in request.args.get("ids", "").split(".") if key.isalnum()]
         consequences = find_consequences(ids[:MAX_CONSEQUENCE_IDS], by=current(), context=context)
-        return fragment("corrections/consequences.html", consequences=consequences)
+        return fragment("handovers/consequences.html", consequences=consequences)
 
     return routes
