@@ -34,10 +34,8 @@ def test_a_coordinator_finds_the_year_to_report_on(app, store, clock, visitor, m
     browser = visitor(app, *credentials(member))
     report = browser.get("/desk/report").location
     assert (f"/desk/report/{year}?" in report, "half=1" in report) == (True, half)
-    assert f"{year}年" in browser.get("/desk/statistics").html.main.text
+    # This office has no cases in the year just ended.
+    assert f"{moment[0]}年" in browser.get("/desk/statistics").html.main.text
     register = browser.get("/desk/registers/activities")
     assert f"{moment[0]}年" in register.html.h1.text
-    if year < moment[0]:
-        register = register.click(f"查看{year}年台账")
-        assert f"{year}年" in register.html.h1.text
     assert "年台账</a>" not in register.text

@@ -6,6 +6,7 @@ from services.activities.back_entries.operations.sheets import Sheet, ShiftSheet
 from services.activities.context import Context
 from services.activities.duties.domain.month import Month
 from services.activities.duties.pages import labels
+from services.activities.programme.domain.lifecycle import get_planned_end
 from services.activities.sign_in_sheets.operations import NUMBER_DIGITS
 from services.activities.sign_in_sheets.views import printed_name, signature_note
 from shared.pages.words import end_time, short_date, weekday_name
@@ -45,7 +46,7 @@ def _build_printed_shift(row: ShiftSheet, sheet: Sheet, context: Context) -> Pri
     identified by the end of her volunteer number, which also tells namesakes apart.
     """
     start = row.shift["start"].astimezone(context.zone)
-    end = row.shift["end"].astimezone(context.zone)
+    end = get_planned_end(row.activity, row.shift).astimezone(context.zone)
     namesakes = labels.distinct_names(sheet.people[key] for key in sheet.shared_names)
     rows = []
     for place in row.places:

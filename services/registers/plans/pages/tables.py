@@ -185,7 +185,12 @@ def _with_column_per_target(table: Table, lines: list[PlanRow]) -> Table:
 def _describe_target(target: Progress) -> str:
     figures = target_figures(target)
     rate = t("（{:g}%）", " ({:g}%)").format(target.percent)
-    return figures + rate if target.has_value else figures
+    if not target.has_value:
+        return figures
+    if not target.remaining:
+        return figures + rate
+    remainder = targets_cell([target], "remaining")
+    return figures + rate + t(f"，尚差{remainder}", f", {remainder} to go")
 
 
 def _total_progress(lines: list[PlanRow], *, only_unmet: bool = False) -> list[Progress]:

@@ -4,12 +4,32 @@ from tests.integration.activities.back_entries.town import at, photo
 from tests.simulation.features.ledger import upload
 
 
+def store_as_request(town, line_id):
+    """Store the submitter's own line as release 0.6 did."""
+    hours = town.county.db.hours
+    line = hours["back_entries"].find_one_and_delete({"_id": line_id})
+    standing = f"shift:{line['shift_id']}:{line['volunteer_id']}"
+    request = {"text": line.pop("reason"), "journal_id": None, "attendance_id": None, "check": None}
+    hours["corrections"].insert_one(line | request | {"standing": standing})
+
+
+def test_an_own_line_that_an_earlier_release_stored_is_checked_with_its_batch(town):
+    colleague = town.appoint(town.sun)
+    batch = town.submit(town.line(13, town.mei), town.line(13, town.cadre))
+    _, own = (line["back_entry_id"] for line in town.call(f"GET {batch}")["lines"])
+    store_as_request(town, own)
+    proof = town.call(f"GET {batch}")["proof_sha256"]
+    town.call(f"POST {batch}/approve", colleague, proof_sha256=proof)
+    assert town.county.db.hours["corrections"].find_one({"_id": own})["check"]["by"] == colleague.id
+
+
 def test_former_organiser_opens_her_sheet_by_no_link(town):
     former = town.appoint(town.sun, "organiser")
     photo_id = upload(town.county, former, "back-entries/photos", "a.jpg", photo())["photo_id"]
     lines = (town.line(13, town.mei), town.line(13, former))
     batch = town.submit(*lines, by=former, photo_ids=[photo_id])
     other, own = (line["back_entry_id"] for line in town.call(f"GET {batch}")["lines"])
+    store_as_request(town, own)
     links = (
         f"/office/{batch}/photos/1",
         f"/office/back-entries/{other}/proof",

@@ -73,7 +73,7 @@ def test_photos_and_the_summary_are_saved_with_the_ending_or_later(day: ShiftSce
 
 def test_typed_times_are_checked_and_previewed(day: ShiftScenario) -> None:
     page, field = open_page(day), f"times.{day.sign_up_ids[0]}.check_out_at"
-    for text, status, message in (("十点", 422, "请填写时间"), ("11:55", 409, "不能晚于现在")):
+    for text, status, message in (("十点多", 422, "请填写时间"), ("11:55", 409, "不能晚于现在")):
         page.forms["end-form"][field] = text
         page = end(page, status=status)
         assert message in main_text(page)

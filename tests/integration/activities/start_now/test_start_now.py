@@ -27,7 +27,7 @@ def test_two_fields_start_one_activity_that_recruits_nobody(service: ActivitiesS
     assert activity["kind"] == "志愿服务"
     english = organiser_browser(service, "en")
     assert english.get("/organise/now").html.find(id="f-kind")["value"] == "Volunteer service"
-    assert english.get("/organise/held").html.find(id="f-kind")["value"] == "志愿服务"
+    assert english.get("/organise/held").html.find(id="f-kind")["value"] == "Volunteer service"
     assert count_needed(shift["roles"][0]) == 1  # its 50 places are a ceiling
     assert [event["type"] for event in service.publish_events()] == ["activities.activity_changed"]
     assert service.sign_up(shift["shift_id"], service.put_volunteer()).status_code == 409
@@ -50,7 +50,7 @@ def test_pasted_list_goes_on_to_its_preview(service: ActivitiesService) -> None:
         ("end", "2020-01-01T09:00"),
         ("end", "2090-01-01T09:00"),
         ("places", "0"),
-        ("start", "七点"),
+        ("start", "七点多"),
         ("start", "23:59"),
     ],
 )

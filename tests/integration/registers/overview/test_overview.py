@@ -114,6 +114,8 @@ def test_february_opens_on_last_year_only_if_it_has_records(app, visitor, delive
     assert "2027" in shown_year()
     deliver([served("li", "2026-12-05")])
     assert "2026" in shown_year()
+    register = browser.get("/desk/registers/activities").click(href="year=2026", index=0)
+    assert "2026" in register.html.h1.text
 
 
 def test_village_organiser_cannot_read_the_town_or_a_future_year(app, visitor):
