@@ -14,7 +14,7 @@ YEAR_IN_TEXT = re.compile(rf"(?<!\d){YEAR}(?!\d)")
 MONTH = r"(?:1[0-2]|0?[1-9])"
 DAY = r"(?:3[01]|[12]\d|0?[1-9])"
 TO = r" ?(?:[-‐-―~〜至到]+|to) ?"
-"""What joins the two ends of a range."""
+"""The word or sign between the two ends of a range."""
 
 _MONTH_NAMES = (
     *("jan(?:uary)?", "feb(?:ruary)?", "mar(?:ch)?", "apr(?:il)?", "may", "june?", "july?"),

@@ -79,7 +79,7 @@ def _within(day: Day | None, general: Slot) -> Day | None:
 
 
 Source = Literal["cell", "days", "heading", "title", "sheet", "note"]
-"""Where a text stands. "days" is a cell that names days, and "sheet" a sheet's name."""
+"""A text's position. "days" is a cell that names days, and "sheet" a sheet's name."""
 
 
 class UnusedText(NamedTuple):

@@ -109,7 +109,7 @@ _MAX_HEADING_LENGTH = 2000  # anything longer is an article, and slow to search
 
 @dataclass(frozen=True, slots=True)
 class Heading:
-    """What a heading says. ``times`` is empty, the start, or the start and the end.
+    """A heading's facts. ``times`` is empty, the start, or the start and the end.
 
     ``is_day_unclear`` means that it names a day which could not be read, so today is no default.
     """

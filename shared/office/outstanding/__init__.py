@@ -1,4 +1,4 @@
-"""What an office has yet to record in a period, and the warning that its figures are incomplete.
+"""An office's outstanding records in a period, and the warning that its figures are incomplete.
 
 Two things are *outstanding*: past shifts whose attendance nobody has confirmed, which the
 activities service knows, and batches of back-entries that await approval, which the hours service

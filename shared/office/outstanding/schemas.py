@@ -24,7 +24,7 @@ class OutstandingArgs(Input):
 
 
 class OutstandingBacklog(Schema):
-    """What is outstanding in the organisation itself, or in a child and all below that."""
+    """The backlog in the organisation itself, or in a child and all below that."""
 
     organisation_id = fields.String()
     name = fields.String()

@@ -9,7 +9,7 @@ from shared.office.outstanding.warning import describe_corrections, describe_shi
 from shared.pages import t
 
 FollowUp = Literal["", "remind", "reminded", "no_account"]
-"""How the caller can chase an organisation. "" if it is her own, is closed or owes nothing yet."""
+"""The way to chase an organisation. "" if it is her own, is closed or owes nothing yet."""
 
 
 class UnitLine(TypedDict):

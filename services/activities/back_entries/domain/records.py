@@ -11,7 +11,7 @@ SENT = "sent"
 """The status of a batch until the hours service has answered."""
 
 CorrectionAction = Literal["replace", "remove", "revise", "restore"]
-"""What a line of a correction does to an attendance; see shared/contracts/activities_batches.py."""
+"""A correction's effect on an attendance; see shared/contracts/activities_batches.py."""
 
 
 class MovedShift(TypedDict):

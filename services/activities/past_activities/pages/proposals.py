@@ -31,7 +31,7 @@ _LABELS = {
 
 @dataclass(frozen=True, slots=True)
 class Proposals:
-    """What the page says about the heading. ``read`` has a label and a value for each fact."""
+    """The page's account of the heading. ``read`` has a label and a value for each fact."""
 
     read: list[tuple[str, str]]
     unused: list[str]

@@ -37,7 +37,7 @@ class _Args(OutstandingArgs, TableChoices):
 
 
 class _Contact(NamedTuple):
-    """How the caller can chase a unit, and the names of its coordinators."""
+    """The way to chase a unit, and the names of its coordinators."""
 
     follow_up: FollowUp = ""
     names: Sequence[str] = ()

@@ -1,1 +1,1 @@
-"""How offices lay out lists of committee members. ``..importing`` stores their rows."""
+"""The layouts of lists of committee members. ``..importing`` stores their rows."""

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
-from shared.imports.choices import KEEP, Choices
+from shared.imports.choices import Choices
 from shared.imports.layout import Layout
 from shared.imports.questions import Option, Question
 from shared.parsing.partial_dates import When, split_when
@@ -45,7 +45,7 @@ def ask_about_new_year(layout: Layout) -> None:
         }
         zh = f"{earlier}年{last.when.month}月，{later}年{first.when.month}月"
         en = f"{earlier}-{last.when.month:02} and {later}-{first.when.month:02}"
-        options.append(Option(zh, en, Choices(cells=edits, answers={key: KEEP})))
+        options.append(Option(zh, en, Choices(cells=edits, answers={key: en})))
     if any(option.choices.cells for option in options):
         zh = f"日期可能跨年：“{last.text}”和“{first.text}”各是哪一年？"
         en = (

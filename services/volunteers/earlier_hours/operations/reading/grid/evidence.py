@@ -28,7 +28,7 @@ APPROVED = re.compile("[认核审]定|[审复]核|核[准实]|确认|批准")
 
 
 class GridEvidence:
-    """What the headings and captions of one table say."""
+    """The meaning of one table's headings and captions."""
 
     def __init__(self, layout: Layout) -> None:
         self.layout = layout
