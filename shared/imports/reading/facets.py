@@ -24,6 +24,7 @@ from shared.imports.questions import Option, Question, Tick, Words, ask_with_tic
 from shared.imports.reading.naming import name_row, name_some
 from shared.imports.reading.void_values import ColumnJudge, Subject, Verdict, find_subject
 from shared.imports.rows import Row
+from shared.parsing.personal_numbers import hide_personal_numbers
 from shared.people.names import is_full_name
 from shared.refusal import Invalid
 
@@ -171,7 +172,7 @@ def _find_quantities(
     chosen = first_layout.choices.counted.get(name, {})
     by_value: dict[str, list[Row]] = defaultdict(list)
     for row in rows:
-        if _QUANTITY.search(row.cells[name]):
+        if _QUANTITY.search(hide_personal_numbers(row.cells[name])):  # a phone is no quantity
             by_value[value_of(row.cells[name])].append(row)
     asked = {facet.value for facet in found}
     return [
