@@ -130,7 +130,7 @@ class Table:
 
     @cached_property
     def rows(self) -> list[Row]:
-        """Those who served, by village and volunteer number."""
+        """The rows of the people who served, by village and volunteer number."""
         by_village: dict[Village | None, list[Row]] = {}
         for key, own in self.served.items():
             row = _build_row(self.people[key], own, self.tree)
