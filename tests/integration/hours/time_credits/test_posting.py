@@ -17,6 +17,7 @@ from services.hours.ledger.domain.blocks import block_journal_ids
 from services.hours.time_credits.domain.journals import TimeCreditJournal, build_time_credit_journal
 from services.hours.time_credits.domain.refusals import InsufficientBalance, WalletFrozen
 from services.hours.time_credits.operations import post_time_credits
+from shared.storage.mongo import Busy
 from tests.integration.hours.service import AT, HoursService
 
 LI, WANG, POOL, MINTED = "volunteer:li", "volunteer:wang", "pool:a", "minted:a:2026-05"
@@ -34,19 +35,30 @@ def donate(key: str, minutes: int, wallet: str = LI) -> TimeCreditJournal:
     )
 
 
+def commit(service: HoursService, work):
+    """Run a transaction, and repeat it when it is refused as busy, as a client does.
+
+    How many of a crowd are refused depends on the machine's speed. What is written does not.
+    """
+    for _ in range(10):
+        with contextlib.suppress(Busy):
+            return service.store.transaction(work)
+    raise AssertionError("The transaction was refused as busy ten times.")
+
+
 def post(service: HoursService, *journals: TimeCreditJournal, **more: Any) -> list[str]:
     def write(session: ClientSession) -> list[str]:
         written = post_time_credits(journals, store=service.store, session=session, at=AT, **more)
         return [journal["_id"] for journal in written]
 
-    return service.store.transaction(write)
+    return commit(service, write)
 
 
 def freeze(service: HoursService) -> None:
     def write(session: ClientSession) -> None:
         service.store.wallets.freeze(LI, by="auditor", at=AT, reason="核查", session=session)
 
-    service.store.transaction(write)
+    commit(service, write)
 
 
 def minutes(service: HoursService) -> dict[str, int]:
