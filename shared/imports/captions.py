@@ -7,7 +7,8 @@ month 3. A date that only says when the list was made, as in 填报日期：2020
 import re
 import unicodedata
 
-from shared.parsing.date_words import write_numerals_as_digits
+from shared.parsing.date_forms import FULL_DATE, LONE_MONTH, LONE_YEAR, MONTH_RANGE, NUMERIC_MONTH
+from shared.parsing.date_words import MONTH, YEAR, write_numerals_as_digits
 
 SHEET_NAME = "(sheet name)"
 TITLE = "(title)"
@@ -28,7 +29,7 @@ _NUMBERING = re.compile(
 _NOT_A_PERIOD = re.compile(
     r"截[至止]|以[来前后]|之[前后]|至今|[年月]底?[起止前后]|学年|[制填]表|填报|导出|打印|更新|版|〕"
     r"|\d\] ?\d+号|次年|历年|曾获|迎接? ?\d{4}"
-    r"|since|until|as of|before|up to|\d{4} ?[-/.年] ?\d\d? ?[-/.月] ?\d\d?(?! ?月|\d)",
+    rf"|since|until|as of|before|up to|{FULL_DATE}(?! ?月|\d)",
     re.I,
 )
 # A label after whose colon the period may follow: 年度：2019.
@@ -36,7 +37,7 @@ _PERIOD_LABEL = re.compile(
     r"年度|年份|月份|期间|所属|(?:统计|服务)时[间段]|year|month|period", re.I
 )
 # A year, but not a count such as 2000人 or a class such as 2019级.
-_YEAR = re.compile(r"(?<![\d〇零一二三四五六七八九])((?:19|20)\d\d)(?![\d个人名户次元小级届班])")
+_YEAR = re.compile(rf"(?<![\d〇零一二三四五六七八九])({YEAR})(?![\d个人名户次元小级届班])")
 # The date of the list in brackets, which is ignored: (2020年1月统计).
 _FILING_DATE = re.compile(
     r"\((?:\d{4}年)?\d\d?月(?:\d\d?日)?(?:统计|上?报|整理)\)|(?<=.)\(\d{4}年\d\d?月\d\d?日\)"
@@ -44,8 +45,8 @@ _FILING_DATE = re.compile(
 # A range with one short year: 2018-19, 18-2019. A number up to 12 after the year may be a month.
 _YEAR_RANGE = re.compile(r"\d{4}年?[-–—~至到/](?:1[3-9]|[2-9]\d)(?![\d月])|\d\d[-–—~至到]\d{4}")
 # 3月 or 2019.03, but not 三月风, nor 2019.1, which a spreadsheet also makes of 2019.10.
-_MONTH = re.compile(r"(?<!\d)(1[0-2]|0?[1-9]) ?月(?![花风])|^\d{4}[-/.](1[0-2]|0[1-9]|[2-9])$")
-_BARE_MONTH = re.compile(r"\(?(?:(?:\d{4}年)?\d\d?月份?|\d{4}[-/.]\d\d?)\)?")
+_MONTH = re.compile(rf"(?<!\d)({MONTH}) ?月(?![花风])|^{YEAR}[-/.](?!1$)({MONTH})$")
+_BARE_MONTH = re.compile(rf"\(?(?:(?:{LONE_YEAR})?{LONE_MONTH}|{NUMERIC_MONTH})\)?")
 
 
 def numbering_style(text: str) -> int:
@@ -70,7 +71,7 @@ def stated_month(text: str) -> str | None:
     """Return "3" for 2019年3月志愿服务时长 or 三月份, but nothing for 1-3月."""
     text = _period_text(text)
     months = {int(first or second) for first, second in _MONTH.findall(text)}
-    is_range = re.search(r"(?<!\d)\d\d?月?[-–—~至到、]\d\d?月", text)
+    is_range = re.search(rf"(?<!\d){MONTH_RANGE}", text)
     return str(months.pop()) if len(months) == 1 and not is_range else None
 
 

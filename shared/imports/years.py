@@ -11,6 +11,8 @@ from shared.imports.columns import Column, Parse, blaming, normalise_code
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question, answer
+from shared.imports.rows import Place
+from shared.parsing.date_forms import list_numbers, list_shortened_days
 from shared.parsing.dates import DayUnclear, fits_format
 from shared.parsing.periods import YearMissing, lacks_year, parse_last_period
 
@@ -53,9 +55,9 @@ def read_with_year(row: ParsedRow, field: str, parse: Parse, this_year: int) -> 
         # One answer would date the whole file, so ask only if ``row.sheet`` is empty: the file has
         # one sheet, and no tables side by side.
         raise YearMissing(field=field).asking(*[_ask_for_year(this_year)] * (not row.sheet))
-    if short := re.fullmatch(r"(\d\d?)\.([123])", normalise_code(cell.text)):
-        first, second = (f"{year}-{short[1]}-{short[2]}{zero}" for zero in ("", "0"))
-        raise DayUnclear(field=field, first=first, second=second)  # 3.1 may be a shortened 3.10
+    if days := list_shortened_days(normalise_code(cell.text)):
+        first, second = ("{}-{}-{}".format(year, *list_numbers(day)) for day in days)
+        raise DayUnclear(field=field, first=first, second=second)
     with blaming(field):
         return parse(f"{year}年{cell.text}", ())
 
@@ -87,15 +89,16 @@ def propose_own_years(layout: Layout, headings: Sequence[Heading]) -> None:
     if not years or key in layout.answers:
         return
     others = {
-        layout.reference(line.number): day[0]
+        Place(layout.label, line.number): day[0]
         for heading in headings[:1]
         for line in layout.data
         if (day := _DATE.match(heading.text_in(line))) and not day[0].startswith(years)
     }
     for row, text in islice(others.items(), 1):
-        zh = f"标题是 {years[0]} 年，但有 {len(others)} 行不是，如第 {row} 行的 {text}。"
+        zh = f"标题是 {years[0]} 年，但有 {len(others)} 行不是，如{row:zh}的 {text}。"
         en = f"The title says {years[0]}, but not every row does: row {row} has {text}."
-        skip = Option("跳过这些行", "Skip those rows", Choices(rows=dict.fromkeys(others, SKIP)))
+        skips = Choices(rows={other.reference: SKIP for other in others})
+        skip = Option("跳过这些行", "Skip those rows", skips)
         keep = answer(key, KEEP, "以各行的日期为准", "Use each row's own date")
         layout.propose(Question(key, zh, en, [keep, skip]))
 

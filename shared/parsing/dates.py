@@ -2,9 +2,6 @@
 
 A text is first expanded to all the dates that it could mean. 2026年3月1日 has one, 01/02/2026 has
 two, and 2026年3月 has all 31 days of the month. ``resolve_date`` then requires a single one.
-
-periods.py reads months, years and ranges with it. Dates that lack a part are read by
-partial_dates.py in headings, and by days_in_text.py in running text.
 """
 
 import re
@@ -14,6 +11,7 @@ from contextlib import suppress
 from datetime import date, datetime
 from itertools import product
 
+from shared.parsing.date_forms import FULL_DATE, SERIAL, SHORT_YEAR_DATE, SHORTENED_MONTH, YEAR_LAST
 from shared.parsing.date_words import (
     read_serial_number,
     write_english_as_chinese,
@@ -28,21 +26,21 @@ _LAST_YEAR = 2199
 _PIVOT_YEAR = 1970
 """Two-digit years resolve to the hundred years starting here when a single date is required."""
 # A spreadsheet's date as a count of days, with the time as a fraction: 46082.5.
-_SERIAL = re.compile(r"^[1-7]\d{4}(\.\d+)?$")
+_SERIAL = re.compile(rf"{SERIAL}(\.\d+)?$")
 _WEEKDAY = re.compile(rf"[\s,(]*({WEEKDAY}|{ENGLISH_WEEKDAY})[\s,)]*")
 # Each form of a date, with the orders in which its numbers can be read. The first match wins.
 _FORMS = {
     re.compile(rf"{form}(?!\d)"): orders
     for form, *orders in (
-        (r"(\d{4}) ?[-/.年] ?(\d\d?) ?[-/.月] ?(\d\d?) ?[日号]?", "ymd"),
+        (f"{FULL_DATE} ?[日号]?", "ymd"),
         (r"(\d{4})[、。,\\](\d\d?)[、。,\\](\d\d?)", "ymd"),
         (r"(\d{4})(\d\d)(\d\d)", "ymd"),
         (r"(\d\d) ?年 ?(\d\d?) ?月 ?(\d\d?) ?[日号]?", "ymd"),
-        (r"(\d\d?)[-/.](\d\d?)[-/.](\d{4})", "dmy", "mdy"),
-        (r"(\d\d?)[-/.](\d\d?)[-/.](\d\d?)", "ymd", "dmy", "mdy"),
+        (YEAR_LAST, "dmy", "mdy"),
+        (SHORT_YEAR_DATE, "ymd", "dmy", "mdy"),
         (r"(19|20|21)(\d\d)(\d\d)", "ymd", "cym"),  # c is the century
         (r"(\d\d)(\d\d)(\d\d)", "ymd"),
-        (r"(\d{4})\.(1)", "ym", "yt"),  # t is tens of months: spreadsheets shorten 1979.10
+        (SHORTENED_MONTH, "ym", "yt"),  # t is tens of months: spreadsheets shorten 1979.10
         (r"(\d{4}) ?[-/.年] ?(\d\d?) ?月?", "ym"),
     )
 }
@@ -82,7 +80,8 @@ def read_date(text: str, formats: Sequence[str] = ()) -> CellReading[date]:
     normalised = _to_numeric_date(normalised.casefold())
     if not (match := next(filter(None, (form.match(normalised) for form in _FORMS)), None)):
         return CellReading(unused=text.strip())
-    days = [day for order in _FORMS[match.re] for day in _valid_dates(order, match.groups())]
+    numbers = match.groups() or re.findall(r"\d+", match[0])
+    days = [day for order in _FORMS[match.re] for day in _valid_dates(order, numbers)]
     rest = normalised[match.end() :]
     if weekday := _WEEKDAY.match(rest):
         rest = rest[weekday.end() :]

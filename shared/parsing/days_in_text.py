@@ -9,10 +9,26 @@ The patterns search a half-width text in lower case that has passed through ``wr
 import re
 from typing import NamedTuple
 
+from shared.parsing.date_forms import (
+    COMPACT_DAY,
+    LONE_DAY,
+    LONE_MONTH,
+    LONE_YEAR,
+    MONTH_AND_DAY,
+    MONTH_RANGE,
+    NUMERIC_DAY,
+    NUMERIC_MONTH,
+    QUARTER,
+    SERIAL,
+    SHORT_DAY,
+    list_months_of_quarter,
+    list_numbers,
+)
 from shared.parsing.date_words import (
     DAY,
     MONTH,
     TO,
+    YEAR,
     numeral_to_digits,
     read_serial_number,
     write_english_as_chinese,
@@ -20,25 +36,26 @@ from shared.parsing.date_words import (
 from shared.parsing.text import HAN
 from shared.parsing.weekdays import SIGN_IN_TEXT, WEEK_WORD
 
-_Y = r"20\d\d"
-_D = rf"{DAY}(?!\d)"
+_THIS_CENTURY = "(?=20)"
 # What follows a number that is no day: 8点 (o'clock), 3人 (people), 2号门 (gate 2).
-_NOT_A_DAY = r"(?![:点时月人名次个]|小时|号[门岗楼线]|\.\d)"
+_NOT_A_DAY = r"(?![\d:点时月人名次个]|小时|号[门岗楼线]|\.\d)"
+_RANGE_OF_DAYS = rf"{DAY}{TO}(?={DAY}{_NOT_A_DAY}){LONE_DAY}"  # 2-6日
 _FULL_DAY = (
-    rf"(?:(?:{_Y} ?年 ?)?{MONTH} ?月 ?{_D}{_NOT_A_DAY}|{_Y}[-./]{MONTH}[-./]{_D}"
-    rf"|{MONTH}[./]{_D}{_NOT_A_DAY}|{MONTH}-{_D}(?![日号]){_NOT_A_DAY}) ?[日号]?(?<! )"
+    rf"(?:(?:{_THIS_CENTURY}{LONE_YEAR} ?)?{MONTH_AND_DAY}{_NOT_A_DAY}"
+    rf"|{_THIS_CENTURY}{NUMERIC_DAY}(?!\d)"
+    rf"|(?!\d\d?-\d\d?[日号]){SHORT_DAY}{_NOT_A_DAY}) ?[日号]?(?<! )"
 )
-_BARE_DAY = rf"{_D}{_NOT_A_DAY} ?[日号]"
-_NOTED = rf"(?: ?\({WEEK_WORD}?{SIGN_IN_TEXT}\))"
+_WEEKDAY_AFTER = rf"(?: ?\({WEEK_WORD}?{SIGN_IN_TEXT}\))?"
 DAYS_IN_TEXT = (
-    rf"(?:{_FULL_DAY}|{_BARE_DAY})"
-    rf"(?:{_NOTED}?{TO}(?:{_FULL_DAY}|{_D}{_NOT_A_DAY}[日号]?){_NOTED}?)?"
-    rf"|{_D}{TO}{_BARE_DAY}|{_Y}(?:0[1-9]|1[0-2])[0-3]\d(?!\d)|^4\d{{4}}$|^5[0-4]\d{{3}}$"
+    rf"(?:{_FULL_DAY}|(?={DAY}{_NOT_A_DAY}){LONE_DAY})"
+    rf"(?:{_WEEKDAY_AFTER}{TO}(?:{_FULL_DAY}|{DAY}{_NOT_A_DAY}[日号]?){_WEEKDAY_AFTER})?"
+    rf"|{_RANGE_OF_DAYS}|{_THIS_CENTURY}{COMPACT_DAY}(?!\d)|^(?=4|5[0-4]){SERIAL}$"
 )
 MONTHS_IN_TEXT = (
-    rf"(?:{_Y} ?年度? ?)?(?:{MONTH}月?(?:{TO}|、)(?:{_Y}年)?{MONTH} ?月份?(?! ?\d)"
-    rf"|{MONTH} ?月份?(?!\d)"
-    rf"|第?[一二三四1-4]季度)|{_Y}[-./]{MONTH}(?![-./]?\d)|{_Y} ?年度?"
+    rf"(?:{_THIS_CENTURY}{LONE_YEAR} ?)?"
+    rf"(?:(?:{MONTH_RANGE}|{MONTH}月?(?:{TO}|、){LONE_YEAR}{LONE_MONTH})(?! ?\d)"
+    rf"|{LONE_MONTH}(?!\d)|{QUARTER})"
+    rf"|{_THIS_CENTURY}(?:{NUMERIC_MONTH}(?![-./]?\d)|{LONE_YEAR})"
 )
 # The numeral of a date or hour, but not a weekday's: the 六 of 周六日 (Saturday and Sunday) stays.
 _NUMERAL = re.compile(
@@ -90,8 +107,8 @@ def read_days(text: str) -> Days:
         day = read_serial_number(int(text))
         return Days(Day(day.year, day.month, day.day))
     if text.isdecimal():
-        return Days(Day(int(text[:4]), int(text[4:6]), int(text[6:])))
-    start = re.match(f"{_FULL_DAY}|{_D}", text)
+        return Days(_read_day(text))
+    start = re.match(rf"{_FULL_DAY}|{DAY}(?!\d)", text)
     cut = start.end() if start else 0
     first = _read_day(text[:cut])
     if not re.search(r"\d", text[cut:]):
@@ -103,7 +120,7 @@ def read_days(text: str) -> Days:
 
 
 def _read_day(text: str) -> Day:
-    numbers = [0, 0, *map(int, re.findall(r"\d+", text))]
+    numbers = [0, 0, *list_numbers(text)]
     return Day(*numbers[-3:])
 
 
@@ -125,12 +142,11 @@ def continue_day(day: Day, before: Day, *, is_later: bool = False) -> Day:
 
 def read_months(text: str) -> Months:
     """Read a match of MONTHS_IN_TEXT."""
-    year = int(text[:4]) if re.match(_Y, text) else 0
-    rest = re.sub(_Y, "", text)
-    if quarter := re.search("(.)季度", rest):
-        last = 3 * int(numeral_to_digits(quarter[1]))
-        return Months(year, (last - 2, last - 1, last))
-    months = [int(number) for number in re.findall(r"\d+", rest)]
+    year = int(text[:4]) if re.match(YEAR, text) else 0
+    rest = re.sub(YEAR, "", text)
+    if quarter := re.search(QUARTER, rest):
+        return Months(year, tuple(list_months_of_quarter(quarter[0])))
+    months = list_numbers(rest)
     if len(months) == 2 and "、" not in rest:
         months = [
             (months[0] + step - 1) % 12 + 1 for step in range((months[1] - months[0]) % 12 + 1)

@@ -10,9 +10,24 @@ from collections.abc import Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
+from shared.language.numerals import chinese_numeral
+from shared.parsing.date_forms import (
+    COMPACT_DAY,
+    COMPACT_MONTH,
+    HALF_YEAR,
+    LONE_DAY,
+    LONE_MONTH,
+    MONTH_RANGE,
+    NUMERIC_DAY,
+    NUMERIC_MONTH,
+    QUARTER,
+    SHORT_DAY,
+    list_months_of_quarter,
+    list_numbers,
+    list_shortened_days,
+)
 from shared.parsing.date_words import (
     DAY,
-    MONTH,
     MONTH_NAME,
     TO,
     YEAR,
@@ -21,28 +36,24 @@ from shared.parsing.date_words import (
 )
 
 _NAMED_MONTH = re.compile(rf"\b{MONTH_NAME}(?!(?<!\.)\w)", re.I)
-_Y = f"({YEAR})"
-_M = f"({MONTH})"
-_D = f"({DAY})"
 # Matches "2018-2019", "2019年以后" (after 2019); not "2019.1-2019.6" (within one year).
-_YEAR_RANGE = re.compile(rf"{_Y}[\d年月.]*{TO}(?!\1){_Y}(?:年度?|学年)?|{_Y}年?及?[以之]后")
-# Groups: 1 the year, 2 or 4 the month, 3 or 5 the day. Matches "2019-3-5", "201903"; not "2019".
-_NUMERIC_DATE = re.compile(rf"{_Y}(?:[-/.]{_M}(?:[-/.]{_D})?|(0[1-9]|1[0-2])([0-3]\d)?)(?![\d月])")
+_YEAR_RANGE = re.compile(rf"({YEAR})[\d年月.]*{TO}(?!\1){YEAR}(?:年度?|学年)?|{YEAR}年?及?[以之]后")
+_NUMERIC_DATE = re.compile(
+    rf"(?:{NUMERIC_DAY}|{NUMERIC_MONTH}|{COMPACT_DAY}|{COMPACT_MONTH})(?![\d月])"
+)
 # Matches "2019年", "19年"; not "20190".
-_YEAR_IN_TEXT = re.compile(rf"(?<![\d.]){_Y}(?!\d|\.\d)(?:年度?|[-/.])?|^([012]\d)年度?")
-# Matches "1-3月", "7、8月"; not "1-3".
-_MONTH_RANGE = re.compile(rf"(?<!\d){_M}月?(?:{TO}|、){_M}月份?")
-# Group 3 is the end of a range of days. Matches "3月", "3月5日", "3月5日-7日"; not "13月".
-_MONTH_AND_DAY = re.compile(rf"(?<!\d){_M} ?月份?(?: ?{_D}(?!\d)[日号]?({TO}{_D}[日号])?)?")
+_YEAR_IN_TEXT = re.compile(rf"(?<![\d.])({YEAR})(?!\d|\.\d)(?:年度?|[-/.])?|^([012]\d)年度?")
+_MONTH_RANGE = re.compile(rf"(?<!\d){MONTH_RANGE}")
+# Matches "3月", "3月5日", "3月5日-7日"; not "13月".
+_MONTH_AND_DAYS = re.compile(rf"(?<!\d){LONE_MONTH}(?: ?{DAY}(?!\d)[日号]?(?:{TO}{LONE_DAY})?)?")
 # Matches "3.5", "3/5"; not "3.5小时" (3.5 hours).
-_SHORT_DATE = re.compile(rf"^{_M}([-/.·]){_D}(?!\d| ?(?:个?小时|h|分))[日号]?")
+_SHORT_DAY = re.compile(rf"^({SHORT_DAY})(?! ?(?:个?小时|h|分))[日号]?")
 # The rest of Mar-19, once the month is taken out. Matches "-19"; not "19".
 _SHORT_YEAR = re.compile(r"^[-'/] ?([012]\d)$")
-_DAY = re.compile(rf"^{_D}[日号]$")
-# Matches "第一季度", "Q1"; not "Q12".
-_QUARTER = re.compile(r"第?([一二三四1-4])季度?|(?<![a-z])q([1-4])(?!\d)", re.I)
-# Matches "上半年" (first half-year), "H2"; not "March2".
-_HALF = re.compile(r"([上下])半年|(?<![a-z])h([12])(?!\d)", re.I)
+_LONE_DAY = re.compile(rf"^{LONE_DAY}$")
+# A heading may abbreviate these: 一季, Q1, H2.
+_QUARTER = re.compile(rf"{QUARTER}|第?[一二三四1-4]季|(?<![a-z])q[1-4](?!\d)", re.I)
+_HALF_YEAR = re.compile(rf"{HALF_YEAR}|(?<![a-z])h[12](?!\d)", re.I)
 
 
 class When(NamedTuple):
@@ -125,44 +136,38 @@ def split_when(text: str) -> tuple[When, str]:
     if match := take(_YEAR_RANGE):
         return When(label=match[0], is_undated=True), text
     if match := take(_NUMERIC_DATE):
-        month = match[2] or match[4]
-        day = match[3] or match[5] or 0
-        return When(int(match[1]), int(month), int(day)), text
+        year, month, *days = list_numbers(match[0])
+        return When(year, month, days[0] if days else 0), text
     match = take(_YEAR_IN_TEXT)
     year = int(match[1] or f"20{match[2]}") if match else 0
     if match := take(_MONTH_RANGE):
-        months = range(int(match[1]), int(match[2]) + 1)
+        first, last = list_numbers(match[0])
+        months = range(first, last + 1)
         # A range across New Year, such as 11-2月, is empty and belongs to no single year.
         return When(year, months=months, label=match[0], is_undated=not months), text
-    if match := take(_MONTH_AND_DAY):
-        is_several_days = bool(match[3])  # 3月5日-7日 is dated only by its month
-        return When(year, int(match[1]), 0 if is_several_days else int(match[2] or 0)), text
-    if match := take(_SHORT_DATE):
-        is_shortened = match[2] == "." and match[3] in ("1", "2", "3")  # 3.10 shows as 3.1
-        return When(year, int(match[1]), 0 if is_shortened else int(match[3])), text
+    if match := take(_MONTH_AND_DAYS):
+        month, *days = list_numbers(match[0])
+        return When(year, month, days[0] if len(days) == 1 else 0), text  # 5日-7日 is no one day
+    if match := take(_SHORT_DAY):
+        month, day = list_numbers(match[1])
+        return When(year, month, 0 if list_shortened_days(match[1]) else day), text
     if match := take(_NAMED_MONTH):
         short_year = None if year else take(_SHORT_YEAR)
         year = 2000 + int(short_year[1]) if short_year else year
         return When(year, read_month_name(match["month"])), text
-    if match := take(_QUARTER) or take(_HALF):
-        return _part_of_year(year, match), text
-    match = take(_DAY)
-    return When(year, day=int(match[1]) if match else 0), text
+    if match := take(_QUARTER) or take(_HALF_YEAR):
+        return _read_part_of_year(year, match[0].casefold()), text
+    match = take(_LONE_DAY)
+    return When(year, day=list_numbers(match[0])[0] if match else 0), text
 
 
-def _part_of_year(year: int, match: re.Match[str]) -> When:
-    if match.re is _QUARTER:
-        length = 3
-        words = "一二三四"
-        name = "第{}季度"
-    else:
-        length = 6
-        words = "上下"
-        name = "{}半年"
-    sign = match[1] or match[2]
-    index = words.index(sign) if sign in words else int(sign) - 1
-    months = range(1 + length * index, 1 + length * (index + 1))
-    return When(year, months=months, label=name.format(words[index]))
+def _read_part_of_year(year: int, text: str) -> When:
+    if text in ("上半年", "h1"):
+        return When(year, months=range(1, 7), label="上半年")
+    if text in ("下半年", "h2"):
+        return When(year, months=range(7, 13), label="下半年")
+    months = list_months_of_quarter(text)
+    return When(year, months=months, label=f"第{chinese_numeral(months[-1] // 3)}季度")
 
 
 def is_several_months(text: str) -> bool:

@@ -57,6 +57,7 @@ PURE = {
     "shared.parsing.clock_times",
     "shared.parsing.dates",
     "shared.parsing.days_in_text",
+    "shared.parsing.date_forms",
     "shared.parsing.identity_numbers",
     "shared.parsing.numbers",
     "shared.parsing.personal_numbers",

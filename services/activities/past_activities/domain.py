@@ -21,6 +21,7 @@ from datetime import date, time
 
 from shared.parsing.cells import strip_list_marker
 from shared.parsing.clock_times import DAY_PART, TIMES_IN_TEXT
+from shared.parsing.date_forms import FULL_DATE
 from shared.parsing.dates import parse_date
 from shared.parsing.numbers import head_count_in
 from shared.parsing.personal_numbers import has_personal_number
@@ -35,11 +36,10 @@ _CLAUSE_END = re.compile(r"[\n\t，,。；;！!？?【】\[\]|]")
 _NUMBER = r"[\d一二三四五六七八九十两]{1,3}"
 _UNTIL = r"\s*(?:[-－–—~～]+|至|到)\s*"
 
-_FULL_DATE = r"\d{4}\s?[-/.年]\s?\d\d?\s?[-/.月]\s?\d\d?[日号]?"
 # "12.28" is a date only if no other word is attached: not in 3.8妇女节 or 2.5小时.
 _SHORT_DATE = r"(?<![\d.:：-])\d\d?[./]\d\d?(?:[日号]|(?=[\s(（周星上中下早晚]|$))"
 _DATE = re.compile(
-    rf"(?P<date>{_FULL_DATE}|{_NUMBER}月{_NUMBER}[日号]?|{_SHORT_DATE})"
+    rf"(?P<date>{FULL_DATE}[日号]?|{_NUMBER}月{_NUMBER}[日号]?|{_SHORT_DATE})"
     rf"(?:\s*[(（]?[本这]?(?P<weekday>{WEEKDAY})[)）]?)?"
     rf"(?P<further>(?:{_UNTIL}|、)(?:{_NUMBER}月)?{_NUMBER}[日号])?"  # "12月28日至30日"
 )

@@ -15,6 +15,7 @@ from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading
 from shared.imports.reading.lines import is_total
 from shared.imports.units import is_unit
+from shared.parsing.date_forms import LONE_YEAR, QUARTER
 from shared.spreadsheets import Merge, Sheet
 from shared.spreadsheets.columns import unique_name
 
@@ -23,7 +24,7 @@ _MAX_LINES = 5
 _MAX_GROUP_LENGTH = 16
 _NUMBER = re.compile(r"[\d\s.,:/+-]+")
 # A period under the title: （2026年上半年）, 2026年第一季度.
-_SUBTITLE = re.compile(r"[(（].*(?:\d{4}|季度|半年).*[)）]|\d{4}年度?第?[一二三四1-4]季度")
+_SUBTITLE = re.compile(rf"[(（].*(?:\d{{4}}|季度|半年).*[)）]|{LONE_YEAR}{QUARTER}")
 # An upper heading for a relative or contact: 监护人信息 (guardian), 配偶 (spouse).
 _OTHER_PERSON = re.compile(r"(?:监护人|家长|紧急联系人|配偶|推荐人|父亲|母亲)(?:信息|情况)?")
 # An upper heading for any one person: 留守儿童基本情况, 爱心妈妈, but not 基本情况 alone.

@@ -17,6 +17,7 @@ from shared.imports.choices import HEADER, KEEP, SECTION, SKIP
 from shared.imports.columns import Column, has_text
 from shared.imports.layout import Layout, Reason
 from shared.imports.reading.name_lists import names_nobody
+from shared.parsing.date_forms import FULL_DATE, MONTH_AND_DAY
 from shared.people.names import is_full_name
 from shared.spreadsheets import Line
 
@@ -54,7 +55,7 @@ _COUNT_OR_GROUP = re.compile(
     r"共?[\d.]{1,5}\s*[人户名条场次个项]{0,2}|.*(?:[村镇乡队组]|社区|街道)"
 )
 # 2026-03-01 or 3月1日, but not the month 2026年3月.
-_DAY = re.compile(r"\d{4}[-/.]\d\d?[-/.]\d|\d月\d\d?日")
+_DAY = re.compile(f"{FULL_DATE}|{MONTH_AND_DAY}日")
 # Two or three Chinese characters: 王秀英, "王 芳".
 _NAME = re.compile(r"[\u4e00-\u9fff]\s*[\u4e00-\u9fff]{1,2}")
 # A short numbered item, which may be a name or a note: "1. 王芳", "2、自带水".

@@ -6,9 +6,10 @@ from typing import NamedTuple
 
 from services.volunteers.earlier_hours.operations.cells import can_read, duration_in
 from services.volunteers.earlier_hours.operations.date_cells import list_clocks, parse_when
-from shared.imports.columns import CellUnreadable
+from shared.imports.columns import CellUnreadable, normalise_code
 from shared.parsing.clock_times import (
     DAY_MINUTES,
+    TIMES_IN_TEXT,
     Clock,
     is_likeliest_evident,
     list_ranges,
@@ -18,8 +19,6 @@ from shared.parsing.numbers import HOURS
 from shared.parsing.partial_dates import UNKNOWN, When
 
 _LONGEST_UNCONFIRMED = 6 * 60  # of a span that passes noon or midnight without saying so
-# Matches "9:00", "九点", "9 am"; not "9".
-_CLOCK_MARK = re.compile(r"\d[:：]\d|[\d一二两三四五六七八九十]点|\d ?[ap]m", re.I)
 _BETWEEN_RANGES = re.compile(r"^[\s,;、/和及]*")
 
 
@@ -92,8 +91,13 @@ def find_certain_span(start: Clock, end: Clock) -> tuple[int, int] | None:
 
 
 def is_clock_time(text: str) -> bool:
-    return bool(_CLOCK_MARK.search(text)) and can_read(parse_moment, text)
+    return _has_time(text) and can_read(parse_moment, text)
 
 
 def is_time_range(text: str) -> bool:
-    return bool(_CLOCK_MARK.search(text)) and can_read(parse_time_ranges, text)
+    return _has_time(text) and can_read(parse_time_ranges, text)
+
+
+def _has_time(text: str) -> bool:
+    """Check for 9:00, 九点 or 9 am. A bare 9 may be an amount."""
+    return "点" in text or bool(re.search(TIMES_IN_TEXT, normalise_code(text).casefold()))

@@ -15,7 +15,6 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import date
-from itertools import pairwise
 
 from services.registers.custom_registers.cases.reading.columns import (
     ENDED_COLUMN,
@@ -31,11 +30,19 @@ from services.registers.custom_registers.cases.reading.findings import (
 from services.registers.custom_registers.cases.reading.vocabulary import subject_of
 from services.registers.custom_registers.domain.errors import RegisterYearUnclear
 from shared.imports.captions import stated_month, stated_year
-from shared.imports.choices import KEEP, Choices
+from shared.imports.choices import Choices
 from shared.imports.columns import normalise_code
 from shared.imports.layout import Heading, Layout, Statement
+from shared.imports.new_year import ask_about_rows, find_crossing, find_only_year
 from shared.imports.questions import Option, Question, Tick, answer
 from shared.imports.years import YEAR, propose_own_years
+from shared.parsing.date_forms import (
+    LONE_DAY,
+    SHORT_YEAR_DATE,
+    SHORTENED_DAY,
+    SHORTENED_MONTH,
+    list_shortened_days,
+)
 from shared.parsing.date_words import YEAR_IN_TEXT
 from shared.parsing.dates import DayUnclear
 from shared.parsing.periods import lacks_year, parse_last_period, parse_whole_span
@@ -45,20 +52,16 @@ from shared.time.periods import first_day
 YEAR_HEADINGS = (YEAR.zh, *YEAR.also)
 # The day on which the table was filled in: 填表日期：2026年1月5日, but not 2026年台账.
 _FILING_DAY = re.compile(r"(?:日期|时间)[:：] *(\d{4}\D\d\d?\D\d\d?)")
-# A day that may have lost a final zero: 3.1 or 12.3, but not 3.8.
-_SHORT_DAY = re.compile(r"(\d\d?)\.([123])")
-# January, or October without its zero: 2025.1, but not 2025.2.
-_SHORT_MONTH = re.compile(r"(\d{4})\.1")
+_SHORT_DAY = re.compile(SHORTENED_DAY)
+_SHORT_MONTH = re.compile(SHORTENED_MONTH)
 # A date whose year may stand first or last: 25.3.8, but not 2025.3.8.
-_SHORT_YEAR = re.compile(r"(\d\d)[-/.](\d\d?)[-/.](\d\d?)")
+_SHORT_YEAR = re.compile(rf"(?=\d\d){SHORT_YEAR_DATE}")
 # A sign of a range of dates: 3月5日至8日 or 3.5-3.8, but not 2026-03-05.
 _RANGE = re.compile(r"[~〜至到‐-―]|[./年月日号].*-|-.*-.*-")
 # A stand-in year for comparing dates that have none. It must allow 29 February.
 _LEAP_YEAR = 2000
 _YEARS_OFFERED = 3
 _MAX_EXAMPLES = 3
-_LAST_MONTHS = (11, 12)
-_FIRST_MONTHS = (1, 2, 3)
 
 Cells = Mapping[int, str]
 """The texts of a column by row number."""
@@ -134,7 +137,7 @@ def _read_cells(layout: Layout, heading: Heading) -> dict[int, str]:
     field = layout.fields[heading.name]
     cells = {number: normalise_code(text) for number, text in filled_cells(layout, heading)}
     months = set(filter(None, map(stated_month, layout.titles)))
-    days = [text for text in cells.values() if re.fullmatch(r"\d\d?[日号]", text)]
+    days = [text for text in cells.values() if re.fullmatch(LONE_DAY, text)]
     if days and len(months) == 1:
         assume(layout, Choices(values={field: {day: f"{min(months)}月{day}" for day in days}}))
     replaced = layout.choices.values.get(field, {})
@@ -206,20 +209,16 @@ def _list_readings(text: str, today: date) -> list[str]:
     >>> _list_readings("3.8", date(2026, 6, 1))
     []
     """
-    if match := _SHORT_DAY.fullmatch(text):
-        days = [f"{match[1]}月{match[2]}日", f"{match[1]}月{match[2]}0日"]
+    if days := list_shortened_days(text):
         return [day for day in days if _read_day(day)]
-    if match := _SHORT_MONTH.fullmatch(text):
-        has_october = f"{match[1]}-10" <= f"{today:%Y-%m}" or int(match[1]) > today.year
-        return [f"{match[1]}年1月", *[f"{match[1]}年10月"] * has_october]
+    if _SHORT_MONTH.fullmatch(text):
+        year = text[:4]
+        has_october = f"{year}-10" <= f"{today:%Y-%m}" or int(year) > today.year
+        return [f"{year}年1月", f"{year}年10月"] if has_october else [f"{year}年1月"]
     with suppress(Invalid):
-        if (match := _SHORT_YEAR.fullmatch(text)) and isinstance(
-            parse_date_cell(text), UnclearDate
-        ):
-            days = [
-                f"20{match[1]}年{match[2]}月{match[3]}日",
-                f"20{match[3]}年{match[2]}月{match[1]}日",
-            ]
+        if _SHORT_YEAR.fullmatch(text) and isinstance(parse_date_cell(text), UnclearDate):
+            first, month, last = re.findall(r"\d+", text)
+            days = [f"20{first}年{month}月{last}日", f"20{last}年{month}月{first}日"]
             return [day for day in days if _read_day(day)]
     return []
 
@@ -321,67 +320,14 @@ def _word_in_english(match: re.Match[str]) -> str:
 
 
 def _ask_about_new_year(layout: Layout, heading: Heading, cells: Cells, today: date) -> None:
-    """Ask about a January that follows December in a list that states one year."""
-    years = {statement.text for statement in layout.stated.get(YEAR.name, ())}
-    key = f"new year in {layout.address(layout.header[-1].number, heading.position)}"
-    has_one_year = len(years) == 1 and YEAR.name not in layout.section_fields
-    if not has_one_year or key in layout.answers:
+    """Hold back the rows that may be in another year. The API is asked only in evident cases."""
+    year = find_only_year(layout)
+    crossing = find_crossing(heading, cells) if year else None
+    if not (crossing and (layout.is_on_page or crossing.is_evident)):
         return
-    [year] = years
-    if not all(map(lacks_year, cells.values())) or not year.isdecimal():
-        return
-    days = {text: _read_day(text) for text in set(cells.values())}
-    months = {number: day.month for number, text in cells.items() if (day := days[text])}
-    turn = _find_turn_of_year(months)
-    if turn is None:
-        return
-    before = {number: cells[number] for number in months if number < turn}
-    after = {number: cells[number] for number in months if number >= turn}
-
-    # Either the later rows are in the next year, or the earlier rows are in the previous one.
-    corrections = []
-    if all(months[number] in _FIRST_MONTHS for number in after) and int(year) < today.year:
-        corrections.append(_prefix_year(int(year) + 1, after))
-    if all(months[number] in _LAST_MONTHS for number in before):
-        in_previous_year = _prefix_year(int(year) - 1, before)
-        if re.search("春节|元旦|两节|新春", " ".join(layout.titles)):
-            # A title such as 2026年春节慰问 names the new year, so this option comes first.
-            corrections.insert(0, in_previous_year)
-        else:
-            corrections.append(in_previous_year)
-    if not corrections:
-        return
-
-    options = [_offer_dates(layout, heading, cells, dates) for dates in corrections]
-    options.append(answer(key, KEEP, f"都是{year}年", f"All are in {year}"))
-    last = before[max(before)]
-    zh = f"{after[turn]} 排在 {last} 之后。这张表跨年了吗？"
-    en = f"{after[turn]} follows {last}. Does the list cross New Year?"
-    question = Question(key, zh, en, options)
-    for number in {number for dates in corrections for number in dates}:
-        error = RegisterYearUnclear(field=layout.fields[heading.name])
-        findings_of(layout).add_doubt(number, error, question)
-
-
-def _find_turn_of_year(months: Mapping[int, int]) -> int | None:
-    """Return the row at which a new year seems to begin. ``months`` has each row's month.
-
-    The months must go backwards exactly once, from November or December to January or February.
-
-    >>> _find_turn_of_year({4: 11, 5: 12, 6: 1, 7: 2})
-    6
-    >>> _find_turn_of_year({4: 9, 5: 1}) is None
-    True
-    """
-    turns = [later for earlier, later in pairwise(months) if months[later] < months[earlier]]
-    if len(turns) != 1:
-        return None
-    [turn] = turns
-    row_before = max(number for number in months if number < turn)
-    if months[row_before] in _LAST_MONTHS and months[turn] <= 2:
-        return turn
-    return None
-
-
-def _prefix_year(year: int, cells: Cells) -> Cells:
-    return {number: f"{year}年{text}" for number, text in cells.items()}
+    if question := ask_about_rows(layout, crossing, year, today.year):
+        edited = {address for option in question.options for address in option.choices.cells}
+        for number in cells:
+            if layout.address(number, heading.position) in edited:
+                error = RegisterYearUnclear(field=layout.fields[heading.name])
+                findings_of(layout).add_doubt(number, error, question)

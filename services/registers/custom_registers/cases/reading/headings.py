@@ -48,10 +48,11 @@ from shared.imports.place_names import level_of, name_key
 from shared.imports.questions import Option, Question, Tick
 from shared.imports.reading.other_people import quote_column
 from shared.imports.years import YEAR
+from shared.parsing.date_forms import HALF_YEAR, LONE_MONTH, QUARTER
 from shared.people.names import is_full_name
 
 # A heading that names a part of the year: 3月 or 第一季度 or 上半年, but not 全年.
-_PERIOD = re.compile(r"(?:\d\d?|[一二三四五六七八九十]{1,2})月份?|第?[1-4一二三四]季度|[上下]半年")
+_PERIOD = re.compile(f"{LONE_MONTH}|[一二三四五六七八九十]{{1,2}}月份?|{QUARTER}|{HALF_YEAR}")
 _MAX_OPTIONS = 8
 _MAX_OFFERS = 2
 

@@ -35,6 +35,7 @@ from services.registers.custom_registers.domain.definitions import DATES, NUMBER
 from shared.imports.layout import Heading
 from shared.imports.place_names import level_of, name_key
 from shared.parsing.amounts import amount_in, is_plain_number
+from shared.parsing.date_forms import LONE_DAY
 from shared.people.names import is_full_name
 from shared.refusal import Invalid
 
@@ -83,7 +84,7 @@ def is_amount(text: str) -> bool:
 def is_date(text: str) -> bool:
     with suppress(Invalid):
         return bool(parse_date_cell(text))
-    return bool(re.fullmatch(r"\d\d?[日号]", text))
+    return bool(re.fullmatch(LONE_DAY, text))
 
 
 def holds_dates(heading: Heading, texts: Sequence[str]) -> bool:

@@ -49,6 +49,8 @@ from shared.imports.reading.lines import LineSorter
 from shared.imports.reading.tables import find_tables
 from shared.imports.units import unit_captions
 from shared.parsing.amounts import is_money
+from shared.parsing.date_forms import HALF_YEAR, LONE_MONTH, QUARTER
+from shared.parsing.date_words import YEAR
 from shared.parsing.identity_numbers import has_identity_number
 from shared.parsing.personal_numbers import has_mobile_number
 from shared.people.names import is_full_name
@@ -304,7 +306,7 @@ def _choose_counting(
         return bool(words.find_all(words.QUALIFIERS, name)), bool(re.search("年[份度]", name))
 
     def is_past(item: SuggestedColumn) -> bool:
-        years = re.findall(r"(?:19|20)\d\d(?=\D|$)", " ".join(_cells_of(layout, item)))
+        years = re.findall(rf"{YEAR}(?!\d)", " ".join(_cells_of(layout, item)))
         is_other = words.find_all(words.QUALIFIERS, item.column["name"]) - {"planned"}
         return not is_other and all(int(year) <= today.year for year in years)
 
@@ -357,7 +359,7 @@ def _clean_title(text: str) -> str:
     '小额贷款台账'
     """
     text = re.sub(r"^附[件表] ?[\d一二三四五六七八九十-]*[:：]?|[(（][^()（）]*[)）]", "", text)
-    text = re.sub(r"(?:19|20)\d\d(?:年度?)?(?:\d\d?月份?)?|第?[一二三四]季度|[上下]半年", "", text)
+    text = re.sub(f"{YEAR}(?:年度?)?(?:{LONE_MONTH})?|{QUARTER}|{HALF_YEAR}", "", text)
     return re.sub(r"(?<=[^\x00-\x7f])\s+|\s+(?=[^\x00-\x7f])", "", text).strip(" -_—")
 
 

@@ -8,7 +8,6 @@ import re
 from calendar import monthrange
 from collections.abc import Sequence
 from datetime import date
-from itertools import pairwise
 
 from services.volunteers.earlier_hours.operations.reading.plan import TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import (
@@ -16,8 +15,9 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     label,
 )
 from shared.imports.layout import Heading, Layout
+from shared.imports.new_year import count_new_years, settle_first_year
 from shared.imports.questions import Question, answer
-from shared.parsing.date_words import YEAR, YEAR_IN_TEXT
+from shared.parsing.date_forms import SHORTENED_MONTH
 from shared.parsing.partial_dates import When, split_when
 from shared.parsing.weekdays import WEEKDAY, list_weekdays
 
@@ -58,9 +58,10 @@ def continue_years(layout: Layout, meanings: Meanings, candidates: Sequence[Head
     """Give 12月 the year of 2019年11月 before it, and the 1月 after it the next year."""
     monthly = [item for item in candidates if meanings[item].when.month]
     dates = _read_months(monthly, meanings)
-    new_years = _count_new_years(dates)
+    months = [when.month for when in dates]
+    new_years = count_new_years(months)
     if new_years[-1] and not any(when.year for when in dates):
-        dates[0] = dates[0]._replace(year=_first_year(layout, monthly))
+        dates[0] = dates[0]._replace(year=settle_first_year(layout, label(monthly[:1]), months))
     with_year = [index for index, when in enumerate(dates) if when.year]
     for index, heading in enumerate(monthly):
         year = 0
@@ -79,7 +80,7 @@ def _read_months(monthly: Sequence[Heading], meanings: Meanings) -> list[When]:
     if is_one_per_month and all(_FIRST_OF_MONTH.fullmatch(item.parts[-1]) for item in monthly):
         dates = [when._replace(day=0) for when in dates]  # months entered as dates
     for index, heading in enumerate(monthly):
-        if any(re.fullmatch(r"\d{4}\.1", part) for part in heading.parts):
+        if any(re.fullmatch(SHORTENED_MONTH, part) for part in heading.parts):
             dates[index] = When(dates[index].year, _choose_january_or_october(dates, index))
     return dates
 
@@ -102,36 +103,6 @@ def _choose_january_or_october(dates: Sequence[When], index: int) -> int:
     if before:
         return 10 if before[-1] < 10 else 1
     return 10 if after and after[0] > 10 else 1
-
-
-def _count_new_years(dates: Sequence[When]) -> list[int]:
-    """Count the New Years up to each column. A step back by six months or more is one.
-
-    >>> _count_new_years([When(month=month) for month in (11, 12, 1, 2)])
-    [0, 0, 1, 1]
-    >>> _count_new_years([When(month=month) for month in (3, 2, 1)])
-    [0, 0, 0]
-    """
-    counts = [0]
-    for first, second in pairwise(dates):
-        is_new_year = first.month - second.month > 5
-        counts.append(counts[-1] + int(is_new_year))
-    return counts
-
-
-def _first_year(layout: Layout, monthly: Sequence[Heading]) -> int:
-    """Ask in which year months start that run past December, since a title names only one."""
-    key = f"first year of {layout.reference(layout.header[0].number)}"
-    if YEAR_IN_TEXT.fullmatch(year := layout.answers.get(key, "")):
-        return int(year)
-    stated = re.findall(YEAR, " ".join([layout.sheet_name, *layout.titles]))
-    years = dict.fromkeys(str(int(year) - back) for year in stated for back in (0, 1))
-    name = label(monthly[:1])
-    zh = f"各月跨了年。“{name}”是哪一年？"
-    en = f"The months cross New Year. Which year is “{name}” in?"
-    options = [answer(key, year, f"{year}年", year) for year in years]
-    layout.ask(Question(key, zh, en, options, ("answers", key)))
-    return 0
 
 
 def repeat_weekly_ticks(

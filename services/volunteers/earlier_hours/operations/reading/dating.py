@@ -42,8 +42,10 @@ from shared.imports.choices import ABOVE, EMPTY, Choices
 from shared.imports.columns import Parse, has_text
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Heading, Layout, Statement
+from shared.imports.new_year import ask_about_rows, find_crossing, find_only_year
 from shared.imports.questions import Option, Question, Tick, answer
 from shared.imports.years import propose_own_years
+from shared.parsing.date_forms import list_shortened_days
 from shared.parsing.date_words import YEAR_IN_TEXT
 from shared.parsing.durations import read_minutes
 from shared.parsing.partial_dates import UNKNOWN, When, split_when
@@ -300,13 +302,24 @@ def offer_shortened_days(layout: Layout) -> None:
     dates = (item for item in layout.headings if fields.get(item.name) == "date")
     texts = {text for heading in dates for text in layout.texts(heading)}
     for text in sorted(texts.difference(layout.choices.values.get("date", ()))):
-        if match := re.fullmatch(r"(\d\d?)\.([123])", text):
-            month = f"{match[1]}月"
-            day = match[2]
-            on, off = (Choices(values={"date": {text: t}}) for t in (f"{month}{day}日", month))
-            zh = f"{text} → {month}{day}日，不是{day}0日"
+        if days := list_shortened_days(text):
+            month, day = text.split(".")
+            on, off = (Choices(values={"date": {text: own}}) for own in (days[0], f"{month}月"))
+            zh = f"{text} → {days[0]}，不是{day}0日"
             en = f"{text} → day {day}, not {day}0"
             layout.offers.append(Tick(zh, en, on, off))
+
+
+def ask_about_new_year(layout: Layout) -> None:
+    """Ask on the review page about dates that may be in the year before or after the table's."""
+    year = find_only_year(layout)
+    if not (layout.is_on_page and year):
+        return
+    for heading in layout.headings_of("date")[:1]:
+        texts = {line.number: heading.text_in(line) for line in layout.data}
+        crossing = find_crossing(heading, texts)
+        if crossing and (question := ask_about_rows(layout, crossing, year)):
+            layout.ask(question)
 
 
 def settle_year(layout: Layout, plan: TableInterpretation) -> None:

@@ -28,7 +28,6 @@ from services.volunteers.earlier_hours.operations.reading.bank.served_hours impo
 )
 from services.volunteers.earlier_hours.operations.reading.durations import settle_durations
 from services.volunteers.earlier_hours.operations.reading.grid.finder import GridFinder
-from services.volunteers.earlier_hours.operations.reading.new_year import ask_about_new_year
 from services.volunteers.earlier_hours.operations.reading.newer_headings import (
     settle_newer_headings,
 )
@@ -204,7 +203,7 @@ def _find_dates(layout: Layout, plan: TableInterpretation, *, is_alone: bool) ->
     dating.settle_captions(layout, plan, is_alone=is_alone)
     if not (layout.questions or layout.problem):
         dating.settle_year(layout, plan)  # needs to know whether a caption's year was kept
-        ask_about_new_year(layout)
+        dating.ask_about_new_year(layout)
     dating.ask_about_blanks(layout)
     dating.offer_dates(layout, plan)
     dating.offer_shortened_days(layout)  # also checks the column that was just offered
