@@ -2,10 +2,17 @@
 .DEFAULT_GOAL := help
 .PHONY: help setup run demo test ci-test system simulate access-matrix coverage browser faults release-check workers-test arm-test compose-test lint docs bench bundle pictures clean
 PYTHON := .venv/bin/python
+# Ctrl-C stops make too, which adds a line of its own to the script's unless the command succeeds.
+SET_UP := trap 'exit 0' INT; sh deploy/setup.sh
+# $(value …) keeps a dollar sign in a folder's name, which make would expand.
+ifeq ($(origin KINDHOURS_DATA),command line)
+override KINDHOURS_DATA := $(value KINDHOURS_DATA)
+export KINDHOURS_DATA
+endif
 # Otherwise each of the many processes that commands and tests start would compile the source again.
 unexport PYTHONDONTWRITEBYTECODE
 # Beside the downloads, so that a new clone checks only the files that differ from another clone's.
-export MYPY_CACHE_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/kindhours/mypy
+export MYPY_CACHE_DIR ?= $(or $(value XDG_CACHE_HOME),$(value HOME)/.cache)/kindhours/mypy
 ARGS ?=
 # The number of test processes; auto follows the cores (tests/support/cores.py).
 JOBS ?= auto
@@ -44,10 +51,10 @@ help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  make \1\t\2/p' $(MAKEFILE_LIST) | expand -t 22
 
 setup: ## install what is missing: Python, locked packages, MongoDB, RabbitMQ, nginx (done by every other target)
-	@sh deploy/setup.sh
+	@$(SET_UP)
 
 run: ## start everything on this machine; LAN=yes to try it on a phone, SETUP=yes for your own office
-	@sh deploy/setup.sh run
+	@$(SET_UP) run
 	@$(PYTHON) -m deploy.cli run
 
 demo: setup ## simulate a season and verify the hours; make demo VOLUNTEERS=300 for a small one
@@ -57,11 +64,11 @@ test: setup ## test the units and the main flow; ALL=yes for every quick test, F
 	@$(TEST)
 
 ci-test: setup ## run the tests that .ci/run adds to make test
-	@sh deploy/setup.sh browser
+	@$(SET_UP) browser
 	@$(PYTEST) --tier=ci $(PARALLEL) --extra-process $(ARGS)
 
 system: setup ## run the slow and system tests: browser, faults, installation, upgrade, backup; PART=browser for one part
-	@sh deploy/setup.sh browser
+	@$(SET_UP) browser
 	@$(PYTEST) -m '(slow or system) and not drill' $(if $(PART),--part='$(PART)') $(PARALLEL) --extra-process $(ARGS)
 
 simulate: setup ## play random histories in a simulated county; make simulate MINUTES=60 for longer
@@ -78,11 +85,11 @@ coverage: setup ## report the line and branch coverage of the quick tests for ea
 	@$(PYTHON) -m tests.support.coverage_report var/coverage/report.json
 
 browser: setup ## run all browser scenarios: phone and desktop, both languages, JavaScript on and off
-	@sh deploy/setup.sh browser
+	@$(SET_UP) browser
 	@BROWSER_SCENARIOS=all $(PYTEST) tests/browser $(ARGS)
 
 faults: setup ## kill, freeze and cut off processes and cluster hosts under load, then verify the hours
-	@sh deploy/setup.sh faults
+	@$(SET_UP) faults
 	@FAULTS=long $(PYTEST) tests/faults $(ARGS)
 
 release-check: setup ## as root, run every test that .ci/run leaves out; PART=pages for one part
@@ -93,8 +100,8 @@ release-check: setup ## as root, run every test that .ci/run leaves out; PART=pa
 # CI=true turns a skipped test into a failure: without root, much of the check would be skipped.
 # The drills of the installation and of the clusters need the machine to themselves.
 release-check-%:
-	@sh deploy/setup.sh browser
-	@sh deploy/setup.sh faults
+	@$(SET_UP) browser
+	@$(SET_UP) faults
 	@CI=true BROWSER_SCENARIOS=all FAULTS=long $(PYTEST) --tier=release --part='$*' \
 		$(if $(filter installation faults,$*),,$(PARALLEL) --extra-process) $(ARGS)
 
@@ -102,7 +109,7 @@ release-check-containers:
 	@$(MAKE) --no-print-directory compose-test
 
 arm-test: setup ## run the unit tests and one check-out on an emulated Arm processor; ARGS for other tests
-	@sh deploy/setup.sh arm
+	@$(SET_UP) arm
 	@$(PYTHON) -m tests.support.emulated_arm $(ARGS)
 
 workers-test: setup ## run the worker and fault tests on another Python; make workers-test ON=python3.14
@@ -114,25 +121,25 @@ compose-test: setup ## build, use and remove the containers, on this machine's D
 lint: setup docs ## check style, types, import rules and the manual
 	@$(PYTHON) -m ruff check .
 	@$(PYTHON) -m ruff format --check .
-	@.venv/bin/djlint --check --quiet services shared/*/templates
-	@.venv/bin/djlint services shared/*/templates
+	@$(PYTHON) -m djlint --check --quiet services shared/*/templates
+	@$(PYTHON) -m djlint services shared/*/templates
 	@$(PYTHON) -m mypy
-	@.venv/bin/lint-imports
+	@$(PYTHON) .venv/bin/lint-imports
 	@$(PYTHON) -m deploy.documents.evidence
 
 docs: ## build the manual as a site in var/manual and check its links; SERVE=yes to read and search it
-	@sh deploy/setup.sh docs
+	@$(SET_UP) docs
 	@NO_MKDOCS_2_WARNING=1 var/docs/bin/python -m mkdocs $(if $(SERVE),serve,build)
 
 bench: setup ## measure and write docs/develop/benchmarks.md; make bench ONLY=rush EVENTS=5000 for a quick one
-	@sh deploy/setup.sh bench
+	@$(SET_UP) bench
 	@var/bench/bin/python -m tests.benchmarks.main --only "$(ONLY)" --events $(EVENTS) $(ARGS)
 
 bundle: setup ## build var/bundle/kindhours-….tar.gz, which installs without a network or Python; PROCESSOR=aarch64 for Arm
 	@$(PYTHON) -m deploy.bundle $(if $(PROCESSOR),--processor '$(PROCESSOR)') $(ARGS)
 
 pictures: setup ## regenerate the manual's screenshots and diagrams
-	@sh deploy/setup.sh browser
+	@$(SET_UP) browser
 	@$(PYTHON) -m deploy.pictures --photographs --tour --pages
 
 clean: ## delete the virtual environment and all local data

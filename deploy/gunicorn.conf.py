@@ -1,5 +1,6 @@
 """Gunicorn settings for every service, in containers and in the local run."""
 
+import glob
 import os
 import tempfile
 from typing import Any
@@ -44,4 +45,5 @@ def child_exit(server: Any, worker: Any) -> None:
     """Remove a dead worker's gauges from the metrics."""
     from prometheus_client import multiprocess  # reads PROMETHEUS_MULTIPROC_DIR on import
 
-    multiprocess.mark_process_dead(worker.pid)  # type: ignore[no-untyped-call]
+    pattern = glob.escape(_counters.name)  # the library uses the folder's path as a pattern
+    multiprocess.mark_process_dead(worker.pid, pattern)  # type: ignore[no-untyped-call]

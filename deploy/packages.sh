@@ -8,6 +8,9 @@ uv=$1 python=$2 index=$3
 shift 3
 requirements=$(mktemp) build_tools=$(mktemp)
 trap 'rm -f "$requirements" "$build_tools"' EXIT
+# uv builds in its cache, where setuptools would take $ and braces in the path for variables, and
+# a colon would split PATH. A temporary cache avoids both.
+case $("$uv" cache dir) in *[\${}:]*) export UV_NO_CACHE=1 ;; esac
 # Packages without a wheel are built here, with tools that are held to the lock too.
 "$uv" export --frozen --quiet --python "$python" --no-emit-project --all-groups >"$build_tools"
 "$uv" export --frozen --quiet --python "$python" --no-emit-project "$@" >"$requirements"

@@ -190,6 +190,13 @@ install_ephios() {
     fi
 }
 
+# Errors are held back until the end, so that Ctrl-C can drop those of the step that it interrupts.
+errors=$(mktemp)
+exec 3>&2 2>"$errors"
+trap 'cat "$errors" >&3; rm -f "$errors"' EXIT
+trap 'echo "Set-up was interrupted. Run the same command again to continue." >"$errors"; exit 130' INT
+trap 'exit 1' HUP TERM
+
 if ! synced; then
     check_system
     find_uv || install_uv

@@ -133,7 +133,11 @@ async def install(packages: Path, release: Path, only: list[str]) -> None:
                 records.append(rattler.RepoDataRecord(record, file_name, url, mirrors.CONDA_FORGE))
             prefix = release / (".venv" if name == "python" else f"var/programs/{program}")
             await rattler.install(
-                records, prefix, cache_dir=Path(scratch, "cache"), show_progress=False
+                records,
+                prefix,
+                cache_dir=Path(scratch, "cache"),
+                show_progress=False,
+                **programs.embedding_options(prefix),
             )
             programs.remove_broker_plugins(prefix)
             (prefix / "whole").touch()  # marks a complete installation for local/programs.py

@@ -5,6 +5,7 @@
 
 import os
 import platform
+import re
 import struct
 import sys
 from pathlib import Path
@@ -16,7 +17,10 @@ _CPU_INFO = Path("/proc/cpuinfo")
 _AUXILIARY_VECTOR = Path("/proc/self/auxv")
 _AT_HWCAP = 16
 _ARMV8_2_FEATURES = 1 << 9 | 1 << 16 | 1 << 20  # fphp, dcpop, asimddp: no earlier core has any
-_USE_CONTAINERS = "Use a Linux virtual machine or containers (docs/operate/install.md)."
+# A colon separates the folders in PATH and its like. The ranges are the control characters, and the
+# code points in which Python keeps bytes that are not UTF-8.
+_UNUSABLE_IN_PATH = re.compile("[:\x00-\x1f\udc80-\udcff]")
+_USE_CONTAINERS = "Use a Linux virtual machine or containers (docs/operate/trial.md)."
 
 
 def require_supported() -> None:
@@ -42,6 +46,17 @@ def require_supported() -> None:
         )
 
 
+def require_usable_folder(folder: Path, remedy: str) -> None:
+    """Exit with a one-line explanation if programs cannot run from ``folder``."""
+    path = os.fsencode(folder).decode("utf-8", "surrogateescape")  # the same in every locale
+    unusable = _UNUSABLE_IN_PATH.search(path)
+    if unusable:
+        sys.exit(
+            f"Kindhours cannot run programs from {path!r}, because the path contains "
+            f"{unusable.group()!r}. {remedy}"
+        )
+
+
 def _can_run_mongodb(machine: str) -> bool:
     if machine == "x86_64":
         return "avx" in _CPU_INFO.read_text().split()
@@ -51,3 +66,4 @@ def _can_run_mongodb(machine: str) -> bool:
 
 if __name__ == "__main__":
     require_supported()
+    require_usable_folder(Path.cwd(), "Rename or move the folder.")

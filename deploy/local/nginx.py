@@ -90,8 +90,9 @@ def serve(folder: Path, log: Path, site: str) -> Process:
     user = f"user {getpass.getuser()};" if os.geteuid() == 0 else ""
     (folder / "nginx.conf").write_text(_MAIN.format(user=user))
     program = programs.executable("nginx")
-    command: list[str | Path] = [program, "-e", "stderr", "-p", folder, "-c", folder / "nginx.conf"]
-    return Process("nginx", command, log, patience=5)
+    # Relative paths: in the folder's name, nginx would take $ for a variable and [ for a pattern.
+    command: list[str | Path] = [program, "-e", "stderr", "-p", "./", "-c", "nginx.conf"]
+    return Process("nginx", command, log, folder=folder, patience=5)
 
 
 def reload(server: Process, folder: Path, site: str) -> None:

@@ -9,9 +9,11 @@ import fcntl
 import os
 import platform
 import shutil
+import signal
 import subprocess
 import sys
 from pathlib import Path
+from typing import Any
 
 from deploy import mirrors
 from deploy.local import host
@@ -32,6 +34,8 @@ ALTERNATIVES = {
     "nginx": "set NGINX_PROGRAM to the path of an installed nginx",
     "caddy": "set CADDY_PROGRAM to the path of an installed Caddy",
 }
+_LONGEST_EMBEDDED_PREFIX = 255
+_STAND_IN_PREFIX = "/opt/kindhours/unused"
 
 
 def is_replaced(name: str) -> bool:
@@ -40,7 +44,10 @@ def is_replaced(name: str) -> bool:
 
 def executable(name: str) -> Path:
     """Return the operator's own nginx or Caddy, or else ours. Raises FileNotFoundError."""
-    return Path(os.environ.get(SETTINGS[name]) or folder(name) / "bin" / name)
+    if is_replaced(name):
+        return Path(os.environ[SETTINGS[name]])
+    # bin/nginx is a script that fails if its path has a space.
+    return folder(name) / ("sbin" if name == "nginx" else "bin") / name
 
 
 def not_offered(name: str, version: str, processor: str) -> str:
@@ -79,6 +86,19 @@ def user_cache() -> Path:
     return cache / "kindhours"
 
 
+def embedding_options(prefix: Path) -> dict[str, Any]:
+    """Return options for ``rattler.install`` that embed a stand-in if ``prefix`` would not fit.
+
+    Conda writes the prefix into binaries, which have room for 255 bytes, and into Python's string
+    literals. The programs find their libraries by relative paths, so the stand-in need not exist.
+    """
+    is_too_long = len(bytes(prefix)) > _LONGEST_EMBEDDED_PREFIX
+    breaks_literals = any(character in str(prefix) for character in "'\"\\")
+    if is_too_long or breaks_literals:
+        return {"alternative_target_prefix": _STAND_IN_PREFIX}
+    return {}
+
+
 def remove_broker_plugins(prefix: Path) -> None:
     """Delete RabbitMQ's optional plugins. It loads even disabled ones, which doubles its start."""
     for plugin in prefix.glob("lib/rabbitmq/plugins/rabbitmq_*/"):
@@ -102,6 +122,7 @@ def _install(name: str, version: str) -> str | None:
         from rattler.exceptions import SolverError
 
         host.require_supported()
+        host.require_usable_folder(prefix.parent, "Set XDG_CACHE_HOME to another folder.")
         shutil.rmtree(prefix, ignore_errors=True)  # left by an interrupted install
         print(f"installing {name} {version} from conda-forge", flush=True)
         try:
@@ -127,10 +148,11 @@ async def _from_conda_forge(spec: str, prefix: Path) -> None:
     packages = await rattler.solve(
         [mirrors.conda_channel()], [spec], virtual_packages=rattler.VirtualPackage.detect()
     )
-    await rattler.install(packages, target_prefix=prefix, show_progress=False)
+    await rattler.install(packages, prefix, show_progress=False, **embedding_options(prefix))
 
 
 if __name__ == "__main__":
+    signal.signal(signal.SIGINT, signal.SIG_DFL)  # end at once, without waiting for a download
     exit_code = 0
     for argument in sys.argv[1:]:
         package, _, pinned = argument.partition("=")

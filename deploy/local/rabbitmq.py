@@ -14,7 +14,7 @@ from typing import Any
 
 import amqp
 
-from deploy.local import keys, programs
+from deploy.local import broker_scripts, keys, programs
 from deploy.local.processes import Process
 
 _NODE = "kindhours@localhost"
@@ -54,8 +54,7 @@ def process(
     (folder / "rabbitmq.conf").write_text(_CONFIG.format(port=ports["amqp"]))
     prefix = _programs()
     environment = {  # relative paths: Erlang's files and scripts cannot handle arbitrary ones
-        "HOME": "home",
-        "PATH": f"{prefix / 'bin'}:{os.environ['PATH']}",  # Erlang
+        **_erlang_environment(prefix),
         "RUNNING_UNDER_SYSTEMD": "true",  # no shell between us and the broker
         "ERL_EPMD_PORT": str(ports["epmd"]),
         "ERL_EPMD_ADDRESS": "127.0.0.1",
@@ -95,9 +94,7 @@ def run_rabbitmqctl(folder: Path, epmd_port: int, *arguments: str, stdin: str = 
     """
     prefix = _programs()
     environment = {
-        "HOME": "home",  # holds the broker's cookie, which authenticates the command
-        "LANG": "C.UTF-8",
-        "PATH": f"{prefix / 'bin'}:{os.environ['PATH']}",
+        **_erlang_environment(prefix),
         "ERL_EPMD_PORT": str(epmd_port),
         "ERL_EPMD_ADDRESS": "127.0.0.1",
         "RABBITMQ_CONF_ENV_FILE": "/dev/null",
@@ -121,7 +118,18 @@ def run_rabbitmqctl(folder: Path, epmd_port: int, *arguments: str, stdin: str = 
 
 
 def _programs() -> Path:
-    return programs.folder("rabbitmq-server")
+    prefix = programs.folder("rabbitmq-server")
+    broker_scripts.quote_paths(prefix)  # not when installing: the folder may be renamed later
+    return prefix
+
+
+def _erlang_environment(prefix: Path) -> dict[str, str]:
+    return {
+        "HOME": "home",  # holds the broker's cookie, which authenticates rabbitmqctl
+        "LANG": "C.UTF-8",
+        "PATH": f"{prefix / 'bin'}:{os.environ['PATH']}",
+        "ERL_ROOTDIR": str(prefix / "lib/erlang"),
+    }
 
 
 def can_connect(port: int, user: str, password: str, vhost: str = "/") -> bool:

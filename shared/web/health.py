@@ -1,10 +1,14 @@
 """Health, readiness and metrics of one service's web application."""
 
 import os
+from collections.abc import Iterable
+from pathlib import Path
 
 from flask import Blueprint, Response, current_app, jsonify
 from prometheus_client import CONTENT_TYPE_LATEST, REGISTRY, CollectorRegistry, generate_latest
+from prometheus_client.metrics_core import Metric
 from prometheus_client.multiprocess import MultiProcessCollector
+from prometheus_client.registry import Collector
 from pymongo.errors import PyMongoError
 
 from shared.storage import kernel
@@ -51,10 +55,22 @@ def _readyz() -> tuple[Response, int]:
     return response, 200 if mongo and broker else 503
 
 
+class _WorkersCollector(Collector):
+    """The metrics of all gunicorn workers. The library's collector fails on a path with a "["."""
+
+    def __init__(self, folder: Path) -> None:
+        self._folder = folder
+
+    def collect(self) -> Iterable[Metric]:
+        files = [str(file) for file in self._folder.glob("*.db")]
+        metrics: Iterable[Metric] = MultiProcessCollector.merge(files)  # type: ignore[no-untyped-call]
+        return metrics
+
+
 def _metrics() -> Response:
     if folder := os.environ.get("PROMETHEUS_MULTIPROC_DIR"):
         registry = CollectorRegistry()
-        MultiProcessCollector(registry, folder)  # type: ignore[no-untyped-call]
+        registry.register(_WorkersCollector(Path(folder)))
     else:
         registry = REGISTRY
     return Response(generate_latest(registry), content_type=CONTENT_TYPE_LATEST)
