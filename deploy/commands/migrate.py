@@ -29,6 +29,7 @@ from deploy.declare import declare, missing_queues
 from deploy.local.discovery import get_endpoints
 from deploy.local.mongo import declare_users, logs_slow_operations
 from deploy.local.processes import REFUSED
+from deploy.local.upgrade_backup import BACKED_UP, read_pending
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.messaging.connection import connection_to
 from shared.storage.format import Format, Unfit, migrate, plan
@@ -38,7 +39,7 @@ from shared.storage.mongo import Db
 _MAX_CHANGES_LISTED = 5
 _LOG_WARNING = (
     "warning: MongoDB logs slow operations with names and phone numbers. Start it with "
-    "--slowOpSampleRate 0 and deploy/mongo/redacted.sh (docs/operate/install.md), "
+    "--slowOpSampleRate 0 and deploy/mongo/redacted.sh (docs/operate/own-servers.md), "
     "then delete its old logs."
 )
 
@@ -56,7 +57,8 @@ class Refused(click.ClickException):
     type=click.Path(file_okay=False, path_type=Path),
     help="If any data needs migrating, first write a backup into this folder.",
 )
-def command(dry_run: bool, backup_to: Path | None) -> None:
+@click.option("--stop-after-backup", is_flag=True, hidden=True)  # for `kindhours run`
+def command(dry_run: bool, backup_to: Path | None, stop_after_backup: bool) -> None:
     """Migrate data, indexes, database users and queues.
 
     Run this before starting the services; `kindhours run` does so automatically. Resumes after an
@@ -73,7 +75,9 @@ def command(dry_run: bool, backup_to: Path | None) -> None:
             return client[f"kindhours_{service}"]
 
         if backup_to and not dry_run:
-            _back_up_if_outdated(database_of, endpoints.mongo_uri, backup_to, console)
+            is_written = _back_up_if_outdated(database_of, endpoints.mongo_uri, backup_to, console)
+            if is_written and stop_after_backup:
+                raise SystemExit(BACKED_UP)
         if not dry_run:
             _declare_users(client)
         if logs_slow_operations(client):
@@ -124,8 +128,12 @@ def _prepare_bus(database_of: Callable[[str], Db], amqp_uri: str, dry_run: bool)
 
 def _back_up_if_outdated(
     database_of: Callable[[str], Db], mongo_uri: str, folder: Path, console: Console
-) -> None:
-    """Back up if any service has a migration to run. Raises Refused before anything changes."""
+) -> bool:
+    """Back up if a migration is due and has not begun, and return whether a backup was written.
+
+    Raises Refused before anything changes.
+    """
+    earlier_attempt = read_pending(folder)
     try:
         steps = [plan(database_of(service), _format_of(service)) for service in SERVICES]
         if any(steps):
@@ -135,6 +143,7 @@ def _back_up_if_outdated(
     except OSError as error:
         reason = explain_output(error, folder, "backup")
         raise Refused(f"the data was not migrated, because its backup failed: {reason}") from None
+    return read_pending(folder) != earlier_attempt
 
 
 def _format_of(service: str) -> Format:

@@ -8,6 +8,7 @@ identifies it on later starts. Only an own office runs the "watcher", ``kindhour
 
 import os
 import signal
+import sys
 import threading
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
@@ -17,6 +18,7 @@ from types import FrameType
 
 import click
 from rich.console import Console
+from rich.status import Status
 
 from deploy.admin.own_office import (
     check_settings,
@@ -29,7 +31,7 @@ from deploy.county.client import RequestFailed
 from deploy.county.clock import start_option
 from deploy.county.waiting import WaitTimeout
 from deploy.example.lifecycle import CLOCK_FILE, LATE_WORKERS, ExampleLifecycle
-from deploy.local import network, service_checks, unused_settings, upgrade_backup
+from deploy.local import network, service_checks, unused_settings, upgrade_notices
 from deploy.local.banner import print_addresses, print_banner
 from deploy.local.discovery import STATE
 from deploy.local.first_people import ensure_initial_accounts
@@ -92,7 +94,8 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
     Prints the URL and the accounts. The first start creates example data, unless you pass --setup
     or use your own MongoDB (MONGO_URI). Data of an earlier release is backed up, then migrated.
     """
-    console = Console(highlight=False)
+    console = Console(highlight=False, emoji=False)
+    status = console.status("starting …")
     stop_requested = threading.Event()
     _on_shutdown(_stop_starting)
     office = _has_first_office(setup=setup)
@@ -113,11 +116,16 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
 
     # `kindhours upgrade`, which turns the watcher off, has a backup and a way back of its own.
     stack = _build_stack(
-        prepare, example_setup, lan=lan, is_simulated=at is not None, backs_up=watch
+        prepare,
+        example_setup,
+        lan=lan,
+        is_simulated=at is not None,
+        backs_up=watch,
+        before_migrating=partial(_confirm_migration, console, status),
     )
     try:
         creates_example = with_example and not holds_data(STATE)
-        with _show_progress(console, stack) as update_status:
+        with _show_progress(console, status, stack) as update_status:
             stack.start()
             # If the example was just removed, put the user's own records back. This must come
             # before any account is created.
@@ -169,17 +177,27 @@ def _wait_for_stop(stop_requested: threading.Event, stack: Stack, *, has_watcher
         service_checks.record_until(stop_requested, stack.run.mongo_uri)
 
 
+def _confirm_migration(console: Console, status: Status) -> None:
+    """Show what is due before the migration. In a terminal, also ask whether to go on."""
+    lines = upgrade_notices.describe_preparations(STATE)
+    for line in lines:
+        console.print(line, soft_wrap=True, markup=False)
+    if lines and os.isatty(0) and sys.stdout.isatty():
+        status.stop()  # the spinner would overwrite the question
+        if not click.confirm("Migrate now?", default=None):
+            raise click.ClickException("the data was not migrated")
+        status.start()
+
+
 def _report_migration(console: Console) -> None:
-    for line in upgrade_backup.take_notice(STATE):
+    for line in upgrade_notices.take_result(STATE):
         console.print(line, soft_wrap=True, markup=False)
 
 
 def _describe_failure(error: Exception) -> str:
     """Add how to return to the earlier release, if the start failed after backing up for it."""
-    pending = upgrade_backup.read_pending(STATE / upgrade_backup.FOLDER)
-    if pending is None or not isinstance(error, StartFailed):
-        return str(error)
-    return "\n".join([str(error), *upgrade_backup.describe_way_back(STATE, pending)])
+    way_back = upgrade_notices.describe_way_back(STATE) if isinstance(error, StartFailed) else []
+    return "\n".join([str(error), *way_back])
 
 
 def _has_first_office(*, setup: bool) -> bool:
@@ -219,6 +237,7 @@ def _build_stack(
     lan: bool,
     is_simulated: bool,
     backs_up: bool,
+    before_migrating: Callable[[], None],
 ) -> Stack:
     """Check the settings and build the stack that they describe."""
     for name, is_refused, reason in (
@@ -244,6 +263,7 @@ def _build_stack(
         prepare=prepare,
         before_services=lambda _: example.show_servers_started(),
         backs_up=backs_up,
+        before_migrating=before_migrating,
     )
 
 
@@ -266,7 +286,9 @@ def _stop_starting(_: int, __: FrameType | None) -> None:
 
 
 @contextmanager
-def _show_progress(console: Console, stack: Stack) -> Iterator[Callable[[str], None]]:
+def _show_progress(
+    console: Console, status: Status, stack: Stack
+) -> Iterator[Callable[[str], None]]:
     """Show start-up progress: a status line in a terminal, otherwise plain lines.
 
     Yields a callback for frequent updates, of which a log gets one every few seconds. After the
@@ -276,7 +298,7 @@ def _show_progress(console: Console, stack: Stack) -> Iterator[Callable[[str], N
         stack.on_status = console.print
         yield throttle(console.print, _LOG_SECONDS)
         return
-    with console.status("starting …") as status:
+    with status:
         stack.on_status = lambda line: status.update(line + " …")
         yield stack.on_status
     stack.on_status = console.print

@@ -29,6 +29,7 @@ from deploy.install import (
 from deploy.install.changes import Changes
 from deploy.install.errors import InstallError
 from deploy.install.installer import Report
+from deploy.local import release_history
 from deploy.local.processes import StartFailed
 
 _SPARE_BYTES = 500_000_000
@@ -49,6 +50,7 @@ def upgrade(source: Path, report: Report, *, accept_findings: bool = False) -> N
         preflight.require_programs()
         new_release.require_usable(source, installed)
         if choice := new_release.choose(source, installed, report):
+            _report_actions(installed, report, before_migration=True)
             _require_room(0 if read_release(choice.folder) else RELEASE_BYTES)
             tolerated = _verify_before(report, accept_findings=accept_findings)
             try:
@@ -59,6 +61,7 @@ def upgrade(source: Path, report: Report, *, accept_findings: bool = False) -> N
             for line in new_release.updates(_installed().programs, installed.programs):
                 report(f"updated {line}")
             report(f"Kindhours {_installed().version} is ready")
+            _report_actions(installed, report, before_migration=False)
         else:
             new_release.remove_unused()
             versions = ", ".join(f"{name} {number}" for name, number in installed.programs.items())
@@ -72,6 +75,14 @@ def _installed() -> Release:
     if release is None or not installer.is_finished():
         raise InstallError("the installation is unfinished: run `kindhours install` again")
     return release
+
+
+def _report_actions(earlier: Release, report: Report, *, before_migration: bool) -> None:
+    actions = release_history.list_actions(earlier.version, before_migration=before_migration)
+    for line in actions:
+        report(line)
+    if actions and before_migration:
+        report("If one of these is still to do, press Ctrl-C now, and upgrade afterwards.")
 
 
 def _recover(report: Report) -> None:

@@ -93,7 +93,7 @@ class Fork(Process):
 
 @dataclass
 class Task(Process):
-    """A fork of ``template`` that runs once, and keeps its files in the empty folder ``scratch``.
+    """A fork of ``template`` that runs once, and keeps its files in the private folder ``scratch``.
 
     Its standard output goes to ``output`` if that is set, and otherwise to the log.
     """
@@ -105,6 +105,7 @@ class Task(Process):
     def run(self) -> int:
         """Run to the end and return the exit code, which is 1 if the process was killed."""
         exit_code = self.scratch / "exit-code"
+        exit_code.unlink(missing_ok=True)  # that of an earlier task
         self.environment = {**self.environment, "PROMETHEUS_MULTIPROC_DIR": str(self.scratch)}
         self.rotate_log()
         pid = self.template.fork(self, output=str(self.output or ""), exit_code=str(exit_code))

@@ -52,6 +52,7 @@ class Stack:
     prepare              called once the folder is locked; returns more variables
     before_services      called with the operator's MongoDB URI once MongoDB is ready
     backs_up             whether to back up data that needs migrating; see upgrade_backup.py
+    before_migrating     called after that backup, while the data is still unchanged
     is_disposable        whether a killed MongoDB may lose data, which makes tests faster
     """
 
@@ -70,6 +71,7 @@ class Stack:
         prepare: Callable[[], Mapping[str, str]] = dict,
         before_services: TextCallback = lambda _: None,
         backs_up: bool = False,
+        before_migrating: Callable[[], None] = lambda: None,
         is_disposable: bool = False,
     ) -> None:
         self.folder = folder.resolve()
@@ -86,6 +88,7 @@ class Stack:
         self._prepare = prepare
         self._before_services = before_services
         self._backs_up = backs_up
+        self._before_migrating = before_migrating
         self._is_disposable = is_disposable
         self._supervisor: Supervisor | None = None
         self._environments: ServiceEnvironments | None = None
@@ -311,8 +314,14 @@ class Stack:
             if not (external_mongo_uri or self._is_disposable):
                 stack.enter_context(mongo.closing_files_at_once(uris.mongo_uri))
             scratch = stack.enter_context(self._scratch())
-            backing_up = self.folder if self._backs_up else None
-            migrate(uris, self._webs, self._log("migrate"), scratch, backing_up=backing_up)
+            migrate(
+                uris,
+                self._webs,
+                self._log("migrate"),
+                scratch,
+                backing_up=self.folder if self._backs_up else None,
+                before_migrating=self._before_migrating,
+            )
 
     def _choose_ports(self) -> None:
         self.run = run_file.read(self.folder)

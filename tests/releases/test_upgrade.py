@@ -12,7 +12,9 @@ from typing import Any
 
 import pytest
 import requests
+from pymongo import MongoClient
 
+from deploy.backup import before_migration
 from deploy.backup.contents import read
 from deploy.backup.encryption import decrypt_blocks
 from deploy.local import upgrade_backup
@@ -70,7 +72,21 @@ def old(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
     folder = tmp_path_factory.mktemp("old")
     settings = prepare_folder(release, folder) | RELAXED_RATE_LIMITS
     restore = partial(load_release, release)
-    with Stack(folder, environment=settings, before_services=restore, backs_up=True) as stack:
+    formats_at_notice = []
+
+    def note_formats() -> None:
+        with MongoClient[Any](stack.run.mongo_uri) as client:
+            formats_at_notice.append(before_migration._read_formats(client))
+
+    stack = Stack(
+        folder,
+        environment=settings,
+        before_services=restore,
+        backs_up=True,
+        before_migrating=note_formats,
+    )
+    with stack:
+        assert formats_at_notice == [released_formats(release)]
         yield Running(release, stack)
 
 

@@ -222,4 +222,4 @@ def test_data_is_consistent_and_the_package_holds_only_the_product(installed: In
     assert "kindhours" in packages
     assert not {"deploy", "services", "shared"} & packages
     inside = {path.name for path in (installed.packages / "kindhours").iterdir()}
-    assert inside == {"deploy", "docs", "services", "shared", ".env.example"}
+    assert inside == {"deploy", "docs", "services", "shared", ".env.example", "CHANGELOG.md"}

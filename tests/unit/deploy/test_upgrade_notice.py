@@ -1,48 +1,136 @@
-"""After migrating, `kindhours run` says so once, with the upgrade actions and the way back."""
+"""An upgrade prints each action when it is due, and a way back that can be followed as it is."""
+
+import subprocess
 
 import pytest
 
-from deploy.local import upgrade_backup
+from deploy.local import release_history, upgrade_backup, upgrade_notices
+from deploy.local.release_history import EARLIER_FORMATS, parse_series, recognise
+from shared.version import VERSION
 from tests.releases.earlier import EARLIER, released_formats
 
+CHANGELOG = """\
+# Changelog
 
-def notice_for(folder, activities_format):
-    backups = folder / upgrade_backup.FOLDER
-    backups.mkdir()
-    formats = {"kindhours_activities": activities_format}
-    upgrade_backup.write_pending(backups, backups / "before it.kindhours", formats)
-    return upgrade_backup.take_notice(folder)
+## 0.10.0 (unreleased)
+### Highlights
+- Not an action, before you ask.
 
+### Upgrade actions
+- Read the [list](list.md),
+  and correct it.
+- Stop 0.6 before you start.
 
-@pytest.mark.parametrize(("release", "first_due"), [("0.5", "0.6"), ("0.3", "0.4")])
-def test_notice_has_the_actions_of_every_later_release(tmp_path, release, first_due):
-    lines = notice_for(tmp_path, upgrade_backup.ACTIVITIES_FORMATS[release])
-    headings = [line for line in lines if line.startswith("Upgrade actions for")]
-    assert headings[0] == f"Upgrade actions for {first_due}:"
-    assert headings == sorted(headings)
-    assert lines[lines.index(headings[0]) + 1].startswith("- ")
+### Fixes
+- Not an action.
 
-
-def test_notice_gives_the_way_back_and_appears_once(tmp_path):
-    text = "\n".join(notice_for(tmp_path, 10))
-    assert f"--secrets {tmp_path}/secrets.json '{tmp_path}/upgrades/before it.kindhours'" in text
-    assert upgrade_backup.take_notice(tmp_path) == []
+## 0.6.0 (2027-01-02, {commit})
+### Upgrade actions
+- Before you upgrade, check the days off.
+- Name the successors."""
 
 
-def test_every_release_has_its_format():
-    """The first release stored no format number."""
-    recorded = {
-        release.name: released_formats(release).get("kindhours_activities", 1)
-        for release in EARLIER
-    }
-    assert recorded.items() <= upgrade_backup.ACTIVITIES_FORMATS.items()
+def git(folder, *arguments):
+    command = ["git", "-c", "user.name=t", "-c", "user.email=t@example.org", *arguments]
+    return subprocess.run(command, cwd=folder, check=True, capture_output=True, text=True).stdout
 
 
-def test_notice_omits_the_actions_of_the_release_that_stored_the_data(tmp_path):
-    assert "Upgrade actions for 0.6:" not in notice_for(tmp_path, 15)
+def formats_of(release, **changes):
+    formats = EARLIER_FORMATS[release]._asdict() | changes
+    return {f"kindhours_{service}": number for service, number in formats.items()}
 
 
-@pytest.mark.parametrize(("release", "is_warned"), [("0.5", False), ("0.4", True)])
-def test_notice_warns_if_the_earlier_release_lacks_the_options(tmp_path, release, is_warned):
-    text = "\n".join(notice_for(tmp_path, upgrade_backup.ACTIVITIES_FORMATS[release]))
-    assert ("need other options" in text) is is_warned
+def begin_upgrade(data, formats):
+    backups = data / upgrade_backup.FOLDER
+    backups.mkdir(parents=True)
+    upgrade_backup.write_pending(backups, backups / "before.kindhours", formats)
+    return data
+
+
+@pytest.fixture
+def clone(tmp_path, monkeypatch):
+    """A clone that has been upgraded from 0.6. Its `kindhours` prints its arguments."""
+    origin = tmp_path / "origin"
+    origin.mkdir()
+    (origin / "pyproject.toml").touch()
+    (origin / "Makefile").write_text("setup:\n\t@true\n")
+    (origin / "kindhours").write_text('#!/bin/sh\nprintf "%s\\n" "$KINDHOURS_DATA" "$@"\n')
+    (origin / "kindhours").chmod(0o755)
+    git(origin, "init")
+    git(origin, "add", ".")
+    git(origin, "commit", "-m", "0.6")
+    commit = git(origin, "rev-parse", "HEAD").strip()
+    (origin / "CHANGELOG.md").write_text(CHANGELOG.format(commit=commit))
+    git(origin, "add", ".")
+    git(origin, "commit", "-m", "0.10")
+    git(tmp_path, "clone", "origin", "clone")
+    monkeypatch.setattr(upgrade_notices, "ROOT", tmp_path / "clone")
+    monkeypatch.setattr(release_history, "CHANGELOG", origin / "CHANGELOG.md")
+    monkeypatch.delenv("MONGO_URI", raising=False)
+    return tmp_path / "clone"
+
+
+def test_each_action_is_printed_when_it_is_due(clone):
+    data = begin_upgrade(clone / "var", formats_of("0.5"))
+    before = upgrade_notices.describe_preparations(data)
+    after = upgrade_notices.take_result(data)
+    assert [line for line in before if line.startswith("- ")] == [
+        "- Before you upgrade, check the days off.",
+        "- Stop 0.6 before you start.",
+    ]
+    assert [line for line in after if line.startswith("- ")] == [
+        "- Name the successors.",
+        "- Read the list (list.md), and correct it.",
+    ]
+
+
+def test_the_result_omits_earlier_actions_appears_once_and_is_saved(clone):
+    data = begin_upgrade(clone / "var", formats_of("0.6"))
+    text = "\n".join(upgrade_notices.take_result(data))
+    assert "successors" not in text
+    assert "Going back to Kindhours 0.6" in (data / "upgrades/before.txt").read_text()
+    assert upgrade_notices.take_result(data) == []
+
+
+def test_the_way_back_reuses_the_data_folder_and_can_be_upgraded_again(clone, monkeypatch):
+    data = begin_upgrade(clone.parent / "it's my $data (旧)", formats_of("0.6"))
+    (data / "mongo").mkdir()
+    monkeypatch.setenv("KINDHOURS_DATA", str(data))
+    _, *commands = upgrade_notices.describe_way_back(data)
+    monkeypatch.delenv("KINDHOURS_DATA")
+    printed = subprocess.check_output(["sh", "-ec", "\n".join(commands)], cwd=clone, text=True)
+    assert f"{data}\nrestore\n--live\n{data}/upgrades/before.kindhours\n" in printed
+    assert (data / "upgrades/before.migrated/mongo").is_dir()
+    assert not (clone / "CHANGELOG.md").exists()
+    git(clone, "pull")
+    assert (clone / "CHANGELOG.md").exists()
+
+
+@pytest.mark.parametrize(("release", "has_option"), [("0.5", True), ("0.4", False)])
+def test_the_way_back_uses_only_the_options_of_the_earlier_release(clone, release, has_option):
+    data = begin_upgrade(clone / "var", formats_of(release))
+    assert ("--live" in upgrade_notices.describe_way_back(data)[-1]) is has_option
+
+
+def test_no_commit_is_guessed_for_data_from_between_two_releases(clone):
+    data = begin_upgrade(clone / "var", formats_of("0.6", hours=12))
+    text = "\n".join(upgrade_notices.describe_way_back(data))
+    assert "a development version after Kindhours 0.6" in text
+    assert "git reset --keep COMMIT" in text
+
+
+@pytest.mark.parametrize(
+    "release",
+    [release for release in EARLIER if parse_series(release.name) < parse_series(VERSION)],
+    ids=lambda release: release.name,
+)
+def test_every_earlier_release_is_recognised_and_has_its_commit(release):
+    assert recognise(released_formats(release)) == (release.name, True)
+    assert release_history.find_commit(release.name)
+
+
+def test_the_real_changelog_has_actions_for_both_moments():
+    before = release_history.list_actions("0.5", before_migration=True)
+    after = release_history.list_actions("0.5", before_migration=False)
+    assert any("days off" in line for line in before)
+    assert "Upgrade actions for 0.7, after the migration:" in after

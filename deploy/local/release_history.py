@@ -1,0 +1,111 @@
+"""Recognise the release that stored some data, and read what the changelog asks of an upgrade.
+
+A release is named by its series, such as "0.6". The changelog's entry for it has this shape, with
+its sections in any order:
+
+    ## 0.6.0 (2027-01-02, 40979294)
+    ### Upgrade actions
+    - Before you upgrade, check the days off.
+    - Name the successors on Today.
+
+An action that says "before you" is due before the migration, and any other one after it.
+"""
+
+import re
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from deploy.local.service_environment import ROOT
+
+CHANGELOG = ROOT / "CHANGELOG.md"
+
+
+class Formats(NamedTuple):
+    """The format of each service's database. The first release stored no numbers."""
+
+    volunteers: int = 1
+    activities: int = 1
+    hours: int = 1
+    registers: int = 1
+    notifications: int = 1
+
+
+EARLIER_FORMATS = {
+    "0.1": Formats(),
+    "0.2": Formats(volunteers=1, activities=2, hours=1, registers=1, notifications=1),
+    "0.3": Formats(volunteers=2, activities=4, hours=3, registers=2, notifications=1),
+    "0.4": Formats(volunteers=7, activities=7, hours=5, registers=6, notifications=1),
+    "0.5": Formats(volunteers=9, activities=10, hours=7, registers=9, notifications=1),
+    "0.6": Formats(volunteers=13, activities=15, hours=11, registers=12, notifications=2),
+}
+
+_ENTRY = re.compile(r"^## (?P<heading>\d+\.\d+.*)\n(?P<text>(?:(?!## ).*\n)*)", re.MULTILINE)
+_COMMIT = re.compile(r"\b([0-9a-f]{7,40})\)")
+_ACTIONS_SECTION = re.compile(r"^### Upgrade actions\n((?:(?!#).*\n)*)", re.MULTILINE)
+_LIST_ITEM = re.compile(r"^- (.+(?:\n +.+)*)", re.MULTILINE)  # with its indented further lines
+_LINK = re.compile(r"\[([^\]]+)\]\(([^)]+)\)")
+
+
+class EarlierRelease(NamedTuple):
+    """The last release that the data has reached. A later commit stored it, unless ``is_exact``."""
+
+    name: str
+    is_exact: bool
+
+
+def recognise(stored_formats: Mapping[str, int]) -> EarlierRelease:
+    """Return the release that stored these formats, which are by database, as in a backup."""
+    stored = Formats(*(stored_formats.get(f"kindhours_{name}", 1) for name in Formats._fields))
+    reached = [
+        name
+        for name, released in EARLIER_FORMATS.items()
+        if all(found >= needed for found, needed in zip(stored, released, strict=True))
+    ]
+    latest = reached[-1]
+    return EarlierRelease(latest, is_exact=stored == EARLIER_FORMATS[latest])
+
+
+def parse_series(version: str) -> tuple[int, int]:
+    """Return the first two numbers of a version, by which releases are compared.
+
+    >>> parse_series("0.10.2 (unreleased)")
+    (0, 10)
+    """
+    major, minor, *_ = re.findall(r"\d+", version)
+    return int(major), int(minor)
+
+
+def find_commit(release: str) -> str | None:
+    """Return the commit in the release's heading, if it has one."""
+    for entry in _read_entries():
+        commit = _COMMIT.search(entry["heading"])
+        if commit and parse_series(entry["heading"]) == parse_series(release):
+            return commit[1]
+    return None
+
+
+def list_actions(since: str, *, before_migration: bool) -> list[str]:
+    """Return the lines that list the actions of each release after ``since``, the oldest first."""
+    lines = []
+    moment = "before" if before_migration else "after"
+    for entry in reversed(_read_entries()):
+        major, minor = parse_series(entry["heading"])
+        due = [
+            f"- {action}"
+            for action in _parse_actions(entry["text"])
+            if ("before you" in action.lower()) == before_migration
+        ]
+        if due and (major, minor) > parse_series(since):
+            lines += [f"Upgrade actions for {major}.{minor}, {moment} the migration:", *due]
+    return lines
+
+
+def _read_entries() -> list[re.Match[str]]:
+    return list(_ENTRY.finditer(CHANGELOG.read_text(encoding="utf-8") + "\n"))
+
+
+def _parse_actions(entry: str) -> list[str]:
+    """Return each action as one line, with its links as "text (path)"."""
+    section = _ACTIONS_SECTION.search(entry)
+    items = _LIST_ITEM.findall(section[1]) if section else []
+    return [_LINK.sub(r"\1 (\2)", " ".join(item.split())) for item in items]
