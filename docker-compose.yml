@@ -454,7 +454,7 @@ services:
       <<: *probe
       test: [CMD, curl, -fsS, --noproxy, "*", "http://127.0.0.1:8080/healthz"]
 
-  # HTTPS for the domain in PUBLIC_URL. Enable it with COMPOSE_PROFILES=https (docs/operate/install.md).
+  # HTTPS for the domain in PUBLIC_URL. Enable it with COMPOSE_PROFILES=https (docs/operate/containers.md).
   caddy:
     <<: *guarded
     profiles: [https]

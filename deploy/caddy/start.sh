@@ -3,7 +3,7 @@
 set -eu
 
 fail() {
-    echo "The https profile needs $* (docs/operate/install.md)." >&2
+    echo "The https profile needs $* (docs/operate/containers.md)." >&2
     exit 1
 }
 

@@ -1,2 +1,2 @@
-# `kindhours deploy kubernetes FOLDER` writes a copy of this with your settings; docs/operate/install.md.
+# `kindhours deploy kubernetes FOLDER` writes a copy of this with your settings; docs/operate/own-servers.md.
 resources: [operator, volunteers, activities, hours, notifications, registers, nginx]

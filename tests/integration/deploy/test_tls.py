@@ -48,7 +48,7 @@ class ExternalServers:
     def settings(
         self, host: str = "localhost", authority: Path | None = None, own: Path | None = None
     ) -> dict[str, str]:
-        """MONGO_URI and AMQP_URI, as docs/operate/install.md has them."""
+        """MONGO_URI and AMQP_URI, as docs/operate/own-servers.md has them."""
         authority, own = authority or self.authority, own or self.own
         tls = f"tls=true&tlsCAFile={authority}&tlsCertificateKeyFile={own}"
         files = f"cacertfile={authority}&certfile={own}&keyfile={own}"
