@@ -51,7 +51,7 @@ def command(file: Path | None, is_nightly: bool) -> None:
 
 
 def _back_up_to(file: Path) -> None:
-    console = Console(stderr=True, highlight=False)
+    console = Console(stderr=True, highlight=False, emoji=False, markup=False, soft_wrap=True)
     secrets = secret_store.load_secrets()
     keys = secret_store.get_keys("BACKUP_KEYS", secrets)
     if file.is_dir():
