@@ -246,7 +246,7 @@ services:
       - ./deploy/mongo/redact.sed:/scripts/redact.sed:ro
     healthcheck:
       <<: *probe
-      test: [CMD, mongosh, --quiet, --norc, mongodb://127.0.0.1/admin, /scripts/healthy.js]
+      test: [CMD, env, "NO_PROXY=*", "no_proxy=*", mongosh, --quiet, --norc, mongodb://127.0.0.1/admin, /scripts/healthy.js]
 
   rabbitmq:
     <<: *guarded
