@@ -34,6 +34,19 @@ _REQUIRED = (
     *("MONGO_ROOT", "BUS_OPERATOR"),
     *(f"{server}_{service.upper()}" for server in ("MONGO", "BUS") for service in SERVICES),
 )
+_DEFAULT_IMAGES = {
+    "KUBERNETES_IMAGE": "kindhours",
+    "KUBERNETES_NGINX_IMAGE": "nginxinc/nginx-unprivileged:1.30",
+}
+# No process receives these. Kubernetes restarts every pod whose environment changes.
+_DEPLOYMENT_SETTINGS = ("WATCH_HOST", "KUBERNETES_REPLICAS", *_DEFAULT_IMAGES)
+_SCALABLE = ("nginx", *(f"{service}-{part}" for service in SERVICES for part in ("web", "worker")))
+# For example registry.example:5000/office/kindhours:0.7.0, or with @sha256:… at the end.
+_IMAGE = re.compile(
+    r"([A-Za-z0-9.-]+(:[0-9]+)?/)?[a-z0-9][a-z0-9._-]*(/[a-z0-9][a-z0-9._-]*)*"
+    r"(:\w[\w.-]*)?(@sha256:[0-9a-f]{64})?",
+    re.ASCII,
+)
 
 
 class InvalidSettings(Exception):
@@ -54,7 +67,9 @@ def write(kind: str, folder: Path, values: Mapping[str, str]) -> None:
     files["nginx/kindhours.conf"] = _nginx_config(kind, values)
     if kind == "kubernetes":
         files["nginx/nginx.conf"] = nginx.TEMPLATE.with_name("container.conf").read_text()
-    placeholders = {"PYTHON": sys.executable, "ROOT": str(ROOT), "FOLDER": str(folder.absolute())}
+        placeholders = _kubernetes_placeholders(values)
+    else:
+        placeholders = _systemd_placeholders(folder, values)
     base = ROOT / "deploy" / kind
     for file in base.rglob("*.*"):
         text = file.read_text()
@@ -63,10 +78,63 @@ def write(kind: str, folder: Path, values: Mapping[str, str]) -> None:
         _write_private(folder / name, text)
 
 
+def _systemd_placeholders(folder: Path, values: Mapping[str, str]) -> dict[str, str]:
+    watch_host = values.get("WATCH_HOST", "")
+    # systemd would also take a pattern or a negation, which can match several hosts.
+    if watch_host and not re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9._-]*", watch_host):
+        raise InvalidSettings("WATCH_HOST must be one host's name, as `hostname` prints it")
+    if re.fullmatch(r"[0-9]+([.][0-9]+){3}", watch_host):
+        raise InvalidSettings("WATCH_HOST must be a host's name, not its IP address")
+    paths = {"PYTHON": sys.executable, "ROOT": ROOT, "FOLDER": folder.absolute()}
+    # In a unit, % starts a specifier such as %i.
+    escaped_paths = {name: str(path).replace("%", "%%") for name, path in paths.items()}
+    return {**escaped_paths, "WATCH_HOST": watch_host}
+
+
+def _kubernetes_placeholders(values: Mapping[str, str]) -> dict[str, str]:
+    images = {name: values.get(name) or default for name, default in _DEFAULT_IMAGES.items()}
+    for name, image in images.items():
+        if not _IMAGE.fullmatch(image):
+            raise InvalidSettings(f"{name} must be an image such as registry.example/name:1.0")
+    counts = _parse_replicas(values.get("KUBERNETES_REPLICAS", ""))
+    replicas = [{"name": name, "count": count} for name, count in counts.items()]
+    return {**images, "REPLICAS": json.dumps(replicas)}
+
+
+def _parse_replicas(text: str) -> dict[str, int]:
+    """Return the number of pods for each Deployment that KUBERNETES_REPLICAS covers.
+
+    A number without a name applies to all that are not named.
+
+    >>> counts = _parse_replicas("1, activities-web=4")
+    >>> counts["activities-web"], counts["nginx"]
+    (4, 1)
+    """
+    if not text.strip():
+        return {}
+    counts: dict[str, int] = {}
+    for entry in text.split(","):
+        match = re.fullmatch(r"\s*(?:([a-z-]+)\s*=\s*)?([1-9][0-9]{0,3})\s*", entry)
+        if not match:
+            raise InvalidSettings(
+                "KUBERNETES_REPLICAS must be numbers from 1 to 9999, such as 2,activities-web=4"
+            )
+        name = match[1] or ""
+        if name and name not in _SCALABLE:
+            raise InvalidSettings(f"KUBERNETES_REPLICAS can name only {', '.join(_SCALABLE)}")
+        if name in counts:
+            raise InvalidSettings(f"KUBERNETES_REPLICAS has two numbers for {name or 'all'}")
+        counts[name] = int(match[2])
+    if for_all := counts.pop("", None):
+        return dict.fromkeys(_SCALABLE, for_all) | counts
+    return counts
+
+
 def settings(kind: str, values: Mapping[str, str]) -> dict[str, dict[str, str]]:
     """Return the environment of each service and of ``operator``, which has full access."""
+    passed_on = {name: value for name, value in values.items() if name not in _DEPLOYMENT_SETTINGS}
     environments = {
-        "operator": {**values, **_server_uris("root", "ROOT", "operator", "OPERATOR", values)}
+        "operator": {**passed_on, **_server_uris("root", "ROOT", "operator", "OPERATOR", values)}
     }
     for index, service in enumerate(SERVICES):
         name = service.upper()
@@ -74,7 +142,7 @@ def settings(kind: str, values: Mapping[str, str]) -> dict[str, dict[str, str]]:
         environments[service] = {
             **LOW_MEMORY_ENV,
             "WEB_WORKERS": str(WEB_WORKERS.get(service, 1)),
-            **{key: value for key, value in values.items() if key not in others},
+            **{key: value for key, value in passed_on.items() if key not in others},
             **_server_uris(service, name, service, name, values),
             "SERVICE": service,
             **_listen_settings(kind, index),

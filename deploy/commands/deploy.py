@@ -2,6 +2,8 @@
 
 import os
 import re
+import shlex
+import socket
 from pathlib import Path
 
 import click
@@ -11,10 +13,13 @@ from deploy.admin import manifests
 from deploy.admin.settings_check import find_problems
 from deploy.local.service_environment import ENV_EXAMPLE
 
+# The same commands serve the first installation, a change of settings and an upgrade.
 _NEXT_COMMAND = {
-    "kubernetes": "kubectl apply -k {0}",
+    # A Job cannot be changed, only replaced.
+    "kubernetes": "kubectl delete job migrate --ignore-not-found && kubectl apply -k {0}",
     "systemd": "cp {0}/kindhours* /etc/systemd/system; cp {0}/nginx/kindhours.conf "
-    "/etc/nginx/conf.d; systemctl enable --now kindhours.target; systemctl reload nginx",
+    "/etc/nginx/conf.d; systemctl enable kindhours.target; systemctl restart kindhours.target; "
+    "systemctl reload nginx",
 }
 _LOG_COMMAND = {
     "kubernetes": "kubectl logs deployment/volunteers-worker",
@@ -50,7 +55,25 @@ def command(kind: str, folder: Path, settings: Path) -> None:
         manifests.write(kind, folder, values)
     except manifests.InvalidSettings as error:
         raise click.ClickException(f"{settings}: {error}") from None
-    click.echo(f"{folder} is ready. Next: {_NEXT_COMMAND[kind].format(folder)}")
+    next_command = _NEXT_COMMAND[kind].format(shlex.quote(str(folder)))
+    click.echo(f"{folder} is ready. Next: {next_command}")
     click.echo(
         f"A new installation then logs its set-up link: {_LOG_COMMAND[kind]} | grep setup_link"
     )
+    if kind == "systemd":
+        click.echo(_describe_watch_host(values.get("WATCH_HOST")))
+    elif "KUBERNETES_IMAGE" not in values:
+        click.echo("KUBERNETES_IMAGE is not set, so the pods ask for an image named kindhours.")
+
+
+def _describe_watch_host(watch_host: str | None) -> str:
+    """Say which host makes the backups, because a misspelt name would leave none that does."""
+    this_host = socket.gethostname()
+    if not watch_host:
+        return (
+            "Every host with these units watches and backs up. "
+            f"With several hosts, set WATCH_HOST to the name of one, such as {this_host}."
+        )
+    if watch_host.lower() == this_host.lower():
+        return f"Only this host, {this_host}, watches and backs up."
+    return f"Only {watch_host} watches and backs up. This host, {this_host}, does not."

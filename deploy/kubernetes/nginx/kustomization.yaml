@@ -1,2 +1,2 @@
-resources: [nginx.yaml]
+resources: [nginx.yaml, network-policy.yaml]
 configMapGenerator: [{name: nginx, files: [kindhours.conf]}, {name: nginx-main, files: [nginx.conf]}]

@@ -12,9 +12,10 @@ spec:
       securityContext: {runAsNonRoot: true, runAsUser: 101, seccompProfile: {type: RuntimeDefault}}
       containers:
         - name: nginx
-          image: nginxinc/nginx-unprivileged:1.30
+          image: "${KUBERNETES_NGINX_IMAGE}"
           ports: [{name: http, containerPort: 8080}]
           readinessProbe: {httpGet: {path: /healthz, port: http}}
+          resources: {requests: {cpu: 100m, memory: 64Mi}}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

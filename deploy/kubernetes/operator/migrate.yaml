@@ -12,9 +12,10 @@ spec:
       securityContext: {runAsNonRoot: true, runAsUser: 10001, seccompProfile: {type: RuntimeDefault}}
       containers:
         - name: kindhours
-          image: kindhours
+          image: "${KUBERNETES_IMAGE}"
           command: [python, -m, deploy.cli, migrate]
           envFrom: [{secretRef: {name: operator}}]
+          resources: {requests: {cpu: 250m, memory: 256Mi}}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

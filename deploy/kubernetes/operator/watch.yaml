@@ -20,7 +20,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: kindhours
-          image: kindhours
+          image: "${KUBERNETES_IMAGE}"
           command: [python, -m, deploy.cli, watch]
           envFrom: [{secretRef: {name: operator}}]
           env:
@@ -28,9 +28,14 @@ spec:
             - {name: METRICS_HOST, value: 0.0.0.0}
             - {name: METRICS_PORT, value: "9100"}
           ports: [{name: metrics, containerPort: 9100}]
+          # Allow ten minutes to start: many Python processes that load at once on a node are slow.
+          startupProbe:
+            httpGet: {path: /metrics, port: metrics}
+            periodSeconds: 5
+            failureThreshold: 120
+            timeoutSeconds: 5
           livenessProbe:
             httpGet: {path: /metrics, port: metrics}
-            initialDelaySeconds: 60
             timeoutSeconds: 5
           resources: {requests: {cpu: 100m, memory: 256Mi}}
           securityContext:

@@ -9,7 +9,7 @@ spec:
       securityContext: {runAsNonRoot: true, runAsUser: 10001, seccompProfile: {type: RuntimeDefault}}
       containers:
         - name: kindhours
-          image: kindhours
+          image: "${KUBERNETES_IMAGE}"
           envFrom: [{secretRef: {name: settings}}]
           resources: {requests: {cpu: 250m, memory: 256Mi}}
           securityContext:

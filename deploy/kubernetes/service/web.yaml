@@ -11,12 +11,13 @@ spec:
         - name: kindhours
           command: [gunicorn, -c, deploy/gunicorn.conf.py, "services.$(SERVICE).wsgi:app"]
           ports: [{name: http, containerPort: 8000}]
+          # The command inherits the pod's HTTP_PROXY, and must ignore it.
           readinessProbe:
             exec:
               command:
                 - python
                 - -c
-                - "import os, urllib.request as u; u.urlopen('http://127.0.0.1:8000/' + os.environ['SERVICE'] + '/healthz', timeout=3)"
+                - "import os, urllib.request as u; u.build_opener(u.ProxyHandler({})).open('http://127.0.0.1:8000/' + os.environ['SERVICE'] + '/healthz', timeout=3)"
             initialDelaySeconds: 5
             timeoutSeconds: 5
 ---

@@ -12,7 +12,12 @@ spec:
         - name: kindhours
           command: [python, -m, "services.$(SERVICE).worker"]
           ports: [{name: metrics, containerPort: 9100}]
+          # Allow ten minutes to start: many Python processes that load at once on a node are slow.
+          startupProbe:
+            httpGet: {path: /metrics, port: metrics}
+            periodSeconds: 5
+            failureThreshold: 120
+            timeoutSeconds: 5
           livenessProbe:
             httpGet: {path: /metrics, port: metrics}
-            initialDelaySeconds: 20
             timeoutSeconds: 5

@@ -1,16 +1,19 @@
 """Compose, Kubernetes and systemd run the same processes with the same commands and settings.
 
 kubectl, kubernetes-validate and systemd-analyze validate the files. No cluster or systemd runs them
-here.
+here; test_kubernetes.py applies them to an API server.
 
 docker-compose.yml is the reference. `kindhours deploy` generates the files for the other two
 (``KINDS``) from the .env file ``known``. A part is a service's web or worker process. The
 ``operator`` folder has the settings for administrative commands, with every secret.
 """
 
+import os
 import re
 import shutil
+import socket
 import subprocess
+from collections import defaultdict
 from pathlib import Path
 from typing import Any
 
@@ -36,6 +39,9 @@ ADDRESSES = {
 }
 USERS = "|".join(["ROOT", "OPERATOR", *(service.upper() for service in SERVICES)])
 SECRET = re.compile(rf"KEY|SECRET|PASSWORD$|^(MONGO|BUS)_({USERS})$")
+needs_systemd = pytest.mark.skipif(
+    not shutil.which("systemd-analyze"), reason="systemd-analyze is not here"
+)
 
 
 @pytest.fixture(scope="module")
@@ -155,6 +161,55 @@ def test_systemd_runs_the_same_processes_as_compose(generated: dict[str, Path]) 
     assert complaints(folder) == ""
     (folder / "kindhours-web@.service").write_text("[Service]\nExecStrat=/bin/true\n")
     assert "ExecStrat" in complaints(folder)
+
+
+def unit_settings(folder: Path, unit: str) -> dict[str, str]:
+    """Return a unit's settings as systemd understands them, with the defaults that it adds."""
+    environment = os.environ | {"SYSTEMD_UNIT_PATH": f"{folder}:", "SYSTEMD_LOG_LEVEL": "debug"}
+    command = ["systemd-analyze", "verify", "--man=no", unit]
+    dump = subprocess.run(command, env=environment, capture_output=True, text=True, check=True)
+    return dict(re.findall(r"^\s*(\w+): (.*)$", dump.stdout, re.MULTILINE))
+
+
+def generate_units(known: Path, folder: Path, line: str) -> Path:
+    """Generate the units in ``folder``, with one more line of settings."""
+    folder.mkdir()
+    (folder / ".env").write_text(f"{known.read_text()}\n{line}\n")
+    ran = CliRunner().invoke(command, ["systemd", str(folder), "--settings", str(folder / ".env")])
+    assert ran.exit_code == 0, ran.output
+    return folder
+
+
+@needs_systemd
+def test_units_with_different_secrets_have_different_users(known: Path, tmp_path: Path) -> None:
+    folder = generate_units(known, tmp_path / "my 100%i units", "")
+    units = re.findall(r"kindhours-\S+[.]service", (folder / "kindhours.target").read_text())
+    files_of_user = defaultdict(set)
+    for unit in [*units, "kindhours-migrate.service"]:
+        settings = unit_settings(folder, unit)
+        assert settings["DynamicUser"] == "yes"
+        assert Path(settings["EnvironmentFile"]).is_file()
+        files_of_user[settings["User"]].add(settings["EnvironmentFile"])
+    assert {user: len(files) for user, files in files_of_user.items()} == {
+        f"kindhours-{name}": 1 for name in (*SERVICES, "watch", "migrate")
+    }
+
+
+@needs_systemd
+@pytest.mark.parametrize(
+    ("watch_host", "watches_here"),
+    [("", True), (socket.gethostname(), True), ("other", False)],
+    ids=["unset", "this host", "another host"],
+)
+def test_only_the_named_host_watches(
+    known: Path, tmp_path: Path, watch_host: str, watches_here: bool
+) -> None:
+    folder = generate_units(known, tmp_path / "units", f"WATCH_HOST={watch_host}")
+    evaluate = ["systemd-analyze", "condition", "--unit=kindhours-watch.service"]
+    environment = os.environ | {"SYSTEMD_UNIT_PATH": f"{folder}:"}
+    ran = subprocess.run(evaluate, env=environment, capture_output=True, text=True, check=False)
+    assert (ran.returncode == 0) is watches_here
+    assert ("Conditions failed" in ran.stderr) is not watches_here
 
 
 def split(part: str) -> tuple[str, str, str]:

@@ -6,6 +6,7 @@ unit's ExecStart and EnvironmentFile and starts the process itself, on temporary
 
 import json
 import re
+import shlex
 import subprocess
 from collections.abc import Iterator
 from contextlib import ExitStack, suppress
@@ -48,7 +49,7 @@ class Units:
         settings = {"PATH": "/usr/bin:/bin", **read(Path(words["EnvironmentFile"]))}
         settings["BIND"] = f"127.0.0.1:{self.numbers['web']}"
         settings["METRICS_PORT"] = str(self.numbers["metrics"])
-        return words["ExecStart"].split(), settings
+        return shlex.split(words["ExecStart"]), settings
 
     def run(self, *words: str, **more: str) -> str:
         """Run a `kindhours` command with the migrate unit's settings, and return its output."""

@@ -1,4 +1,4 @@
-"""`kindhours deploy` passes on a token key rotation and nginx's listen address.
+"""`kindhours deploy` passes on its settings, refuses bad ones, and writes sound probes.
 
 ``deploy(kind, changes)`` generates the systemd or Kubernetes files from a .env with these changes.
 The key that signs access tokens is rotated in steps: ``next_step`` returns the secrets to change,
@@ -6,9 +6,13 @@ and ``NEXT`` names the setting that holds the new private key until it is used.
 """
 
 import subprocess
+import sys
+import threading
 from datetime import UTC, datetime
+from wsgiref.simple_server import make_server
 
 import pytest
+import yaml
 from click.testing import CliRunner
 
 from deploy.admin.manifests import KINDS
@@ -99,3 +103,53 @@ def test_systemd_units_keep_the_proxy_and_the_bucket(deploy, tmp_path):
     service = read_settings(tmp_path / "notifications")
     assert proxy.items() <= service.items()
     assert "BACKUP_S3_SECRET_KEY" not in service
+
+
+@pytest.mark.parametrize(
+    ("kind", "setting"),
+    [
+        *(("systemd", f"WATCH_HOST={host}") for host in ("a,b", "a b", "!a", "host*", "10.0.0.1")),
+        *(
+            ("kubernetes", f"KUBERNETES_REPLICAS={replicas}")
+            for replicas in ("0", "two", "2,3", "2,", "watch=2", "hours=2", "nginx=1,nginx=2", "２")
+        ),
+        ("kubernetes", "KUBERNETES_IMAGE=https://registry.example/kindhours"),
+        ("kubernetes", "KUBERNETES_IMAGE=registry.example/Kindhours"),
+        ("kubernetes", "KUBERNETES_NGINX_IMAGE=nginx: 1.30"),
+    ],
+)
+def test_a_bad_deployment_setting_is_named_and_nothing_is_written(deploy, tmp_path, kind, setting):
+    name, _, value = setting.partition("=")
+    result = deploy(kind, {name: value})
+    assert result.exit_code == 1
+    assert name in result.output
+    assert [file.name for file in tmp_path.iterdir()] == [".env"]
+
+
+def test_the_command_says_which_host_backs_up(deploy):
+    assert "Every host with these units" in deploy("systemd", {}).output
+    assert "Only other watches" in deploy("systemd", {"WATCH_HOST": "other"}).output
+
+
+@pytest.fixture
+def web_server():
+    """Yield the port of a server that responds to a direct request, but is no proxy."""
+
+    def respond(environ, start_response):
+        is_direct = environ["PATH_INFO"] == "/hours/healthz"
+        start_response("200 OK" if is_direct else "502 Bad Gateway", [])
+        return []
+
+    with make_server("127.0.0.1", 0, respond) as server:
+        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+        yield server.server_port
+        server.shutdown()
+
+
+def test_the_readiness_probe_ignores_the_proxy(deploy, tmp_path, web_server):
+    assert deploy("kubernetes", {"HTTP_PROXY": f"http://127.0.0.1:{web_server}"}).exit_code == 0
+    deployment = next(yaml.safe_load_all((tmp_path / "service/web.yaml").read_text()))
+    [container] = deployment["spec"]["template"]["spec"]["containers"]
+    _python, *arguments = container["readinessProbe"]["exec"]["command"]
+    arguments = [word.replace(":8000", f":{web_server}") for word in arguments]
+    subprocess.run([sys.executable, *arguments], env=read_settings(tmp_path / "hours"), check=True)

@@ -1,0 +1,4 @@
+namePrefix: hours-
+labels: [{pairs: {service: hours}, includeSelectors: true, includeTemplates: true}]
+resources: [../service]
+secretGenerator: [{name: settings, envs: [settings.env]}]

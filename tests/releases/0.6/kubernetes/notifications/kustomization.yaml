@@ -1,0 +1,4 @@
+namePrefix: notifications-
+labels: [{pairs: {service: notifications}, includeSelectors: true, includeTemplates: true}]
+resources: [../service]
+secretGenerator: [{name: settings, envs: [settings.env]}]

@@ -1,0 +1,2 @@
+resources: [migrate.yaml, watch.yaml]
+secretGenerator: [{name: operator, envs: [settings.env]}]
