@@ -41,6 +41,18 @@ A ``confidential`` type needs a ``Policy`` of its own, which starts by denying e
 text is encrypted with a key per case, and reads are logged. A complete example is in
 tests/integration/registers/confidential_cases/consultations.py.
 
+Terms:
+
+- A *principal* is whoever acts: a signed-in person, ANONYMOUS, or SYSTEM, which skips the policy.
+- A *document* is a case as stored, a *record* is its decrypted form, and a *view* has only the
+  values that one principal may see. A *masked* value is shown as 李** until it is revealed.
+- A transition's *summary* is the key of the record that holds its latest use, such as
+  ``"rejected": {"by": …, "at": …, "reason": …}``. Encrypted inputs are only in the history.
+- A *verdict*, such as "rejected", selects among transitions that share a form or a route.
+- A *blind index* holds keyed hashes, by which encrypted values can be looked up.
+- A *locked* case awaits destruction, and gives everybody access to its metadata at most.
+- A *fact* is a dated number that a confidential case contributes to statistics.
+
 declaring    case_type, fields, transitions, deadlines, policy, layout, changes, custom_fields,
              indexes
 using        repository, principals, views, refusals, facts, retention

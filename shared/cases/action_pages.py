@@ -1,6 +1,6 @@
 """The parts of an action's page beside its form: the record that it acts on, and its effect.
 
-An *action* is a step on a case, such as rejecting it. Its page shows a shortened form of the case's
+The page of an action, such as rejecting a case, shows a shortened form of the case's
 own page, and a sentence such as "The status becomes “Rejected”. This cannot be undone."
 """
 

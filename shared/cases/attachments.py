@@ -3,7 +3,7 @@
 Each file is encrypted with a key that only its case's record holds. In a confidential case that key
 is itself encrypted, so destroying the case's key also erases its files.
 
-A file is stored before the case's transaction, which then marks it as *linked*. Discarding a file
+A file is stored before the case's transaction, which then flags it as linked. Discarding a file
 deletes it only if it has not been linked.
 """
 

@@ -1,16 +1,10 @@
 """Apply a case type's policy for one principal. Every case is selected through this module.
 
-A *principal* is a signed-in person, an anonymous visitor or SYSTEM, which skips the policy. A
-policy gives the principal *rules*: MongoDB filters, each for one level of ``Access``. A case gets
-the best level among the rules that it matches. With ``content=[{"by": user_id}]`` and
-``metadata=[{}]``, a user reads the cases that she created, and sees only that the others exist.
+A policy gives the principal MongoDB filters for each level of ``Access``, and a case gets the best
+level among the filters that it matches. With ``content=[{"by": user_id}]`` and ``metadata=[{}]``, a
+user reads the cases that she created, and sees only that the others exist.
 
-A *locked* case awaits destruction, and gives everybody metadata access at most. A *waiver* lets a
-person decide despite a conflict of interest, because no colleague could (shared/sole_decisions).
-
-The levels rise from NONE through METADATA and READ_ONLY to CONTENT, which allows changes. An
-``on_request`` rule gives METADATA, and READ_ONLY for an hour after the reader states a reason. If a
-policy ``conceals_cases``, an unreadable case looks missing. Other policies match a single case
+If a policy ``conceals_cases``, an unreadable case looks missing. Other policies match a single case
 broadly and refuse it in their ``check_…`` methods, so ``load`` alone is no permission check.
 """
 

@@ -1,7 +1,7 @@
 """Write hundreds of cases all or nothing, without a transaction that lasts for all their checks.
 
 Each write takes several queries, and MongoDB ends a transaction after a few seconds. A batch first
-*rehearses* its writes, a few at a time, in transactions that it rolls back, and keeps the resulting
+rehearses its writes, a few at a time, in transactions that it rolls back, and keeps the resulting
 documents. The caller's transaction then stores those in bulk. Until then, nothing is stored.
 """
 

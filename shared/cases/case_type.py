@@ -1,10 +1,6 @@
 """Declare a type of case: its fields, states, transitions, deadlines, policy and hooks.
 
-A case is a record that moves through states, such as an application that someone approves.
-
-The package's docstring has an example. A transition's *summary* is a field of the record that says
-who last applied it, when and with which inputs, such as ``"rejected": {"by": …, "at": …, "reason":
-…}``. A *blind index* holds keyed hashes, by which encrypted values can be looked up.
+The package's docstring has an example.
 """
 
 from collections import Counter

@@ -1,6 +1,6 @@
 """Undo the cases that an import created or edited.
 
-For each case, the import stored a *change* with the length of the case's history before and after
+For each case, the import stored a change with the length of the case's history before and after
 it. From 2 to 3, for example, means that the import wrote entry 3. If the history now has 4 entries,
 somebody has edited the case since, and the undo keeps it.
 

@@ -1,17 +1,11 @@
 """The one way to read and write cases.
 
-A *principal* is a signed-in person's Identity, ANONYMOUS or SYSTEM. Reads return a ``CaseView``,
-which has only the values that the principal may see. For example, ``CaseRepository(LOANS,
-context).apply(case_id, "reject", {"reason": text}, by=user)`` rejects a case of the type in the
-package's docstring.
+For example, ``CaseRepository(LOANS, context).apply(case_id, "reject", {"reason": text}, by=user)``
+rejects a case of the type in the package's docstring.
 
-Reading the content of a confidential case, as ``get`` and ``history`` do, also writes to its access
-log. Lists are not logged.
-
-Access rises from NONE through METADATA (number, state and organisation) and READ_ONLY to CONTENT,
-which allows changes. A *locked* case awaits destruction and gives METADATA at most. A *masked*
-value is shown as 李** until it is revealed. A *fact* is a dated number that a case contributes to
-statistics.
+Reads return a ``CaseView``, which has only the values that the principal ``by`` may see. Reading
+the content of a confidential case, as ``get`` and ``history`` do, also writes to its access log.
+Lists are not logged.
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence

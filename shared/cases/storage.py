@@ -11,10 +11,8 @@ case_counters   _id "<collection>/<prefix><year>", last
 case_accesses   by, at, collection, case_id, action, field, encrypted (the reason),
                 destroyed_at (of the case)
 
-A *summary* holds the latest use of a transition, and ``own`` the office's custom fields.
-``commands`` and ``command`` identify requests, to detect retries. *Blind hashes* are keyed hashes
-by which encrypted values are looked up. ``_facts`` lists the case's contributions to statistics, as
-{day, indicator, category, value}. A *locked* case awaits destruction.
+``own`` holds the office's custom fields. ``commands`` and ``command`` identify requests, to detect
+retries. Each of ``_facts`` is {day, indicator, category, value}.
 """
 
 from collections.abc import Collection, Iterable, Sequence
@@ -53,7 +51,7 @@ _LAST_SEQUENCE = 999_999_999
 
 
 class CaseStorage:
-    """The stored cases of one type. A *document* is as stored; a *record* is decrypted."""
+    """The stored cases of one type."""
 
     def __init__(
         self, case_type: CaseType, context: CaseContext, session: ClientSession | None

@@ -144,8 +144,6 @@ ATTACH = Transition(
 def by_verdict(transitions: Sequence[Transition]) -> dict[str, Transition]:
     """Key alternative transitions by target state or, where that is ambiguous, by name.
 
-    The key is the *verdict* by which a form or request chooses one, such as "rejected".
-
     Of several with one target, the first gets the target and the others their names. If keys still
     clash, all use their names. Reordering transitions can therefore change the API.
     """

@@ -2,9 +2,8 @@
 
 Rules only admit or exclude a nominee. Nothing here scores or ranks.
 
-``award`` is a round: one selection of winners for a title at a level, such as a county's
-三八红旗手. Its ``places`` are the most winners allowed, and ``official_share`` the percentage of
-places that senior officials may take. A *held* honour is one that the nominee already has.
+A round (``award``) has at most ``places`` winners, of whom senior officials may make up
+``official_share`` per cent.
 
 A round takes nominations from ``starts`` to ``nominate_by``. ``until`` is the day from which a
 winning family or group may win again. All are ISO dates. ``approval`` is the reference of the

@@ -1,9 +1,4 @@
-"""Rebuild the cases' fact rows, and update stored paths after an organisation moves in the tree.
-
-A case is an office record, such as a venue or an expense. Its *fact rows* (``lines``) are the
-countable entries from which statistics are computed. A *path* lists an organisation's ancestors and
-itself, as "/county id/town id/". A *series* holds an organisation's daily totals.
-"""
+"""Rebuild the cases' fact rows, and update stored paths after an organisation moves in the tree."""
 
 from functools import partial
 

@@ -1,13 +1,8 @@
 """Posts, periods of office, and the fact rows of seats and duties.
 
-A *term* (届) is a committee's time between two elections. A *member* record is one woman's *seat*
-in one term: a post, a place as delegate, or both. It stores her name as ``title``. A *duty* is an
-entry in her record of work (履职记录). *Fact rows* are what the statistics count; None in place of
-a row deletes it. Dates are ISO strings, so "9999" stands for no end.
-
-``since`` is a member's first day in office and ``until`` her first day out of it. ``joined_on`` is
-set only if she joined after the election. The steps that end an office or a term store their date
-in ``member["left"]["day"]`` and ``term["done"]["day"]``.
+A member's ``joined_on`` is set only if she joined after the election. The transitions that end an
+office or a term store their date in ``member["left"]["day"]`` and ``term["done"]["day"]``. Dates
+are ISO strings, so "9999" stands for no end. A fact row of None deletes the stored one.
 """
 
 import re

@@ -1,7 +1,7 @@
 """The collections of terms, members and duties, their lock and their erasure.
 
 committee_terms    previous_id: the term from which it was handed over
-committee_members  title: her name; holder_id: the same in all her terms; position: her place in the
+committee_members  title: her name; holder_id: the same in all her terms; position: her index in the
                    list; since, until, died_on: derived; import_key: a hash of the imported row
 committee_duties   term_id, holder_id and volunteer_id: those of its member
 committee_contacts holder_id, volunteer_id, at: a volunteer with whom a member keeps in touch

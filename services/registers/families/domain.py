@@ -1,8 +1,8 @@
 """Rules for a family's people (ID numbers, ages, children) and for the times of a visit.
 
-A family's record is named after its *main person*, whose details are at its top level. The other
-people are in ``members``. A resident ID number holds the date of birth in characters 7 to 14, and
-the gender in character 17 (odd for male).
+The main person's details are at the top level of a family's record, and those of the other people
+in ``members``. A resident ID number holds the date of birth in characters 7 to 14, and the gender
+in character 17 (odd for male).
 
 ``types`` lists why a family needs care. Counting someone as a child turns on stricter rules for
 visitors, so an unknown age counts as a child's. ``consent`` is "self" if the main person agreed to

@@ -7,10 +7,6 @@ pairings      ``regrants``: the merges after which a coordinator confirmed the p
 visit_pauses  ``person_ids``: the volunteer's accounts when the pause was ordered;
               ``_sources``: the cases whose exclusions also apply to the pause;
               ``_returns``: the returns of the volunteer that the desk was notified of
-
-Care records are families in need and their pairings, visits and gifts. A *pause* bars a volunteer
-from visits after an allegation, and a *return* is her new, reinstated or merged account. An
-*exclusion* bars someone from reading a help request or an incident.
 """
 
 from collections.abc import Collection, Sequence

@@ -1,7 +1,6 @@
 """Find cases through their policies: by number, and ordinary records also by title.
 
-A *case* is any record with a workflow, and its type's *policy* decides who may read it. SYSTEM
-bypasses the policy. Searches fetch one hit over the limit, to show whether there are more.
+Searches fetch one hit over the limit, to show whether there are more.
 """
 
 from collections.abc import Iterator

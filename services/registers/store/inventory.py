@@ -1,6 +1,6 @@
 """The collections of the registers service, by the people and organisations they name.
 
-Data downloads, erasure, profile merges and organisation moves work from this *inventory*.
+Data downloads, erasure, profile merges and organisation moves work from this inventory.
 shared/storage/inventory.py defines every option.
 """
 

@@ -1,8 +1,4 @@
-"""Migrations of confidential cases, which use only what is stored in clear.
-
-A *pause* suspends a volunteer's pairings after an allegation. Its *sources* are the help requests
-and incidents whose exclusions (people barred from a case) also apply to the pause.
-"""
+"""Migrations of confidential cases, which use only what is stored in clear."""
 
 from services.registers.case_forms.store.collections import HELP_REQUESTS, PAUSES
 from services.registers.families.store import (

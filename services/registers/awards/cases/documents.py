@@ -1,8 +1,4 @@
-"""An award's papers: the summary (汇总表) and the certificate.
-
-A *round* (``award`` in the code) selects the winners of one title from its nominations. ``t`` picks
-the Chinese or English text for the request's language.
-"""
+"""An award's papers: the summary (汇总表) and the certificate."""
 
 import io
 from datetime import date

@@ -1,8 +1,8 @@
 """The nomination form (推荐表) of a person, a family or a collective.
 
 The form is a grid of seven columns, whose widths are ``_WIDTHS``. A ``Box`` is a cell that may span
-several. The *host* is the organisation that runs the award round. Each *level* from the nominee's
-organisation up to the host gets a box for its opinion and official stamp (盖章).
+several. Each organisation from the nominee's up to the round's host gets a box for its opinion and
+official stamp (盖章).
 
 Widths are in millimetres. A row's size, such as "slim" or "seal", sets its minimum height, and only
 a "long" row may continue on the next page. The photo takes the last column of the first three rows,

@@ -3,8 +3,8 @@
 The public sees nothing else of a nomination.
 
 A notice (公示) shows the nominee's name, workplace and deeds for some working days, in which anyone
-may object. The objection goes to the *host*, the organisation that runs the award round. The
-nomination counts its ``open_objections`` and cannot be awarded while any remain.
+may object. The objection goes to the round's host. The nomination counts its ``open_objections``
+and cannot be awarded while any remain.
 """
 
 from datetime import date

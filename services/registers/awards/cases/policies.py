@@ -1,15 +1,9 @@
 """Access to award rounds, nominations and objections.
 
-``content`` filters give full access to a case. ``metadata`` filters show only its state and the
-fields marked as such. A ``check_…`` method raises to refuse, so an empty one allows.
-
-In a nomination, ``by`` is the nominator, ``host_id`` the organisation that runs the round, and
-``pending_levels`` the organisations that have yet to review it, lowest first. ``service_ids`` are
-the volunteers who are linked to it as nominee or members. ``nominee_ids`` also include the
-namesakes of a nominee without an account. A namesake is barred like a nominee, but gains no access.
-
-The filters in a list are alternatives, and ``excluded`` overrides them. ``caller.person_ids`` has
-the caller's profile and those merged into it. A *path* stands for an organisation's subtree.
+In a nomination, ``by`` is the nominator, and ``pending_levels`` are the organisations that have yet
+to review it, lowest first. ``service_ids`` are the volunteers who are linked to it as nominee or
+members. ``nominee_ids`` also include the namesakes of a nominee without an account. A namesake is
+barred like a nominee, but gains no access.
 """
 
 from collections.abc import Iterable

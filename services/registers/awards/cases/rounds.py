@@ -1,8 +1,4 @@
-"""Award rounds: one title at one level, with its places, dates and rules.
-
-Its *host* is the organisation that runs it, and ``places`` is the most winners allowed. PENDING has
-the states of undecided nominations. Hooks edit ``change.record`` in place.
-"""
+"""Award rounds: one title at one level, with its number of winners (``places``), dates and rules."""
 
 from functools import partial
 

@@ -1,9 +1,6 @@
 """Pages for award rounds, nominations and objections, with their documents.
 
-A *round* selects the winners of one title from its nominations. The classes override hooks of the
-generic ``CasePages``; ``key`` is a case's id, or "" on the form for a new one. ``has_content`` is
-false for a caller who may only follow a nomination's progress. The query parameter ``self`` opens
-the form for a self-nomination.
+The query parameter ``self`` opens the form for a self-nomination.
 """
 
 from base64 import b64encode

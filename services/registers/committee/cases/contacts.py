@@ -3,8 +3,7 @@
 A link stays with the profile that it names and is resolved when read, so undoing a merge, a move or
 a death restores the list.
 
-Links are stored under the member's ``holder_id``, which is the same in all her terms. When two
-duplicate profiles are merged, the *kept* profile is the one that remains.
+Links are stored under the member's ``holder_id``, so they last through all her terms.
 """
 
 from collections.abc import Iterable, Sequence

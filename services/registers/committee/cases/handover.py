@@ -1,8 +1,7 @@
 """Change of term (换届): end one term and begin the next, in one transaction.
 
-A committee member has one record for each term. Its *seat* is her post, her place as a delegate, or
-both, and ``title`` is her name. A continuing member gets a new record with the same ``holder_id``,
-which ties her terms together. A newcomer's ``holder_id`` is her first record's id.
+A continuing member gets a new record with the same ``holder_id``, which ties her terms together. A
+newcomer's ``holder_id`` is her first record's id.
 """
 
 from collections.abc import Sequence

@@ -1,9 +1,7 @@
 """Import a list of committee members (执委) or delegates (妇女代表) into existing terms.
 
-A *seat* is a post on the committee, a place as delegate, or both. A woman who is in both lists, in
-one file or two, gets one record. Her *post* is her role in the federation, and her *job* is her
-work elsewhere. A member record stores her name as ``title``. Its ``entry`` says how she joined
-after the election, and is empty if she was elected with the term.
+A woman who is in both lists, in one file or two, gets one record. It stores her name as ``title``.
+Its ``entry`` says how she joined after the election, and is empty if she was elected with the term.
 """
 
 import re

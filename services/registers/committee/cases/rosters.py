@@ -1,12 +1,7 @@
 """Read a term's roster, the villages' contacts and a member's year.
 
-A term (届) is a committee's time between two elections. A village's *contacts* are the committee
-members assigned to keep in touch with it. A *duty* is an entry in a member's record of work
-(履职记录). Her records in consecutive terms share a ``holder_id``. ``until`` is her first day out
-of office, or None while she serves.
-
-A member record stores her name as ``title``, and her first day in office as ``since``. Dates are
-ISO strings, so "9999" stands for no end.
+A member is in office from ``since`` to the day before ``until``. Dates are ISO strings, so "9999"
+stands for no end.
 """
 
 from collections import Counter, defaultdict

@@ -1,8 +1,7 @@
 """Record and undo what an import does to a committee's members and their contacts.
 
 The import's log notes the length of each member's history before and after the import, which
-identifies the import's own edits. *Contacts* are the volunteers whom a member keeps in touch with.
-They are stored under her ``holder_id``, which is the same in all her terms.
+identifies the import's own edits.
 
 ``find_obstacle`` returns the code of a reason to keep a record. For example, an added member stays
 if she has since gained a contact, a record in another term or a recorded duty.

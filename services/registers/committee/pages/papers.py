@@ -1,9 +1,7 @@
 """A term's roster and a member's yearly record, as tables for print, Word and Excel.
 
-A *term* (届) is a committee's time between two elections, and a *duty* is an entry in a member's
-record of work. A member's ``title`` is her name. ``entry`` says how she joined after the election,
-and ``left`` holds her recorded leaving. ``until`` is her first day out of office: the earliest of
-her leaving, her death and the term's end. It is therefore set whenever ``died_on`` is.
+A member's ``until`` is the earliest of her recorded leaving (``left``), her death and the term's
+end. It is therefore set whenever ``died_on`` is.
 """
 
 from collections.abc import Sequence

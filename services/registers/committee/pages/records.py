@@ -1,12 +1,6 @@
 """The generated pages of terms, members and duties, with their choices and links.
 
-A *term* (届) is a committee's time between two elections. A *member* record is one woman's seat in
-one term, with her name as ``title``. A *duty* is an entry in her record of work. ``since`` is her
-first day in office and ``until`` her first day out of it, as ISO strings. Her status stays "open"
-when the term ends.
-
-The classes override hooks of the generic ``CasePages``. In ``show_form``, ``key`` is the record's
-id, or "" for a new one.
+A member's status stays "open" when the term ends: only ``until`` shows that she is out of office.
 """
 
 from collections.abc import Collection, Sequence

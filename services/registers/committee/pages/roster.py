@@ -1,12 +1,4 @@
-"""Pages for a committee's roster, its contact villages, a change of term and printed tables.
-
-A *term* (届) runs from one election to the next, and a *handover* (换届) begins the next one. A
-member's *seat* is her post, her place as a delegate, or both. Her records in consecutive terms
-share a ``holder_id``. A *duty* is an entry in her record of work (履职记录).
-
-A member's ``title`` is her name, and ``until`` her first day out of office, or None. A term's
-``ends`` is only its planned end; ``ended_on`` gives the real one.
-"""
+"""Pages for a committee's roster, its contact villages, a change of term and printed tables."""
 
 import re
 from collections import Counter, defaultdict

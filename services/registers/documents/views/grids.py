@@ -1,8 +1,7 @@
 """A form drawn as a grid of merged cells, such as the 推荐表, and its Excel file.
 
 Excel limits a row's height, so one grid row with long prose becomes several Excel rows (``parts``)
-without borders between them. A *seal* here is an organisation's official stamp. An ``area`` is
-(first row, first column, last row, last column).
+without borders between them. An ``area`` is (first row, first column, last row, last column).
 """
 
 import io

@@ -1,11 +1,11 @@
 """Word documents that are not running text: a form's grid and a certificate.
 
 Both should fit one page, so the text's height is estimated in order to choose a font size. Sizes
-are in points unless a name says millimetres. A *seal* here is an organisation's official stamp.
+are in points unless a name says millimetres.
 
 A row's ``size`` is a category, not a font size. A "long" row holds the main text, takes up the
 page's spare height, and alone may continue on the next page. ``row.placed()`` gives each box with
-its first column. A box's ``closing`` is the text at its bottom right, below the room for a seal.
+its first column. A box's ``closing`` is the text at its bottom right, below the room for a stamp.
 Two ideographic spaces (U+3000) stand for a paragraph's indent in the estimates.
 """
 

@@ -1,10 +1,10 @@
 """Turn a concern noted on a visit into a help request or an incident.
 
-The concern and the notes move to the new case. The visit keeps no trace of it, because everyone
-who reads the family's record can read its visits.
+The concern and the notes move to the new case. The visit keeps no trace of it, because everyone who
+reads the family's record can read its visits.
 
-The rights desk (权益岗) handles the new case. ``keep_from`` is the visitor's text about who must
-not learn of it.
+The rights desk handles the new case. ``keep_from`` is the visitor's text about who must not learn
+of it.
 """
 
 from services.registers.families.cases.families import FAMILIES

@@ -6,10 +6,8 @@ their two profiles are merged as duplicates.
 The visit then awaits someone else's confirmation. Undoing the merge restores its hours. The result
 depends only on the current merges, so events may repeat or come in any order.
 
-A visit is "running" until the volunteer ends it, and "ended" until it is confirmed. It was *never
-ended* if it has run beyond the maximum length. ``credit`` describes the hours sent to the hours
-service, and its ``void`` means that they were taken back. ``locked_at`` marks a record that awaits
-destruction. ``Visitor.ids`` has a person's remaining profile and those merged into it.
+A visit is "running" until the volunteer ends it, and "ended" until it is confirmed. ``credit``
+describes the hours sent to the hours service, and its ``void`` means that they were taken back.
 """
 
 from collections.abc import Iterable, Sequence

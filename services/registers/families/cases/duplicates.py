@@ -2,7 +2,7 @@
 
 If a village's coordinator enters a family that the village already has, she is refused. If the
 town's coordinator does so, the record is saved, because a refusal would show her that the family is
-listed. It is *flagged* instead, and the village's coordinators are asked to compare the two.
+listed. It is flagged instead, and the village's coordinators are asked to compare the two.
 """
 
 import json

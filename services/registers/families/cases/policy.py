@@ -1,10 +1,7 @@
 """The policy, fields and checks that all care records share.
 
-Care records are the confidential records of families in need and of their visits, gifts and
-pairings.
-
-A *local* coordinator holds her role in the record's own organisation, or in one that has taken it
-over. Unlike elsewhere, a role higher up does not open the content: a town's coordinator sees only
+Only a coordinator of the record's own organisation, or of one that has taken it over, is local.
+Unlike elsewhere, a role higher up does not open the content: a town's coordinator sees only
 metadata, such as the number and state, of a village's families.
 """
 

@@ -3,9 +3,8 @@
 Leaders and coordinators elsewhere can add anybody to a team, so membership alone opens nothing.
 Saving the pairing approves the members of that moment, and its coordinators decide on later ones.
 
-A *pairing* assigns helpers to a family. CONFIRMED and DECLINED are the keys of its two lists of
-volunteer ids, and a member in neither is waiting. If it names ``visitors``, only those may visit
-and the lists are not used. Hooks edit ``change.record`` in place.
+A pairing lists the decided members under CONFIRMED and DECLINED, and a member in neither list is
+waiting. If it names ``visitors``, only those may visit and the lists are not used.
 """
 
 from collections.abc import Sequence

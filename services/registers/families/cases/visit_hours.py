@@ -1,13 +1,12 @@
 """The transitions by which a timed visit earns hours: running, ended, then confirmed or rejected.
 
-``credit`` holds the data last sent to the ledger. It stays in force while corrected times await
-a new confirmation. ``is_withheld`` marks a credit that is reversed because the visitor's and the
-confirmer's profiles were merged, which means that she confirmed her own hours.
+``credit`` holds the data last sent to the hours service: its ``void`` takes the hours back, and its
+``revision`` orders the events. It stays in force while corrected times await a new confirmation.
+``is_withheld`` flags a credit that is reversed because the visitor's and the confirmer's profiles
+were merged, which means that she confirmed her own hours.
 
-The *ledger* is the hours service's record. In ``credit``, ``void`` takes the hours back, and
-``revision`` orders the events. The status "recorded" is a visit that earns no hours. Hooks run
-after the transition has set its target status, and may override it. ``Access.METADATA`` lets a
-higher office decide without reading about the family.
+A visit in the status "recorded" earns no hours. A hook may override its transition's target status.
+``Access.METADATA`` lets a higher office decide without reading about the family.
 """
 
 from collections.abc import Iterator

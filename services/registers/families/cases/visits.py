@@ -1,14 +1,10 @@
 """Visits (走访) to a family, or to a village under a pairing.
 
-A *pairing* assigns a volunteer or a team to visit. A visit that is created with an outcome is only
-recorded. One created without is *timed*: it runs until the volunteer ends it, and can earn hours.
+A visit that is created with an outcome is only recorded. One created without is timed: it runs
+until the volunteer ends it, and can earn hours.
 
-A *meeting* is a visit with the outcome "seen". It updates the last visit of the family and of the
-pairing. A *concern* is the visitor's report that the family needs help or is in danger.
-
-*Local* coordinators are those of the family's own organisation. ``holder_id`` is the caller's id,
-or None in a session that may not open other people's data. ``Visitor.ids`` includes her merged
-profiles, and ``Visitor.obstacle`` returns the error class that bars her from visiting, if any.
+A visit with the outcome "seen" is a meeting, and updates the last visit of the family and of the
+pairing.
 """
 
 from dataclasses import replace

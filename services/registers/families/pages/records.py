@@ -1,15 +1,7 @@
 """The lists, forms and detail pages of care records.
 
-Care records are families in need, their pairings with volunteers, their visits and gifts, and the
-volunteers' criminal record checks (screenings). A ``path`` is a type's URL segment, such as
-"gifts".
-
-``case.has_content`` means that the caller may read the record, as a paired volunteer may. On a
-family or a pairing, ``Access.CONTENT`` is stronger: only its own coordinators have it.
-
-The classes override hooks of the generic ``CasePages``. ``rare_transitions`` are never the primary
-button, and ``prompted_transitions`` get no standard button because the page offers them itself.
-*Local* organisations are those that the caller coordinates herself, not from above.
+A ``path`` is a type's URL segment, such as "gifts". A paired volunteer may read a family or a
+pairing (``has_content``), but only its local coordinators have ``Access.CONTENT``.
 """
 
 from collections.abc import Collection, Sequence

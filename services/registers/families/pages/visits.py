@@ -1,11 +1,4 @@
-"""Pages for visits: those due, recording one in a tap, timing one, and confirming its hours.
-
-A *pairing* assigns a volunteer or a team to a family. Her timed visit earns hours once a
-coordinator confirms it. It was *never ended* if it has run for more than eight hours. A *concern*
-("help" or "danger") is passed on to the rights desk, which handles confidential cases. ``is_alone``
-is true if no colleague could confirm in the caller's place. ``secret=True`` keeps a response out of
-the idempotency store.
-"""
+"""Pages for visits: those due, recording one in a tap, timing one, and confirming its hours."""
 
 from collections.abc import Collection, Sequence
 from http import HTTPStatus

@@ -1,11 +1,8 @@
 """The venue and project registers, whose columns are the fields of their case kinds.
 
-A venue's *criteria* are its yes/no fields, which share one column such as "5/7". The key ``own``
-holds the values of an office's custom fields. The ``_EXPORTED`` tables give the English wording of
-downloads and the API, which programs rely on, where the pages differ.
-
-A *register* (台账) is a table generated from records, with each row keyed by column name.
-``scope.members`` has the selected organisation and those below it in that year.
+A venue's yes/no criteria share one column, such as "5/7". The key ``own`` holds the values of an
+office's custom fields. The ``_EXPORTED`` tables give the English wording of downloads and the API,
+which programs rely on, where the pages differ.
 """
 
 from collections.abc import Mapping

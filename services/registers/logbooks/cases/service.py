@@ -1,6 +1,5 @@
 """The registers of activities, courses, volunteer teams and honours.
 
-A *register* (台账) is a table generated from records, with each row keyed by column name.
 ``scope.page`` lists the records behind a statistic, newest first. The type "presence" is a
 volunteer's attendance, and the timing "standing" selects what exists on the period's last day.
 

@@ -1,10 +1,7 @@
 """Register pages (/desk/registers): view, print, export and define custom column layouts.
 
-A layout is a saved selection of columns; its ``heads`` pair each heading with a column.
-
-Each is {"head": heading, "column": column name}, with "" for a heading that matches no column. A
-*register* (台账) is a table generated from records, and its rows are keyed by column name. NUMBER
-is the column of serial numbers.
+Each of a layout's ``heads`` is {"head": heading, "column": column name}, with "" for a heading that
+matches no column.
 """
 
 import re

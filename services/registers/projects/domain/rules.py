@@ -1,7 +1,7 @@
 """Rules for projects and calls: dates, result figures, grant limits and the own funding share.
 
-A *call* invites applications for funding, with the deadlines ``apply_by``, ``judge_by`` (review)
-and ``sign_by``. The errors named "…Turned" mean that dates are out of order.
+A call has the deadlines ``apply_by``, ``judge_by`` (review) and ``sign_by``. The errors named
+"…Turned" mean that dates are out of order.
 
 Dates are ISO strings, and ``check_on`` is a project's mid-term review. ``yuan`` is an application's
 whole budget, but a call's total funding. A call's ``granted`` is the sum of the grants signed so

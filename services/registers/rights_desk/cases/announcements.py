@@ -4,10 +4,9 @@ Every save compares the work that waits on each desk with the case's ``announced
 notifies the members of the difference. Routes therefore send no messages of their own. The job in
 ``upkeep`` saves the cases whose desks have changed around them.
 
-A *desk* is the coordinators who handle an organisation's confidential cases. Its *work* is a
-"report" to acknowledge, an "offer" of a hand-over, a "case" to handle, or an unread "addition" from
-an online sender. A *flood* is too many online requests from one network. They await triage, and a
-desk gets one message about them per FLOOD_PAUSE.
+The work is a "report" to acknowledge, an "offer" of a hand-over, a "case" to handle, or an unread
+"addition" from an online sender. During a flood of online requests, a desk gets one message about
+them per FLOOD_PAUSE.
 """
 
 from collections.abc import Collection

@@ -3,9 +3,8 @@
 Notes, exclusions, the safety plan and the reporter stay out of a paper that leaves the desk, and
 its title names no person or place.
 
-A *desk* is the coordinators who handle an organisation's confidential cases, and has that
-organisation's id. In an incident, ``what`` is the reporter's account and ``measures`` the first
-steps taken. ``stated`` is set once the federation has stated its position.
+In an incident, ``what`` is the reporter's account and ``measures`` the first steps taken.
+``stated`` is set once the federation has stated its position.
 """
 
 from collections.abc import Iterator, Sequence

@@ -3,9 +3,8 @@
 The federation must promptly report each one to higher levels, state its position and act
 (三个及时).
 
-An incident is a report of harm to a woman or child. It goes at once to every *desk* (the
-coordinators who handle an organisation's confidential cases) from the nearest up to the county's,
-and each must acknowledge it.
+An incident goes at once to every desk from the nearest up to the county's, and each must
+acknowledge it.
 """
 
 from dataclasses import replace

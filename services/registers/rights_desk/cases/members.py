@@ -3,14 +3,9 @@
 The access rules already ignore a lapsed seat or invitation; ending it here records that and
 notifies the desk.
 
-A *desk* is the coordinators who handle an organisation's confidential cases. A *seat* is one
-appointment to it, which *lapses* when the member stops being an active coordinator. An *invitation*
-gives an outside adviser access to one case. A *waiver* lets a coordinator decide alone where there
-is no second one. ``keep_from`` is a case's free text on who must not know of it.
-
-In an appointment, ``volunteer_id`` is the nominee and ``by`` the proposer. A transition's
-``barred`` names the field whose person must not apply it. "set_contact" and "make_head" need no
-hook: the record stores their latest use, from which store/desks.py builds the desk.
+In an appointment, ``volunteer_id`` is the nominee and ``by`` the proposer. "set_contact" and
+"make_head" need no hook: the record stores their latest use, from which store/desks.py builds the
+desk.
 """
 
 from collections import defaultdict

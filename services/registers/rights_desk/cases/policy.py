@@ -3,9 +3,7 @@
 The desk's members and invited advisers read a case. The desk above sees its progress and can open
 it with a reason. An excluded person sees nothing. No role gives access by itself.
 
-A *desk* is the coordinators appointed to handle an organisation's confidential cases. If it has no
-members left, the desk above *inherits* its cases. A caller's ``holder_id`` is their id, or None if
-the session may not open other people's data, as after a sign-in by SMS code.
+If a desk has no members left, the desk above inherits its cases.
 """
 
 from collections import defaultdict

@@ -1,9 +1,7 @@
 """Background work for desks: alerts, announcements, inherited cases, digests and account changes.
 
-A *desk* is the coordinators who handle an organisation's confidential cases. It *inherits* the
-cases that no member of the desk below may read. The *digest* is a daily message with the counts of
-a member's pending work. During a *flood* of online requests from one network, messages about them
-are paused (see announcements.py).
+The digest is a daily message with the counts of a member's pending work. During a flood of online
+requests, messages about them are paused (see announcements.py).
 """
 
 from collections import Counter

@@ -4,8 +4,8 @@ A request has ``police_report`` and ``safety_plan`` once staff have recorded tho
 ``police_required`` is set by ``must_report_by_law`` or by staff, and outlasts later edits.
 ``involves_child`` and ``involves_adult`` can be read without decrypting the age.
 
-An *addition* is a further message from an online sender. It starts the deadline "addition", whose
-``met_at`` is set when staff mark the message as read.
+A further message from an online sender starts the deadline "addition", whose ``met_at`` is set when
+staff mark the message as read.
 """
 
 from datetime import datetime

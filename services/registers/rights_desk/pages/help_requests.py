@@ -1,9 +1,6 @@
 """The desk's pages for help requests.
 
-A *desk* is the coordinators who handle an organisation's confidential cases. Anyone else may pass a
-request on to it, but cannot read it afterwards. ``case.has_content`` is false for a caller who may
-see only metadata, such as the number and state. Most public methods override hooks of
-``CasePages``, and the ``…_context`` ones return template variables.
+Staff outside the desk may pass a request on to it, but cannot read it afterwards.
 """
 
 from collections.abc import Callable, Collection, Sequence

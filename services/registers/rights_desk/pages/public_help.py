@@ -3,10 +3,10 @@
 An abuser may share the visitor's device, so the page has one URL, ignores any sign-in and leaves no
 cookie.
 
-The sender gets a *receipt*, a code with which to read replies and send an *addition* (a further
-message). A form that is resent after its result was displayed, as by Back or Reload, leads to the
-empty page. ``shown_token`` identifies that submission; the separate ``token`` is the form's command
-token, by which a retry is recognised.
+The sender gets a receipt, with which to read replies and send further messages. A form that is
+resent after its result was displayed, as by Back or Reload, leads to the empty page.
+``shown_token`` identifies that submission; the separate ``token`` is the form's command token, by
+which a retry is recognised.
 """
 
 import secrets

@@ -5,13 +5,8 @@ desk_members  a case per appointment: volunteer_id, organisation_id, status; ``a
               desk's public phone and hours as this member entered them (the latest count);
               ``notices``: the keys of the latest notices, on a person's first appointment
 
-A *seat* is a confirmed appointment. It has *lapsed* if the member has lost the coordinator's role
-since. A *tie* connects a person with an account or organisation, now or until some time, and
-decides which exclusions apply to them (see domain/desks.py). A notice's key is the day of a digest
-or the id of an event, and prevents sending that message twice.
-
-``Ties`` maps ids to the end of each tie, which is CURRENT while it lasts. A ``Link`` extends a tie
-from its source to its target, such as from a village to its town.
+A notice's key is the day of a digest or the id of an event, and prevents sending that message
+twice. domain/ties.py explains ties, which decide the exclusions that apply to a person.
 """
 
 from collections import defaultdict

@@ -1,12 +1,12 @@
 """Venues (阵地) where activities are held: women's and children's centres, service stations.
 
-The code calls a venue a *place*. A shelter's address is *withheld*: a placeholder is stored
-instead. ``level`` is the level at which a venue is recognised as a model. ``model_of`` repeats the
-level that ``model_since`` dates, so that a change of level restarts the date.
+A shelter stores a placeholder instead of its address. ``level`` is the level at which a venue is
+recognised as a model. ``model_of`` repeats the level that ``model_since`` dates, so that a change
+of level restarts the date. ``model_since_period`` is an imported date that was no full day, such as
+"2016".
 
 ``point`` holds the coordinates as typed, and ``map`` says which map they came from, since Chinese
-maps shift them. *Fact rows* are what a record contributes to the statistics. ``model_since_period``
-is an imported date that was no full day, such as "2016".
+maps shift them.
 """
 
 from services.registers.case_forms.cases.options import (

@@ -1,9 +1,7 @@
 """Access rules and workflow steps for requests for help sent through the public web form.
 
-The sender has no account, only a *receipt*: a 16-digit code that opens the status and replies.
-
-An *addition* is a further message from the sender. A request starts in *triage* if too many came
-from the same network.
+The sender has no account, only a receipt that opens the status and replies. A request starts in
+triage if too many came from the same network.
 """
 
 from collections.abc import Collection

@@ -1,17 +1,15 @@
 """Submit a request for help without signing in, check its progress, and recognise a resent form.
 
-The sender gets a *receipt*: a 16-digit code with which to read replies and add messages. The
-receipt is stored only as a keyed hash, which is the case's id. Whoever enters it is its *holder*.
+The sender gets a receipt: a 16-digit code with which to read replies and add messages. The receipt
+is stored only as a keyed hash, which is the case's id.
 
 A browser resends a form on Back or Reload. Someone else may be using the device by then, so the
 result must not be shown twice. Yet a sender whose response was lost needs it. The result page
 therefore reports that it has arrived, through the URL of its style sheet, which needs neither
 JavaScript nor a cookie.
 
-A *desk* is the coordinators who handle an organisation's confidential cases. *Throttles* are stored
-counters with a time window: ``hit`` adds one and returns the count and the window's start, and
-``refund`` takes one back. The first argument of ``keyed_hash`` is part of the hash, so changing
-"receipt" would invalidate every receipt.
+The first argument of ``keyed_hash`` is part of the hash, so changing "receipt" would invalidate
+every receipt.
 """
 
 import hmac

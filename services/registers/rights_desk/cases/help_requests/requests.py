@@ -1,11 +1,10 @@
 """The case type for requests for help: calls to the 12338 hotline, visits, letters, petitions.
 
-A request is handled by a *desk*: the coordinators appointed for it in one organisation. No staff
-role gives access by itself (see ../policy.py).
+A request is handled by one desk. No staff role gives access by itself (see ../policy.py).
 
 ``reportable`` means that the present fields require a police report by law. It sets
 ``police_required``, which a member can also set, and which only a transition clears. ``flood``
-marks an online request that was one of too many from the same network.
+flags an online request that was one of too many from the same network.
 """
 
 from dataclasses import replace
