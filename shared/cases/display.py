@@ -465,7 +465,7 @@ class CaseDisplay:
         rows = self._pick(self._layout.lead)
         if not rows:
             return []
-        too_long_for_side = [row for row in self._unplaced() if len(row.text) > _SIDE_LENGTH]
+        too_long_for_side = [row for row in self._remaining_rows() if len(row.text) > _SIDE_LENGTH]
         return rows + too_long_for_side
 
     def cautions(self) -> list[FieldRow]:
@@ -474,7 +474,7 @@ class CaseDisplay:
     def details(self) -> list[FieldRow]:
         """Return the values that the header and the lead do not show."""
         lead = self.lead()
-        return [row for row in self._unplaced() if row not in lead]
+        return [row for row in self._remaining_rows() if row not in lead]
 
     def filing(self) -> list[FieldRow]:
         """Return the organisation and the date, unless a field or the timeline states them."""
@@ -583,8 +583,8 @@ class CaseDisplay:
     def _pick(self, names: Iterable[str]) -> list[FieldRow]:
         return [self._field_rows[name] for name in names if name in self._field_rows]
 
-    def _unplaced(self) -> list[FieldRow]:
-        """Return the rows that the layout places nowhere else, and the custom fields.
+    def _remaining_rows(self) -> list[FieldRow]:
+        """Return the rows that the layout puts nowhere else, and the custom fields.
 
         A value in the header is repeated if it has a link or a button, which the header lacks.
         """

@@ -201,7 +201,7 @@ def decide(rules: Retention, name: str, change: CaseChange) -> None:
     change.record[RETENTION] = state
 
 
-def mark_destroyed(rules: Retention, change: CaseChange) -> None:
+def record_destruction(rules: Retention, change: CaseChange) -> None:
     """Record the destruction and delete the ``destroyed_fields``. Raises CaseOnHold."""
     if _state(change.record)["stage"] == "held":
         raise CaseOnHold

@@ -166,11 +166,11 @@ class CaseWriter:
             for field in transition.inputs
         }
         # A waiver lets someone decide despite a conflict of interest, as no colleague could. That
-        # is logged, and the summary gets {"decided_alone": True}. Without one, the mark is empty.
-        mark = decide_alone(
+        # is logged, and the summary gets {"decided_alone": True}.
+        sole_decision = decide_alone(
             waiver, self._type.collection, self._type.id_of(document), self._session
         )
-        self._enter_state(change, transition, {**deepcopy(inputs), **mark})
+        self._enter_state(change, transition, {**deepcopy(inputs), **sole_decision})
         if transition.on_apply:
             transition.on_apply(change)
         self._complete(change, self._type.on_save)
@@ -282,7 +282,7 @@ class CaseWriter:
             raise self._type.wrong_state_error
         files = self._storage.decrypt(document).get(FILES, {})
         change = self._begin(document, (), {})
-        retention.mark_destroyed(self._type.retention, change)
+        retention.record_destruction(self._type.retention, change)
         self._append(change, "destroy")
         self._storage.destroy_content(document["_id"], change.at)
         saved = self._save(document, change)

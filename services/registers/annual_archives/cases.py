@@ -25,7 +25,7 @@ from services.registers.figures.views.confidential_types import REGISTERED
 from services.registers.projects.cases.calls import APPLICATIONS, CALLS
 from services.registers.projects.cases.projects import EXPENSES, PROJECTS
 from services.registers.projects.views import project_results
-from services.registers.venues.cases.venues import PLACES
+from services.registers.venues.cases.venues import VENUES
 from shared.annual_archives.items import Content, Enclosure, Entry, Scope, Section, facts
 from shared.cases import CaseField, CaseRepository, CaseType, Record
 from shared.cases.display import Names, entry_fields, entry_label, format_state
@@ -38,7 +38,7 @@ _ARCHIVED = (
     (PROJECTS, "projects", ("done",)),
     (CALLS, "projects", ("done",)),
     (APPLICATIONS, "projects", ("signed", "refused")),
-    (PLACES, "projects", ("done",)),
+    (VENUES, "projects", ("done",)),
     (ROUNDS, "awards", ("done",)),
     (NOMINATIONS, "awards", ("awarded", "rejected", "revoked")),
 )

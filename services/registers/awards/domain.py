@@ -308,7 +308,7 @@ def max_officials(award: Record) -> int:
     return int(award["places"] * (100 if share is None else share) // 100)
 
 
-def check_places(award: Record, winners: Sequence[Record]) -> None:
+def check_room_for_winners(award: Record, winners: Sequence[Record]) -> None:
     """Raise if the round has no room for all of these winners."""
     if len(winners) > award["places"]:
         raise NoAwardPlaceLeft(places=award["places"])
@@ -319,7 +319,7 @@ def check_places(award: Record, winners: Sequence[Record]) -> None:
 def _has_title(honour: HeldHonour, title: str, level: str | None) -> bool:
     """Match a title in any year and with any prefix, as in "2024年度县三八红旗手".
 
-    A prefix of the wanted ``title`` is ignored only if it names ``level`` or a place at that level.
+    A prefix of the wanted ``title`` is ignored only if it names ``level`` or an area at that level.
 
     At county level, the wanted 县级三八红旗手 matches a held 三八红旗手 or 青山县三八红旗手. The
     last test removes the level's prefix from one title, and looks for the rest, after any spelling

@@ -9,14 +9,14 @@ from services.registers.projects.cases.calls import APPLICATIONS, CALLS
 from services.registers.projects.cases.projects import EXPENSES, PROJECTS
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.rights_desk.cases.incidents import INCIDENTS
-from services.registers.venues.cases.venues import PLACES
+from services.registers.venues.cases.venues import VENUES
 
 KINDS = {
     "tasks": TASKS,
     "projects": PROJECTS,
     "calls": CALLS,
     "applications": APPLICATIONS,
-    "places": PLACES,
+    "places": VENUES,
     "reported": REPORTED,
     "expenses": EXPENSES,
 }

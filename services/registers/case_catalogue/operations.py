@@ -5,14 +5,14 @@ from functools import partial
 from pymongo.client_session import ClientSession
 
 from services.registers.awards.store import NOMINATIONS
-from services.registers.case_forms.store.collections import EXPENSES, PLACES, REPORTED
+from services.registers.case_forms.store.collections import EXPENSES, REPORTED, VENUES
 from services.registers.context import Context
 from services.registers.figures.domain.entries import reported_rows
 from services.registers.figures.domain.office_rows import (
     Lines,
     award_rows,
     expense_rows,
-    place_rows,
+    venue_rows,
 )
 from services.registers.figures.operations import move_series
 from services.registers.figures.store import rows
@@ -23,7 +23,7 @@ from shared.storage.inventory import Located
 _COUNT_BATCH = 200
 _ROW_BUILDERS = {
     REPORTED: reported_rows,
-    PLACES: place_rows,
+    VENUES: venue_rows,
     EXPENSES: expense_rows,
     NOMINATIONS: award_rows,
 }

@@ -27,10 +27,10 @@ from services.registers.case_forms.store.collections import (
     EXPENSES,
     HELP_REQUESTS,
     INCIDENTS,
-    PLACES,
     PROJECTS,
     REPORTED,
     TASKS,
+    VENUES,
 )
 from shared.cases import case_indexes
 from shared.cases.indexes import deadline_index
@@ -41,7 +41,7 @@ from shared.storage.rows import NEWEST_FIRST, indexes_by, titled_index
 
 OUTBOXES = (
     *(HELP_REQUESTS, INCIDENTS),  # first, so that the relay publishes alerts before anything else
-    *(TASKS, PROJECTS, PLACES, REPORTED, EXPENSES, CALLS, APPLICATIONS),
+    *(TASKS, PROJECTS, VENUES, REPORTED, EXPENSES, CALLS, APPLICATIONS),
     *(awards_store.ROUNDS, awards_store.NOMINATIONS, awards_store.OBJECTIONS),
     DESK_MEMBERS,
 )
@@ -56,7 +56,7 @@ EXCLUSION_INDEXES = [
 ]
 INDEXES: Indexes = {
     **{name: indexes_by("organisation_id", outbox=True) for name in OUTBOXES},
-    **{name: [titled_index(), outbox_index()] for name in (TASKS, PROJECTS, PLACES)},
+    **{name: [titled_index(), outbox_index()] for name in (TASKS, PROJECTS, VENUES)},
 }
 INDEXES = {
     **INDEXES,
@@ -67,8 +67,8 @@ INDEXES = {
         IndexModel("part_of", name="part_of", sparse=True),
         IndexModel("for_children", name="children", partialFilterExpression={"for_children": True}),
     ],
-    PLACES: [
-        *INDEXES[PLACES],
+    VENUES: [
+        *INDEXES[VENUES],
         IndexModel(["type", "_id"], name="schools", partialFilterExpression={"type": "school"}),
     ],
     EXPENSES: [*INDEXES[EXPENSES], *indexes_by("project_id")],
@@ -89,7 +89,7 @@ INDEXES = {
         IndexModel([("status", ASCENDING), *NEWEST_FIRST], name="status"),
     ],
 }
-MANAGED_PLACES = {"status": "open", "keeper_id": {"$ne": None}}
+MANAGED_VENUES = {"status": "open", "keeper_id": {"$ne": None}}
 
 
 def unreminded_tasks(year: int, month: int) -> Document:

@@ -32,7 +32,7 @@ def credited_hours(member: Record, year: int, context: Context) -> float | None:
     return figure.to_display_units(context.store.lines.figure(figure, rows, None))
 
 
-def places_to_cover(organisation: Record, context: Context) -> list[OrganisationReplica]:
+def villages_to_cover(organisation: Record, context: Context) -> list[OrganisationReplica]:
     """List the active villages at or below an organisation."""
     tree = context.store.copies.within([organisation["path"]])
     return [row for row in tree if row["status"] == "active" and row["level"] == "village"]

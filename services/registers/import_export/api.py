@@ -5,14 +5,14 @@ from flask_smorest import Blueprint
 from services.registers.context import Context
 from services.registers.families.cases.importing import FamilyImporter
 from services.registers.import_export.cases.move_out import build_exporter
-from services.registers.venues.cases.sheets import PlaceImporter
+from services.registers.venues.cases.sheets import VenueImporter
 from shared.exports import routes as exports
 from shared.imports.replicated import import_routes
 
 
 def blueprints(context: Context) -> list[Blueprint]:
     return [
-        import_routes(PlaceImporter(context), context),
+        import_routes(VenueImporter(context), context),
         import_routes(FamilyImporter(context), context),
         exports.blueprint(build_exporter(context)),
     ]

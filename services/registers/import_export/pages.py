@@ -3,7 +3,7 @@
 from services.registers.context import Context
 from services.registers.families.cases.importing import FamilyImporter
 from services.registers.import_export.cases.move_out import build_exporter
-from services.registers.venues.cases.sheets import PlaceImporter
+from services.registers.venues.cases.sheets import VenueImporter
 from shared.exports.pages import pages as export_pages
 from shared.imports.display import FAMILY_IMPORT
 from shared.imports.replicated_pages import import_pages
@@ -13,7 +13,7 @@ from shared.pages import Bilingual, Pages
 def import_blueprints(context: Context) -> list[Pages]:
     venues = "/desk/places/import", Bilingual("导入阵地", "Import venues")
     return [
-        import_pages(PlaceImporter, *venues, context),
+        import_pages(VenueImporter, *venues, context),
         import_pages(FamilyImporter, *FAMILY_IMPORT, context),
         export_pages(build_exporter(context)),
     ]

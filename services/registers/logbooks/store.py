@@ -88,6 +88,6 @@ def dated_within(period: Period, _zone: tzinfo) -> Document:
     return {"day": days, "status": {"$nin": ["void", "planned"]}}
 
 
-def still_planned(_period: Period, _zone: tzinfo) -> Document:
+def not_handed_over(_period: Period, _zone: tzinfo) -> Document:
     """Return the filter for the gifts not yet handed over, whatever their date."""
     return {"status": "planned"}

@@ -38,10 +38,10 @@ def project_results(project: Record, *, by: Identity, context: Context) -> list[
 
 
 class BudgetUsage(NamedTuple):
-    """A budget line's planned and used amounts. An empty name means the unallocated remainder."""
+    """A budget line's budgeted and used amounts. An empty name means the unallocated remainder."""
 
     name: str
-    planned: int
+    budgeted: int
     used: float
 
 
@@ -62,7 +62,7 @@ def budget_usage(
     *_, aid, paid = numbers
     used = round(aid.value + paid.value - sum(line.used for line in usage), 2)
     rest = BudgetUsage("", project["yuan"] - sum(lines.values()), used)
-    return [*usage, rest] if rest.planned or rest.used else usage
+    return [*usage, rest] if rest.budgeted or rest.used else usage
 
 
 def sessions_of(project: Record, *, by: Identity, context: Context) -> list[dict[str, Any]]:

@@ -24,7 +24,7 @@ from services.registers.reminders.domain import (
     is_idle,
     months_ending_soon,
 )
-from services.registers.venues.cases.venues import PLACES
+from services.registers.venues.cases.venues import VENUES
 from shared.cases import SYSTEM, CaseChange, CaseRepository, CaseType
 from shared.contracts.registers import CallsDue, PlacesUnused, ProjectsDue, TasksDue
 from shared.storage.mongo import Document
@@ -52,7 +52,7 @@ def send_reminders(*, context: Context) -> int:
     for (recipient_id, _), records in places.items():
         idle = {"volunteer_id": recipient_id, "titles": _titles(records), "days": IDLE_AFTER.days}
         _remind(
-            PLACES, records, outbox_entry(PlacesUnused, records[0][0]["_id"], idle, at=at), context
+            VENUES, records, outbox_entry(PlacesUnused, records[0][0]["_id"], idle, at=at), context
         )
     return len(tasks) + len(projects) + len(calls) + len(places)
 
@@ -103,7 +103,7 @@ def _idle_places(context: Context) -> DueRecords:
     A venue that was never used counts from the day on which it was recorded.
     """
     records: DueRecords = defaultdict(list)
-    places = _find(PLACES, case_store.MANAGED_PLACES, context)
+    places = _find(VENUES, case_store.MANAGED_VENUES, context)
     last_used = context.store.lines.last_days(place["_id"] for place in places)
     for place in places:
         recorded = place["at"].astimezone(context.zone).date().isoformat()

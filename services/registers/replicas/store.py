@@ -51,7 +51,7 @@ class Replicas(volunteers.Replicas):
         super().__init__(database, people=_PERSON_FIELDS)
 
     def record_organisation_states(self, events: Iterable[Event]) -> None:
-        """Add each event's place in the tree to its replica, which must exist. Idempotent."""
+        """Add each event's position in the tree to its replica, which must exist. Idempotent."""
         writes = []
         for event in events:
             data = event["data"]
@@ -72,7 +72,7 @@ class Replicas(volunteers.Replicas):
         offices = self.organisations(
             {row.get("successor_id") or key for key, row in merged.items()}
         )
-        # This service's rows also have ``states``, an organisation's earlier places in the tree.
+        # This service's rows also have ``states``, an organisation's earlier positions in the tree.
         rows = cast("list[Document]", self.within(office["path"] for office in offices.values()))
         moved = {}
         for row in rows:

@@ -13,7 +13,7 @@ from services.registers.context import Context
 from services.registers.figures.domain.figures import period_of
 from services.registers.figures.store.subjects import next_shift
 from services.registers.venues.cases.types import type_options
-from services.registers.venues.cases.venues import PLACES, STANDARD, list_open_venues, position_of
+from services.registers.venues.cases.venues import STANDARD, VENUES, list_open_venues, position_of
 from services.registers.venues.domain import PRESETS
 from services.registers.venues.views import USAGE_FIGURES, venue_usage
 from shared.cases import (
@@ -35,7 +35,7 @@ from shared.pages.maps import map_url
 from shared.time.dates import year_in_review
 from shared.web import allow, current
 
-_MAX_PLACES = 500
+_MAX_VENUES = 500
 
 
 class VenuePages(CasePages):
@@ -98,7 +98,7 @@ class VenuePages(CasePages):
 
 def _get_public(key: str, by: Principal, context: Context) -> CaseView:
     """Return a venue, of which the templates show the public fields. A shelter looks missing."""
-    venue = CaseRepository(PLACES, context).get(key, by=by)
+    venue = CaseRepository(VENUES, context).get(key, by=by)
     if is_withheld(venue):
         raise NoSuchCase
     return venue
@@ -111,12 +111,12 @@ def public_pages(context: Context) -> Pages:
     @routes.get("")
     @allow("public")
     def list_venues() -> Response:
-        venues = list_open_venues(context, _MAX_PLACES)
+        venues = list_open_venues(context, _MAX_VENUES)
         return show(
             "venues/places.html",
             title=t("阵地", "Venues"),
             types=_type_labels(),
-            places=sorted(venues, key=lambda venue: (venue["organisation_path"], venue["title"])),
+            venues=sorted(venues, key=lambda venue: (venue["organisation_path"], venue["title"])),
         )
 
     @routes.get("/<string:key>")
@@ -129,7 +129,7 @@ def public_pages(context: Context) -> Pages:
         return show(
             "venues/place.html",
             title=venue["title"],
-            place=venue,
+            venue=venue,
             types=_type_labels(),
             map_url=map_url(venue["address"], point),
             on=_upcoming_activities(venue, context),
@@ -151,7 +151,7 @@ def sign_pages(context: Context) -> Pages:
         return show(
             "venues/entrance_sign.html",
             title=t("门口二维码", "Entrance sign"),
-            place=venue,
+            venue=venue,
             code=code.svg_data_uri(scale=10),
             back=(f"/desk/places/{key}", venue["title"]),
         )
@@ -163,11 +163,11 @@ def _type_labels() -> dict[str, str]:
     return {key: t(row.zh, row.en) for key, row in PRESETS.items()}
 
 
-def _upcoming_activities(place: Record, context: Context) -> list[dict[str, Any]]:
+def _upcoming_activities(venue: Record, context: Context) -> list[dict[str, Any]]:
     """List the venue's current and upcoming activities."""
     now = context.clock()
     activities = []
-    for activity in context.store.activities.upcoming_at(place["_id"], now):
+    for activity in context.store.activities.upcoming_at(venue["_id"], now):
         shift = next_shift(activity, format_instant(now))
         start, end = (datetime.fromisoformat(shift[name]) for name in ("start", "end"))
         activities.append(

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 
 from pymongo.client_session import ClientSession
 
-from services.registers.case_forms.store.collections import PLACES
+from services.registers.case_forms.store.collections import VENUES
 from services.registers.venues.domain import LOCATION_FIELDS, VenueType
 from shared.cases.indexes import HISTORY
 from shared.storage.mongo import Db
@@ -39,10 +39,10 @@ def lock_types(database: Db, session: ClientSession) -> None:
 
 def rename_type(database: Db, type_id: str, name: str, session: ClientSession) -> None:
     update = {"$set": {"type": name}, "$inc": {"revision": 1}}
-    database[PLACES].update_many({"type_id": type_id}, update, session=session)
+    database[VENUES].update_many({"type_id": type_id}, update, session=session)
 
 
 def erase_earlier_locations(database: Db, venue_id: str, session: ClientSession) -> None:
     names = [f"{side}.{name}" for side in ("values", "previous") for name in LOCATION_FIELDS]
-    entries = in_subtrees("_id", [f"{PLACES}/{venue_id}/"])
+    entries = in_subtrees("_id", [f"{VENUES}/{venue_id}/"])
     database[HISTORY].update_many(entries, {"$unset": dict.fromkeys(names, "")}, session=session)

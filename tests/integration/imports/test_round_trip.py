@@ -11,7 +11,7 @@ import pytest
 
 from services.activities.programme.domain.records import Activity, Role, Shift
 from services.hours.recognition.cases.records import HONOURS, TRAININGS
-from services.registers.venues.cases.venues import PLACES
+from services.registers.venues.cases.venues import VENUES
 from services.volunteers.records.domain.stated_dates import began_on
 from services.volunteers.records.domain.types import (
     MergeFields,
@@ -34,7 +34,7 @@ DECLARED = {
     ("volunteers", "teams"): {*get_type_hints(Team)},
     ("hours", "honours"): {field.name for field in HONOURS.fields},
     ("hours", "trainings"): {field.name for field in TRAININGS.fields},
-    ("registers", "places"): {field.name for field in PLACES.fields},
+    ("registers", "places"): {field.name for field in VENUES.fields},
     ("activities", "activities"): {
         name for kind in (Activity, Shift, Role) for name in get_type_hints(kind)
     },

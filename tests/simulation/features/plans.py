@@ -1,7 +1,7 @@
 """Plan items, venues and the settings of their forms. No orphan: open ones stay listed."""
 
 from services.registers.plans.cases.items import TASKS
-from services.registers.venues.cases.venues import PLACES
+from services.registers.venues.cases.venues import VENUES
 from tests.simulation.feature import Feature
 from tests.simulation.features.field_values import today
 from tests.simulation.features.picking import organisations_where, pick_office
@@ -25,7 +25,7 @@ def _edits(key):
 
 
 ITEMS = Workflow(TASKS, "tasks", values=_edits("owner_id"))
-VENUES = Workflow(PLACES, "places", values=_edits("keeper_id"))
+VENUES = Workflow(VENUES, "places", values=_edits("keeper_id"))
 ITEMS.declare(feature, weight=2)
 VENUES.declare(feature, weight=1.5)
 

@@ -425,7 +425,9 @@ def _award(change: CaseChange) -> None:
         record, contested, change.context, change.session
     ):
         raise awards_domain.AwardObjectionOpen
-    awards_domain.check_places(award, [record, *list_in_round(change, award["_id"], "awarded")])
+    awards_domain.check_room_for_winners(
+        award, [record, *list_in_round(change, award["_id"], "awarded")]
+    )
     record["awarded_on"] = change.today.isoformat()
     _record_result(change)
 

@@ -1,4 +1,4 @@
-"""Award rounds: one title at one level, with its number of winners (``places``), dates and rules."""
+"""Award rounds: one title at one level, with its number of winners, dates and rules."""
 
 from functools import partial
 

@@ -2,7 +2,7 @@
 
 TASKS = "tasks"
 PROJECTS = "projects"
-PLACES = "places"
+VENUES = "places"
 REPORTED = "reported"
 EXPENSES = "expenses"
 CALLS = "calls"

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from services.registers.committee.cases.records import DUTIES, MEMBERS, NOT_VOID, TERMS
 from services.registers.committee.domain import ended_on, holds_office, roster_order
-from services.registers.committee.views import credited_hours, current_villages, places_to_cover
+from services.registers.committee.views import credited_hours, current_villages, villages_to_cover
 from services.registers.context import Context
 from services.registers.figures.domain.figures import Period, period_of
 from shared.cases import SYSTEM, CaseRepository, CaseView, Principal, Record
@@ -114,7 +114,7 @@ def list_coverage(organisation: Record, by: Identity, context: Context) -> list[
     own members is its contact. If the organisation is itself the village, any contact counts.
     """
     copies = context.store.copies
-    villages = places_to_cover(organisation, context)
+    villages = villages_to_cover(organisation, context)
     # Members keep the id of a village that has merged. Search by the old ids too, and count each
     # for the village that replaced it (``successors``).
     ids = copies.with_predecessors([row["_id"] for row in villages])

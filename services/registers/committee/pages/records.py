@@ -22,7 +22,7 @@ from services.registers.committee.cases.records import (
 from services.registers.committee.cases.rosters import list_members, yearly_record
 from services.registers.committee.pages import papers
 from services.registers.committee.schemas import CommitteeYearArgs
-from services.registers.committee.views import places_to_cover, village_names
+from services.registers.committee.views import village_names, villages_to_cover
 from services.registers.context import Context
 from shared.cases import (
     CaseField,
@@ -225,7 +225,7 @@ class MemberPages(CasePages):
         """Offer the villages below, plus the member's own even if merged, closed or moved."""
         copies = self.context.store.copies
         office = copies.known_organisation(term["organisation_id"])
-        villages = {row["_id"]: row for row in places_to_cover(office, self.context)}
+        villages = {row["_id"]: row for row in villages_to_cover(office, self.context)}
         villages.pop(office["_id"], None)
         villages |= copies.organisations(member["village_ids"])
         towns = copies.organisations({row["parent_id"] or "" for row in villages.values()})

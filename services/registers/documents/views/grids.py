@@ -47,7 +47,7 @@ class GridRow(NamedTuple):
     def min_height_mm(self) -> int:
         return {"slim": 8, "line": 12, "short": 11, "seal": 42, "long": 28}[self.size]
 
-    def placed(self) -> Iterator[tuple[int, Box]]:
+    def with_columns(self) -> Iterator[tuple[int, Box]]:
         """Yield each box with its first column. A box that spans rows is the last in its row."""
         column = 0
         for box in self.boxes:
@@ -95,7 +95,7 @@ def grid_as_xlsx(grid: Grid) -> bytes:
                 height = _EXCEL_LINE * _most_lines(grid, row, part)
                 least = row.min_height_mm * _POINTS_PER_MM / len(parts)
                 sheet.set_row(top + index, min(409, max(height + 4, least)))
-            for column, box in row.placed():
+            for column, box in row.with_columns():
                 right = column + box.columns - 1
                 is_split = box.kind == "prose" and not box.closing
                 texts = parts if is_split else [_excel_text(grid, column, box)]
@@ -149,7 +149,7 @@ def _most_lines(grid: Grid, row: GridRow, prose: str) -> int:
             sum(grid.widths[column : column + box.columns]) - 2,
             _EXCEL_SIZE,
         )
-        for column, box in row.placed()
+        for column, box in row.with_columns()
     )
 
 

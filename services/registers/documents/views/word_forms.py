@@ -4,9 +4,9 @@ Both should fit one page, so the text's height is estimated in order to choose a
 are in points unless a name says millimetres.
 
 A row's ``size`` is a category, not a font size. A "long" row holds the main text, takes up the
-page's spare height, and alone may continue on the next page. ``row.placed()`` gives each box with
-its first column. A box's ``closing`` is the text at its bottom right, below the room for a stamp.
-Two ideographic spaces (U+3000) stand for a paragraph's indent in the estimates.
+page's spare height, and alone may continue on the next page. ``row.with_columns()`` gives each box
+with its first column. A box's ``closing`` is the text at its bottom right, below the room for a
+stamp. Two ideographic spaces (U+3000) stand for a paragraph's indent in the estimates.
 """
 
 import io
@@ -64,7 +64,7 @@ def certificate_issuer_size(issuer: str) -> int:
 
 def _row_height_mm(grid: Grid, row: GridRow, size: float) -> float:
     heights = [float(row.min_height_mm)]
-    for column, box in row.placed():
+    for column, box in row.with_columns():
         width = sum(grid.widths[column : column + box.columns]) - _PADDING_MM
         indent = "\u3000" * 2 if row.size == "long" and box.kind == "prose" else ""
         lines = filter(str.strip, f"{box.text}\n{box.closing}".splitlines())
@@ -111,7 +111,7 @@ class GridDocument(OfficialDocument):
             fills_page = row.size == "long" and spare > 0
             height = _row_height_mm(grid, row, size) + spare if fills_page else row.min_height_mm
             line.height = Mm(height - _PADDING_MM)
-            for column, box in row.placed():
+            for column, box in row.with_columns():
                 corner = table.cell(index + box.rows - 1, column + box.columns - 1)
                 _fill(
                     table.cell(index, column).merge(corner), box, size, is_long=row.size == "long"

@@ -216,7 +216,7 @@ def has_repeats(gift: Record) -> bool:
     return bool(gift.get(_REPEATS))
 
 
-def mark_stopped(change: CaseChange) -> None:
+def _record_stop(change: CaseChange) -> None:
     change.record["repeat"] = "stopped"
     recipients = local_coordinators(change.record["organisation_id"], change.context)
     _notify(change, GrantStopped, recipients)
@@ -379,7 +379,7 @@ GIFTS = CaseType(
             sources=_NOT_VOID,
             role="system",
             stored_as="stopped",
-            on_apply=mark_stopped,
+            on_apply=_record_stop,
         ),
         # Once the first grant is void, the later ones are no longer repeats of it.
         replace(VOID, sources=_NOT_VOID, on_apply=_allow_repeats),

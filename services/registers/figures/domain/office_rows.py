@@ -54,7 +54,7 @@ def expense_rows(record: Mapping[str, Any]) -> Lines:
     }
 
 
-def place_rows(record: Mapping[str, Any]) -> Lines:
+def venue_rows(record: Mapping[str, Any]) -> Lines:
     """Build a venue's row, plus a second one if it is a model venue."""
     key = record["_id"]
     closed_on = record.get("left_on")

@@ -10,12 +10,12 @@ from services.registers.custom_registers.cases.importing import (
     run_row_imports,
 )
 from services.registers.families.cases.importing import FamilyImporter
-from services.registers.venues.cases.sheets import PlaceImporter
+from services.registers.venues.cases.sheets import VenueImporter
 from shared.imports.base import run_pending
 from shared.imports.importer import Importer
 from shared.imports.undo.steps import run_undos
 
-_IMPORTERS = (PlaceImporter, FamilyImporter, CommitteeImporter)
+_IMPORTERS = (VenueImporter, FamilyImporter, CommitteeImporter)
 
 
 def run_imports(*, context: Context) -> None:

@@ -36,7 +36,7 @@ from services.registers.plans.cases.items import TASKS
 from services.registers.plans.views.document import Plan, plan_as_docx
 from services.registers.venues.cases.sheets import export_venues
 from services.registers.venues.cases.types import VENUE_TYPES
-from services.registers.venues.cases.venues import PLACES
+from services.registers.venues.cases.venues import VENUES
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseType, CaseView
 from shared.cases.display import Names, format_state
 from shared.exports.archive import ExportFile, ExportTable
@@ -69,7 +69,7 @@ def build_exporter(context: Context) -> Exporter:
     venues = Bilingual("{:,}个阵地", "{:,} venue[s]")
     members = Bilingual("{:,}人在册", "{:,} on the roster")
     counters = {
-        "venues": RecordCounter(venues, partial(count_open, PLACES)),
+        "venues": RecordCounter(venues, partial(count_open, VENUES)),
         "committee": RecordCounter(members, partial(count_open, MEMBERS)),
     }
     store = context.store

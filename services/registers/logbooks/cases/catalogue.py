@@ -6,7 +6,7 @@ from services.registers.figures.views.figures import FigureScope
 from services.registers.logbooks.cases.committee import COMMITTEE
 from services.registers.logbooks.cases.definition import Register, Row
 from services.registers.logbooks.cases.families import CARE_REGISTERS
-from services.registers.logbooks.cases.office import PLACES_REGISTER, PROJECTS_REGISTER
+from services.registers.logbooks.cases.office import PROJECTS_REGISTER, VENUES_REGISTER
 from services.registers.logbooks.cases.service import ACTIVITIES, COURSES, HONOURS, TEAMS
 from shared.cases.refusals import NoSuchCase
 from shared.replicas.records import OrganisationReplica
@@ -16,7 +16,7 @@ REGISTERS: dict[str, Register] = {
     "activities": ACTIVITIES,
     "courses": COURSES,
     "teams": TEAMS,
-    "places": PLACES_REGISTER,
+    "places": VENUES_REGISTER,
     "projects": PROJECTS_REGISTER,
     "honours": HONOURS,
     "committee": COMMITTEE,

@@ -20,8 +20,8 @@ from services.registers.logbooks.domain import Column
 from services.registers.logbooks.store import (
     dated_within,
     in_organisations,
+    not_handed_over,
     open_during,
-    still_planned,
     with_children_during,
     with_ids,
 )
@@ -164,7 +164,7 @@ CARE_REGISTERS = {
         ("慰问台账", "Gifts and grants"),
         *("day", "organisation", "recipient", "family_address", *_GIFT_COLUMNS, "signature"),
     ),
-    "distribution": _Source(GIFTS, still_planned).register(
+    "distribution": _Source(GIFTS, not_handed_over).register(
         ("慰问发放表", "Distribution sheet"),
         *("recipient", "family_address", *_GIFT_COLUMNS, "signature", "day"),
     ),

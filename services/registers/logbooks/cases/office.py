@@ -17,7 +17,7 @@ from services.registers.logbooks.domain import Column
 from services.registers.logbooks.store import active_during
 from services.registers.plans.domain import Target
 from services.registers.projects.cases.projects import PROJECTS
-from services.registers.venues.cases.venues import PLACES
+from services.registers.venues.cases.venues import VENUES
 from services.registers.venues.views import USAGE_FIGURES, venue_usage
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseType, Record
 from shared.cases.custom_fields import FormSettings
@@ -168,5 +168,5 @@ def _register(
     )
 
 
-PLACES_REGISTER = _register(PLACES, "阵地台账", "Venues", USAGE_FIGURES)._replace(exported="Places")
+VENUES_REGISTER = _register(VENUES, "阵地台账", "Venues", USAGE_FIGURES)._replace(exported="Places")
 PROJECTS_REGISTER = _register(PROJECTS, "项目台账", "Projects")

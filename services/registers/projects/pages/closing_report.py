@@ -97,14 +97,14 @@ def _sessions_table(project: Record, context: Context) -> Table:
 
 
 def _budget_tables(shares: list[BudgetUsage]) -> list[Table]:
-    """Return the table of planned and used amounts, if the budget has lines."""
-    planned = sum(share.planned for share in shares)
+    """Return the table of budgeted and used amounts, if the budget has lines."""
+    budgeted = sum(share.budgeted for share in shares)
     used = sum(share.used for share in shares)
     heads = [t("科目", "Budget line"), t("预算（元）", "Planned (yuan)")]
     heads += [t("已用（元）", "Used (yuan)"), t("结余（元）", "Remaining (yuan)")]
     rows: list[list[Cell]] = [
-        [share.name or t("其他", "Other"), share.planned, share.used, share.planned - share.used]
-        for share in [*shares, BudgetUsage(t("合计", "Total"), planned, used)]
+        [share.name or t("其他", "Other"), share.budgeted, share.used, share.budgeted - share.used]
+        for share in [*shares, BudgetUsage(t("合计", "Total"), budgeted, used)]
     ]
     return [Table("", heads, rows)] if shares else []
 
@@ -147,9 +147,9 @@ def _spending_sentences(given: float, spent: float, budget: int | None) -> list[
         sentences.append(t(f"支出{costs}元。", f"Expenses: {costs} yuan."))
     if budget:
         over = t("超支", "overspend") if money > budget else t("结余", "remaining")
-        planned = _number(budget)
+        budgeted = _number(budget)
         rest = _number(abs(budget - money))
-        zh = f"预算{planned}元，{over}{rest}元。"
-        en = f"Budget: {planned} yuan; {over}: {rest} yuan."
+        zh = f"预算{budgeted}元，{over}{rest}元。"
+        en = f"Budget: {budgeted} yuan; {over}: {rest} yuan."
         sentences.append(t(zh, en))
     return sentences

@@ -111,9 +111,9 @@ class IncidentPolicy(AlertPolicy):
 
 def _on_create(change: CaseChange) -> None:
     record = change.record
-    if place_id := record.get("place_id"):
-        change.context.store.copies.known_organisation(place_id, "place_id")
-        record["organisation_id"] = place_id
+    if organisation_id := record.get("place_id"):
+        change.context.store.copies.known_organisation(organisation_id, "place_id")
+        record["organisation_id"] = organisation_id
     route_new_case(change)
     _assess(change)
 

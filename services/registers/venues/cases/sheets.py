@@ -21,7 +21,7 @@ from services.registers.case_forms.cases.importer import RegisterImporter
 from services.registers.context import Context
 from services.registers.venues import domain
 from services.registers.venues.cases.undoing import AddedVenues
-from services.registers.venues.cases.venues import PLACES, STANDARD, position_of
+from services.registers.venues.cases.venues import STANDARD, VENUES, position_of
 from services.registers.venues.views import own_types
 from shared.cases import SYSTEM, CaseChange, CaseRepository
 from shared.cases.import_undo import NEW_CASE
@@ -60,7 +60,7 @@ from shared.refusal import Conflict, Refusal
 from shared.storage.mongo import Document
 from shared.time.periods import first_day, is_day, last_day
 
-_FIELDS = {field.name: field for field in PLACES.fields}
+_FIELDS = {field.name: field for field in VENUES.fields}
 _START_HELP = (
     "填阵地建成的日期。不填的，从导入当天起算作现有阵地，但不算哪一年新建的。",
     (
@@ -194,7 +194,7 @@ def _key_of(venue: Mapping[str, Any]) -> str:
     )
 
 
-class PlaceImporter(RegisterImporter):
+class VenueImporter(RegisterImporter):
     """The importer for one job. It files each venue as the form does."""
 
     name = "places"
@@ -277,7 +277,7 @@ class PlaceImporter(RegisterImporter):
             values = {name: venue[name] for name in _FIELDS}
             # The dates are not form fields, so a creation hook writes them into the record.
             dates = {name: venue[name] for name in venue.keys() - values.keys()}
-            backdated = replace(PLACES, on_create=partial(_backdate, dates))
+            backdated = replace(VENUES, on_create=partial(_backdate, dates))
             created = CaseRepository(backdated, self._context, session).create(
                 values,
                 by=uploader_of(job),
@@ -322,7 +322,7 @@ class PlaceImporter(RegisterImporter):
         did not know the column.
         """
         address = name_key(venue["address"])
-        places = CaseRepository(PLACES, self._context)
+        places = CaseRepository(VENUES, self._context)
         own = self._namesakes(venue, venue["organisation_id"])
         # An old list must not publish the address of a venue that has since become a shelter.
         if any(is_withheld(other) or name_key(other["address"]) == address for other in own):
@@ -429,7 +429,7 @@ def _backdate(dates: Document, change: CaseChange) -> None:
 
 def _iter_venues(context: Context, organisation_ids: Iterable[str]) -> Iterator[Document]:
     where = {"organisation_id": {"$in": list(organisation_ids)}}
-    return CaseRepository(PLACES, context).iterate(where, by=SYSTEM)
+    return CaseRepository(VENUES, context).iterate(where, by=SYSTEM)
 
 
 def _check_ranges(values: Mapping[str, Any], today: date) -> None:

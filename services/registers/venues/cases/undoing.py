@@ -3,8 +3,8 @@
 from services.registers.case_forms.cases.options import publish_change
 from services.registers.context import Context
 from services.registers.figures.cases import replace_fact_rows
-from services.registers.figures.domain.office_rows import place_rows
-from services.registers.venues.cases.venues import PLACES
+from services.registers.figures.domain.office_rows import venue_rows
+from services.registers.venues.cases.venues import VENUES
 from shared.cases import CaseChange
 from shared.cases.import_undo import AddedCases
 from shared.imports.undo.reverser import Undoing
@@ -24,9 +24,9 @@ class AddedVenues(AddedCases):
     url = "/desk/places"
 
     def __init__(self, context: Context) -> None:
-        super().__init__(PLACES, context)
+        super().__init__(VENUES, context)
 
     def on_discard(self, change: CaseChange, undoing: Undoing) -> None:
-        replace_fact_rows(change, dict.fromkeys(place_rows(change.record)))
+        replace_fact_rows(change, dict.fromkeys(venue_rows(change.record)))
         change.record["status"] = "done"
-        publish_change(change, PLACES)
+        publish_change(change, VENUES)

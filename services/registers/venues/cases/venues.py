@@ -17,7 +17,7 @@ from services.registers.case_forms.cases.options import (
 )
 from services.registers.context import Context
 from services.registers.figures.cases import replace_fact_rows
-from services.registers.figures.domain.office_rows import place_rows
+from services.registers.figures.domain.office_rows import venue_rows
 from services.registers.venues import domain, store
 from services.registers.venues.cases.types import type_options
 from services.registers.venues.views import own_types, session_cells, venue_events
@@ -52,25 +52,25 @@ STANDARD = {
 """
 
 
-def position_of(place: Record) -> tuple[float, float]:
-    """Return a place's latitude and longitude in WGS 84. Raises OutsideCountry."""
-    return to_wgs84(*domain.parse_coordinates(place["point"]), place.get("map"))
+def position_of(venue: Record) -> tuple[float, float]:
+    """Return a venue's latitude and longitude in WGS 84. Raises OutsideCountry."""
+    return to_wgs84(*domain.parse_coordinates(venue["point"]), venue.get("map"))
 
 
 def _on_save(change: CaseChange) -> None:
     """Publish the venue's change and update its dates and fact rows. Raises OutsideCountry."""
     record = change.record
-    place = None
+    location = None
     _apply_type(change)
     if record["point"]:
         before = change.before
         if not record.get("map") and before.get("point") == record["point"]:
-            record["map"] = before.get("map")  # clients that omit the field must not move the place
+            record["map"] = before.get("map")  # clients that omit the field must not move the venue
         latitude, longitude = position_of(record)
-        place = {"latitude": latitude, "longitude": longitude, "radius": record["radius"]}
-    publish_change(change, PLACES, address=record["address"], place=place)
+        location = {"latitude": latitude, "longitude": longitude, "radius": record["radius"]}
+    publish_change(change, VENUES, address=record["address"], place=location)
     _update_dates(change)
-    replace_fact_rows(change, place_rows(record))
+    replace_fact_rows(change, venue_rows(record))
 
 
 def _apply_type(change: CaseChange) -> None:
@@ -140,7 +140,7 @@ def _detail_actions(record: Record, context: Context) -> list[PageAction]:
     ]
 
 
-PLACES = CaseType(
+VENUES = CaseType(
     "place",
     ("阵地", "Venues"),
     "places",
@@ -295,8 +295,8 @@ PLACES = CaseType(
 
 def list_open_venues(context: Context, limit: int) -> list[CaseView]:
     """List the open venues except shelters. The public may see only some of their fields."""
-    return CaseRepository(PLACES, context).find(
-        {"status": PLACES.initial_state, "address": {"$ne": WITHHELD_ADDRESS}},
+    return CaseRepository(VENUES, context).find(
+        {"status": VENUES.initial_state, "address": {"$ne": WITHHELD_ADDRESS}},
         by=SYSTEM,
         limit=limit,
     )

@@ -196,7 +196,7 @@ def _check_no_report_due(change: CaseChange) -> None:
         raise errors.PoliceReportNeeded
 
 
-def _mark_spam(change: CaseChange) -> None:
+def _check_can_be_spam(change: CaseChange) -> None:
     _check_no_report_due(change)
     if is_dangerous(change.record) and not change.values.get("reason"):
         raise FieldMissing(field="reason")
@@ -510,7 +510,7 @@ _CORRECTIONS = (
         sources=("open", "triage"),
         when=lambda record: record["by"] == "public",
         inputs=(replace(REASON, required=False, minimum=0),),
-        on_apply=_mark_spam,
+        on_apply=_check_can_be_spam,
         description=(
             "只用于广告等与求助无关的留言。",
             "Use this only for advertising and other messages that ask for no help.",
