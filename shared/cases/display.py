@@ -35,16 +35,16 @@ from shared.web import current
 
 _SUMMARY_FIELDS = 5
 _SUMMARY_LENGTH = 80
-_BIRTH_DATES = ("birth_date", "child_born_on")  # shown as on a profile, without a weekday
+BIRTH_DATES = ("birth_date", "child_born_on")  # shown as on a profile, without a weekday
 _SIDE_LENGTH = 60  # a longer text follows the lead, where there is room
 _SOON_DAYS = 7
-_MASK = "***"
+MASK = "***"
 # "Area (m²)" or 金额（元）, but not "Phone (optional)".
 _LABEL_WITH_UNIT = re.compile(
     r"(.+?) ?[（(](%|元|天|岁|小时|分钟|平方米|工作日|yuan|days|working days|hours|minutes|m²)[）)]"
 )
 _ACTORS = {"public": ("群众", "Member of the public"), "system": ("系统", "System")}
-_ACTIONS: dict[str, Words] = {
+ACTION_LABELS: dict[str, Words] = {
     "transition": ("办理", "Action"),
     "edit": ("修改", "Edited"),
     "correction": ("更正", "Correction"),
@@ -54,7 +54,7 @@ _ACTIONS: dict[str, Words] = {
     "unlock": ("解除封存", "Unlocked"),
     "destroy": ("销毁", "Destroyed"),
 }
-_ACCESSES: dict[str, Words] = {
+_ACCESS_LABELS: dict[str, Words] = {
     "view": ("查看", "Viewed"),
     "history": ("查看办理记录", "Viewed the history"),
     "edit": ("打开修改页面", "Opened for editing"),
@@ -162,7 +162,7 @@ class AccessRow(NamedTuple):
 
     @property
     def day(self) -> date:
-        return _local_day(self.at)
+        return local_day(self.at)
 
     @property
     def clock(self) -> str:
@@ -187,7 +187,7 @@ class TimelineItem(NamedTuple):
         at = self.event.at
         if isinstance(at, datetime):
             return at
-        if (recorded_at := self.event.recorded_at) and _local_day(recorded_at) == at:
+        if (recorded_at := self.event.recorded_at) and local_day(recorded_at) == at:
             return recorded_at
         return datetime.combine(at, time.max, words.zone())
 
@@ -202,21 +202,21 @@ def format_day(value: date | str) -> str:
     """Format a date, its ISO text or a time's local date, without the weekday."""
     if isinstance(value, str):
         return format_day(date.fromisoformat(value)) if is_day(value) else words.on_day(value)
-    day = _local_day(value) if isinstance(value, datetime) else value
-    return words.short_date(day, _local_day(words.now()))
+    day = local_day(value) if isinstance(value, datetime) else value
+    return words.short_date(day, local_day(words.now()))
 
 
 def day_formatter(values: Iterable[date | str | None]) -> Callable[[date | str], str]:
     """Return one format for dates that are shown together: with the year, if any one needs it."""
-    this_year = str(_local_day(words.now()).year)
-    days = (_local_day(value) if isinstance(value, datetime) else value for value in values)
+    this_year = str(local_day(words.now()).year)
+    days = (local_day(value) if isinstance(value, datetime) else value for value in values)
     if all(str(day).startswith(this_year) for day in days if day):
         return format_day
     return _format_full_day
 
 
 def _format_full_day(value: date | str) -> str:
-    return words.full_date(_local_day(value) if isinstance(value, datetime) else value)
+    return words.full_date(local_day(value) if isinstance(value, datetime) else value)
 
 
 def format_moment(at: datetime) -> str:
@@ -230,7 +230,7 @@ def format_phone(phone: str) -> str:
 
 def due_cell(due: datetime) -> Cell:
     """State a deadline as the days left or overdue or, if it is distant, as its date."""
-    days = (_local_day(due) - _local_day(words.now())).days
+    days = (local_day(due) - local_day(words.now())).days
     clock = words.clock(due)
     if days < 0:
         text = t(f"逾期{-days}天", agree(f"{-days} day[s] overdue", -days))
@@ -246,7 +246,7 @@ def due_cell(due: datetime) -> Cell:
     return Cell(text, "danger" if due < words.now() else "warning", order=due.timestamp())
 
 
-def _local_day(at: datetime) -> date:
+def local_day(at: datetime) -> date:
     return at.astimezone(words.zone()).date()
 
 
@@ -265,8 +265,10 @@ def format_value(field: CaseField, value: Any, names: Names) -> str:
         case "phone":
             return format_phone(value)
         case "members":
-            return "\n".join(" · ".join(_summary(field.members, row, names)) for row in value)
-        case "date" if field.name in _BIRTH_DATES:
+            return "\n".join(
+                " · ".join(format_for_summary(field.members, row, names)) for row in value
+            )
+        case "date" if field.name in BIRTH_DATES:
             return str(value)
         case kind:
             return (words.amount if field.amount else _FORMATTERS.get(kind, str))(value)
@@ -306,7 +308,7 @@ def format_title(case_type: CaseType, record: Record) -> str:
 def format_heading(case_type: CaseType, case: Record, names: Names) -> str:
     """Name a case within a page: by its layout's heading, its title or its number."""
     for field in fields_named(case_type, case_type.layout.heading):
-        if field.kind != "case" and (texts := _summary([field], case, names)):
+        if field.kind != "case" and (texts := format_for_summary([field], case, names)):
             return texts[0]
     return str(case["number"]) if case_type.confidential else format_title(case_type, case)
 
@@ -327,7 +329,7 @@ def list_row(case_type: CaseType, case: CaseView, names: Names, url: str) -> Lis
     texts = [case["number"]] if case_type.number_prefix else []
     texts += [
         text if len(text) <= _SUMMARY_LENGTH else f"{text[:_SUMMARY_LENGTH]}…"
-        for text in _summary(fields, case, names)
+        for text in format_for_summary(fields, case, names)
     ]
     return ListRow(
         heading=texts[0] if texts else t(*case_type.label()),
@@ -349,7 +351,9 @@ def access_rows(
         AccessRow(
             names.person_name(entry["by"]) or names.person(entry["by"]),
             names.person_number(entry["by"]),
-            " · ".join(filter(None, [t(*_ACCESSES[entry["action"]]), labels.get(entry["field"])])),
+            " · ".join(
+                filter(None, [t(*_ACCESS_LABELS[entry["action"]]), labels.get(entry["field"])])
+            ),
             entry["at"],
             entry["reason"],
         )
@@ -359,7 +363,7 @@ def access_rows(
 
 def entry_label(case_type: CaseType, entry: HistoryEntry) -> str:
     labels = {item.name: (item.zh, item.en) for item in case_type.transitions}
-    return t(*labels.get(entry.transition or "", _ACTIONS[entry.action]))
+    return t(*labels.get(entry.transition or "", ACTION_LABELS[entry.action]))
 
 
 def entry_fields(case_type: CaseType, entry: HistoryEntry) -> Sequence[CaseField]:
@@ -424,7 +428,7 @@ class CaseDisplay:
         dates = [
             value_at(case, field.stored_name)
             for field in case_type.fields
-            if field.kind == "date" and field.name not in _BIRTH_DATES
+            if field.kind == "date" and field.name not in BIRTH_DATES
         ]
         self._format_day = day_formatter([*dates, case.get("at"), case.get("next_due")])
 
@@ -439,7 +443,7 @@ class CaseDisplay:
             # A multiple choice gets a badge for each chosen value.
             parts = [[key] for key in value or ()] if field.kind == "choices" else [value]
             for part in parts:
-                texts = _summary([field], {field.stored_name: part}, self.names)
+                texts = format_for_summary([field], {field.stored_name: part}, self.names)
                 badges += [Cell(text, "secondary") for text in texts]
         deadlines = self._type.deadlines
         if deadlines and self._case.get("next_due"):
@@ -553,7 +557,7 @@ class CaseDisplay:
         labels = (
             item.past_label for item in self._type.transitions if item.name == entry.transition
         )
-        label = t(*next(labels, _ACTIONS[entry.action]))
+        label = t(*next(labels, ACTION_LABELS[entry.action]))
         if entry.corrects:
             label = t(f"更正第{entry.corrects}条记录", f"Correction of entry {entry.corrects}")
         details = [self.names.person(entry.by)] if entry.by else []
@@ -574,7 +578,7 @@ class CaseDisplay:
             value = value_at(self._case, field.stored_name)
             is_asked = field.required and not field.computed and field.kind != "yes"
             if field.name in self._case.masked:
-                rows[field.name] = FieldRow(t(*field.words), value or _MASK, reveals=field.name)
+                rows[field.name] = FieldRow(t(*field.words), value or MASK, reveals=field.name)
             elif value or (is_asked and field.name not in self._settings.hidden):
                 row = self._row(field, value)
                 rows[field.name] = move_unit(row) if field.kind in ("number", "measure") else row
@@ -608,7 +612,7 @@ class CaseDisplay:
         masked = {t(*field.words) for field in self._type.masked_fields}
         rows = []
         for label in old | new:
-            empty = _MASK if label in masked else t("（空）", "(empty)")
+            empty = MASK if label in masked else t("（空）", "(empty)")
             # Two different values can have the same mask, so a masked field is always listed.
             if old.get(label) != new.get(label) or label in masked:
                 rows.append(
@@ -628,7 +632,7 @@ class CaseDisplay:
             row = self._row(field, value)
             if field.kind == "prose" and len(fields) == 1:
                 row = row._replace(label="")
-            elif isinstance(value, datetime) and _local_day(value) == _local_day(entry.at):
+            elif isinstance(value, datetime) and local_day(value) == local_day(entry.at):
                 row = row._replace(text=words.clock(value))
             rows.append(row)
         return [row for row in rows if row.text]
@@ -648,7 +652,7 @@ class CaseDisplay:
         if text and field.kind == "case":
             text = self._links.get(value, text)
         elif text and field.kind == "date":
-            is_birthday = field.name in _BIRTH_DATES and is_day(str(value))
+            is_birthday = field.name in BIRTH_DATES and is_day(str(value))
             text = words.full_date(value) if is_birthday else self._format_day(value)
         href = self._href(field, value) if text else ""
         return FieldRow(t(*field.words), text.capitalize() if field.kind == "yes" else text, href)
@@ -681,7 +685,7 @@ def move_unit(row: FieldRow) -> FieldRow:
     return row._replace(label=label, text=row.text + (unit if unit == "%" else t(unit, f" {unit}")))
 
 
-def _summary(fields: Iterable[CaseField], values: Record, names: Names) -> list[str]:
+def format_for_summary(fields: Iterable[CaseField], values: Record, names: Names) -> list[str]:
     """Format the non-empty values for one line, labelling those that are unclear alone."""
     texts = []
     for field in fields:

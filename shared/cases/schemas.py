@@ -185,52 +185,54 @@ class RevealedValue(Schema):
 
 def create_schema(case_type: CaseType, form: FormSettings | None = None) -> Schema:
     """Build the body that creates a case: for the API, or for an HTML form with these settings."""
-    schema_fields = _inputs(case_type.input_fields, for_form=form is not None)
-    return _body(f"New_{case_type.name}", schema_fields | _custom_input(case_type, form))
+    schema_fields = input_fields(case_type.input_fields, for_form=form is not None)
+    return body_schema(f"New_{case_type.name}", schema_fields | _custom_input(case_type, form))
 
 
 def edit_schema(case_type: CaseType, form: FormSettings | None = None) -> Schema:
     """Build the body that edits a case. An API client may omit the masked fields."""
-    schema_fields = _inputs(case_type.editable_fields, for_form=form is not None, verb="changed")
+    schema_fields = input_fields(
+        case_type.editable_fields, for_form=form is not None, verb="changed"
+    )
     if form is None:
         for field in case_type.masked_fields:
             if schema_field := schema_fields.get(field.name):
                 schema_field.required = False
                 schema_field.load_default = missing
                 schema_field.allow_none |= field.kind not in ("text", "prose", "phone")
-    return _body(f"Changed_{case_type.name}", schema_fields | _custom_input(case_type, form))
+    return body_schema(f"Changed_{case_type.name}", schema_fields | _custom_input(case_type, form))
 
 
 def transition_schema(
     case_type: CaseType, transitions: Sequence[Transition], *, for_form: bool = False
 ) -> Schema:
     """Build the body of a transition, or of alternatives among which ``verdict`` selects."""
-    schema_fields = _inputs(merged_inputs(transitions), for_form=for_form)
+    schema_fields = input_fields(merged_inputs(transitions), for_form=for_form)
     if len(transitions) > 1:
-        schema_fields["verdict"] = _one_of(by_verdict(transitions))
-    return _body(f"{transitions[0].route_name}_{case_type.name}", schema_fields)
+        schema_fields["verdict"] = one_of(by_verdict(transitions))
+    return body_schema(f"{transitions[0].route_name}_{case_type.name}", schema_fields)
 
 
 def input_schema(name: str, case_fields: Iterable[CaseField], *, for_form: bool = False) -> Schema:
     """Build a body from any fields, for a hand-written route or form."""
-    return _body(name, _inputs(case_fields, for_form=for_form))
+    return body_schema(name, input_fields(case_fields, for_form=for_form))
 
 
 def reveal_schema(case_type: CaseType) -> Schema:
     schema_fields = {
-        "field": _one_of(field.name for field in case_type.masked_fields),
+        "field": one_of(field.name for field in case_type.masked_fields),
         "reason": Prose(min=0, max=REASON.maximum, load_default=""),
     }
-    return _body(f"reveal_{case_type.name}", schema_fields)
+    return body_schema(f"reveal_{case_type.name}", schema_fields)
 
 
 def search_schema(case_type: CaseType) -> Schema:
     schema_fields = {
-        "index": _one_of(["number", *case_type.blind_indexes]),
+        "index": one_of(["number", *case_type.blind_indexes]),
         "text": Text(required=True),
         "cursor": Text(max=1000, load_default=None),
     }
-    return _body(f"search_{case_type.name}", schema_fields)
+    return body_schema(f"search_{case_type.name}", schema_fields)
 
 
 def paging_schema(page_size: int) -> Schema:
@@ -247,27 +249,27 @@ def list_schema(case_type: CaseType, page_size: int) -> Schema:
     }
     if case_type.deadlines:
         schema_fields["order"] = fields.String(validate=validate.OneOf(("newest", "due")))
-    name = _class_name(f"{case_type.name}_args")
+    name = class_name(f"{case_type.name}_args")
     return type(paging_schema(page_size)).from_dict(schema_fields, name=name)()
 
 
 def response_schema(case_type: CaseType) -> Schema:
     """Build a case's response. Values that a policy may withhold are optional."""
-    partial = case_type.policy.conceals_cases
+    is_partial = case_type.policy.conceals_cases
     schema_fields: dict[str, SchemaField] = {
         f"{case_type.name}_id": fields.String(attribute="_id"),
         "organisation_id": fields.String(attribute=case_type.organisation.id),
-        **_outputs(case_type.fields, partial=partial),
+        **response_fields(case_type.fields, is_partial=is_partial),
     }
     if case_type.load_form_settings:
-        schema_fields[CUSTOM_VALUES] = fields.Dict(dump_default=missing if partial else dict)
+        schema_fields[CUSTOM_VALUES] = fields.Dict(dump_default=missing if is_partial else dict)
     schema_fields |= {"status": fields.String(), "at": Instant()}
     for name, transitions in case_type.summaries.items():
         inputs = [
             field for field in merged_inputs(transitions) if not case_type.is_encrypted(field)
         ]
-        summary = {"at": Instant(), **_outputs(inputs, partial=partial)}
-        summary_schema = Schema.from_dict(summary, name=_class_name(f"{case_type.name}_{name}"))
+        summary = {"at": Instant(), **response_fields(inputs, is_partial=is_partial)}
+        summary_schema = Schema.from_dict(summary, name=class_name(f"{case_type.name}_{name}"))
         schema_fields[name] = fields.Nested(summary_schema(), allow_none=True)
     if any(transition.conditions for transition in case_type.transitions):
         schema_fields["unmet_conditions"] = unmet_conditions_field()
@@ -276,10 +278,10 @@ def response_schema(case_type: CaseType) -> Schema:
     if case_type.deadlines:
         schema_fields["deadlines"] = fields.Dict(fields.String(), fields.Nested(CaseDeadline))
         schema_fields["next_due"] = Instant(allow_none=True)
-    if partial:
+    if is_partial:
         schema_fields |= {"access": _AccessName(), "masked": fields.List(fields.String())}
         schema_fields |= {name: Instant(allow_none=True) for name in ("locked_at", "destroyed_at")}
-    return Schema.from_dict(schema_fields, name=_class_name(case_type.name))()
+    return Schema.from_dict(schema_fields, name=class_name(case_type.name))()
 
 
 def page_schema(item: Schema) -> Schema:
@@ -292,22 +294,22 @@ def page_schema(item: Schema) -> Schema:
 
 def dump_values(case_fields: Iterable[CaseField], values: Mapping[str, Any]) -> dict[str, Any]:
     """Serialise some of a case's values as its response would."""
-    outputs = {**_outputs(case_fields, partial=True), CUSTOM_VALUES: fields.Dict()}
+    outputs = {**response_fields(case_fields, is_partial=True), CUSTOM_VALUES: fields.Dict()}
     dumped = {name: output.serialize(name, values) for name, output in outputs.items()}
     return {name: value for name, value in dumped.items() if value is not missing}
 
 
-def _inputs(
+def input_fields(
     case_fields: Iterable[CaseField], *, for_form: bool, verb: str = "new"
 ) -> dict[str, SchemaField]:
     schema_fields = {}
     for field in case_fields:
-        schema_fields[field.name] = _input(field, verb, for_form=for_form)
+        schema_fields[field.name] = _build_input(field, verb, for_form=for_form)
         schema_fields[field.name].attribute = field.stored_as or None
     return schema_fields
 
 
-def _input(field: CaseField, verb: str, *, for_form: bool) -> SchemaField:
+def _build_input(field: CaseField, verb: str, *, for_form: bool) -> SchemaField:
     default = _get_load_default(field)
     options: dict[str, Any] = {"required": True} if field.required else {"load_default": default}
     length = validate.Length(min=max(field.minimum, int(field.required)), max=field.maximum)
@@ -327,9 +329,11 @@ def _input(field: CaseField, verb: str, *, for_form: bool) -> SchemaField:
             metadata = {"description": field.about, "anyOf": either}
             return Text(max=field.maximum, metadata=metadata, **options)
         case "choices":
-            return _Choices(_one_of(field.choices), validate=length, **options)
+            return _Choices(one_of(field.choices), validate=length, **options)
         case "members":
-            row = _body(f"{verb}_{field.name}_row", _inputs(field.members, for_form=for_form))
+            row = body_schema(
+                f"{verb}_{field.name}_row", input_fields(field.members, for_form=for_form)
+            )
             row = row if for_form else _shared_row(field, row)
             return fields.List(fields.Nested(row), validate=length, **options)
         case "file":
@@ -363,27 +367,29 @@ def _custom_input(case_type: CaseType, form: FormSettings | None) -> dict[str, S
     return {CUSTOM_VALUES: fields.Dict(load_default=None, metadata=metadata)}
 
 
-def _outputs(case_fields: Iterable[CaseField], *, partial: bool) -> dict[str, SchemaField]:
+def response_fields(
+    case_fields: Iterable[CaseField], *, is_partial: bool
+) -> dict[str, SchemaField]:
     schema_fields = {}
     for field in case_fields:
-        schema_fields[field.name] = output = _output(field)
+        schema_fields[field.name] = output = _build_output(field)
         output.attribute = field.stored_as or None
-        if partial:
+        if is_partial:
             output.required = False
             output.dump_default = missing
             output.allow_none = True
     return schema_fields
 
 
-def _output(field: CaseField) -> SchemaField:
+def _build_output(field: CaseField) -> SchemaField:
     match field.kind:
         case "money":
             return Money(allow_none=True)
         case "choices":
             return fields.List(fields.String())
         case "members":
-            members = _outputs(field.members, partial=True)
-            row = Schema.from_dict(members, name=_class_name(f"{field.name}_row"))
+            members = response_fields(field.members, is_partial=True)
+            row = Schema.from_dict(members, name=class_name(f"{field.name}_row"))
             return fields.List(fields.Nested(_shared_row(field, row())))
         case "file":
             return fields.Nested(CaseAttachment, allow_none=True)
@@ -393,13 +399,13 @@ def _output(field: CaseField) -> SchemaField:
             return response_field(replace(field, blank="") if field.has_default else field)
 
 
-def _one_of(values: Iterable[str]) -> SchemaField:
+def one_of(values: Iterable[str]) -> SchemaField:
     return fields.String(required=True, validate=validate.OneOf([*values]))
 
 
-def _body(name: str, schema_fields: Mapping[str, SchemaField]) -> Schema:
-    return Input.from_dict(dict(schema_fields), name=_class_name(name))()
+def body_schema(name: str, schema_fields: Mapping[str, SchemaField]) -> Schema:
+    return Input.from_dict(dict(schema_fields), name=class_name(name))()
 
 
-def _class_name(words: str) -> str:
+def class_name(words: str) -> str:
     return "".join(part.capitalize() for part in words.replace("-", "_").split("_"))

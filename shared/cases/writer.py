@@ -1,12 +1,12 @@
 """Carry out one write to a case: authorise it, validate it, run the hooks and save it.
 
 A *document* is a case as stored, and a *record* is its decrypted form. A typical write has these
-phases: ``_begin`` builds the ``CaseChange`` that hooks edit, ``_complete`` updates what depends on
-it, ``_append`` adds the history entry, and ``_save`` stores the case with its events. ``_append``
+phases: ``_begin_change`` builds the ``CaseChange`` that hooks edit, ``_complete_change`` updates what depends on
+it, ``_append_history`` adds the history entry, and ``_save`` stores the case with its events. ``_append_history``
 must precede ``_save``, because it puts the history's length in the record.
 
 A *command* is a request, identified by its idempotency key. The history entry stores a hash of it,
-by which ``_is_repeat`` recognises a retry.
+by which ``_is_retry`` recognises a retry.
 
 A *summary* is a key such as "rejected" that holds a transition's latest use: ``by``, ``at`` and the
 unencrypted inputs. A *locked* case awaits destruction, and hooks get it without its encrypted
@@ -95,9 +95,9 @@ class CaseWriter:
     def create(self, case_id: str, values: Record, *, check_people: bool) -> Document:
         case_type = self._type
         for document in self._storage.find([{"_id": case_id}], 1):
-            return self._authorise_repeat(document)
+            return self._authorise_retry(document)
         self._check_declared(case_type.fields, values)
-        change = self._begin({}, case_type.fields, values)
+        change = self._begin_change({}, case_type.fields, values)
         change.record |= {"_id": case_id, **case_type.discriminator, "by": self._actor}
         change.record |= deepcopy(change.values)
         change.record |= {"at": self._now, "status": case_type.initial_state}
@@ -116,7 +116,7 @@ class CaseWriter:
             change.record["number"] = self._storage.next_number(change.today.year)
         self._merge_custom_values(change)
         self._check_links(case_type.input_fields, change)
-        self._complete(change, case_type.on_save)
+        self._complete_change(change, case_type.on_save)
         if check_people:
             self._check_people(case_type.input_fields, change)
         return self._storage.insert(change.record, change.events)
@@ -126,37 +126,39 @@ class CaseWriter:
         match = self.authoriser.load(case_id)
         self.authoriser.check_edit(match)
         document = match.document
-        command = self._command("edit", values)
-        if self._is_repeat(document, command):
+        command = self._command_id("edit", values)
+        if self._is_retry(document, command):
             return document
         if case_type.is_final(case_type.state_of(document)):
             raise self._already_decided(match)
         self._check_declared(case_type.editable_fields, values)
-        change = self._begin(document, case_type.fields, self._without_masks(document, values))
+        change = self._begin_change(
+            document, case_type.fields, self._without_masks(document, values)
+        )
         self._check_people(case_type.editable_fields, change)
         change.record |= deepcopy(change.values)
         self._merge_custom_values(change)
         if case_type.on_edit:
             case_type.on_edit(change)
-        self._complete(change, case_type.on_save)
+        self._complete_change(change, case_type.on_save)
         new, previous = self._edited_values(change)
         if new:
-            self._append(change, "edit", command, values=new, previous=previous)
+            self._append_history(change, "edit", command, values=new, previous=previous)
         return self._save(document, change)
 
     def apply(self, case_id: str, transition: Transition, values: Record) -> Document:
         match = self.authoriser.load(case_id)
         waiver = self.authoriser.check_transition(transition, match)
         document = match.document
-        command = self._command(f"apply {transition.name}", values)
-        if self._is_repeat(document, command):
+        command = self._command_id(f"apply {transition.name}", values)
+        if self._is_retry(document, command):
             return document
         if not self._type.is_applicable(transition, document):
             raise self._already_decided(match, transition)
         for field in transition.inputs:
             if field.required and values.get(field.stored_name) in (None, ""):
                 raise field.missing_error(field=field.name)
-        change = self._begin(document, transition.inputs, values)
+        change = self._begin_change(document, transition.inputs, values)
         if transition.conditions:
             require(transition.conditions(change.before, self._context, self._session))
         self._check_people(transition.inputs, change)
@@ -173,9 +175,11 @@ class CaseWriter:
         self._enter_state(change, transition, {**deepcopy(inputs), **sole_decision})
         if transition.on_apply:
             transition.on_apply(change)
-        self._complete(change, self._type.on_save)
+        self._complete_change(change, self._type.on_save)
         logged = inputs if transition.logs_inputs else {}
-        self._append(change, "transition", command, transition=transition.name, values=logged)
+        self._append_history(
+            change, "transition", command, transition=transition.name, values=logged
+        )
         return self._save(document, change)
 
     def correct(self, case_id: str, sequence: int, text: str) -> Document:
@@ -187,11 +191,11 @@ class CaseWriter:
         if not self.authoriser.caller.is_person(entry.by):
             self.authoriser.check(self._type.policy.check_edit, document)
         values = _required_text("text", text)
-        command = self._command(f"correct {sequence}", values)
-        if self._is_repeat(document, command):
+        command = self._command_id(f"correct {sequence}", values)
+        if self._is_retry(document, command):
             return document
-        change = self._begin(document, (), values)
-        self._append(change, "correction", command, corrects=sequence, values=values)
+        change = self._begin_change(document, (), values)
+        self._append_history(change, "correction", command, corrects=sequence, values=values)
         return self._save(document, change)
 
     def request_access(self, case_id: str, reason: str) -> Document:
@@ -199,14 +203,14 @@ class CaseWriter:
         self.authoriser.check_access_request(match)
         if match.access >= Access.READ_ONLY:
             return match.document
-        change = self._begin(match.document, (), _required_text("reason", reason))
+        change = self._begin_change(match.document, (), _required_text("reason", reason))
         requests = change.record.get(ACCESS_REQUESTS, ())
         change.record[ACCESS_REQUESTS] = [
             *(request for request in requests if request["until"] > self._now),
             {"by": self._actor, "until": self._now + ACCESS_REQUEST_DURATION},
         ]
-        self._complete(change, self._type.on_access_request)
-        self._append(change, "access_request", values=change.values)
+        self._complete_change(change, self._type.on_access_request)
+        self._append_history(change, "access_request", values=change.values)
         return self._save(match.document, change)
 
     def decide_retention(self, case_id: str, values: Record) -> Document:
@@ -214,8 +218,8 @@ class CaseWriter:
         name = values["decision"]
         self.authoriser.check_retention(match)
         document = match.document
-        command = self._command("retention", values)
-        if self._is_repeat(document, command):
+        command = self._command_id("retention", values)
+        if self._is_retry(document, command):
             return document
         _required_text("reason", values["reason"])
         person_ids = self.authoriser.caller.person_ids
@@ -223,10 +227,10 @@ class CaseWriter:
             raise refusal
         # The only decisions on a locked case, "cancel" and "hold", both unlock it.
         document = self._set_locked(document, locked=False)
-        change = self._begin(document, (), values)
+        change = self._begin_change(document, (), values)
         retention.decide(self._type.retention, name, change)
-        self._complete(change, None)
-        self._append(change, "retention", command, values=change.values)
+        self._complete_change(change, None)
+        self._append_history(change, "retention", command, values=change.values)
         return self._save(document, change)
 
     def enforce_retention(self, case_id: str) -> Document:
@@ -240,14 +244,14 @@ class CaseWriter:
 
     def update(self, case_id: str, hook: Hook | None) -> Document:
         document = self._load_as_system(case_id).document
-        change = self._begin(document, (), {})
+        change = self._begin_change(document, (), {})
         if hook:
             hook(change)
-        self._complete(change, None)
+        self._complete_change(change, None)
         return self._save(document, change)
 
     def discard(self, case_id: str, hook: Hook) -> list[OutboxEntry]:
-        change = self._begin(self._load_as_system(case_id).document, (), {})
+        change = self._begin_change(self._load_as_system(case_id).document, (), {})
         hook(change)
         return [*self._storage.delete(case_id, self._now), *change.events]
 
@@ -261,17 +265,17 @@ class CaseWriter:
             return document
         if document.get("destroyed_at"):
             raise CaseLocked
-        change = self._begin(document, (), {})
+        change = self._begin_change(document, (), {})
         change.record["locked_at"] = self._now if locked else None
         if stage:
             retention.set_stage(change, stage)
-        self._complete(change, None)
-        self._append(change, "lock" if locked else "unlock")
+        self._complete_change(change, None)
+        self._append_history(change, "lock" if locked else "unlock")
         saved = self._save(document, change)
         if locked:
             return saved
-        resumed = self._begin(saved, (), {})
-        self._complete(resumed, None)  # restarts the deadlines
+        resumed = self._begin_change(saved, (), {})
+        self._complete_change(resumed, None)  # restarts the deadlines
         return self._save(saved, resumed)
 
     def destroy(self, case_id: str) -> Document:
@@ -281,9 +285,9 @@ class CaseWriter:
         if not (self._type.confidential and document.get("locked_at")):
             raise self._type.wrong_state_error
         files = self._storage.decrypt(document).get(FILES, {})
-        change = self._begin(document, (), {})
+        change = self._begin_change(document, (), {})
         retention.record_destruction(self._type.retention, change)
-        self._append(change, "destroy")
+        self._append_history(change, "destroy")
         self._storage.destroy_content(document["_id"], change.at)
         saved = self._save(document, change)
         # Deleting files is not transactional. After the write above, no unlock can overtake it.
@@ -319,7 +323,9 @@ class CaseWriter:
         self.authoriser.check_system()
         return self.authoriser.load(case_id)
 
-    def _begin(self, document: Record, fields: Sequence[CaseField], values: Record) -> CaseChange:
+    def _begin_change(
+        self, document: Record, fields: Sequence[CaseField], values: Record
+    ) -> CaseChange:
         is_locked = document.get("locked_at")
         before = (without_encrypted_values if is_locked else self._storage.decrypt)(document)
         record = deepcopy(before)
@@ -367,7 +373,7 @@ class CaseWriter:
                 change.values.get(CUSTOM_VALUES), change.before.get(CUSTOM_VALUES) or {}
             )
 
-    def _complete(self, change: CaseChange, last_hook: Hook | None) -> None:
+    def _complete_change(self, change: CaseChange, last_hook: Hook | None) -> None:
         """Update the deadlines, run the last hook, and check and link what the hooks produced."""
         case_type = self._type
         record = change.record
@@ -392,7 +398,7 @@ class CaseWriter:
         for attachment_id in files.keys() - change.before.get(FILES, {}).keys():
             CaseFiles(self._context).link(files[attachment_id], self._session)
 
-    def _append(
+    def _append_history(
         self, change: CaseChange, action: Action, command: str = "", **details: Any
     ) -> None:
         is_from_earlier_release = HISTORY_LENGTH not in change.record
@@ -431,7 +437,7 @@ class CaseWriter:
 
     # Retries.
 
-    def _command(self, action: str, values: Record) -> str:
+    def _command_id(self, action: str, values: Record) -> str:
         """Identify one action of the current command, which may take several on the same case."""
         key = command_key.get()
         return self._fingerprint(f"{key} {action}", values) if key else ""
@@ -447,12 +453,12 @@ class CaseWriter:
             return self._storage.cipher.fingerprint("command", command, content)[:24]
         return id_from(command, repr(content))
 
-    def _is_repeat(self, document: Record, command: str) -> bool:
+    def _is_retry(self, document: Record, command: str) -> bool:
         if HISTORY_LENGTH not in document:  # last written by an earlier release
             return is_retry(document)
         return bool(command) and self._storage.has_command(document["_id"], command)
 
-    def _authorise_repeat(self, document: Document) -> Document:
+    def _authorise_retry(self, document: Document) -> Document:
         """Check a repeated creation. For a concealed case, the view is limited instead."""
         if not self._type.policy.conceals_cases:
             if not self.authoriser.access_to(document):

@@ -83,7 +83,7 @@ from shared.contracts.registers_awards import (
 _SUMMARY_FIELDS = ("minutes", "star", "training_minutes", "trainings", "service_as_of")
 
 
-_EVIDENCE = (
+EVIDENCE = (
     CaseField(
         name="evidence",
         zh="书面材料",
@@ -134,7 +134,7 @@ def held_honours(
     if nomination["nominee_type"] == "person":
         held = store.recorded_honours(store.with_merged_records(nomination["nominee_ids"]))
         held.pop(nomination["_id"], None)
-    for other in _of_same_nominee(nomination, {"status": "awarded"}, context, session):
+    for other in _find_same_nominee(nomination, {"status": "awarded"}, context, session):
         if not other["until"] or other["until"] > context.today.isoformat():
             held[other["_id"]] = HeldHonour(other["honour"], other["level"])
     return [*held.values(), *(HeldHonour(**row) for row in nomination["earlier_honours"])]
@@ -161,13 +161,13 @@ def disqualify_nominee(change: CaseChange, nomination: Record) -> None:
     """Reject the nominee's pending nominations in the round, even one made after a withdrawal."""
     change.context.store.awards.lock(change.session)
     same_round = {"award_id": nomination["award_id"]}
-    others = _of_same_nominee(nomination, same_round, change.context, change.session)
+    others = _find_same_nominee(nomination, same_round, change.context, change.session)
     for case in (nomination, *others):
         if case["status"] in PENDING:
             CaseRepository.joining(change, NOMINATIONS).apply(case["_id"], "disqualify", by=SYSTEM)
 
 
-def _of_same_nominee(
+def _find_same_nominee(
     nomination: Record, where: Record, context: Context, session: ClientSession | None
 ) -> list[CaseView]:
     """Find the nominee's other nominations: by account or, if either has none, by name."""
@@ -187,7 +187,7 @@ def _of_same_nominee(
     )
 
 
-def _locked_round(change: CaseChange) -> Record:
+def _lock_and_get_round(change: CaseChange) -> Record:
     context: Context = change.context
     context.store.awards.lock(change.session)
     return context.store.awards.get_round(change.record["award_id"], change.session)
@@ -198,7 +198,7 @@ def _locked_round(change: CaseChange) -> Record:
 
 def _nominate(change: CaseChange) -> None:
     record = change.record
-    award = _locked_round(change)
+    award = _lock_and_get_round(change)
     if not awards_domain.accepts_nominations(award, change.today.isoformat()):
         raise awards_domain.NominationsClosed(first=award["starts"], last=award["nominate_by"])
     _check_limits(change)
@@ -211,7 +211,7 @@ def _nominate(change: CaseChange) -> None:
     else:
         is_staff = change.by.reaches("organiser", record["organisation_path"])
         record["source"] = "organisation" if is_staff else "person"
-    _start_review(change)
+    start_review(change)
 
 
 def _check_limits(change: CaseChange) -> None:
@@ -282,11 +282,11 @@ def _copy_profile(change: CaseChange) -> None:
 
 def _refuse_duplicate(change: CaseChange, *states: str) -> None:
     where = {"award_id": change.record["award_id"], "status": {"$in": states}}
-    for other in _of_same_nominee(change.record, where, change.context, change.session):
+    for other in _find_same_nominee(change.record, where, change.context, change.session):
         raise awards_domain.AlreadyNominated(number=other["number"])
 
 
-def _start_review(change: CaseChange) -> None:
+def start_review(change: CaseChange) -> None:
     """Queue the levels below the host. An organisation does not review its own nomination."""
     record = change.record
     path = change.record["organisation_path"]
@@ -308,7 +308,7 @@ def _edit(change: CaseChange) -> None:
     """Start again for a different nominee, and restart a notice whose text has changed."""
     record = change.record
     before = change.before
-    _locked_round(change)
+    _lock_and_get_round(change)
     awards_domain.check_public_text(record)
     _identify_nominee(change)
     # BACKGROUND fields, such as education, are only printed on the form and restart nothing.
@@ -317,14 +317,14 @@ def _edit(change: CaseChange) -> None:
     if is_other_account or "name_key" in changed:
         record[PHOTO_STEP] = None
     if is_other_account or changed & {"name_key", "organisation_id"}:
-        _start_review(change)
+        start_review(change)
     elif record["vetted"] and changed & {*PERSON_ONLY, *GROUP_ONLY, "earlier_honours"}:
         record |= {"status": "reviewed", "vetted": None, "notice_from": None}
     elif record["status"] == "on_notice" and changed & {*awards_domain.PUBLIC_FIELDS}:
-        _start_notice(change)
+        start_notice(change)
 
 
-def _request_summary(change: CaseChange) -> None:
+def request_summary(change: CaseChange) -> None:
     """Ask the hours service for current totals after each step, until the decision."""
     record = change.record
     record["summary_request"] += 1
@@ -340,7 +340,7 @@ def _request_summary(change: CaseChange) -> None:
 # Transitions.
 
 
-def _review(change: CaseChange) -> None:
+def record_review(change: CaseChange) -> None:
     """Record the opinion of the lowest pending level, or of the higher one that acts for it."""
     record = change.record
     copies = change.context.store.copies
@@ -361,13 +361,13 @@ def _review(change: CaseChange) -> None:
         record |= {"status": "reviewed", "pending_levels": []}
 
 
-def _require_confirmation(change: CaseChange) -> None:
+def require_confirmation(change: CaseChange) -> None:
     if not change.values["confirmed"]:
         raise awards_domain.ConfirmationMissing(field="confirmed")
 
 
 def _give_consent(change: CaseChange) -> None:
-    _require_confirmation(change)
+    require_confirmation(change)
     change.record["has_consent"] = True
 
 
@@ -384,7 +384,7 @@ def _rule_conditions(
     held = held_honours(nomination, context, session)
     yield from map(Unmet, awards_domain.unmet_rules(award, nomination, held))
     winners = {"award_id": award["_id"], "status": "awarded"}
-    for other in _of_same_nominee(nomination, winners, context, session):  # after a profile merge
+    for other in _find_same_nominee(nomination, winners, context, session):  # after a profile merge
         yield Unmet(awards_domain.AlreadyNominated(number=other["number"]))
 
 
@@ -407,21 +407,21 @@ def _publish(change: CaseChange) -> None:
     if not change.context.store.data_keys.available:  # objections can only be stored encrypted
         raise EncryptionNotConfigured
     change.context.store.awards.lock(change.session)
-    _start_notice(change)
+    start_notice(change)
 
 
-def _start_notice(change: CaseChange) -> None:
+def start_notice(change: CaseChange) -> None:
     change.record["notice_from"] = change.today.isoformat()
 
 
 def _award(change: CaseChange) -> None:
     record = change.record
-    award = _locked_round(change)
+    award = _lock_and_get_round(change)
     if change.today <= (last := last_notice_day(record, award, change.context)):
         raise awards_domain.AwardNoticeRunning(last=last.isoformat())
     # Withdrawing and nominating again must not evade an objection.
     contested = {"award_id": award["_id"], "open_objections": {"$gt": 0}}
-    if record["open_objections"] or _of_same_nominee(
+    if record["open_objections"] or _find_same_nominee(
         record, contested, change.context, change.session
     ):
         raise awards_domain.AwardObjectionOpen
@@ -442,7 +442,7 @@ def _record_result(change: CaseChange) -> None:
             honour_id=record["_id"],
             volunteer_id=record["volunteer_id"],
             title=record["honour"],
-            unit=_locked_round(change)["awarded_by"],
+            unit=_lock_and_get_round(change)["awarded_by"],
             level=record["level"],
             date=record["awarded_on"],
             revocation_reason=change.values.get("reason"),
@@ -454,7 +454,7 @@ def _erase(change: CaseChange) -> None:
 
     An open objection blocks this, or it could be evaded by erasing and nominating again.
     """
-    _require_confirmation(change)
+    require_confirmation(change)
     if change.record["open_objections"]:
         raise awards_domain.ErasureAwaitsObjection
     change.record |= change.context.store.awards.erase_details(change.record, change.session)
@@ -464,7 +464,7 @@ def _confirmation(zh: str, en: str) -> CaseField:
     return CaseField(name="confirmed", zh=zh, en=en, kind="yes")
 
 
-_CONSENT = Transition(
+CONSENT = Transition(
     "consent",
     "同意公开",
     "Consent to publication",
@@ -480,8 +480,8 @@ _CONSENT = Transition(
     ),
     on_apply=_give_consent,
 )
-_RECORD_CONSENT = replace(
-    _CONSENT,
+RECORD_CONSENT = replace(
+    CONSENT,
     name="record_consent",
     zh="登记书面同意",
     en="Record written consent",
@@ -492,10 +492,10 @@ _RECORD_CONSENT = replace(
             "the nominee (under 14, a guardian) has separately agreed to the publication of their "
             "name, workplace, achievements and result",
         ),
-        *_EVIDENCE,
+        *EVIDENCE,
     ),
 )
-_VETTED = _confirmation(
+VETTED = _confirmation(
     "已核实材料，并征求公安、纪检监察等部门意见，未发现问题",
     "the details are verified, and the police and disciplinary checks raised no concerns",
 )
@@ -529,7 +529,7 @@ NOMINATIONS: CaseType = CaseType(
             sources=("nominated",),
             inputs=(OPINION,),
             conditions=_review_conditions,
-            on_apply=_review,
+            on_apply=record_review,
         ),
         Transition(
             "vet",
@@ -537,12 +537,12 @@ NOMINATIONS: CaseType = CaseType(
             "Record vetting",
             target="vetted",
             sources=("reviewed",),
-            inputs=(_VETTED, *_EVIDENCE),
+            inputs=(VETTED, *EVIDENCE),
             conditions=_review_conditions,
-            on_apply=_require_confirmation,
+            on_apply=require_confirmation,
         ),
-        _CONSENT,
-        _RECORD_CONSENT,
+        CONSENT,
+        RECORD_CONSENT,
         Transition(
             "publish",
             "发布公示",
@@ -650,7 +650,7 @@ NOMINATIONS: CaseType = CaseType(
             "Notice restarted",
             sources=("on_notice",),
             role="system",
-            on_apply=_start_notice,
+            on_apply=start_notice,
         ),
         Transition(
             "disqualify",
@@ -666,7 +666,7 @@ NOMINATIONS: CaseType = CaseType(
     ),
     on_create=_nominate,
     on_edit=_edit,
-    on_save=_request_summary,
+    on_save=request_summary,
     description=(
         "为评选推荐人选，并在这里跟进审核进度。",
         "Nominate someone for an award, and follow the review here.",
@@ -698,7 +698,7 @@ def refresh_summaries(
 
     def refresh(change: CaseChange) -> None:
         if change.record["status"] in PENDING:
-            _request_summary(change)
+            request_summary(change)
             if may_have_fallen:
                 change.record["service_as_of"] = None
 

@@ -49,11 +49,13 @@ TERMS_URL = "/desk/committee-terms"
 MEMBERS_URL = "/desk/committee-members"
 DUTIES_URL = "/desk/committee-duties"
 NOT_VOID = {"status": {"$ne": "void"}}
-_FROM_MEMBER = ("organisation_id", "term_id", "holder_id", "volunteer_id")
+_COPIED_FROM_MEMBER = ("organisation_id", "term_id", "holder_id", "volunteer_id")
 _VOID = Transition("void", "作废", "Void this entry", target="void")
 
 
-def _text(name: str, zh: str, en: str, maximum: int = 20, kind: Kind = "text") -> CaseField:
+def _optional_text(
+    name: str, zh: str, en: str, maximum: int = 20, kind: Kind = "text"
+) -> CaseField:
     return CaseField(name=name, zh=zh, en=en, kind=kind, required=False, maximum=maximum)
 
 
@@ -66,13 +68,13 @@ def _lock(change: CaseChange) -> None:
     store.lock_committee(change.context.store.database, organisation_id, change.session)
 
 
-def _find(change: CaseChange, case_type: CaseType, where: Filter) -> list[CaseView]:
+def _find_others(change: CaseChange, case_type: CaseType, where: Filter) -> list[CaseView]:
     """List the other records that match and are not void."""
     others = {"$and": [where, NOT_VOID, {"_id": {"$ne": change.record["_id"]}}]}
     return [*CaseRepository.joining(change, case_type).iterate(others, by=SYSTEM)]
 
 
-def _parent(change: CaseChange, case_type: CaseType, field: str) -> CaseView:
+def _get_parent(change: CaseChange, case_type: CaseType, field: str) -> CaseView:
     cases = CaseRepository.joining(change, case_type)
     if parent := cases.find_by_id(change.record[field], by=SYSTEM):
         return parent
@@ -91,10 +93,10 @@ def _save_term(change: CaseChange) -> None:
     """Check the term against its neighbours and members, and update their periods of office."""
     _lock(change)
     term = change.record
-    members = _find(change, MEMBERS, {"term_id": term["_id"]})
+    members = _find_others(change, MEMBERS, {"term_id": term["_id"]})
     if term["status"] != "void":
         _check_term(change, members)
-    elif _find(change, DUTIES, {"term_id": term["_id"]}):
+    elif _find_others(change, DUTIES, {"term_id": term["_id"]}):
         raise domain.TermInUse(ordinal=term["ordinal"])
     for member in members:
         member["status"] = "void" if term["status"] == "void" else member["status"]
@@ -119,7 +121,7 @@ def _check_term(change: CaseChange, members: Iterable[Record]) -> None:
     if ended_on and ended_on <= (latest := max([term["starts"], *joined])):
         raise domain.EndsBeforeStart(field="day", day=latest)
     # The term being saved must be the latest: all others have ended and have lower numbers.
-    for other in _find(change, TERMS, {"organisation_id": term["organisation_id"]}):
+    for other in _find_others(change, TERMS, {"organisation_id": term["organisation_id"]}):
         has_ended = (domain.ended_on(other) or "9999") <= term["starts"]
         if not has_ended or other["ordinal"] >= term["ordinal"]:
             raise domain.TermsOverlap(ordinal=other["ordinal"])
@@ -127,7 +129,9 @@ def _check_term(change: CaseChange, members: Iterable[Record]) -> None:
 
 def _void_successor(change: CaseChange) -> None:
     """Undo a change of term by voiding the new term, which names this one in ``previous_id``."""
-    for successor in _find(change, TERMS, {"previous_id": change.record["_id"], "status": "open"}):
+    for successor in _find_others(
+        change, TERMS, {"previous_id": change.record["_id"], "status": "open"}
+    ):
         CaseRepository.joining(change, TERMS).apply(successor["_id"], "void", by=change.principal)
 
 
@@ -232,7 +236,7 @@ TERMS = CaseType(
 
 def _create_member(change: CaseChange) -> None:
     member = change.record
-    term = _parent(change, TERMS, "term_id")
+    term = _get_parent(change, TERMS, "term_id")
     member["organisation_id"] = term["organisation_id"]
     # A member who continues from the previous term arrives with her ``holder_id``.
     member.setdefault("holder_id", member["_id"])
@@ -255,8 +259,8 @@ def _keep_merged_link(change: CaseChange) -> None:
 def _save_member(change: CaseChange) -> None:
     _lock(change)
     member = change.record
-    term = _parent(change, TERMS, "term_id")
-    if change.transition == "void" and _find(change, DUTIES, {"member_id": member["_id"]}):
+    term = _get_parent(change, TERMS, "term_id")
+    if change.transition == "void" and _find_others(change, DUTIES, {"member_id": member["_id"]}):
         raise domain.MemberInUse
     if change.transition not in ("void", "erase"):
         _check_member(change, term)
@@ -308,7 +312,7 @@ def _check_unique(change: CaseChange) -> None:
     ids = [person["_id"], *(person.get("merged_ids") or ())] if person else []
     similar = [{"title": member["title"]}, {"volunteer_id": {"$in": ids}}]
     where = {"term_id": member["term_id"], "status": "open", "$or": similar}
-    for other in _find(change, MEMBERS, where):
+    for other in _find_others(change, MEMBERS, where):
         is_namesake = member["title"] != ERASED_NAME and domain.may_be_same(member, other)
         if is_namesake or other["volunteer_id"] in ids:
             raise domain.AlreadyOnRoster(name=other["title"])
@@ -342,7 +346,7 @@ def follow_profiles(people: Iterable[Record], context: Context) -> None:
 
     def update(change: CaseChange) -> None:
         _lock(change)
-        _update_office(_parent(change, TERMS, "term_id"), change)
+        _update_office(_get_parent(change, TERMS, "term_id"), change)
 
     ids = [key for row in people for key in (row["volunteer_id"], *row.get("merged_ids", ()))]
     members = CaseRepository(MEMBERS, context)
@@ -371,7 +375,7 @@ SEAT_FIELDS = (
         name="is_delegate", zh="妇女代表", en="delegate", kind="yes", required=False, blank=False
     ),
 )
-WORKPLACE = _text("workplace", "工作单位及职务", "workplace and job", 100, "prose")
+WORKPLACE = _optional_text("workplace", "工作单位及职务", "workplace and job", 100, "prose")
 MEMBERS = CaseType(
     "committee_member",
     ("执委与代表", "Members and delegates"),
@@ -415,10 +419,10 @@ MEMBERS = CaseType(
             blank=None,
             hint=("例如 1980-05", "For example, 1980-05"),
         ),
-        _text("ethnicity", "民族", "ethnic group"),
-        _text("politics", "政治面貌", "political affiliation"),
-        _text("education", "学历", "education"),
-        _text("sector", "界别", "sector", 50),
+        _optional_text("ethnicity", "民族", "ethnic group"),
+        _optional_text("politics", "政治面貌", "political affiliation"),
+        _optional_text("education", "学历", "education"),
+        _optional_text("sector", "界别", "sector", 50),
         CaseField(
             name="entry",
             zh="届中增替补",
@@ -444,7 +448,7 @@ MEMBERS = CaseType(
             required=False,
             blank=None,
         ),
-        _text("entry_reason", "增替补原因", "reason for entry", 200, "prose"),
+        _optional_text("entry_reason", "增替补原因", "reason for entry", 200, "prose"),
         CaseField(
             name="village_ids",
             zh="联系村（社区）",
@@ -566,8 +570,8 @@ MEMBERS = CaseType(
 
 
 def _create_duty(change: CaseChange) -> None:
-    member = _parent(change, MEMBERS, "member_id")
-    change.record |= {name: member[name] for name in _FROM_MEMBER}
+    member = _get_parent(change, MEMBERS, "member_id")
+    change.record |= {name: member[name] for name in _COPIED_FROM_MEMBER}
 
 
 def _save_duty(change: CaseChange) -> None:
@@ -575,7 +579,7 @@ def _save_duty(change: CaseChange) -> None:
     duty = change.record
     if duty["status"] != "void" and (change.transition or duty["day"] != change.before.get("day")):
         _check_past(change, duty["day"], "day")
-        seats = _find(change, MEMBERS, {"holder_id": duty["holder_id"]})
+        seats = _find_others(change, MEMBERS, {"holder_id": duty["holder_id"]})
         # Her last day, such as that of the election, may still have a meeting.
         held = [
             seat for seat in seats if seat["since"] <= duty["day"] <= (seat["until"] or duty["day"])
@@ -584,7 +588,7 @@ def _save_duty(change: CaseChange) -> None:
             raise domain.OutsideOffice(field="day")
         # A duty dated in another of her terms moves to her record in that term.
         seat = next((seat for seat in held if seat["_id"] == duty["member_id"]), held[0])
-        duty |= {"member_id": seat["_id"]} | {name: seat[name] for name in _FROM_MEMBER}
+        duty |= {"member_id": seat["_id"]} | {name: seat[name] for name in _COPIED_FROM_MEMBER}
     replace_fact_rows(change, domain.duty_rows(duty))
 
 

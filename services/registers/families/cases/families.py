@@ -240,12 +240,12 @@ def family_helpers(families: Sequence[Record], by: Identity, context: Context) -
     return {key: Cell(t("、", ", ").join(names)) for key, names in helpers.items()}
 
 
-def _last_seen_cell(case: Record) -> Cell:
+def last_seen_cell(case: Record) -> Cell:
     day = case.get("last_seen") or ""
     return Cell(format_day(day) if day else t("尚未走访", "Not visited yet"), order=day)
 
 
-_LAST_SEEN_COLUMN = ListColumn("last_seen", value=_last_seen_cell)
+_LAST_SEEN_COLUMN = ListColumn("last_seen", value=last_seen_cell)
 _NEXT_VISIT_COLUMN = ListColumn("next_due", (NEXT_VISIT.zh, NEXT_VISIT.en))
 FAMILIES = CaseType(
     "family",
@@ -304,7 +304,7 @@ FAMILIES = CaseType(
 FAMILY_LINK = {"family_id": CaseLink(FAMILIES, "/desk/families")}
 
 
-def _team_options(by: Identity, context: Context) -> Options:
+def team_options(by: Identity, context: Context) -> Options:
     teams = context.store.copies.active_teams(county_paths(by.paths("coordinator"), context))
     return [(team["_id"], team["name"]) for team in teams]
 
@@ -315,7 +315,7 @@ def _create_pairing(change: CaseChange) -> None:
     context = change.context
     if bool(record["family_id"]) == bool(record["village_id"]):
         raise PairedWithUnclear(field="family_id")
-    if record["team_id"] not in (None, *dict(_team_options(change.by, context))):
+    if record["team_id"] not in (None, *dict(team_options(change.by, context))):
         raise TeamNotListed(field="team_id")
     if record["family_id"]:
         family = open_case(change, FAMILIES, "family_id")
@@ -377,12 +377,12 @@ def missing_regrants(pairing: Record, context: Context) -> list[Regrant]:
     return [row for visitor in visitors for row in visitor.missing_regrants(pairing)]
 
 
-def _check_has_merged_visitor(pairing: Record, by: Identity, context: Context) -> None:
+def check_has_merged_visitor(pairing: Record, by: Identity, context: Context) -> None:
     if not missing_regrants(pairing, context):
         raise NothingToConfirm
 
 
-def _regrant(change: CaseChange) -> None:
+def regrant(change: CaseChange) -> None:
     missing = missing_regrants(change.record, change.context)
     change.record[REGRANTS] = [*change.record.get(REGRANTS, ()), *missing]
 
@@ -418,7 +418,7 @@ PAIRINGS = CaseType(
             kind="id",
             required=False,
             blank=None,
-            options=_team_options,
+            options=team_options,
         ),
         CaseField(
             name="visitors",
@@ -473,7 +473,7 @@ PAIRINGS = CaseType(
                 load=lambda pairings, _, context: helper_cells(pairings, context),
             ),
             "organisation",
-            ListColumn("last_seen", ("本结对最近见面", "Pair last met"), value=_last_seen_cell),
+            ListColumn("last_seen", ("本结对最近见面", "Pair last met"), value=last_seen_cell),
             ListColumn("next_due", ("本结对下次走访", "Pairing's next visit")),
             "status",
         ),
@@ -519,8 +519,8 @@ PAIRINGS = CaseType(
             "confirm_merged",
             "档案合并后确认结对",
             "Confirm after merge",
-            guard=_check_has_merged_visitor,
-            on_apply=_regrant,
+            guard=check_has_merged_visitor,
+            on_apply=regrant,
         ),
         CONFIRM_MEMBER,
         DECLINE_MEMBER,

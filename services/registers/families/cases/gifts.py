@@ -163,7 +163,7 @@ def _stop_repeats(change: CaseChange) -> None:
         gifts.apply(gift["_id"], "stop", by=SYSTEM)
 
 
-def _allow_repeats(change: CaseChange) -> None:
+def allow_repeats(change: CaseChange) -> None:
     take_repeats(change)
 
 
@@ -216,7 +216,7 @@ def has_repeats(gift: Record) -> bool:
     return bool(gift.get(_REPEATS))
 
 
-def _record_stop(change: CaseChange) -> None:
+def record_stop(change: CaseChange) -> None:
     change.record["repeat"] = "stopped"
     recipients = local_coordinators(change.record["organisation_id"], change.context)
     _notify(change, GrantStopped, recipients)
@@ -369,7 +369,7 @@ GIFTS = CaseType(
             when=has_repeats,
             access=Access.METADATA,
             inputs=(REASON,),
-            on_apply=_allow_repeats,
+            on_apply=allow_repeats,
         ),
         Transition(
             "stop",
@@ -379,10 +379,10 @@ GIFTS = CaseType(
             sources=_NOT_VOID,
             role="system",
             stored_as="stopped",
-            on_apply=_record_stop,
+            on_apply=record_stop,
         ),
         # Once the first grant is void, the later ones are no longer repeats of it.
-        replace(VOID, sources=_NOT_VOID, on_apply=_allow_repeats),
+        replace(VOID, sources=_NOT_VOID, on_apply=allow_repeats),
     ),
     on_create=_create_gift,
     on_save=_save_gift,

@@ -123,7 +123,7 @@ class Alerts:
         """
         record = change.record
         tree = change.context.store.desks.tree()
-        chain = _escalation_chain(record, tree)
+        chain = escalation_chain(record, tree)
         alerts = _valid_alerts(change)
         due = self._due_desks(change, chain, alerts)
         for desk in due:
@@ -136,7 +136,7 @@ class Alerts:
             )
         record["alerts"] = [*alerts.values()]
         if actor_acknowledges:
-            _acknowledge(change)
+            acknowledge_for_actor(change)
         answered = alerts.keys() - waiting_desk_ids(record)
         # ``alerted_at`` starts the timer of ALERT_DEADLINE, and None stops it. The slice is the
         # highest of the first recipients, and the desks above it.
@@ -154,7 +154,7 @@ class Alerts:
         # These people's alerts stay in force. Everyone else's unsent messages are cancelled.
         remaining = notified | _awaited_ids(record, chain) | self._notify_reporter(change, chain)
         if not isinstance(change.principal, Identity):  # so nobody has acknowledged anything
-            remaining |= _alerted_ids(change.before, tree) & _readers(record, chain)
+            remaining |= _alerted_ids(change.before, tree) & _reader_ids(record, chain)
         end_alerts(change, remaining)
         return notified
 
@@ -162,12 +162,12 @@ class Alerts:
         """Return whether desks or their members have changed since an unfinished case was saved."""
         if not (self.is_for_all_cases or is_urgent(case)):
             return False
-        chain = _escalation_chain(case, tree)
+        chain = escalation_chain(case, tree)
         alerted = _alerted_ids(case, tree)
         return bool(
             any(desk.id not in alerts_of(case) for desk in self.recipients(chain))
             or _awaited_ids(case, chain) - alerted
-            or alerted - _readers(case, chain) - {case["by"]}
+            or alerted - _reader_ids(case, chain) - {case["by"]}
         )
 
     def _due_desks(
@@ -349,7 +349,7 @@ def delivery_lines(status: AlertStatus) -> list[str]:
     ]
 
 
-def _escalation_chain(record: Record, tree: DeskTree) -> list[Desk]:
+def escalation_chain(record: Record, tree: DeskTree) -> list[Desk]:
     """Return the desk that handles a case, followed by the desks above it."""
     desk = tree.handling(record)
     return tree.chain(desk.path, record) if desk else []
@@ -362,18 +362,20 @@ def _next_sequence(change: CaseChange) -> int:
     return sequence
 
 
-def _members(record: Record, chain: Iterable[Desk], desk_ids: Collection[str]) -> set[str]:
+def _member_ids(record: Record, chain: Iterable[Desk], desk_ids: Collection[str]) -> set[str]:
     return {key for desk in chain if desk.id in desk_ids for key in desk.eligible_ids(record)}
 
 
-def _readers(record: Record, chain: Iterable[Desk]) -> set[str]:
+def _reader_ids(record: Record, chain: Iterable[Desk]) -> set[str]:
     """Return the eligible members of the alerted desks."""
-    return _members(record, chain, alerts_of(record))
+    return _member_ids(record, chain, alerts_of(record))
 
 
 def _awaited_ids(record: Record, chain: Iterable[Desk]) -> set[str]:
     """Return the members whom the next round would alert again."""
-    return _members(record, chain, waiting_desk_ids(record)) if record.get("alerted_at") else set()
+    return (
+        _member_ids(record, chain, waiting_desk_ids(record)) if record.get("alerted_at") else set()
+    )
 
 
 def _alerted_ids(record: Record, tree: DeskTree) -> set[str]:
@@ -430,7 +432,7 @@ def _valid_alerts(change: CaseChange) -> dict[str, Alert]:
     }
 
 
-def _acknowledge(change: CaseChange) -> None:
+def acknowledge_for_actor(change: CaseChange) -> None:
     record = change.record
     actor = actor_id(change.principal)
     for desk in change.context.store.desks.tree().of_member(actor):
@@ -443,7 +445,7 @@ def _acknowledge(change: CaseChange) -> None:
 def _superior_desk(record: Record, user: Identity, context: Context) -> Desk:
     """Return the user's alerted desk above the handling one. Raises ActionNotAllowed."""
     own = {desk.id for desk in own_desks(user, context)} & alerts_of(record).keys()
-    for desk in _escalation_chain(record, context.store.desks.tree())[1:]:
+    for desk in escalation_chain(record, context.store.desks.tree())[1:]:
         if desk.id in own:
             return desk
     raise ActionNotAllowed
@@ -474,7 +476,7 @@ def acknowledgement(states: Iterable[str]) -> Transition:
         sources=tuple(states),
         access=Access.METADATA,
         when=lambda record: bool(waiting_desk_ids(record)),
-        on_apply=_acknowledge,
+        on_apply=acknowledge_for_actor,
     )
 
 

@@ -56,7 +56,7 @@ EXCLUSION_LISTS = ("excluded_people", "excluded_organisations")
 
 
 REASON = CaseField(name="reason", zh="理由", en="reason", minimum=1, maximum=1000)
-_EXCLUDED_PERSON = CaseField(name="person_id", zh="人员", en="person", kind="person")
+EXCLUDED_PERSON = CaseField(name="person_id", zh="人员", en="person", kind="person")
 BASIS = CaseField(
     name="basis",
     zh="依据",
@@ -114,7 +114,7 @@ DESK = CaseField(
         "Leave empty for your own organisation's desk, or else the next one up.",
     ),
 )
-_EXCLUDED_ORGANISATION = CaseField(
+EXCLUDED_ORGANISATION = CaseField(
     name="organisation_id",
     zh="组织",
     en="organisation",
@@ -143,7 +143,7 @@ EXCLUSION_FIELDS = (
         kind="members",
         required=False,
         maximum=MAX_MEMBERS,
-        members=(_EXCLUDED_PERSON,),
+        members=(EXCLUDED_PERSON,),
         hint=(
             "所填人员将看不到这条记录，也不会收到通知。保存后不能撤销。",
             (
@@ -159,7 +159,7 @@ EXCLUSION_FIELDS = (
         kind="members",
         required=False,
         maximum=3,
-        members=(_EXCLUDED_ORGANISATION,),
+        members=(EXCLUDED_ORGANISATION,),
         hint=(
             "所选组织及其下级的所有人员都将看不到这条记录。保存后不能撤销。",
             (
@@ -207,7 +207,7 @@ def route_case(change: CaseChange) -> Desk:
         # The text is encrypted, so queries need this flag to find such cases.
         record["has_keep_from"] = True
         readers = store.copies.people([*store.desks.appointee_ids(), *advisers])
-        named = (key for key, row in readers.items() if _must_not_know(row.get("name", ""), record))
+        named = (key for key, row in readers.items() if must_not_know(row.get("name", ""), record))
         exclude_people(change, named)
     if invitations:
         record["advisers"] = [
@@ -226,10 +226,10 @@ def route_case(change: CaseChange) -> Desk:
 def notify_of_access(change: CaseChange) -> None:
     """Notify the handling desk that the desk above has opened a case."""
     if desk := change.context.store.desks.tree().handling(change.record):
-        _notify(change, CaseOpened, desk.eligible_ids(change.record))
+        notify_people(change, CaseOpened, desk.eligible_ids(change.record))
 
 
-def _notify(change: CaseChange, contract: type[CaseAlert], person_ids: Iterable[str]) -> None:
+def notify_people(change: CaseChange, contract: type[CaseAlert], person_ids: Iterable[str]) -> None:
     urls = {entry.case_type.collection: entry.url for entry in REGISTERED.values()}
     url = f"{urls[change.collection]}/{change.record['_id']}"
     for person_id in person_ids:
@@ -248,11 +248,11 @@ def exclude_where_named(appointment: CaseChange, case_type: CaseType) -> None:
     cases = CaseRepository.joining(appointment, listing)
     member = appointment.context.store.desks.person(appointment.record["volunteer_id"])
     for case in cases.iterate({"has_keep_from": True, "destroyed_at": None}, by=SYSTEM):
-        if not case.has_content or _must_not_know(member.name, case):
+        if not case.has_content or must_not_know(member.name, case):
             cases.update(case["_id"], lambda change: exclude_people(change, [member.id]), by=SYSTEM)
 
 
-def _must_not_know(name: str, case: Record) -> bool:
+def must_not_know(name: str, case: Record) -> bool:
     """Return whether a name appears in the case's text on who must not know of it."""
     return is_named_in(name, case.get("keep_from") or "")
 
@@ -304,7 +304,7 @@ def _invite(change: CaseChange) -> None:
     if not change.today.isoformat() <= until <= (change.today + MAX_INVITATION).isoformat():
         raise errors.InvitationPeriod(field="until")
     is_self = adviser.id == change.by.volunteer_id  # would outlast the member's seat
-    is_excluded = adviser.is_excluded(change.record) or _must_not_know(adviser.name, change.record)
+    is_excluded = adviser.is_excluded(change.record) or must_not_know(adviser.name, change.record)
     born = (change.context.store.copies.person(adviser.id) or {}).get("birth_date") or ""
     if (
         is_self
@@ -315,7 +315,7 @@ def _invite(change: CaseChange) -> None:
         raise errors.AdviserNotEligible(field="adviser_id")
     invitation = {"id": adviser.id, "at": change.at, "until": until}
     change.record["advisers"] = [*_other_advisers(change), invitation]
-    _notify(change, AdviserInvited, [adviser.id])
+    notify_people(change, AdviserInvited, [adviser.id])
 
 
 def _end_invitation(change: CaseChange) -> None:
@@ -455,8 +455,8 @@ def desk_transitions(states: Iterable[str]) -> tuple[Transition, ...]:
             "Exclude someone",
             sources=always,
             inputs=(
-                replace(_EXCLUDED_PERSON, required=False, blank=None, has_alternative=True),
-                replace(_EXCLUDED_ORGANISATION, required=False, blank=None, has_alternative=True),
+                replace(EXCLUDED_PERSON, required=False, blank=None, has_alternative=True),
+                replace(EXCLUDED_ORGANISATION, required=False, blank=None, has_alternative=True),
                 REASON,
             ),
             warning=(

@@ -60,7 +60,7 @@ from shared.refusal import Conflict, Refusal
 from shared.storage.mongo import Document
 from shared.time.periods import first_day, is_day, last_day
 
-_FIELDS = {field.name: field for field in VENUES.fields}
+FIELDS = {field.name: field for field in VENUES.fields}
 _START_HELP = (
     "填阵地建成的日期。不填的，从导入当天起算作现有阵地，但不算哪一年新建的。",
     (
@@ -70,21 +70,21 @@ _START_HELP = (
     ),
 )
 # The labels of each built-in type: Chinese first, then English, then other accepted names.
-_TYPES = {key: (row.zh, row.en, *domain.SYNONYMS[key]) for key, row in domain.PRESETS.items()}
+TYPE_LABELS = {key: (row.zh, row.en, *domain.SYNONYMS[key]) for key, row in domain.PRESETS.items()}
 _LEVELS = {
     "county": (
-        *_FIELDS["level"].choices["county"],
+        *FIELDS["level"].choices["county"],
         "县级",
         "区级",
         "区级示范",
         "县(区)级",
         "the county",
     ),
-    "city": (*_FIELDS["level"].choices["city"], "市级", "the city"),
-    "province": (*_FIELDS["level"].choices["province"], "省级", "the province"),
+    "city": (*FIELDS["level"].choices["city"], "市级", "the city"),
+    "province": (*FIELDS["level"].choices["province"], "省级", "the province"),
 }
-_AREA = re.compile(r"(?:场地|建筑|使用|占地)?面积\(?(平方米|平米|m2|亩)?\)?")
-_STARTS = ("since", "model_since")
+AREA_HEADING = re.compile(r"(?:场地|建筑|使用|占地)?面积\(?(平方米|平米|m2|亩)?\)?")
+START_DATES = ("since", "model_since")
 
 
 class VenueMayExist(Conflict):
@@ -95,9 +95,9 @@ class VenueMayExist(Conflict):
     )
 
 
-def _type_in(text: str) -> str | None:
+def type_label_in(text: str) -> str | None:
     """Return the only type in a title or a venue's name. 妇女儿童之家 could be either."""
-    types = [labels[0] for labels in _TYPES.values() if any(label in text for label in labels)]
+    types = [labels[0] for labels in TYPE_LABELS.values() if any(label in text for label in labels)]
     is_joint = re.search("妇女[、和与(（]?儿童", text)
     return types[0] if len(types) == 1 and not is_joint else None
 
@@ -111,7 +111,7 @@ def _parse_radius(text: str, _formats: Sequence[str]) -> int:
 
 def _column(name: str, *also: str, **options: Any) -> Column:
     """Build the column for a field of the venue form."""
-    field = _FIELDS[name]
+    field = FIELDS[name]
     options.setdefault("parse", text_up_to(field.maximum))
     options.setdefault("choices", field.choices)
     zh_help, en_help = field.hint
@@ -135,9 +135,9 @@ COLUMNS = (
         "类别",
         "阵地类别",
         same_for_all=True,
-        choices=_TYPES,
+        choices=TYPE_LABELS,
         has_own_choices=True,
-        stated_in=_type_in,
+        stated_in=type_label_in,
         default=("按名称判断", "as its name shows"),
         unless=("title",),
     ),
@@ -183,7 +183,7 @@ COLUMNS = (
     _column("until", parse=parse_last_period),
     *(_column(name, parse=parse_yes_no) for name in STANDARD),
 )
-_AREA_COLUMN = Column(
+AREA_COLUMN = Column(
     "area", "面积（记入场地）", "Area (added to the premises)", "", "", listed=False, repeats=True
 )
 
@@ -198,7 +198,7 @@ class VenueImporter(RegisterImporter):
     """The importer for one job. It files each venue as the form does."""
 
     name = "places"
-    columns = (*COLUMNS, _AREA_COLUMN)
+    columns = (*COLUMNS, AREA_COLUMN)
 
     def __init__(self, context: Context) -> None:
         super().__init__(context)
@@ -212,7 +212,7 @@ class VenueImporter(RegisterImporter):
         """
         for layout in layouts:
             for heading in layout.headings_of(""):
-                if _AREA.fullmatch(normalise_heading(heading.name)):
+                if AREA_HEADING.fullmatch(normalise_heading(heading.name)):
                     layout.assign(heading, "area")
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
@@ -220,13 +220,13 @@ class VenueImporter(RegisterImporter):
         row = rows[0]
         today = self._context.today
         _check_ranges(row.values, today)
-        venue: Document = {name: field.blank for name, field in _FIELDS.items()}
+        venue: Document = {name: field.blank for name, field in FIELDS.items()}
         venue |= {name: value for name, value in row.values.items() if value is not None}
-        venue |= {"rooms": _premises(row), **_dates(row.values, today)}
+        venue |= {"rooms": _read_premises(row), **_read_dates(row.values, today)}
         venue["organisation_id"] = self._find_organisation(row, job)["_id"]
         venue.pop("organisation", None)
         types = self._types_for(row, job)
-        venue["type"] = _type_of(row, types)
+        venue["type"] = read_type(row, types)
         if types[venue["type"]].is_shelter:
             # This replaces the address with a placeholder, and clears the coordinates.
             venue |= domain.LOCATION_FIELDS
@@ -250,7 +250,7 @@ class VenueImporter(RegisterImporter):
         return failures(
             lambda: _check_ranges(row.values, self._context.today),
             lambda: self._find_organisation(row, job),
-            lambda: row.values["type"] and _type_of(row, self._types_for(row, job)),
+            lambda: row.values["type"] and read_type(row, self._types_for(row, job)),
             lambda: keeper and self._find_keeper(keeper, job),
         )
 
@@ -264,7 +264,7 @@ class VenueImporter(RegisterImporter):
         )
         zh, en = (
             " · ".join(filter(None, (venue["title"], label, *details)))
-            for label in _TYPES.get(venue["type"], [venue["type"]] * 2)[:2]
+            for label in TYPE_LABELS.get(venue["type"], [venue["type"]] * 2)[:2]
         )
         return zh, en
 
@@ -274,7 +274,7 @@ class VenueImporter(RegisterImporter):
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         log = ChangeLog(job, self._context.store.database, session)
         for venue in records:
-            values = {name: venue[name] for name in _FIELDS}
+            values = {name: venue[name] for name in FIELDS}
             # The dates are not form fields, so a creation hook writes them into the record.
             dates = {name: venue[name] for name in venue.keys() - values.keys()}
             backdated = replace(VENUES, on_create=partial(_backdate, dates))
@@ -307,7 +307,7 @@ class VenueImporter(RegisterImporter):
         """List namesakes of this type or shelters, in an organisation and its predecessors."""
         if organisation_id not in self._stored:
             ids = self._context.store.copies.with_predecessors([organisation_id])
-            self._stored[organisation_id] = [*_iter_venues(self._context, ids)]
+            self._stored[organisation_id] = [*iter_venues(self._context, ids)]
         stored = self._stored[organisation_id]
         return [
             v
@@ -368,12 +368,12 @@ def _type_from_name(title: str, types: Mapping[str, domain.VenueType]) -> str | 
         return "shelter"
     if len(custom_types) == 1:
         return custom_types[0]
-    if label := _type_in(title):
+    if label := type_label_in(title):
         return next(value for value, kind in types.items() if kind.zh == label)
     return None
 
 
-def _type_of(row: ParsedRow, types: Mapping[str, domain.VenueType]) -> str:
+def read_type(row: ParsedRow, types: Mapping[str, domain.VenueType]) -> str:
     """Return a venue's type, or raise an error that asks for it.
 
     The order of preference is the row's own cell, the venue's name, a caption of the table, and the
@@ -398,26 +398,26 @@ def _type_of(row: ParsedRow, types: Mapping[str, domain.VenueType]) -> str:
     raise CellMissing(field="type").asking(Question(key, zh, en, options))
 
 
-def _premises(row: ParsedRow) -> str:
+def _read_premises(row: ParsedRow) -> str:
     """Add each area to the premises, with the unit in its heading."""
     texts = [row.values["rooms"]]
     for part in row.parts:
-        heading = _AREA.fullmatch(normalise_heading(part.heading.name))
+        heading = AREA_HEADING.fullmatch(normalise_heading(part.heading.name))
         unit = (heading[1] or "") if heading and part.value[-1].isdecimal() else ""
         texts.append(f"面积{part.value}{'平方米' if unit == 'm2' else unit}")
-    if len(text := "，".join(filter(None, texts))) > _FIELDS["rooms"].maximum:
-        raise CellTooLong(field="rooms", most=_FIELDS["rooms"].maximum)
+    if len(text := "，".join(filter(None, texts))) > FIELDS["rooms"].maximum:
+        raise CellTooLong(field="rooms", most=FIELDS["rooms"].maximum)
     return text
 
 
-def _dates(values: Mapping[str, Any], today: date) -> Document:
+def _read_dates(values: Mapping[str, Any], today: date) -> Document:
     """Count a venue from the last day of a month or year, and keep that period as it was stated."""
     dates = {"until": str(last_day(values["until"]))} if values["until"] else {}
-    required_starts = _STARTS if values["level"] else ("since",)
+    required_starts = START_DATES if values["level"] else ("since",)
     for name in required_starts:
         if not values[name]:
             dates |= {name: str(today), f"{name}_period": ""}
-    for name in filter(values.get, _STARTS):
+    for name in filter(values.get, START_DATES):
         dates[name] = str(min(last_day(values[name]), today))
         dates |= {} if is_day(values[name]) else {f"{name}_period": values[name]}
     return dates
@@ -427,19 +427,19 @@ def _backdate(dates: Document, change: CaseChange) -> None:
     change.record |= dates
 
 
-def _iter_venues(context: Context, organisation_ids: Iterable[str]) -> Iterator[Document]:
+def iter_venues(context: Context, organisation_ids: Iterable[str]) -> Iterator[Document]:
     where = {"organisation_id": {"$in": list(organisation_ids)}}
     return CaseRepository(VENUES, context).iterate(where, by=SYSTEM)
 
 
 def _check_ranges(values: Mapping[str, Any], today: date) -> None:
-    for name in _STARTS:
+    for name in START_DATES:
         if values[name] and not date(1949, 1, 1) <= first_day(values[name]) <= today:
             raise CellUnreadable(
                 field=name, zh="1949年至今天的日期", en="a date from 1949 to today"
             )
-    low = _FIELDS["radius"].minimum
-    high = _FIELDS["radius"].maximum
+    low = FIELDS["radius"].minimum
+    high = FIELDS["radius"].maximum
     if values["radius"] is not None and not low <= values["radius"] <= high:
         raise CellUnreadable(field="radius", zh=f"{low}至{high}", en=f"{low} to {high}")
 
@@ -451,7 +451,7 @@ def export_venues(scope: ExportScope, context: Context) -> ExportTable:
     def rows() -> Iterator[Cells]:
         nodes = {node["_id"]: node for node in replicas.within([scope.path])}
         names = OrganisationNames(nodes.values(), scope.organisation_id)
-        for venue in _iter_venues(context, nodes):
+        for venue in iter_venues(context, nodes):
             if venue["status"] != "open":
                 continue
             keeper = replicas.person(venue.get("keeper_id") or "") or {}
@@ -461,7 +461,7 @@ def export_venues(scope: ExportScope, context: Context) -> ExportTable:
                 and keeper.get("status") != "left"
             )
             yield venue | {
-                **{name: venue.get(f"{name}_period", venue.get(name)) for name in _STARTS},
+                **{name: venue.get(f"{name}_period", venue.get(name)) for name in START_DATES},
                 "organisation": names.label(nodes[venue["organisation_id"]]["path"]),
                 "keeper_id": format_person(keeper) if is_listed else None,
                 "map": venue["point"] and (venue.get("map") or "wgs84"),

@@ -64,7 +64,7 @@ STATES = {
     "spam": ("垃圾信息", "Spam"),
     "void": ("已作废", "Void"),
 }
-_IN_PROGRESS = ("accepted", "referred")
+IN_PROGRESS = ("accepted", "referred")
 
 
 def checked_day(change: CaseChange, name: str, first: str, last: str | None = None) -> str:
@@ -202,20 +202,20 @@ def _check_can_be_spam(change: CaseChange) -> None:
         raise FieldMissing(field="reason")
 
 
-def _is_accepted_petition(record: Record) -> bool:
+def is_accepted_petition(record: Record) -> bool:
     return bool(record.get("petition") and record.get("accepted_on"))
 
 
-def _text_input(zh: str, en: str) -> CaseField:
+def text_input(zh: str, en: str) -> CaseField:
     return CaseField(name="text", zh=zh, en=en, minimum=1, maximum=5000)
 
 
 _OUTCOME = CaseField(
     name="outcome", zh="帮助方式", en="help given", kind="choice", choices=OUTCOMES
 )
-_BODY = CaseField(name="body", zh="承办部门", en="agency", minimum=1)
-_ANSWER_DAY = optional_day(name="day", zh="答复日期", en="date answered")
-_SAFETY = (
+_AGENCY = CaseField(name="body", zh="承办部门", en="agency", minimum=1)
+ANSWER_DAY = optional_day(name="day", zh="答复日期", en="date answered")
+SAFETY_TRANSITIONS = (
     Transition(
         "police_report",
         "登记报案",
@@ -275,7 +275,7 @@ _SAFETY = (
                     "undecided": ("尚未决定或未回复", "Has not decided or replied"),
                 },
             ),
-            _text_input("安全的回访时间和方式", "when and how to follow up safely"),
+            text_input("安全的回访时间和方式", "when and how to follow up safely"),
         ),
         description=(
             "记下已告知当事人的求助途径，以及当事人的决定。",
@@ -283,7 +283,7 @@ _SAFETY = (
         ),
     ),
 )
-_HANDLING = (
+HANDLING_TRANSITIONS = (
     Transition(
         "accept",
         "受理",
@@ -316,7 +316,7 @@ _HANDLING = (
         when=lambda record: record["by"] == "public",
         inputs=(
             replace(
-                _text_input("回复内容", "reply"),
+                text_input("回复内容", "reply"),
                 hint=(
                     (
                         "查询码可能落到别人手里，拿到的人都能看到这条回复。请勿写姓名、"
@@ -331,8 +331,8 @@ _HANDLING = (
         "act",
         "登记办理情况",
         "Record action",
-        sources=_IN_PROGRESS,
-        inputs=(_OUTCOME, _text_input("办理情况", "action taken")),
+        sources=IN_PROGRESS,
+        inputs=(_OUTCOME, text_input("办理情况", "action taken")),
         on_apply=_record_help,
         description=(
             "写明为求助人做了什么，目前进展如何。",
@@ -344,8 +344,8 @@ _HANDLING = (
         "转有关部门",
         "Refer to an agency",
         target="referred",
-        sources=_IN_PROGRESS,
-        inputs=(_BODY, BASIS, _text_input("转办事项", "matter referred")),
+        sources=IN_PROGRESS,
+        inputs=(_AGENCY, BASIS, text_input("转办事项", "matter referred")),
         on_apply=_refer,
         description=(
             "写明转给哪个部门，请对方办理什么。",
@@ -359,7 +359,7 @@ _HANDLING = (
         target="accepted",
         sources=("referred",),
         stored_as="referral_reply",
-        inputs=(_BODY, _text_input("回复内容", "reply")),
+        inputs=(_AGENCY, text_input("回复内容", "reply")),
         on_apply=_record_referral_reply,
     ),
     Transition(
@@ -367,9 +367,9 @@ _HANDLING = (
         "答复",
         "Record answer",
         target="answered",
-        sources=_IN_PROGRESS,
+        sources=IN_PROGRESS,
         stored_as="answer",
-        inputs=(_OUTCOME, _text_input("处理意见", "answer"), _ANSWER_DAY),
+        inputs=(_OUTCOME, text_input("处理意见", "answer"), ANSWER_DAY),
         on_apply=_answer,
         description=("记下给求助人的答复。", "Record the answer that the person was given."),
     ),
@@ -403,13 +403,13 @@ _HANDLING = (
         ),
     ),
 )
-_PETITIONS = (
+PETITION_TRANSITIONS = (
     Transition(
         "extend",
         "批准延期",
         "Approve extension",
-        sources=_IN_PROGRESS,
-        when=_is_accepted_petition,
+        sources=IN_PROGRESS,
+        when=is_accepted_petition,
         guard=_require_head_of_desk,
         inputs=(
             CaseField(
@@ -433,7 +433,7 @@ _PETITIONS = (
         sources=("answered", "closed"),
         reopens=True,
         when=lambda record: (
-            _is_accepted_petition(record) and record.get("reviews", 0) < _MAX_REVIEWS
+            is_accepted_petition(record) and record.get("reviews", 0) < _MAX_REVIEWS
         ),
         inputs=(
             CaseField(
@@ -464,7 +464,7 @@ _PETITIONS = (
         target="answered",
         sources=("review",),
         stored_as="decide_review",
-        inputs=(_text_input("复查（复核）意见", "decision"), _ANSWER_DAY),
+        inputs=(text_input("复查（复核）意见", "decision"), ANSWER_DAY),
         on_apply=_decide_review,
     ),
 )
@@ -546,9 +546,9 @@ _CORRECTIONS = (
     ),
 )
 TRANSITIONS = (
-    *_SAFETY,
-    *_HANDLING,
-    *_PETITIONS,
+    *SAFETY_TRANSITIONS,
+    *HANDLING_TRANSITIONS,
+    *PETITION_TRANSITIONS,
     *desk_transitions(STATES),
     *HAND_OVER,
     *_CORRECTIONS,
@@ -589,7 +589,7 @@ DEADLINES = (
         "Answer (target)",
         within=calendar_days(60),
         counted_from="received_on",
-        applies=lambda record: not (_is_accepted_petition(record) or record.get("answered_on")),
+        applies=lambda record: not (is_accepted_petition(record) or record.get("answered_on")),
         met_by=("answer", "answer_now"),
     ),
     Deadline(
@@ -598,7 +598,7 @@ DEADLINES = (
         "Written decision (statutory)",
         within=calendar_days(60),
         counted_from="accepted_on",
-        applies=lambda record: _is_accepted_petition(record) and not record.get("answered_on"),
+        applies=lambda record: is_accepted_petition(record) and not record.get("answered_on"),
         met_by=("answer",),
         max_extension_days=30,
     ),
