@@ -9,7 +9,8 @@ from typing import NamedTuple
 
 from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext
-from shared.cases.display import CaseDisplay, FieldRow, format_state, format_title, stage_tone
+from shared.cases.detail_rows import CaseDisplay, FieldRow
+from shared.cases.display import format_state, format_title, stage_tone
 from shared.cases.layout import Cell
 from shared.cases.transitions import Transition
 from shared.cases.views import CaseView

@@ -15,9 +15,10 @@ from werkzeug.datastructures import MultiDict
 
 from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext, Record, is_empty
-from shared.cases.display import PageNames, format_phone, list_row
+from shared.cases.display import format_phone, list_row
 from shared.cases.fields import CaseField, Options, walk_values
 from shared.cases.layout import FormGroup
+from shared.cases.names import PageNames
 from shared.cases.policy import Caller
 from shared.cases.principals import Principal
 from shared.cases.repository import CaseRepository

@@ -20,17 +20,11 @@ from marshmallow import Schema
 from shared.cases import schemas
 from shared.cases.action_pages import CaseSummary, describe_effect, summarise
 from shared.cases.case_type import CaseType, PageAction
+from shared.cases.confidential_pages import access_rows, retention_rows
 from shared.cases.context import CaseContext
 from shared.cases.custom_fields import CUSTOM_VALUES, FormSettings
-from shared.cases.display import (
-    CaseDisplay,
-    TimelineItem,
-    access_rows,
-    format_state,
-    format_title,
-    retention_rows,
-    stage_tone,
-)
+from shared.cases.detail_rows import CaseDisplay, TimelineItem
+from shared.cases.display import format_state, format_title, stage_tone
 from shared.cases.fields import CaseField
 from shared.cases.forms import CaseForms, fold_controls
 from shared.cases.header import Header, arrange, transition_action

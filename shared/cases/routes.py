@@ -15,7 +15,7 @@ from marshmallow import Schema
 from shared.cases import schemas
 from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext
-from shared.cases.display import entry_fields
+from shared.cases.detail_rows import entry_fields
 from shared.cases.repository import PAGE_SIZE, CaseRepository
 from shared.cases.retention import RetentionPage, RetentionStatus
 from shared.cases.transitions import by_verdict

@@ -11,11 +11,8 @@ from typing import NamedTuple
 
 from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext, value_at
+from shared.cases.dates import day_formatter, due_cell, format_day
 from shared.cases.display import (
-    PageNames,
-    day_formatter,
-    due_cell,
-    format_day,
     format_heading,
     format_state,
     format_value,
@@ -24,6 +21,7 @@ from shared.cases.display import (
 )
 from shared.cases.fields import CaseField
 from shared.cases.layout import STANDARD_COLUMNS, Cell, ListColumn
+from shared.cases.names import PageNames
 from shared.cases.repository import CaseRepository
 from shared.cases.views import CaseView
 from shared.language.pinyin import character_readings

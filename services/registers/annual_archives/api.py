@@ -30,7 +30,8 @@ from services.registers.work_reports.views.document import (
 )
 from services.registers.work_reports.views.report import Report
 from shared.annual_archives.items import Content, Enclosure, Entry, Scope, Section
-from shared.cases.display import Names, format_state, format_value
+from shared.cases.display import format_state, format_value
+from shared.cases.names import Names
 from shared.documents.tables import Table
 from shared.replicas.records import OrganisationReplica
 from shared.storage.archives import Notice

@@ -6,7 +6,8 @@ from typing import Any
 
 from services.registers.context import Context
 from shared.cases import CaseField, CaseRepository, CaseType, CaseView, Record
-from shared.cases.display import Names, format_value
+from shared.cases.display import format_value
+from shared.cases.names import Names
 from shared.cases.refusals import ActionNotAllowed
 from shared.cases.views import HistoryEntry
 from shared.pages import t

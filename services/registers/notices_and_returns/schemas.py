@@ -11,7 +11,7 @@ from services.registers.figures.domain.indicators import plain_number
 from services.registers.notices_and_returns.cases.notices import Dispatch
 from services.registers.notices_and_returns.domain import records, status
 from services.registers.notices_and_returns.domain.asks import AUDIENCES
-from shared.cases.schemas import CaseAttachment, CaseUpload
+from shared.cases.schema_fields import CaseAttachment, CaseUpload
 from shared.web.schemas import Id, Input, Instant, Prose, Text, WholeNumber, YesNo
 
 

@@ -10,7 +10,7 @@ from services.registers.plans.domain.outline import MAX_BLOCKS, MAX_CHARACTERS
 from services.registers.plans.domain.repairs import ARGUMENTS
 from services.registers.plans.domain.review import MAX_PROPOSALS
 from services.registers.plans.domain.targets import MAX_INDICATOR_TARGETS
-from shared.cases.schemas import CaseUpload
+from shared.cases.schema_fields import CaseUpload
 from shared.web.schema_fields import Measure
 from shared.web.schemas import Id, Input, PastedText, Prose, QueryNumber, Text, WholeNumber, YesNo
 

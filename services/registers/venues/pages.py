@@ -25,7 +25,7 @@ from shared.cases import (
     Principal,
     Record,
 )
-from shared.cases.display import format_day
+from shared.cases.dates import format_day
 from shared.cases.pages import CasePages
 from shared.cases.refusals import NoSuchCase
 from shared.contracts.activity_fields import is_withheld

@@ -18,7 +18,8 @@ from services.registers.documents.views.word_forms import (
 )
 from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseRepository, Record
-from shared.cases.display import Names, format_state, format_value
+from shared.cases.display import format_state, format_value
+from shared.cases.names import Names
 from shared.cases.refusals import NoSuchCase
 from shared.documents.tables import Cell, Table, format_full_date
 from shared.pages import t

@@ -20,7 +20,8 @@ from services.registers.context import Context
 from services.registers.documents.views.grids import Box, Grid, GridRow, RowSize, grid_as_xlsx
 from services.registers.documents.views.word_forms import GridDocument
 from shared.cases import CaseRepository, Record
-from shared.cases.display import Names, format_state
+from shared.cases.display import format_state
+from shared.cases.names import Names
 from shared.cases.refusals import ActionNotAllowed
 from shared.documents.tables import format_full_date
 from shared.pages import t

@@ -38,7 +38,7 @@ from shared.cases import (
     DetailRow,
     PageAction,
 )
-from shared.cases.display import day_formatter
+from shared.cases.dates import day_formatter
 from shared.cases.pages import CasePages
 from shared.cases.repository import Permissions
 from shared.cases.tables import build_table

@@ -14,8 +14,10 @@ from services.registers.awards.cases.rounds import ROUNDS, list_started_rounds
 from services.registers.awards.domain import NOMINEE_TYPES, accepts_nominations
 from services.registers.context import Context
 from shared.cases import ANONYMOUS, SYSTEM, CaseRepository, schemas
-from shared.cases.display import FieldRow, Names, format_value, move_unit
+from shared.cases.detail_rows import FieldRow, move_unit
+from shared.cases.display import format_value
 from shared.cases.forms import CaseForms
+from shared.cases.names import Names
 from shared.cases.refusals import NoSuchCase
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow

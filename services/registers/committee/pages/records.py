@@ -33,8 +33,8 @@ from shared.cases import (
     Record,
     TimelineEvent,
 )
-from shared.cases.display import Names
 from shared.cases.fields import Options
+from shared.cases.names import Names
 from shared.cases.pages import CasePages
 from shared.cases.repository import Permissions
 from shared.documents.tables import format_number

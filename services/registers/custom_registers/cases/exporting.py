@@ -31,7 +31,7 @@ from services.registers.figures.domain.indicators import plain_number
 from shared.annual_archives.items import Content, Enclosure, Entry, Scope, Section
 from shared.cases import CaseView
 from shared.cases.context import Filter
-from shared.cases.display import Names
+from shared.cases.names import Names
 from shared.exports.archive import ExportFile
 from shared.imports.organisations import SELECTED, OrganisationNames
 from shared.pages import t

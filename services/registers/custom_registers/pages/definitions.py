@@ -45,7 +45,8 @@ from services.registers.custom_registers.web import REGISTER
 from services.registers.figures.domain.registers import REGISTERS_URL
 from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseRepository, Record
-from shared.cases.display import AccessRow, Names
+from shared.cases.confidential_pages import AccessRow
+from shared.cases.names import Names
 from shared.cases.repository import PAGE_SIZE
 from shared.imports.web import raise_upload_limit
 from shared.json_types import JsonDict

@@ -79,7 +79,7 @@ from shared.cases import (
     Record,
     Transition,
 )
-from shared.cases.display import format_day
+from shared.cases.dates import format_day
 from shared.cases.fields import Options
 from shared.cases.indexes import WAITING_SINCE
 from shared.cases.layout import by_urgency

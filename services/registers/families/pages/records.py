@@ -51,7 +51,8 @@ from shared.cases import (
     DetailRow,
     PageAction,
 )
-from shared.cases.display import ListRow, PageNames, list_row
+from shared.cases.display import ListRow, list_row
+from shared.cases.names import PageNames
 from shared.cases.pages import CasePages, LinkedEvents
 from shared.cases.repository import Permissions
 from shared.cases.schemas import REASON

@@ -10,8 +10,9 @@ from services.registers.context import Context
 from services.registers.families.cases.catalogue import CARE_TYPES
 from services.registers.families.cases.helper_names import helper_cells
 from shared.cases import CaseView, Cell, Record, TimelineEvent
-from shared.cases.display import PageNames, format_state, format_value
+from shared.cases.display import format_state, format_value
 from shared.cases.header import state_tone
+from shared.cases.names import PageNames
 from shared.language.english import agree
 from shared.pages import t, words
 

@@ -30,7 +30,7 @@ from services.registers.figures.views.opening_year import find_opening_year
 from services.registers.figures.views.queries import read_usable_indicators
 from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseField, CaseView, PageAction
-from shared.cases.display import CaseDisplay, FieldRow
+from shared.cases.detail_rows import CaseDisplay, FieldRow
 from shared.cases.pages import CasePages
 from shared.cases.repository import Permissions
 from shared.pages import Form, show, t

@@ -25,7 +25,7 @@ from services.registers.figures.views.entries import format_value, value_of
 from services.registers.figures.views.figures import FigureScope
 from services.registers.figures.views.unclear_entries import UnclearYear, unclear_years
 from shared.cases import CaseField, CasePage, CaseView, schemas
-from shared.cases.display import CaseDisplay
+from shared.cases.detail_rows import CaseDisplay
 from shared.cases.fields import Options
 from shared.cases.pages import CasePages
 from shared.office.tasks import Action, Task, TaskKind

@@ -29,7 +29,7 @@ from services.registers.figures.schemas import FigureArgs
 from services.registers.figures.views.entries import format_value
 from services.registers.figures.views.figures import FigureScope
 from services.registers.figures.views.queries import parse_figure_query
-from shared.cases.display import format_day
+from shared.cases.dates import format_day
 from shared.documents.tables import format_number
 from shared.pages import Bilingual, Pages, show, t
 from shared.pages.figure_definitions import DEFINITIONS, Definition

@@ -38,7 +38,8 @@ from services.registers.venues.cases.sheets import export_venues
 from services.registers.venues.cases.types import VENUE_TYPES
 from services.registers.venues.cases.venues import VENUES
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseType, CaseView
-from shared.cases.display import Names, format_state
+from shared.cases.display import format_state
+from shared.cases.names import Names
 from shared.exports.archive import ExportFile, ExportTable
 from shared.exports.counts import RecordCounter
 from shared.exports.exporter import Exporter, ExportScope

@@ -27,7 +27,8 @@ from services.registers.logbooks.store import (
 )
 from shared.cases import CaseField, CaseRepository, CaseType, CaseView, Record, Sensitivity
 from shared.cases.context import Filter
-from shared.cases.display import Names, PageNames, format_state, format_value
+from shared.cases.display import format_state, format_value
+from shared.cases.names import Names, PageNames
 from shared.cases.views import mask_text
 from shared.fields import Words
 

@@ -21,7 +21,8 @@ from services.registers.venues.cases.venues import VENUES
 from services.registers.venues.views import USAGE_FIGURES, venue_usage
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseType, Record
 from shared.cases.custom_fields import FormSettings
-from shared.cases.display import Names, PageNames, format_state
+from shared.cases.display import format_state
+from shared.cases.names import Names, PageNames
 
 _EXCLUDED = ("organisation", "yes", "point", "map", "radius", "budget")
 """Field types and names that get no column."""

@@ -33,7 +33,7 @@ from services.registers.plans.pages.rows import (
 )
 from services.registers.plans.views.document import Plan, plan_url
 from services.registers.replicas.pages import selected_organisation
-from shared.cases.display import Names
+from shared.cases.names import Names
 from shared.documents.tables import Table
 from shared.pages import Pages, t
 from shared.replicas.records import OrganisationReplica

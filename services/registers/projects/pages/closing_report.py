@@ -20,7 +20,7 @@ from shared.cases import (
     CaseRepository,
     Record,
 )
-from shared.cases.display import Names
+from shared.cases.names import Names
 from shared.documents.tables import Cell, Table, format_full_date
 from shared.documents.word import OfficialDocument
 from shared.language.english import agree

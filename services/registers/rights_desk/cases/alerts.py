@@ -56,8 +56,8 @@ from shared.cases import (
     Transition,
     minutes,
 )
+from shared.cases.dates import format_moment
 from shared.cases.deadlines import update_deadlines
-from shared.cases.display import format_moment
 from shared.cases.policy import Caller
 from shared.cases.principals import actor_id
 from shared.cases.refusals import ActionNotAllowed

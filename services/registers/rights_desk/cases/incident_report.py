@@ -19,7 +19,7 @@ from services.registers.rights_desk.domain.desks import alerts_of
 from services.registers.rights_desk.domain.help_requests import DANGERS, needs_police_report
 from services.registers.rights_desk.views import alert_statuses
 from shared.cases import CaseField, CaseRepository, Record
-from shared.cases.display import Names
+from shared.cases.names import Names
 from shared.cases.schemas import REASON
 from shared.cases.views import HistoryEntry
 from shared.documents.tables import format_full_date

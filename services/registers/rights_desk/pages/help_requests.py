@@ -33,7 +33,7 @@ from services.registers.rights_desk.domain.help_requests import (
 )
 from services.registers.rights_desk.pages.transitions import rare_transitions
 from shared.cases import Access, CaseField, CaseView, PageAction
-from shared.cases.display import PageNames
+from shared.cases.names import PageNames
 from shared.cases.pages import CasePages
 from shared.cases.repository import Permissions
 from shared.cases.schemas import input_schema

@@ -19,7 +19,8 @@ from services.registers.families.store import WHOLE_TEAM
 from services.registers.today.cases.listing import list_case_tasks
 from shared.cases import SYSTEM, CaseRepository, CaseView
 from shared.cases.context import Filter
-from shared.cases.display import format_day, format_title
+from shared.cases.dates import format_day
+from shared.cases.display import format_title
 from shared.language.english import agree
 from shared.office.tasks import SOON, Action, Task, TaskKind
 from shared.pages import Bilingual, t

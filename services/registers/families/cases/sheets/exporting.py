@@ -29,7 +29,8 @@ from services.registers.families.domain import (
     people_of,
 )
 from shared.cases import CaseField, CaseRepository, CaseType, CaseView
-from shared.cases.display import Names, format_state, format_value
+from shared.cases.display import format_state, format_value
+from shared.cases.names import Names
 from shared.cases.refusals import ActionNotAllowed
 from shared.exports.archive import Cells, ExportTable, write_archive
 from shared.imports.columns import Column

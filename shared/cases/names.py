@@ -1,0 +1,65 @@
+"""Look up the names of the people and organisations that cases refer to."""
+
+from collections.abc import Iterable
+from functools import cached_property
+
+from shared.cases.case_type import CaseType
+from shared.cases.context import CaseContext, Record
+from shared.cases.fields import walk_values
+from shared.pages import t
+from shared.people.namesakes import Namesakes
+
+_ACTORS = {"public": ("群众", "Member of the public"), "system": ("系统", "System")}
+
+
+class Names:
+    """The names of the people and organisations that cases refer to, loaded in two queries."""
+
+    def __init__(
+        self,
+        case_type: CaseType,
+        records: Iterable[Record],
+        context: CaseContext,
+        actors: Iterable[str | None] = (),
+    ) -> None:
+        ids: dict[str, set[str]] = {"person": {*filter(None, actors)}, "organisation": set()}
+        fields = [field for field in case_type.all_fields if field.kind in (*ids, "members")]
+        summaries = case_type.summaries
+        for record in records:
+            ids["organisation"].add(case_type.organisation.id_of(record))
+            for holder in (record, *map(record.get, summaries)):
+                if not isinstance(holder, dict):
+                    continue
+                for item in walk_values(fields, holder):
+                    if item.field.kind in ids:
+                        ids[item.field.kind].add(item.value)
+        self.context = context
+        self.today = context.today
+        self._people = context.store.copies.people(ids["person"])
+        self._organisations = context.store.copies.organisations(ids["organisation"])
+
+    def person(self, person_id: str) -> str:
+        person = self._people.get(person_id) or {}
+        label = " ".join(person[name] for name in ("name", "number") if person.get(name))
+        return label or t(*_ACTORS.get(person_id, ("（未知）", "(unknown)")))
+
+    def person_name(self, person_id: str) -> str:
+        """Return the name without the number, or an empty string if there is no such person."""
+        return str((self._people.get(person_id) or {}).get("name") or "")
+
+    def person_number(self, person_id: str) -> str:
+        return str((self._people.get(person_id) or {}).get("number") or "")
+
+    def organisation(self, organisation_id: str) -> str:
+        return str((self._organisations.get(organisation_id) or {}).get("name", "?"))
+
+
+class PageNames(Names):
+    """Names for a page, where a volunteer number only distinguishes namesakes."""
+
+    @cached_property
+    def _namesakes(self) -> Namesakes:
+        return Namesakes(self._people.values())
+
+    def person(self, person_id: str) -> str:
+        return self._namesakes.label(self._people.get(person_id, {})) or super().person(person_id)
