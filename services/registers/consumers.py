@@ -30,7 +30,7 @@ from services.registers.figures.operations import (
     follow_merges,
 )
 from services.registers.notices_and_returns.cases.moves import reassign_collectors
-from services.registers.rights_desk.cases.members import (
+from services.registers.rights_desk.cases.account_changes import (
     end_lapsed_invitations,
     end_lapsed_seats,
     exclude_before_renaming,

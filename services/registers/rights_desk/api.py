@@ -20,7 +20,7 @@ from services.registers.rights_desk.cases.incidents import (
     reported_by,
 )
 from services.registers.rights_desk.cases.members import DESK_MEMBERS
-from services.registers.rights_desk.domain.desks import DeliveryStatus, SmsReport
+from services.registers.rights_desk.domain.alerts import DeliveryStatus, SmsReport
 from services.registers.rights_desk.schemas import REPORT_REQUEST
 from services.registers.rights_desk.views import Notification, alerts_with_delivery
 from services.registers.rights_desk.web import report_response

@@ -4,8 +4,7 @@ from datetime import datetime, timedelta
 from typing import Literal, TypedDict
 
 from services.registers.context import Context
-from services.registers.rights_desk.domain.desks import (
-    CaseRecord,
+from services.registers.rights_desk.domain.alerts import (
     DeliveryStatus,
     SmsReport,
     alerts_of,
@@ -13,6 +12,7 @@ from services.registers.rights_desk.domain.desks import (
     is_urgent,
     sms_report,
 )
+from services.registers.rights_desk.domain.desks import CaseRecord
 
 Notification = Literal["sending", "sent", "unconfirmed"]
 _SENDING_TIME = timedelta(minutes=2)

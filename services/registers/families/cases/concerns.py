@@ -8,9 +8,9 @@ of it.
 """
 
 from services.registers.families.cases.families import FAMILIES
+from services.registers.rights_desk.cases.fields import EXCLUSION_FIELDS
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.rights_desk.cases.incidents import INCIDENTS
-from services.registers.rights_desk.cases.routing import EXCLUSION_FIELDS
 from shared.cases import SYSTEM, CaseChange, CaseField, CaseRepository, Record, Sensitivity
 from shared.cases.refusals import FieldMissing
 

@@ -40,17 +40,13 @@ from services.registers.families.store import (
     WHOLE_TEAM,
     Regrant,
 )
+from services.registers.rights_desk.cases.fields import EXCLUSION_FIELDS, EXCLUSION_LISTS
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.rights_desk.cases.incidents import INCIDENTS
+from services.registers.rights_desk.cases.pause_links import accounts_of, concerns, load_accounts
 from services.registers.rights_desk.cases.policy import exclusion_filters, own_desks
-from services.registers.rights_desk.cases.routing import (
-    EXCLUSION_FIELDS,
-    EXCLUSION_LISTS,
-    accounts_of,
-    concerns,
-    load_accounts,
-)
-from services.registers.rights_desk.domain.desks import Desk, DeskTree, NoDesk, deactivated_at
+from services.registers.rights_desk.domain.desks import Desk, DeskTree, NoDesk
+from services.registers.rights_desk.domain.ties import deactivated_at
 from services.registers.rights_desk.store.desks import Accounts
 from shared.cases import (
     SYSTEM,

@@ -13,14 +13,8 @@ from collections.abc import Collection
 from datetime import timedelta
 from typing import Literal, NamedTuple, TypedDict
 
-from services.registers.rights_desk.domain.desks import (
-    CaseRecord,
-    Desk,
-    DeskTree,
-    alerts_of,
-    is_urgent,
-    waiting_desk_ids,
-)
+from services.registers.rights_desk.domain.alerts import alerts_of, is_urgent, waiting_desk_ids
+from services.registers.rights_desk.domain.desks import CaseRecord, Desk, DeskTree
 from services.registers.rights_desk.domain.help_requests import has_unread_addition, last_arrival
 from shared.cases import CaseChange
 from shared.cases.principals import actor_id

@@ -15,7 +15,7 @@ from services.registers.context import Context
 from services.registers.documents.cases import export_case, export_footer, full_history
 from services.registers.rights_desk.cases.incidents import INCIDENTS
 from services.registers.rights_desk.cases.policy import own_desks
-from services.registers.rights_desk.domain.desks import alerts_of
+from services.registers.rights_desk.domain.alerts import alerts_of
 from services.registers.rights_desk.domain.help_requests import DANGERS, needs_police_report
 from services.registers.rights_desk.views import alert_statuses
 from shared.cases import CaseField, CaseRepository, Record

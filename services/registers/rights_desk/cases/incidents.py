@@ -14,31 +14,32 @@ from typing import TypedDict
 
 from services.registers.case_forms.store import collections
 from services.registers.context import Context
-from services.registers.rights_desk.cases.alerts import (
+from services.registers.rights_desk.cases.alert_lists import reported_cases
+from services.registers.rights_desk.cases.alert_rows import alert_rows
+from services.registers.rights_desk.cases.alerts import Alerts, end_alerts, stop_escalation
+from services.registers.rights_desk.cases.announcements import announce_work
+from services.registers.rights_desk.cases.escalation import (
     ALERT_DEADLINE,
     ESCALATION,
     AlertPolicy,
-    Alerts,
     acknowledgement,
-    alert_rows,
-    end_alerts,
-    reported_cases,
-    stop_escalation,
 )
-from services.registers.rights_desk.cases.announcements import announce_work
-from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS, assess_danger
-from services.registers.rights_desk.cases.policy import desk_filters
-from services.registers.rights_desk.cases.routing import (
+from services.registers.rights_desk.cases.fields import (
     DESK,
     EXCLUSION_FIELDS,
     REASON,
-    desk_transitions,
-    notify_of_access,
     organisation_options,
+)
+from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS, assess_danger
+from services.registers.rights_desk.cases.policy import desk_filters
+from services.registers.rights_desk.cases.routing import (
+    notify_of_access,
     route_case,
     route_new_case,
 )
-from services.registers.rights_desk.domain.desks import up_to_county, waiting_desk_ids
+from services.registers.rights_desk.cases.transitions import desk_transitions
+from services.registers.rights_desk.domain.alerts import waiting_desk_ids
+from services.registers.rights_desk.domain.desks import up_to_county
 from services.registers.rights_desk.domain.help_requests import (
     DANGERS,
     check_can_close,

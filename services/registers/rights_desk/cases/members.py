@@ -1,32 +1,20 @@
-"""Appointments to a desk, and ending seats and invitations when people change.
-
-The access rules already ignore a lapsed seat or invitation; ending it here records that and
-notifies the desk.
+"""Appointments to a desk: one coordinator proposes a member, and another confirms.
 
 In an appointment, ``volunteer_id`` is the nominee and ``by`` the proposer. "set_contact" and
 "make_head" need no hook: the record stores their latest use, from which store/desks.py builds the
 desk.
 """
 
-from collections import defaultdict
-from collections.abc import Iterator, Sequence
-from contextlib import suppress
-from dataclasses import replace
-from functools import partial
+from collections.abc import Iterator
 
 from pymongo.client_session import ClientSession
 
 from services.registers.case_forms.store import collections
 from services.registers.context import Context
-from services.registers.rights_desk.cases.routing import (
-    EXCLUSION_FIELDS,
-    exclude_people,
-    exclude_where_named,
-)
+from services.registers.rights_desk.cases.exclusions import exclude_where_named
+from services.registers.rights_desk.cases.fields import EXCLUSION_FIELDS
 from services.registers.rights_desk.cases.upkeep import desk_types
 from services.registers.rights_desk.domain import errors
-from services.registers.rights_desk.domain.desks import deactivated_at, is_named_in
-from services.registers.rights_desk.domain.errors import NotAnAdviser
 from shared.cases import (
     SYSTEM,
     CaseChange,
@@ -41,10 +29,9 @@ from shared.cases import (
     Transition,
 )
 from shared.cases.principals import actor_id
-from shared.cases.refusals import EncryptionNotConfigured, OwnCase, StepTaken
+from shared.cases.refusals import EncryptionNotConfigured, OwnCase
 from shared.conditions import Unmet, as_warnings, status_conditions
 from shared.contracts.registers import DeskChanged
-from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.replicas.conditions import kept_profile, organisation_conditions
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import Waiver, decide_alone, waive
@@ -313,55 +300,3 @@ def take_own_seat(organisation_id: str, by: Identity, context: Context) -> CaseV
         return seat if seat["status"] == "active" else seats.apply(seat["_id"], "confirm", by=by)
 
     return context.store.transaction(propose_and_confirm)
-
-
-def end_lapsed_seats(*, context: Context) -> None:
-    """End the appointments of members who have lost the role, even briefly. Safe to rerun."""
-    appointments = CaseRepository(DESK_MEMBERS, context)
-    for seat_id in context.store.desks.lapsed_seat_ids():
-        with suppress(StepTaken):
-            appointments.apply(seat_id, "end", by=SYSTEM)
-
-
-def end_lapsed_invitations(person_ids: Sequence[str], context: Context) -> None:
-    """End the invitations of those of the people who were deactivated since. Safe to rerun."""
-    for case_type in desk_types():
-        cases = CaseRepository(case_type, context)
-        where = {"advisers.id": {"$in": person_ids}, "locked_at": None}
-        for case in cases.iterate(where, by=SYSTEM):
-            for invitation in case["advisers"]:
-                adviser = context.store.copies.person(invitation["id"]) or {}
-                if deactivated_at(adviser) > invitation["at"]:
-                    with suppress(NotAnAdviser, StepTaken):
-                        values = {"adviser_id": invitation["id"]}
-                        cases.apply(case["_id"], "end_invitation", values, by=SYSTEM)
-
-
-def exclude_before_renaming(states: Sequence[Record], context: Context) -> None:
-    """Exclude by id those whom ``keep_from`` names, before a change loses the name.
-
-    Call this before storing the states. A name is lost by a correction, an erasure or a merge.
-
-    ``states`` are the data of incoming volunteer events. ``has_keep_from`` is a searchable flag for
-    the encrypted text. Locked cases are skipped, because their text cannot be read.
-    """
-    if not (names := _changing_names(states, context)):
-        return
-    for case_type in desk_types():
-        # Lists disclose an encrypted field only if ``list_fields`` names it.
-        cases = CaseRepository(replace(case_type, list_fields=("keep_from",)), context)
-        for case in cases.iterate({"has_keep_from": True, "locked_at": None}, by=SYSTEM):
-            text = case.get("keep_from") or ""
-            if ids := [key for key in names if any(is_named_in(name, text) for name in names[key])]:
-                cases.update(case["_id"], partial(exclude_people, person_ids=ids), by=SYSTEM)
-
-
-def _changing_names(states: Sequence[Record], context: Context) -> dict[str, set[str]]:
-    """Return the old and new names of those who are renamed or merged into another."""
-    names: dict[str, set[str]] = defaultdict(set)
-    for state in states:
-        names[state["volunteer_id"]].add(state["name"])
-    for key, row in context.store.copies.people(names).items():
-        names[key].add(row["name"])
-    merged = {state["volunteer_id"] for state in states if state.get("merged_into")}
-    return {key: own - {ERASED_NAME} for key, own in names.items() if len(own) > 1 or key in merged}

@@ -15,12 +15,12 @@ from pymongo.client_session import ClientSession
 from services.registers.context import Context
 from services.registers.figures.views.confidential_types import REGISTERED
 from services.registers.rights_desk.cases import incidents
-from services.registers.rights_desk.cases.alerts import UNDELIVERED
 from services.registers.rights_desk.cases.announcements import (
     FLOOD_PAUSE,
     flood_key,
     needs_announcing,
 )
+from services.registers.rights_desk.cases.escalation import UNDELIVERED
 from services.registers.rights_desk.cases.help_requests import requests
 from services.registers.rights_desk.cases.policy import (
     DeskPolicy,
@@ -29,12 +29,8 @@ from services.registers.rights_desk.cases.policy import (
     own_desks,
 )
 from services.registers.rights_desk.cases.routing import inherit_case
-from services.registers.rights_desk.domain.desks import (
-    AlertDelivery,
-    DeskTree,
-    NoDesk,
-    newly_undelivered,
-)
+from services.registers.rights_desk.domain.alerts import AlertDelivery, newly_undelivered
+from services.registers.rights_desk.domain.desks import DeskTree, NoDesk
 from shared.cases import SYSTEM, CaseRepository, CaseType
 from shared.cases.context import Filter
 from shared.contracts.envelope import Event

@@ -12,7 +12,8 @@ from flask import Response, request
 from services.registers.context import Context
 from services.registers.documents.cases import check_can_export
 from services.registers.documents.views.downloads import download
-from services.registers.rights_desk.cases.alerts import awaiting_user
+from services.registers.rights_desk.cases.alert_lists import awaiting_user
+from services.registers.rights_desk.cases.fields import EXCLUSION_LISTS
 from services.registers.rights_desk.cases.help_requests import exports
 from services.registers.rights_desk.cases.help_requests.requests import (
     HELP_REQUESTS,
@@ -22,8 +23,7 @@ from services.registers.rights_desk.cases.help_requests.requests import (
     passed_on_by,
 )
 from services.registers.rights_desk.cases.policy import own_desks
-from services.registers.rights_desk.cases.routing import EXCLUSION_LISTS
-from services.registers.rights_desk.domain.desks import is_urgent, waiting_desk_ids
+from services.registers.rights_desk.domain.alerts import is_urgent, waiting_desk_ids
 from services.registers.rights_desk.domain.help_requests import (
     OUTCOMES,
     has_unread_addition,

@@ -7,11 +7,13 @@ from flask import Response, request
 
 from services.registers.context import Context
 from services.registers.documents.cases import check_can_export
-from services.registers.rights_desk.cases.alerts import awaiting_user, delivery_lines
+from services.registers.rights_desk.cases.alert_lists import awaiting_user
+from services.registers.rights_desk.cases.alert_rows import delivery_lines
 from services.registers.rights_desk.cases.incident_report import REPORT_INPUTS
 from services.registers.rights_desk.cases.incidents import INCIDENTS, URL, reported_by
 from services.registers.rights_desk.cases.policy import own_desks
-from services.registers.rights_desk.domain.desks import up_to_county, waiting_desk_ids
+from services.registers.rights_desk.domain.alerts import waiting_desk_ids
+from services.registers.rights_desk.domain.desks import up_to_county
 from services.registers.rights_desk.domain.help_requests import needs_police_report
 from services.registers.rights_desk.pages.transitions import rare_transitions
 from services.registers.rights_desk.schemas import REPORT_REQUEST

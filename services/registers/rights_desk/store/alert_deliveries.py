@@ -11,7 +11,7 @@ from typing import cast
 from pymongo import IndexModel
 from pymongo.errors import DuplicateKeyError
 
-from services.registers.rights_desk.domain.desks import AlertDelivery
+from services.registers.rights_desk.domain.alerts import AlertDelivery
 from shared.ids import id_from
 from shared.storage.mongo import Db
 

@@ -15,12 +15,10 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from pymongo.client_session import ClientSession
 
 from services.registers.case_forms.store.collections import DESK_MEMBERS
-from services.registers.rights_desk.domain.desks import (
+from services.registers.rights_desk.domain.desks import Desk, DeskTree, Person
+from services.registers.rights_desk.domain.ties import (
     CURRENT,
-    Desk,
-    DeskTree,
     Link,
-    Person,
     Ties,
     account_links,
     ancestor_links,

@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from services.registers.rights_desk.cases.routing import DESK, EXCLUSION_FIELDS
+from services.registers.rights_desk.cases.fields import DESK, EXCLUSION_FIELDS
 from services.registers.rights_desk.domain.help_requests import (
     CATEGORIES,
     CHANNELS,

@@ -7,10 +7,10 @@ triage if too many came from the same network.
 from collections.abc import Collection
 from dataclasses import replace
 
-from services.registers.rights_desk.cases.alerts import AlertPolicy
+from services.registers.rights_desk.cases.escalation import AlertPolicy
+from services.registers.rights_desk.cases.fields import REASON
 from services.registers.rights_desk.cases.help_requests.workflow import STATES
 from services.registers.rights_desk.cases.policy import desk_filters
-from services.registers.rights_desk.cases.routing import REASON
 from services.registers.rights_desk.domain.help_requests import DANGERS, has_unread_addition
 from shared.cases import (
     Access,

@@ -15,18 +15,18 @@ from pymongo.client_session import ClientSession
 
 from services.registers.case_forms.store import collections
 from services.registers.context import Context
-from services.registers.rights_desk.cases.alerts import (
+from services.registers.rights_desk.cases.alert_lists import reported_cases
+from services.registers.rights_desk.cases.alert_rows import alert_rows
+from services.registers.rights_desk.cases.alerts import Alerts, end_alerts, stop_escalation
+from services.registers.rights_desk.cases.announcements import announce_work
+from services.registers.rights_desk.cases.escalation import (
     ALERT_DEADLINE,
     ESCALATION,
-    Alerts,
     acknowledgement,
-    alert_rows,
-    end_alerts,
-    reported_cases,
-    stop_escalation,
 )
-from services.registers.rights_desk.cases.announcements import announce_work
+from services.registers.rights_desk.cases.help_requests.deadlines import DEADLINES
 from services.registers.rights_desk.cases.help_requests.fields import FIELDS, LAYOUT
+from services.registers.rights_desk.cases.help_requests.inputs import EARLIEST_DAY, checked_day
 from services.registers.rights_desk.cases.help_requests.online import (
     ADD,
     ADDITION_DEADLINE,
@@ -34,19 +34,13 @@ from services.registers.rights_desk.cases.help_requests.online import (
     REVOKE_RECEIPT,
     HelpRequestPolicy,
 )
-from services.registers.rights_desk.cases.help_requests.workflow import (
-    DEADLINES,
-    EARLIEST_DAY,
-    STATES,
-    TRANSITIONS,
-    checked_day,
-)
+from services.registers.rights_desk.cases.help_requests.workflow import STATES, TRANSITIONS
 from services.registers.rights_desk.cases.routing import (
     notify_of_access,
     route_case,
     route_new_case,
 )
-from services.registers.rights_desk.domain.desks import is_urgent
+from services.registers.rights_desk.domain.alerts import is_urgent
 from services.registers.rights_desk.domain.errors import (
     AdditionUnread,
     CategoryNeeded,
