@@ -15,12 +15,12 @@ from services.registers.case_catalogue.operations import follow_moves
 from services.registers.committee.cases.records import follow_profiles
 from services.registers.context import Context
 from services.registers.families.cases.confirmation import review_confirmations
-from services.registers.families.cases.families import (
+from services.registers.families.cases.pairing_upkeep import (
     drop_former_members,
     drop_undone_regrants,
     follow_closed_accounts,
 )
-from services.registers.families.cases.safeguards import maintain_pauses
+from services.registers.families.cases.pauses import maintain_pauses
 from services.registers.figures.operations import (
     count_activity,
     count_attendance,

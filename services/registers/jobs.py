@@ -10,7 +10,7 @@ from services.registers.context import Context
 from services.registers.custom_registers.store.erasure import erase_deleted_columns
 from services.registers.families.cases.age_review import AgeReview
 from services.registers.families.cases.confirmation import review_all_confirmations
-from services.registers.families.cases.safeguards import maintain_pauses
+from services.registers.families.cases.pauses import maintain_pauses
 from services.registers.import_export.cases.jobs import run_imports
 from services.registers.reminders.cases import send_reminders
 from services.registers.retention.cases import enforce_retention

@@ -4,7 +4,8 @@ Nobody is paired who may not visit. A pause is hidden from its subject and from 
 """
 
 from services.registers.families.cases import families as family_cases
-from services.registers.families.cases import safeguards
+from services.registers.families.cases.pauses import PAUSES
+from services.registers.families.cases.screenings import SCREENINGS
 from tests.simulation.feature import Feature, Turn
 from tests.simulation.features import clearance, exclusions
 from tests.simulation.features.clearance import is_local, local_coordinators, named_visitors
@@ -72,7 +73,7 @@ def _may_read_pause(county, pause, person):
 
 
 SCREENINGS = Confidential(
-    safeguards.SCREENINGS,
+    SCREENINGS,
     "screenings",
     noun="record check",
     page="/desk/screenings",
@@ -92,7 +93,7 @@ PAIRINGS = Confidential(
     suspects=lambda _county, _pairing: (),
 )
 PAUSES = Confidential(
-    safeguards.PAUSES,
+    PAUSES,
     "visit-pauses",
     noun="pause",
     page="/desk/visit-pauses",

@@ -2,7 +2,8 @@
 
 from services.registers.families.cases.families import FAMILIES, PAIRINGS
 from services.registers.families.cases.gifts import GIFTS
-from services.registers.families.cases.safeguards import PAUSES, SCREENINGS
+from services.registers.families.cases.pauses import PAUSES
+from services.registers.families.cases.screenings import SCREENINGS
 from services.registers.families.cases.visits import VISITS
 
 CARE_TYPES = {

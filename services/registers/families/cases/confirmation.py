@@ -18,7 +18,6 @@ from typing import TypedDict
 from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
-from services.registers.families.cases.safeguards import Visitor
 from services.registers.families.cases.visit_hours import (
     CONFIRM,
     RESTORE,
@@ -27,6 +26,7 @@ from services.registers.families.cases.visit_hours import (
     are_one_person,
     is_confirmed_alone,
 )
+from services.registers.families.cases.visitors import Visitor
 from services.registers.families.cases.visits import VISITS
 from services.registers.families.domain import is_never_ended
 from shared.cases import SYSTEM, CaseRepository, Record

@@ -14,9 +14,8 @@ turns on the safeguards: named adult visitors, a guardian's consent and a crimin
 ``Visitor.obstacle`` returns the error class of the first unmet condition, or None.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from functools import partial
 from typing import Literal
 
 from services.registers.case_forms.cases.options import ORGANISATION_FIELD, reopen_transition
@@ -38,29 +37,27 @@ from services.registers.families.cases.fields import (
 from services.registers.families.cases.helper_names import helper_cells
 from services.registers.families.cases.policy import (
     CHILD_RETENTION,
+    VOLUNTEER,
     LocalPolicy,
     county_paths,
     local_organisations,
     open_case,
 )
-from services.registers.families.cases.safeguards import (
-    VOLUNTEER,
-    GuardianConsentMissing,
-    Visitor,
-    VisitorsNotNamed,
-    destroy_checks_of,
-    named_visitors,
-)
+from services.registers.families.cases.regrants import check_has_merged_visitor, regrant
 from services.registers.families.cases.team_members import (
     CONFIRM_MEMBER,
     DECLINE_MEMBER,
     approve_present_members,
     is_whole_team,
     list_member_ids,
-    remove_decision,
+)
+from services.registers.families.cases.visitors import (
+    GuardianConsentMissing,
+    Visitor,
+    VisitorsNotNamed,
+    named_visitors,
 )
 from services.registers.families.domain import CHILD_TYPES, check_past, children_of, complete_people
-from services.registers.families.store import CONFIRMED, DECLINED, REGRANTS, Regrant
 from shared.cases import (
     SYSTEM,
     AccessRules,
@@ -115,11 +112,6 @@ class PairedWithUnclear(Invalid):
 class TeamNotListed(Invalid):
     zh = "本县没有该服务队，或该服务队已解散。"
     en = "There is no such active team in your county."
-
-
-class NothingToConfirm(Conflict):
-    zh = "这个结对的走访人员无需重新确认。"
-    en = "No visitor of this pairing is waiting to be confirmed after a merge."
 
 
 def visitable_pairings(holder_id: str | None, context: Context) -> list[CaseView]:
@@ -371,22 +363,6 @@ def _check_not_paired(change: CaseChange) -> None:
         raise AlreadyPaired(number=other["number"])
 
 
-def missing_regrants(pairing: Record, context: Context) -> list[Regrant]:
-    """Return the merged visitors whose kept profiles cannot use the pairing yet."""
-    visitors = (Visitor(key, context) for key in named_visitors(pairing).values())
-    return [row for visitor in visitors for row in visitor.missing_regrants(pairing)]
-
-
-def check_has_merged_visitor(pairing: Record, by: Identity, context: Context) -> None:
-    if not missing_regrants(pairing, context):
-        raise NothingToConfirm
-
-
-def regrant(change: CaseChange) -> None:
-    missing = missing_regrants(change.record, change.context)
-    change.record[REGRANTS] = [*change.record.get(REGRANTS, ()), *missing]
-
-
 PAIRINGS = CaseType(
     "pairing",
     ("结对", "Pairings"),
@@ -529,56 +505,6 @@ PAIRINGS = CaseType(
     on_create=_create_pairing,
     on_save=_check_helpers,
 )
-
-
-def follow_closed_accounts(people: Iterable[Record], context: Context) -> None:
-    """End the pairings of people who have died or were erased. Safe to rerun."""
-    for person in (person for person in people if person.get("closed")):
-        ids = [person["volunteer_id"], *person.get("merged_ids", ())]
-        _end_pairings_of(ids, context)
-        if person["closed"] == "erased":
-            destroy_checks_of(ids, context)
-
-
-def drop_undone_regrants(people: Iterable[Record], context: Context) -> None:
-    """Remove the regrants of undone merges, which no longer give access anyway. Safe to rerun."""
-
-    def drop(change: CaseChange) -> None:
-        change.record[REGRANTS] = [
-            row
-            for row in change.record[REGRANTS]
-            if row["to_id"] in (context.store.copies.person(row["from_id"]) or {})["merge_chain"]
-        ]
-
-    # ``merge_targets`` outlasts an undo, whereas ``merge_chain`` has only the merges in force.
-    if ids := [person["volunteer_id"] for person in people if person.get("merge_targets")]:
-        pairings = CaseRepository(PAIRINGS, context)
-        where = {f"{REGRANTS}.from_id": {"$in": ids}, "status": "open"}
-        for pairing in pairings.iterate(where, by=SYSTEM):
-            pairings.update(pairing["_id"], drop, by=SYSTEM)
-
-
-def drop_former_members(people: Iterable[Record], context: Context) -> None:
-    """Remove the decisions on people who are no longer in a pairing's team. Safe to rerun.
-
-    A merged profile keeps its own, which open nothing unless the merge is undone.
-    """
-    ids = [person["volunteer_id"] for person in people]
-    pairings = CaseRepository(PAIRINGS, context)
-    where = {"$or": [{name: {"$in": ids}} for name in (CONFIRMED, DECLINED)], "status": "open"}
-    for pairing in pairings.iterate(where, by=SYSTEM):
-        decided = {*pairing.get(CONFIRMED, ()), *pairing.get(DECLINED, ())}.intersection(ids)
-        for key, person in context.store.copies.people(decided).items():
-            is_member = person.get("merged_into") or pairing["team_id"] in person["team_ids"]
-            if person.get("closed") or not is_member:
-                pairings.update(pairing["_id"], partial(remove_decision, key), by=SYSTEM)
-
-
-def _end_pairings_of(volunteer_ids: Sequence[str], context: Context) -> None:
-    pairings = CaseRepository(PAIRINGS, context)
-    where = {"volunteer_id": {"$in": volunteer_ids}, "status": "open"}
-    for pairing in pairings.iterate(where, by=SYSTEM):
-        pairings.apply(pairing["_id"], "end", by=SYSTEM)
 
 
 def families_to_visit(

@@ -174,3 +174,6 @@ def open_case(change: CaseChange, case_type: CaseType, field: str) -> CaseView:
     if case["status"] != "open":
         raise CareEnded(field=field)
     return case
+
+
+VOLUNTEER = CaseField(name="volunteer_id", zh="志愿者", en="volunteer", kind="person")

@@ -12,7 +12,8 @@ from functools import partial
 from typing import Literal, TypedDict
 
 from services.registers.context import Context
-from services.registers.families.cases.safeguards import VOLUNTEER, NotInTeam
+from services.registers.families.cases.policy import VOLUNTEER
+from services.registers.families.cases.visitors import NotInTeam
 from services.registers.families.store import CONFIRMED, DECLINED
 from shared.cases import CaseChange, Record, Transition
 

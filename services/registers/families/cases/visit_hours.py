@@ -24,7 +24,7 @@ from services.registers.families.cases.concerns import (
     pass_on_concern,
 )
 from services.registers.families.cases.policy import VOID
-from services.registers.families.cases.safeguards import Visitor
+from services.registers.families.cases.visitors import Visitor
 from services.registers.families.domain import (
     VisitNeverEnded,
     check_times,

@@ -34,7 +34,6 @@ from services.registers.families.cases.policy import (
     local_organisations,
     open_case,
 )
-from services.registers.families.cases.safeguards import MemberNotConfirmed, Visitor
 from services.registers.families.cases.visit_hours import (
     CONFIRM,
     CORRECT,
@@ -48,6 +47,7 @@ from services.registers.families.cases.visit_hours import (
     VOID_VISIT,
     WITHHOLD,
 )
+from services.registers.families.cases.visitors import MemberNotConfirmed, Visitor
 from services.registers.families.domain import MAX_LENGTH, check_past, whole_minute
 from services.registers.figures.cases import replace_fact_rows
 from services.registers.figures.domain.office_rows import visit_rows

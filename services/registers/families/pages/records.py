@@ -1,47 +1,25 @@
-"""The lists, forms and detail pages of care records.
+"""The behaviour that the pages of all care records share, and the pages of gifts and screenings.
 
 A ``path`` is a type's URL segment, such as "gifts". A paired volunteer may read a family or a
 pairing (``has_content``), but only its local coordinators have ``Access.CONTENT``.
 """
 
 from collections.abc import Collection, Sequence
-from dataclasses import replace
 from typing import Any
 
 from flask import Response, request
 
 from services.registers.context import Context
 from services.registers.families.cases.catalogue import CARE_TYPES
-from services.registers.families.cases.duplicates import DuplicatePair, duplicate_pairs
-from services.registers.families.cases.families import FAMILIES, VISITOR_FIELDS, family_helpers
-from services.registers.families.cases.helper_names import helper_cells
+from services.registers.families.cases.families import FAMILIES
 from services.registers.families.cases.policy import (
-    LOCAL_ORGANISATION,
-    is_only_reader,
-    local_coordinators,
     local_organisations,
 )
-from services.registers.families.cases.safeguards import (
-    Visitor,
-    VisitorsNotNamed,
-    named_visitors,
-    screening_expiry,
-    screening_result,
-)
-from services.registers.families.cases.team_members import (
-    CONFIRM_MEMBER,
-    DECLINE_MEMBER,
-    TeamMember,
-    list_members,
-)
-from services.registers.families.domain import children_of, is_age_given
+from services.registers.families.cases.screenings import screening_expiry, screening_result
 from services.registers.families.pages.role_notice import build_role_notice
-from services.registers.families.pages.timeline import care_events, describe_pairing
-from services.registers.families.schemas import FamilyExportScope
-from services.registers.families.store import given_since, kept_by
-from services.registers.families.web import download_families
+from services.registers.families.pages.timeline import care_events
+from services.registers.families.store import kept_by
 from shared.cases import (
-    SYSTEM,
     Access,
     CaseField,
     CasePage,
@@ -55,12 +33,8 @@ from shared.cases.display import ListRow, list_row
 from shared.cases.names import PageNames
 from shared.cases.pages import CasePages, LinkedEvents
 from shared.cases.repository import Permissions
-from shared.cases.schemas import REASON
-from shared.language.english import agree
-from shared.pages import Form, Pages, show, t
-from shared.web import allow, current
-from shared.web.problems import language
-from shared.web.schemas import Prose
+from shared.pages import Form, t
+from shared.web import current
 
 _SECTION_SIZE = 10
 _RELATED = {
@@ -75,19 +49,11 @@ _ADD_LINKED = {
     "gifts": ("新增慰问", "Add gift"),
     "pairings": ("新增结对", "Add pairing"),
 }
-_TOTALS = {"visits": ("走访{}次", "{} visit[s]"), "gifts": ("慰问{}次", "{} gift[s]")}
 _EARLIER = {
     "visits": ("更早的走访", "Earlier visits"),
     "gifts": ("更早的慰问", "Earlier gifts"),
     "pairings": ("更早的结对", "Earlier pairings"),
 }
-_OWN_ORGANISATION = replace(
-    LOCAL_ORGANISATION,
-    hint=(
-        "下级组织还没有妇联干部账号，家庭归本单位管理。村（社区）名称请写在住址里。",
-        "No lower organisation has a coordinator yet. Put the family's village in its address.",
-    ),
-)
 
 
 def care_rows(
@@ -220,136 +186,3 @@ class ScreeningPages(CarePages):
             DetailRow(t("有效期至", "Valid until"), screening_expiry(case).text),
         )
         return {"lead": [row for row in rows if row.text]}
-
-
-class _ExportForm(FamilyExportScope):
-    reason = Prose(required=True, min=REASON.minimum, max=REASON.maximum)
-
-
-class FamilyPages(CarePages):
-    sections = ("visits", "gifts", "pairings")
-    detail_template = "families/family.html"
-
-    def blueprint(self) -> Pages:
-        blueprint = super().blueprint()
-        view = allow("coordinator", secret=True)(self.export_page)
-        blueprint.add_url_rule("/export", "export_page", view, methods=["GET", "POST"])
-        return blueprint
-
-    def export_page(self) -> Response:
-        local = self.context.store.copies.organisations(
-            local_organisations(current(), self.context)
-        )
-        options = [
-            (key, row["name"]) for key, row in local.items() if row["parent_id"] not in local
-        ]
-        form = Form({"organisation_id": options[0][0]} if options else {})
-        if form.sent and form.attempt(
-            lambda: download_families(**form.load(_ExportForm()), context=self.context)
-        ):
-            archive: Response = form.result
-            return archive
-        title = t("导出家庭", "Export families")
-        return show(
-            "families/export.html", title=title, status=form.status, form=form, options=options
-        )
-
-    def list_context(self, page: CasePage) -> dict[str, Any]:
-        return super().list_context(page) | {"duplicates": self._duplicates()}
-
-    def show_form(
-        self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
-    ) -> Response:
-        """Offer no village for a new family if nobody there could read the record."""
-        if not key and is_only_reader(current(), self.context):
-            fields = [
-                _OWN_ORGANISATION if field.name == "organisation_id" else field for field in fields
-            ]
-        return super().show_form(form, title, fields, key, **variables)
-
-    def detail_context(self, case: CaseView) -> dict[str, Any]:
-        # The masked fields that this caller cannot reveal. A visitor may reveal phone and address.
-        withheld = () if case.access is Access.CONTENT else {*case.masked} - {*VISITOR_FIELDS}
-        return super().detail_context(case) | {
-            "extra_rows": self._summary(case) if case.access is Access.CONTENT else [],
-            "withheld": withheld,
-            "duplicates": self._duplicates(case["_id"]),
-            "unknown_ages": self._unknown_ages(case),
-            # Warn a higher office if the family's organisation has nobody who can read the record.
-            "is_unattended": not case.has_content
-            and not local_coordinators(case["organisation_id"], self.context),
-            "can_invite": bool(current().paths("administrator")),
-            **build_role_notice(self.context),
-        }
-
-    def _summary(self, case: CaseView) -> list[DetailRow]:
-        """Name the family's helpers, and count this year's visits and gifts."""
-        by = current()
-        year = self.context.today.year
-        helpers = family_helpers([case], by, self.context).values()
-        rows = [DetailRow(t("结对", "Paired with"), cell.text) for cell in helpers]
-        where = given_since(case["_id"], f"{year}-01-01")
-        totals = [
-            t(zh.format(count), agree(en.format(count), count))
-            for path, (zh, en) in _TOTALS.items()
-            if (count := CaseRepository(CARE_TYPES[path], self.context).count(where, by=by))
-        ]
-        if totals:
-            rows.append(DetailRow(t("今年", "This year"), t("，", ", ").join(totals)))
-        return rows
-
-    def _duplicates(self, family_id: str | None = None) -> list[DuplicatePair]:
-        families = CaseRepository(FAMILIES, self.context)
-        return duplicate_pairs(families, current(), self.context, family_id)
-
-    def _unknown_ages(self, case: CaseView) -> list[str]:
-        """Name the people who count as children for want of an age, to those who can add it."""
-        if case.access is not Access.CONTENT or case["status"] != "open":
-            return []
-        family = CaseRepository(FAMILIES, self.context).read_unmasked(case["_id"], by=SYSTEM)
-        children = children_of(family, self.context.today)
-        return [child["name"] for child in children if not is_age_given(child)]
-
-
-class PairingPages(CarePages):
-    sections = ("visits",)
-    detail_template = "families/pairing.html"
-
-    def prompted_transitions(self, case: CaseView) -> Collection[str]:
-        return (CONFIRM_MEMBER.name, DECLINE_MEMBER.name)
-
-    def detail_context(self, case: CaseView) -> dict[str, Any]:
-        """Lead with the helper, and state who may visit. Volunteers see only their own line."""
-        rows = []
-        lead = []
-        helper = ""
-        if case.has_content:
-            helper = helper_cells([case], self.context)[case["_id"]].text
-            lead.append(DetailRow(t("结对安排", "Arrangement"), describe_pairing(case, helper)))
-        if case.has_content and case["status"] == "open":
-            is_local = case.access is Access.CONTENT
-            ids = [*named_visitors(case).values()] if is_local else [current().volunteer_id]
-            for visitor in (Visitor(key, self.context) for key in ids):
-                # This is the error class that bars her from visiting, or None.
-                error = visitor.obstacle(case)
-                text = error().text(language()) if error else t("可以走访", "Cleared to visit")
-                # The number shows which of two namesakes is about to be cleared.
-                name = visitor.person.get("name") or ""
-                if error and (number := visitor.person.get("number")):
-                    name += t(f"（志愿者编号 {number}）", f" (volunteer number {number})")
-                rows.append(DetailRow(t("志愿者", "Volunteer"), name + t("：", ": ") + text))
-            if case["has_children"] and not ids:
-                rows.append(DetailRow(t("队员", "Members"), VisitorsNotNamed().text(language())))
-        extra = {"lead": lead, "extra_rows": rows, "extra_title": t("走访人员", "Visitors")}
-        return (
-            super().detail_context(case)
-            | extra
-            | {"members": self._members(case), "helper": helper}
-        )
-
-    def _members(self, case: CaseView) -> list[TeamMember] | None:
-        """List a whole team's members for those who decide on them, the waiting ones first."""
-        if case.access is not Access.CONTENT:
-            return None
-        members = list_members([case], self.context).get(case["_id"])
-        return members and sorted(members, key=lambda member: member["status"] != "waiting")

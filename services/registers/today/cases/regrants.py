@@ -11,8 +11,9 @@ tasks are built from what the caller may read.
 from collections.abc import Iterator
 
 from services.registers.context import Context
-from services.registers.families.cases.families import PAIRINGS, missing_regrants
+from services.registers.families.cases.families import PAIRINGS
 from services.registers.families.cases.policy import local_organisations
+from services.registers.families.cases.regrants import missing_regrants
 from services.registers.figures.views.confidential_types import REGISTERED
 from services.registers.rights_desk.cases import members
 from services.registers.rights_desk.cases.policy import DeskPolicy

@@ -14,7 +14,7 @@ from dataclasses import replace
 import bson
 import pytest
 
-from services.registers.families.cases.safeguards import maintain_pauses
+from services.registers.families.cases.pauses import maintain_pauses
 from services.volunteers.people.operations import renew_identity_keys
 from services.volunteers.store import Store
 from tests.integration.registers.families.pauses_helpers import can_visit, pause, report
