@@ -22,7 +22,8 @@ from services.registers.awards.cases.rounds import ROUNDS
 from services.registers.context import Context
 from services.registers.documents.cases import full_history, local_time, paper_value
 from services.registers.figures.views.confidential_types import REGISTERED
-from services.registers.projects.cases.calls import APPLICATIONS, CALLS
+from services.registers.projects.cases.applications import APPLICATIONS
+from services.registers.projects.cases.calls import CALLS
 from services.registers.projects.cases.projects import EXPENSES, PROJECTS
 from services.registers.projects.views import project_results
 from services.registers.venues.cases.venues import VENUES

@@ -5,7 +5,8 @@ from services.registers.families.cases.catalogue import CARE_TYPES
 from services.registers.figures.cases.reported import REPORTED
 from services.registers.figures.views.confidential_types import REGISTERED, register
 from services.registers.plans.cases.items import TASKS
-from services.registers.projects.cases.calls import APPLICATIONS, CALLS
+from services.registers.projects.cases.applications import APPLICATIONS
+from services.registers.projects.cases.calls import CALLS
 from services.registers.projects.cases.projects import EXPENSES, PROJECTS
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.rights_desk.cases.incidents import INCIDENTS

@@ -5,7 +5,7 @@ from flask_smorest import Blueprint
 from services.registers.context import Context
 from services.registers.families.cases.importing import FamilyImporter
 from services.registers.import_export.cases.move_out import build_exporter
-from services.registers.venues.cases.sheets import VenueImporter
+from services.registers.venues.cases.importing import VenueImporter
 from shared.exports import routes as exports
 from shared.imports.replicated import import_routes
 

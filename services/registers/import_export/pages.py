@@ -3,7 +3,7 @@
 from services.registers.context import Context
 from services.registers.families.cases.importing import FamilyImporter
 from services.registers.import_export.cases.move_out import build_exporter
-from services.registers.venues.cases.sheets import VenueImporter
+from services.registers.venues.cases.importing import VenueImporter
 from shared.exports.pages import pages as export_pages
 from shared.imports.display import FAMILY_IMPORT
 from shared.imports.replicated_pages import import_pages

@@ -10,7 +10,7 @@ from services.registers.custom_registers.cases.importing import (
     run_row_imports,
 )
 from services.registers.families.cases.importing import FamilyImporter
-from services.registers.venues.cases.sheets import VenueImporter
+from services.registers.venues.cases.importing import VenueImporter
 from shared.imports.base import run_pending
 from shared.imports.importer import Importer
 from shared.imports.undo.steps import run_undos

@@ -34,7 +34,7 @@ from services.registers.notices_and_returns.domain.records import Attachment, No
 from services.registers.notices_and_returns.views import labels
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.views.document import Plan, plan_as_docx
-from services.registers.venues.cases.sheets import export_venues
+from services.registers.venues.cases.exporting import export_venues
 from services.registers.venues.cases.types import VENUE_TYPES
 from services.registers.venues.cases.venues import VENUES
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseType, CaseView

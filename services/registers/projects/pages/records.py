@@ -3,7 +3,7 @@
 from typing import Any
 
 from services.registers.context import Context
-from services.registers.projects.cases.calls import APPLICATIONS, describe_own_share
+from services.registers.projects.cases.applications import APPLICATIONS, describe_own_share
 from services.registers.projects.domain.budgets import budget_error, budget_lines, line_labels
 from services.registers.projects.domain.rules import grant_of
 from services.registers.projects.store import MAX_LISTED, proposals_to

@@ -6,7 +6,8 @@ from functools import partial
 from services.registers.awards.cases.nominations import NOMINATIONS
 from services.registers.awards.cases.notices import OBJECTIONS, awaiting_coordinator
 from services.registers.context import Context
-from services.registers.projects.cases.calls import APPLICATIONS, CALLS
+from services.registers.projects.cases.applications import APPLICATIONS
+from services.registers.projects.cases.calls import CALLS
 from services.registers.projects.store import awaiting_review, valid_calls
 from services.registers.today.cases.listing import list_case_tasks
 from shared.cases import SYSTEM, CaseRepository, CaseView

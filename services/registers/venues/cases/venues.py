@@ -9,6 +9,8 @@ of level restarts the date. ``model_since_period`` is an imported date that was 
 maps shift them.
 """
 
+from collections.abc import Iterable, Iterator
+
 from services.registers.case_forms.cases.options import (
     OFFICE_RECORD,
     ORGANISATION_FIELD,
@@ -36,8 +38,10 @@ from shared.cases import (
     Transition,
 )
 from shared.contracts.activity_fields import WITHHELD_ADDRESS, is_withheld
+from shared.imports.layout import Layout
 from shared.pages import t
 from shared.parsing.coordinates import MAP_DESCRIPTION, MAPS, MapMissing, to_wgs84
+from shared.storage.mongo import Document
 
 STANDARD = {
     "sign": ("有标识牌", "has an entrance sign"),
@@ -300,3 +304,8 @@ def list_open_venues(context: Context, limit: int) -> list[CaseView]:
         by=SYSTEM,
         limit=limit,
     )
+
+
+def iter_venues(context: Context, organisation_ids: Iterable[str]) -> Iterator[Document]:
+    where = {"organisation_id": {"$in": list(organisation_ids)}}
+    return CaseRepository(VENUES, context).iterate(where, by=SYSTEM)

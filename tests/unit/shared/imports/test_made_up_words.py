@@ -11,7 +11,7 @@ from typing import NamedTuple
 import pytest
 
 from services.registers.custom_registers.cases.reading.reader import RegisterReader
-from services.registers.venues.cases.sheets import COLUMNS as VENUE_COLUMNS
+from services.registers.venues.cases.sheet_columns import COLUMNS as VENUE_COLUMNS
 from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
 from shared.imports.choices import Choices
 from shared.imports.columns import Column

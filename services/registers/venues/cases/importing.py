@@ -1,14 +1,12 @@
-"""Import and export venues. A venue is identified by its organisation, type, name and address.
+"""Import venues. A venue is identified by its organisation, type, name and address.
 
-The *keeper* is the person in charge. A shelter's address is *withheld*: it is never stored.
 ``since`` is the day from which a venue counts, and ``since_period`` the date as stated, if that is
 no full day. "2016" gives 2016-12-31 and "2016"; a blank cell gives today and "" (unknown).
 ``model_since`` dates the recognition as a model venue in the same way.
 """
 
 import json
-import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date
@@ -20,71 +18,42 @@ from pymongo.client_session import ClientSession
 from services.registers.case_forms.cases.importer import RegisterImporter
 from services.registers.context import Context
 from services.registers.venues import domain
+from services.registers.venues.cases.sheet_columns import (
+    AREA_COLUMN,
+    AREA_HEADING,
+    COLUMNS,
+    FIELDS,
+    START_DATES,
+    TYPE_LABELS,
+)
+from services.registers.venues.cases.sheet_types import read_type
 from services.registers.venues.cases.undoing import AddedVenues
-from services.registers.venues.cases.venues import STANDARD, VENUES, position_of
+from services.registers.venues.cases.venues import VENUES, iter_venues, position_of
 from services.registers.venues.views import own_types
 from shared.cases import SYSTEM, CaseChange, CaseRepository
 from shared.cases.import_undo import NEW_CASE
 from shared.contracts.activity_fields import is_withheld
-from shared.exports.archive import Cells, ExportTable, format_person
-from shared.exports.exporter import ExportScope
 from shared.ids import id_from
 from shared.imports.base import uploader_of
 from shared.imports.choices import SKIP, Choices
 from shared.imports.columns import (
-    CellMissing,
     CellTooLong,
     CellUnreadable,
-    Column,
-    normalise_code,
-    parse_count,
-    parse_yes_no,
-    text_up_to,
 )
 from shared.imports.headings import normalise_heading
 from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.layout import Layout
 from shared.imports.organisations import (
-    ORGANISATION,
-    VILLAGE_HEADINGS,
-    OrganisationNames,
     name_key,
 )
 from shared.imports.questions import Option, Question, answer, unknown_value
 from shared.imports.store.changes import ChangeLog
 from shared.imports.undo.reverser import Reverser
 from shared.parsing.coordinates import MapMissing
-from shared.parsing.periods import parse_last_period
 from shared.people.matching import PersonNotFound
 from shared.refusal import Conflict, Refusal
 from shared.storage.mongo import Document
 from shared.time.periods import first_day, is_day, last_day
-
-FIELDS = {field.name: field for field in VENUES.fields}
-_START_HELP = (
-    "填阵地建成的日期。不填的，从导入当天起算作现有阵地，但不算哪一年新建的。",
-    (
-        "Enter the day on which the venue opened. If blank, it counts as existing from the day of "
-        "the "
-        "import, but not as newly opened."
-    ),
-)
-# The labels of each built-in type: Chinese first, then English, then other accepted names.
-TYPE_LABELS = {key: (row.zh, row.en, *domain.SYNONYMS[key]) for key, row in domain.PRESETS.items()}
-_LEVELS = {
-    "county": (
-        *FIELDS["level"].choices["county"],
-        "县级",
-        "区级",
-        "区级示范",
-        "县(区)级",
-        "the county",
-    ),
-    "city": (*FIELDS["level"].choices["city"], "市级", "the city"),
-    "province": (*FIELDS["level"].choices["province"], "省级", "the province"),
-}
-AREA_HEADING = re.compile(r"(?:场地|建筑|使用|占地)?面积\(?(平方米|平米|m2|亩)?\)?")
-START_DATES = ("since", "model_since")
 
 
 class VenueMayExist(Conflict):
@@ -93,99 +62,6 @@ class VenueMayExist(Conflict):
         "A venue of this type and name is listed at another address or organisation. Say whether "
         "it is the same one."
     )
-
-
-def type_label_in(text: str) -> str | None:
-    """Return the only type in a title or a venue's name. 妇女儿童之家 could be either."""
-    types = [labels[0] for labels in TYPE_LABELS.values() if any(label in text for label in labels)]
-    is_joint = re.search("妇女[、和与(（]?儿童", text)
-    return types[0] if len(types) == 1 and not is_joint else None
-
-
-def _parse_radius(text: str, _formats: Sequence[str]) -> int:
-    text = normalise_code(text).casefold()
-    if kilometres := re.fullmatch(r"(\d+(?:\.\d{1,3})?) ?(?:公里|千米|km)", text):
-        return round(float(kilometres[1]) * 1000)
-    return parse_count(re.sub(" ?(?:米|m)$", "", text))
-
-
-def _column(name: str, *also: str, **options: Any) -> Column:
-    """Build the column for a field of the venue form."""
-    field = FIELDS[name]
-    options.setdefault("parse", text_up_to(field.maximum))
-    options.setdefault("choices", field.choices)
-    zh_help, en_help = field.hint
-    return Column(
-        name,
-        field.zh,
-        field.en.capitalize(),
-        zh_help,
-        en_help,
-        required=field.required,
-        also=also,
-        **options,
-    )
-
-
-COLUMNS = (
-    _column("title", "阵地名称", "站点名称", example="和平村妇女之家"),
-    _column(
-        "type",
-        "阵地类型",
-        "类别",
-        "阵地类别",
-        same_for_all=True,
-        choices=TYPE_LABELS,
-        has_own_choices=True,
-        stated_in=type_label_in,
-        default=("按名称判断", "as its name shows"),
-        unless=("title",),
-    ),
-    replace(ORGANISATION, also=(*ORGANISATION.also, *VILLAGE_HEADINGS)),
-    _column("address", "详细地址", "地点", "阵地地址", "所在地址"),
-    Column(
-        "since",
-        "建成日期",
-        "Opened on",
-        *_START_HELP,
-        parse=parse_last_period,
-        same_for_all=True,
-        example="2016-03-08",
-        default=("从导入当天起计入现有数", "counted from the day of the import"),
-        looks_like=re.compile(r"(?:19|20)\d\d(?:[-/.年][-/.\d月日]*|\d{4})?").fullmatch,
-        also=(
-            "建成时间",
-            "成立时间",
-            "成立日期",
-            "挂牌时间",
-            "挂牌日期",
-            "建成年份",
-            "建成年月",
-            "成立年份",
-        ),
-    ),
-    _column("rooms"),
-    _column("hours"),
-    _column("keeper_id", parse=text_up_to(200)),
-    _column("point", "坐标"),
-    _column("map", same_for_all=True),
-    _column("radius", "签到范围", "签到半径", parse=_parse_radius),
-    _column("level", choices=_LEVELS),
-    Column(
-        "model_since",
-        "示范认定日期",
-        "Model venue since",
-        *_START_HELP,
-        parse=parse_last_period,
-        default=("导入当天", "the day of the import"),
-        default_with=("level",),
-    ),
-    _column("until", parse=parse_last_period),
-    *(_column(name, parse=parse_yes_no) for name in STANDARD),
-)
-AREA_COLUMN = Column(
-    "area", "面积（记入场地）", "Area (added to the premises)", "", "", listed=False, repeats=True
-)
 
 
 def _key_of(venue: Mapping[str, Any]) -> str:
@@ -356,48 +232,6 @@ class VenueImporter(RegisterImporter):
         return False
 
 
-def _type_from_name(title: str, types: Mapping[str, domain.VenueType]) -> str | None:
-    """Return the type that a venue's name contains, such as 妇女之家 in 东村妇女之家."""
-    # Only an office's own types have an id, and their key is their title.
-    custom_types = [value for value, kind in types.items() if kind.id and value in title]
-    # Any sign of a shelter comes first, because a shelter's address must never be stored.
-    for value in custom_types:
-        if types[value].is_shelter:
-            return value
-    if domain.SHELTER_NAME.search(title):
-        return "shelter"
-    if len(custom_types) == 1:
-        return custom_types[0]
-    if label := type_label_in(title):
-        return next(value for value, kind in types.items() if kind.zh == label)
-    return None
-
-
-def read_type(row: ParsedRow, types: Mapping[str, domain.VenueType]) -> str:
-    """Return a venue's type, or raise an error that asks for it.
-
-    The order of preference is the row's own cell, the venue's name, a caption of the table, and the
-    user's answer for all venues without a type.
-    """
-    title = row.values["title"]
-    stated = row.values["type"]
-    key = "venues without type"
-    has_own_cell = stated and "type" not in row.captioned
-    if not has_own_cell and (named_type := _type_from_name(title, types)):
-        return named_type
-    chosen = normalise_code(stated or row.answers.get(key) or "").casefold()
-    for value in types:
-        if normalise_code(value).casefold() == chosen:
-            return value
-    if stated:
-        known = [(value, kind.zh, kind.en) for value, kind in types.items()]
-        raise domain.UnknownVenueType(field="type").asking(unknown_value("type", stated, known))
-    options = [answer(key, value, kind.zh, kind.en) for value, kind in types.items()]
-    zh = "没有写类型的阵地是哪一类？"
-    en = "What type are the venues that state none?"
-    raise CellMissing(field="type").asking(Question(key, zh, en, options))
-
-
 def _read_premises(row: ParsedRow) -> str:
     """Add each area to the premises, with the unit in its heading."""
     texts = [row.values["rooms"]]
@@ -427,11 +261,6 @@ def _backdate(dates: Document, change: CaseChange) -> None:
     change.record |= dates
 
 
-def iter_venues(context: Context, organisation_ids: Iterable[str]) -> Iterator[Document]:
-    where = {"organisation_id": {"$in": list(organisation_ids)}}
-    return CaseRepository(VENUES, context).iterate(where, by=SYSTEM)
-
-
 def _check_ranges(values: Mapping[str, Any], today: date) -> None:
     for name in START_DATES:
         if values[name] and not date(1949, 1, 1) <= first_day(values[name]) <= today:
@@ -442,29 +271,3 @@ def _check_ranges(values: Mapping[str, Any], today: date) -> None:
     high = FIELDS["radius"].maximum
     if values["radius"] is not None and not low <= values["radius"] <= high:
         raise CellUnreadable(field="radius", zh=f"{low}至{high}", en=f"{low} to {high}")
-
-
-def export_venues(scope: ExportScope, context: Context) -> ExportTable:
-    """Build the table of the venues in use."""
-    replicas = context.store.copies
-
-    def rows() -> Iterator[Cells]:
-        nodes = {node["_id"]: node for node in replicas.within([scope.path])}
-        names = OrganisationNames(nodes.values(), scope.organisation_id)
-        for venue in iter_venues(context, nodes):
-            if venue["status"] != "open":
-                continue
-            keeper = replicas.person(venue.get("keeper_id") or "") or {}
-            # Name only a keeper who still belongs to the exported organisations.
-            is_listed = (
-                keeper.get("organisation_path", "").startswith(scope.path)
-                and keeper.get("status") != "left"
-            )
-            yield venue | {
-                **{name: venue.get(f"{name}_period", venue.get(name)) for name in START_DATES},
-                "organisation": names.label(nodes[venue["organisation_id"]]["path"]),
-                "keeper_id": format_person(keeper) if is_listed else None,
-                "map": venue["point"] and (venue.get("map") or "wgs84"),
-            }
-
-    return ExportTable("places", COLUMNS, rows())
