@@ -18,7 +18,7 @@ from services.registers.custom_registers import api as custom_api
 from services.registers.custom_registers.pages import definitions as custom_definitions
 from services.registers.custom_registers.pages import rows as custom_rows
 from services.registers.families import api as families_api
-from services.registers.families.pages.blueprints import blueprints
+from services.registers.families.pages import blueprints as families_pages
 from services.registers.figures import api as figures_api
 from services.registers.figures.cases.indicators import INDICATOR
 from services.registers.figures.pages import case_statistics, rows
@@ -169,7 +169,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         venues_pages.sign_pages(context),
         CasePages(VENUE_TYPES, context, TYPES_URL).blueprint(),
         *monitoring_pages.blueprints(context),
-        *blueprints(context),
+        *families_pages.blueprints(context),
         *office.blueprints(context),
         *roster.blueprints(context),
         *import_export_pages.import_blueprints(context),

@@ -81,7 +81,7 @@ class _FileContent(fields.String):
             raise ValidationError("Not valid Base64.") from None
 
 
-class _AccessName(fields.String):
+class AccessName(fields.String):
     def _serialize(self, value: Any, *args: Any, **kwargs: Any) -> str:
         return Access(value).name.lower()
 

@@ -14,7 +14,7 @@ from shared.cases.custom_fields import CUSTOM_VALUES, FormSettings
 from shared.cases.fields import CaseField
 from shared.cases.retention import CHILD_BORN_ON, DECISIONS, STAGES
 from shared.cases.schema_fields import (
-    _AccessName,
+    AccessName,
     body_schema,
     class_name,
     input_fields,
@@ -202,7 +202,7 @@ def response_schema(case_type: CaseType) -> Schema:
         schema_fields["deadlines"] = fields.Dict(fields.String(), fields.Nested(CaseDeadline))
         schema_fields["next_due"] = Instant(allow_none=True)
     if is_partial:
-        schema_fields |= {"access": _AccessName(), "masked": fields.List(fields.String())}
+        schema_fields |= {"access": AccessName(), "masked": fields.List(fields.String())}
         schema_fields |= {name: Instant(allow_none=True) for name in ("locked_at", "destroyed_at")}
     return Schema.from_dict(schema_fields, name=class_name(case_type.name))()
 

@@ -1,16 +1,12 @@
 """Carry out one write to a case: authorise it, validate it, run the hooks and save it.
 
-A *document* is a case as stored, and a *record* is its decrypted form. A typical write has these
-phases: ``_begin_change`` builds the ``CaseChange`` that hooks edit, ``_complete_change`` updates what depends on
-it, ``_append_history`` adds the history entry, and ``_save`` stores the case with its events. ``_append_history``
-must precede ``_save``, because it puts the history's length in the record.
+A typical write has four phases:
 
-A *command* is a request, identified by its idempotency key. The history entry stores a hash of it,
-by which ``_is_retry`` recognises a retry.
+1. ``_begin_change`` builds the ``CaseChange`` that the hooks edit. 2. ``_complete_change`` updates
+what depends on it, such as the deadlines. 3. ``_append_history`` adds the history entry, and puts
+the history's length in the record. 4. ``_save`` stores the case with its events.
 
-A *summary* is a key such as "rejected" that holds a transition's latest use: ``by``, ``at`` and the
-unencrypted inputs. A *locked* case awaits destruction, and hooks get it without its encrypted
-values. If a policy ``conceals_cases``, a case that the caller may not read looks missing.
+The hooks of a locked case get it without its encrypted values.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

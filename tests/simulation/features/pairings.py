@@ -4,8 +4,7 @@ Nobody is paired who may not visit. A pause is hidden from its subject and from 
 """
 
 from services.registers.families.cases import families as family_cases
-from services.registers.families.cases.pauses import PAUSES
-from services.registers.families.cases.screenings import SCREENINGS
+from services.registers.families.cases import pauses, screenings
 from tests.simulation.feature import Feature, Turn
 from tests.simulation.features import clearance, exclusions
 from tests.simulation.features.clearance import is_local, local_coordinators, named_visitors
@@ -73,7 +72,7 @@ def _may_read_pause(county, pause, person):
 
 
 SCREENINGS = Confidential(
-    SCREENINGS,
+    screenings.SCREENINGS,
     "screenings",
     noun="record check",
     page="/desk/screenings",
@@ -93,7 +92,7 @@ PAIRINGS = Confidential(
     suspects=lambda _county, _pairing: (),
 )
 PAUSES = Confidential(
-    PAUSES,
+    pauses.PAUSES,
     "visit-pauses",
     noun="pause",
     page="/desk/visit-pauses",

@@ -1,7 +1,6 @@
 """Calls, applications, projects and expenses. No orphan: waiting ones stay listed."""
 
-from services.registers.projects.cases import calls, projects
-from services.registers.projects.cases.applications import APPLICATIONS
+from services.registers.projects.cases import applications, calls, projects
 from tests.simulation.feature import Feature
 from tests.simulation.features.field_values import today
 from tests.simulation.features.picking import organisations_where, pick_office
@@ -20,7 +19,7 @@ def _reviewers(county, application, transition):
 
 CALLS = Workflow(calls.CALLS, "calls", noun="call", weights={"finish": 1})
 APPLICATIONS = Workflow(
-    APPLICATIONS,
+    applications.APPLICATIONS,
     "applications",
     noun="grant application",
     actors=_reviewers,

@@ -120,6 +120,7 @@ def _local_options(by: Identity, context: Context) -> Options:
     return [(key, row["name"]) for key, row in rows.items() if row["status"] == "active"]
 
 
+VOLUNTEER = CaseField(name="volunteer_id", zh="志愿者", en="volunteer", kind="person")
 LOCAL_ORGANISATION = replace(ORGANISATION_FIELD, options=_local_options)
 
 
@@ -174,6 +175,3 @@ def open_case(change: CaseChange, case_type: CaseType, field: str) -> CaseView:
     if case["status"] != "open":
         raise CareEnded(field=field)
     return case
-
-
-VOLUNTEER = CaseField(name="volunteer_id", zh="志愿者", en="volunteer", kind="person")

@@ -1,4 +1,4 @@
-"""Calls for projects (项目征集): the funding on offer, and the deadlines to apply, review and sign."""
+"""Calls for projects (项目征集): the funding on offer, and the deadlines of each stage."""
 
 from services.registers.case_forms.cases.options import (
     OFFICE_RECORD,

@@ -38,7 +38,6 @@ from shared.cases import (
     Transition,
 )
 from shared.contracts.activity_fields import WITHHELD_ADDRESS, is_withheld
-from shared.imports.layout import Layout
 from shared.pages import t
 from shared.parsing.coordinates import MAP_DESCRIPTION, MAPS, MapMissing, to_wgs84
 from shared.storage.mongo import Document
