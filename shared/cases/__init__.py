@@ -56,8 +56,12 @@ Terms:
 declaring    case_type, fields, transitions, deadlines, policy, layout, changes, custom_fields,
              indexes
 using        repository, principals, views, refusals, facts, retention
-internals    authoriser, writer, storage, encryption, attachments, events
-web          routes, schemas, pages, forms, tables, display
+internals    authoriser, permissions, disclosure, writer, write_checks, retries, storage,
+             encryption, attachments, events
+API          routes, schemas, schema_fields
+pages        pages (which joins base_pages, list_page, detail_page, form_pages and
+             confidential_pages), forms, tables, header, action_pages
+formatting   display, dates, names, detail_rows, timeline
 compat       Kind, Step, Field, Case and the other names of earlier releases
 """
 

@@ -4,16 +4,22 @@ from collections.abc import Sequence
 from datetime import date, datetime
 from typing import NamedTuple
 
+from flask import Response, request
+
+from shared.cases import schemas
+from shared.cases.base_pages import BasePages
 from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext
 from shared.cases.dates import local_day
 from shared.cases.detail_rows import FieldRow
 from shared.cases.layout import Cell
 from shared.cases.names import PageNames
-from shared.cases.retention import STAGES, RetentionStatus
-from shared.cases.views import AccessLogEntry
+from shared.cases.retention import CHILD_BORN_ON, DECISIONS, STAGES, RetentionStatus
+from shared.cases.schemas import REASON
+from shared.cases.views import AccessLogEntry, CaseView
 from shared.fields import Words
-from shared.pages import t, words
+from shared.pages import Form, done, show, t, words
+from shared.web import current
 
 _ACCESS_LABELS: dict[str, Words] = {
     "view": ("查看", "Viewed"),
@@ -87,3 +93,53 @@ def retention_rows(
     }
     stage = FieldRow(t("状态", "Status"), "", badge=Cell(t(*STAGES[status["stage"]]), "info"))
     return [stage, *(FieldRow(label, str(value)) for label, value in values.items() if value)]
+
+
+class ConfidentialPages(BasePages):
+    """The pages that only a confidential type has."""
+
+    def access_request_page(self, key: str) -> Response:
+        form = Form()
+        title = t("说明理由并查看", "Open with a reason")
+
+        def save() -> CaseView:
+            reason = form.load(schemas.input_schema("access_request", [REASON]))["reason"]
+            return self.cases.request_access(key, reason, by=current())
+
+        if form.attempt(save):
+            url = self.case_url(form.result)
+            return done(
+                url, "您可在一小时内查看这条记录。", "You can view this record for one hour."
+            )
+        return self.show_form(form, title, [REASON], key, submit_label=title)
+
+    def access_log_page(self, key: str) -> Response:
+        page = self.cases.access_log(key, by=current(), cursor=request.args.get("cursor") or None)
+        return show(
+            "cases/access_log.html",
+            title=t("访问记录", "Access log"),
+            back=self._back_link(key),
+            rows=access_rows(self.case_type, page["items"], self.context),
+            next_cursor=page["next_cursor"],
+        )
+
+    def retention_page(self, key: str) -> Response:
+        form = Form()
+        status = self.cases.retention_status(key, by=current())
+        schema = schemas.input_schema("retention", schemas.RETENTION_INPUTS, for_form=True)
+        if form.sent and form.attempt(
+            lambda: self.cases.decide_retention(key, form.load(schema), by=current())
+        ):
+            return done(f"{self.url}/{key}/retention", "已保存。", "Decision saved.")
+        inputs = [REASON, CHILD_BORN_ON] if "propose" in status["actions"] else [REASON]
+        return show(
+            "cases/retention.html",
+            title=t("保管与销毁", "Retention"),
+            status=form.status,
+            back=self._back_link(key),
+            form=form,
+            retention=status,
+            rows=retention_rows(self.case_type, status, self.context),
+            decisions=[(name, t(*DECISIONS[name].label)) for name in status["actions"]],
+            controls=self.forms.controls(inputs),
+        )

@@ -5,7 +5,7 @@ from unittest.mock import patch
 import pytest
 from pymongo.collection import Collection
 
-from shared.cases import pages
+from shared.cases import list_page
 from shared.storage import paging
 from tests.integration.registers import desks
 from tests.integration.registers.desks import COUNTY
@@ -26,7 +26,7 @@ def unfolded(page):
 
 
 def test_a_list_sorts_across_pages_and_states_its_limit(village, monkeypatch):
-    monkeypatch.setattr(pages, "PAGE_SIZE", 2)
+    monkeypatch.setattr(list_page, "PAGE_SIZE", 2)
     for name in ("闫红", "安宁", "张兰"):
         village.add_family(name)
     browser = village.browser()
@@ -37,7 +37,7 @@ def test_a_list_sorts_across_pages_and_states_its_limit(village, monkeypatch):
     assert listed(browser.get(f"{FAMILIES}?sort=address")) == listed(browser.get(FAMILIES))
     for cursor in ("x", paging.encode([-1]), paging.encode(["安"])):
         browser.get(f"{FAMILIES}?sort=name&cursor={cursor}", status="4*")
-    monkeypatch.setattr(pages, "MAX_SORTED", 2)
+    monkeypatch.setattr(list_page, "MAX_SORTED", 2)
     browser.get(f"{FAMILIES}?sort=name").mustcontain("仅对前2条排序")
 
 
