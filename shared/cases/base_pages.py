@@ -86,7 +86,7 @@ class BasePages:
         has_summary = variables.pop("has_summary", bool(key))
         controls = self.forms.name_people(form, self.forms.controls(fields))
         controls, folds = fold_controls(form, controls, groups)
-        back_url, back_label = self._back_link(key)
+        back_url, back_label = self.back_link(key)
         summary = self._read_summary(key) if has_summary else None
         if summary and not self.case_type.confidential:
             back_label = summary.heading
@@ -123,7 +123,7 @@ class BasePages:
                 labels |= link_labels(target, [case_id], current(), self.context)
         return labels
 
-    def _back_link(self, key: str) -> tuple[str, str]:
+    def back_link(self, key: str) -> tuple[str, str]:
         where = {self.case_type.url_field: key}
         if key and (case := self.cases.find_one(where, by=current())):
             return self.case_url(case), format_title(self.case_type, case)

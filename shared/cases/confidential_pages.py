@@ -50,26 +50,26 @@ class AccessRow(NamedTuple):
         return words.clock(self.at)
 
 
-def access_rows(
+def _access_rows(
     case_type: CaseType, entries: Sequence[AccessLogEntry], context: CaseContext
 ) -> list[AccessRow]:
-    names = PageNames(case_type, (), context, (entry["by"] for entry in entries))
-    labels = {field.name: t(*field.words) for field in case_type.fields}
-    return [
-        AccessRow(
-            names.person_name(entry["by"]) or names.person(entry["by"]),
-            names.person_number(entry["by"]),
-            " · ".join(
-                filter(None, [t(*_ACCESS_LABELS[entry["action"]]), labels.get(entry["field"])])
-            ),
-            entry["at"],
-            entry["reason"],
+    names = PageNames(case_type, (), context, actors=(entry["by"] for entry in entries))
+    field_labels = {field.name: t(*field.words) for field in case_type.fields}
+    rows = []
+    for entry in entries:
+        action = [t(*_ACCESS_LABELS[entry["action"]]), field_labels.get(entry["field"])]
+        row = AccessRow(
+            actor=names.person_name(entry["by"]) or names.person(entry["by"]),
+            number=names.person_number(entry["by"]),
+            action=" · ".join(filter(None, action)),
+            at=entry["at"],
+            reason=entry["reason"],
         )
-        for entry in entries
-    ]
+        rows.append(row)
+    return rows
 
 
-def retention_rows(
+def _retention_rows(
     case_type: CaseType, status: RetentionStatus, context: CaseContext
 ) -> list[FieldRow]:
     people = {
@@ -118,8 +118,8 @@ class ConfidentialPages(BasePages):
         return show(
             "cases/access_log.html",
             title=t("访问记录", "Access log"),
-            back=self._back_link(key),
-            rows=access_rows(self.case_type, page["items"], self.context),
+            back=self.back_link(key),
+            rows=_access_rows(self.case_type, page["items"], self.context),
             next_cursor=page["next_cursor"],
         )
 
@@ -136,10 +136,10 @@ class ConfidentialPages(BasePages):
             "cases/retention.html",
             title=t("保管与销毁", "Retention"),
             status=form.status,
-            back=self._back_link(key),
+            back=self.back_link(key),
             form=form,
             retention=status,
-            rows=retention_rows(self.case_type, status, self.context),
+            rows=_retention_rows(self.case_type, status, self.context),
             decisions=[(name, t(*DECISIONS[name].label)) for name in status["actions"]],
             controls=self.forms.controls(inputs),
         )

@@ -20,10 +20,11 @@ from shared.cases.header import Header, arrange, transition_action
 from shared.cases.layout import TimelineEvent
 from shared.cases.policy import Access
 from shared.cases.repository import Permissions
+from shared.cases.timeline import Timeline
 from shared.cases.transitions import Transition, by_verdict, merged_inputs
 from shared.cases.views import CaseView, HistoryEntry, HistoryPage
 from shared.cases.web import attachment_response
-from shared.conditions import distinct, is_blocked
+from shared.conditions import Unmet, distinct, is_blocked
 from shared.pages import Form, done, show, t
 from shared.web import current
 from shared.web.problems import language
@@ -73,37 +74,21 @@ class DetailPage(BasePages):
         by = current()
         case = self.cases.get(key, by=by)
         permissions = self.cases.permissions(key, by=by)
-        # Of the decisions that the reader may make, offer those that no unmet condition blocks.
-        allowed = self._verdicts(permissions)
         unmet = self.cases.unmet_by_transition(key, by=by)
-        verdicts = {
-            verdict: transition
-            for verdict, transition in allowed.items()
-            if not is_blocked(unmet.get(transition.name, ()))
-        }
         form = Form()
         if form.sent and case_type.has_timeline:
             case = self._with_revealed_field(key, case, form.value("field"))
         elif form.sent and form.attempt(lambda: self._decide(key, form)):
             return self._after_decision(key)
         history = self.cases.history(key, by=by, cursor=request.args.get("cursor") or None)
-        is_first_page = not request.args.get("cursor")
-        # A case without a timeline is decided in a form on this page, if the decision has inputs
-        # or the type has a review queue. Otherwise the decisions are actions in the page's header.
-        inputs = [] if case_type.has_timeline else merged_inputs([*verdicts.values()])
-        has_decision_form = not case_type.has_timeline and bool(inputs or case_type.review_queue)
-        extra_rows = case_type.detail_rows if case.has_content else None
-        obstacle = None if allowed else permissions.obstacle  # why the reader cannot decide
         url = self.case_url(case)
         links = self._link_labels(case)
         display = CaseDisplay(case_type, case, history["items"], url, self.context, links)
-        has_events = case.has_content and is_first_page
-        events, earlier = self.linked_events(case) if has_events else LinkedEvents()
+        extra_rows = case_type.detail_rows if case.has_content else None
         variables: dict[str, Any] = {
             "title": format_title(case_type, case),
             "back": (self.url, t(*self._title)),
             "symbol": self._symbol,
-            "header": self._header(case, permissions, {} if has_decision_form else verdicts),
             "case_type": case_type,
             "case": case,
             "url": url,
@@ -112,29 +97,60 @@ class DetailPage(BasePages):
             "display": display,
             "lead": display.lead(),
             "details": display.details(),
-            "timeline": display.timeline(
-                events,
-                is_first_page=is_first_page,
-                is_last_page=not history["next_cursor"],
-            ),
-            "timeline_links": earlier,
-            "attachments": display.attachments(self._file_entries(key, case, history)),
-            "next_cursor": history["next_cursor"],
             "extra_rows": extra_rows(case, self.context) if extra_rows else (),
             "permissions": permissions,
-            "unmet_conditions": distinct(unmet.values()),
             "author_id": by.volunteer_id if case.access is Access.CONTENT else "",
-            "obstacle": obstacle.text(language()) if obstacle else "",
-            "transitions": [*verdicts.values()],
-            "verdicts": [
-                (name, t(item.zh, item.en)) for name, item in verdicts.items() if has_decision_form
-            ],
             "form": form,
-            "controls": self.forms.controls(inputs, self._policy.read_role),
             "current_time": self.context.clock(),
         }
+        variables |= self._history_context(key, display, history)
+        variables |= self._decision_context(case, permissions, unmet)
         variables |= self.detail_context(case)
         return show(self.detail_template, status=form.status, **variables)
+
+    def _history_context(
+        self, key: str, display: CaseDisplay, history: HistoryPage
+    ) -> dict[str, Any]:
+        """Return the template's variables for the timeline and the attachments."""
+        case = display.case
+        is_first_page = not request.args.get("cursor")
+        linked = self.linked_events(case) if case.has_content and is_first_page else LinkedEvents()
+        timeline = Timeline(display)
+        return {
+            "timeline": timeline.items(
+                linked.events, is_first_page=is_first_page, is_last_page=not history["next_cursor"]
+            ),
+            "timeline_links": linked.links,
+            "attachments": timeline.attachments(self._file_entries(key, case, history)),
+            "next_cursor": history["next_cursor"],
+        }
+
+    def _decision_context(
+        self, case: CaseView, permissions: Permissions, unmet: Mapping[str, Sequence[Unmet]]
+    ) -> dict[str, Any]:
+        """Return the template's variables for the header and the decision form."""
+        case_type = self.case_type
+        allowed = self._verdicts(permissions)
+        offered = {
+            verdict: transition
+            for verdict, transition in allowed.items()
+            if not is_blocked(unmet.get(transition.name, ()))
+        }
+        # A case without a timeline is decided in a form on this page, if the decision has inputs
+        # or the type has a review queue. Otherwise the decisions are actions in the page's header.
+        inputs = [] if case_type.has_timeline else merged_inputs([*offered.values()])
+        has_decision_form = not case_type.has_timeline and bool(inputs or case_type.review_queue)
+        in_form = offered if has_decision_form else {}
+        in_header = {} if has_decision_form else offered
+        obstacle = None if allowed else permissions.obstacle  # why the reader cannot decide
+        return {
+            "header": self._header(case, permissions, in_header),
+            "unmet_conditions": distinct(unmet.values()),
+            "obstacle": obstacle.text(language()) if obstacle else "",
+            "transitions": [*offered.values()],
+            "verdicts": [(verdict, t(item.zh, item.en)) for verdict, item in in_form.items()],
+            "controls": self.forms.controls(inputs, self._policy.read_role),
+        }
 
     def download(self, key: str, attachment_id: str) -> Response:
         file = self.cases.attachment(key, attachment_id, by=current())
@@ -166,7 +182,7 @@ class DetailPage(BasePages):
         edit = PageAction(t("修改", "Edit"), f"{url}/change", "pencil")
         return arrange(actions, edit if permissions.can_edit else None)
 
-    def _file_entries(self, key: str, case: CaseView, shown: HistoryPage) -> list[HistoryEntry]:
+    def _file_entries(self, key: str, case: CaseView, page: HistoryPage) -> list[HistoryEntry]:
         """Return history entries that include the latest files, however long the history is."""
         names = [
             transition.name
@@ -175,9 +191,9 @@ class DetailPage(BasePages):
         ]
         if not (names and case.has_content):
             return []
-        if shown["next_cursor"] or request.args.get("cursor"):
+        if page["next_cursor"] or request.args.get("cursor"):
             return self.cases.history(key, by=current(), transitions=names)["items"]
-        return shown["items"]
+        return page["items"]
 
     def _with_revealed_field(self, key: str, case: CaseView, name: str) -> CaseView:
         value = self.cases.reveal(key, name, by=current())
@@ -185,6 +201,7 @@ class DetailPage(BasePages):
         return CaseView({**case, field.stored_name: value}, case.access, {*case.masked} - {name})
 
     def _verdicts(self, permissions: Permissions) -> dict[str, Transition]:
+        """Return the transitions that the user may apply, by verdict."""
         return {
             verdict: transition
             for verdict, transition in by_verdict(self._transitions).items()

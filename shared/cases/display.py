@@ -69,8 +69,10 @@ def format_value(field: CaseField, value: Any, names: Names) -> str:
             )
         case "date" if field.name in BIRTH_DATES:
             return str(value)
+        case _ if field.amount:
+            return words.amount(value)
         case kind:
-            return (words.amount if field.amount else _FORMATTERS.get(kind, str))(value)
+            return _FORMATTERS.get(kind, str)(value)
 
 
 def format_state(case_type: CaseType, record: Record, context: CaseContext | None = None) -> str:

@@ -16,10 +16,11 @@ from shared.cases import schemas
 from shared.cases.action_pages import describe_effect
 from shared.cases.base_pages import BasePages
 from shared.cases.custom_fields import CUSTOM_VALUES, FormSettings
-from shared.cases.detail_rows import CaseDisplay, TimelineItem
+from shared.cases.detail_rows import CaseDisplay
 from shared.cases.policy import Access
 from shared.cases.refusals import ActionNotAllowed
 from shared.cases.schemas import CORRECTION
+from shared.cases.timeline import Timeline, TimelineItem
 from shared.cases.transitions import Transition
 from shared.cases.views import CaseView
 from shared.conditions import Unmet
@@ -55,8 +56,8 @@ class FormPages(BasePages):
         paths = current().paths(self._policy.create_role)
         # Offices can hide fields and add their own. The organisation is not chosen yet, so use what
         # the user's offices have in common; ``_after_create`` asks for the rest.
-        each = [case_type.form_settings(path, self.context) for path in paths]
-        settings = reduce(FormSettings.intersection, each or [FormSettings()])
+        by_office = [case_type.form_settings(path, self.context) for path in paths]
+        settings = reduce(FormSettings.intersection, by_office or [FormSettings()])
 
         def save() -> CaseView:
             schema = schemas.create_schema(case_type, settings)
@@ -104,8 +105,8 @@ class FormPages(BasePages):
             return self.cases.edit(key, values, by=current())
 
         if form.sent and form.attempt(save):
-            # An edit can take away the editor's own access; ``Access.NONE`` is 0.
-            url = self.case_url(case) if form.result.access else self.url
+            # An edit can take away the editor's own access.
+            url = self.url if form.result.access is Access.NONE else self.case_url(case)
             return done(url, "已修改。", "Changes saved.")
         title = t(*case_type.label("修改", "Edit"))
         return self.show_form(
@@ -197,5 +198,5 @@ class FormPages(BasePages):
         if not (entry and case):
             return None
         display = CaseDisplay(self.case_type, case, [entry], self.case_url(case), self.context)
-        [item] = display.timeline(is_first_page=True, is_last_page=False)
+        [item] = Timeline(display).items(is_first_page=True, is_last_page=False)
         return item

@@ -51,7 +51,7 @@ class ListPage(BasePages):
         """List cases by state and organisation, or the results of a search."""
         case_type = self.case_type
         by = current()
-        states = self._state_options()
+        states = self.state_options()
         organisations = self.context.store.copies.choices(by.paths(self._policy.read_role))
         search = Form()
         query = self._read_list_query(states, dict(organisations), is_search=search.sent)
@@ -165,7 +165,7 @@ class ListPage(BasePages):
             *((name, t(*field.words)) for name, field in fields),
         ]
 
-    def _state_options(self) -> dict[str, Words]:
+    def state_options(self) -> dict[str, Words]:
         """Return the options of the list's filter, starting with the default."""
         general = {ALL_STATES: ("全部状态", "Any status")}
         if self.case_type.deadlines:

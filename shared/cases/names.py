@@ -9,6 +9,7 @@ from shared.cases.fields import walk_values
 from shared.pages import t
 from shared.people.namesakes import Namesakes
 
+_KINDS_WITH_NAMES = ("person", "organisation", "members")
 _ACTORS = {"public": ("群众", "Member of the public"), "system": ("系统", "System")}
 
 
@@ -22,21 +23,24 @@ class Names:
         context: CaseContext,
         actors: Iterable[str | None] = (),
     ) -> None:
-        ids: dict[str, set[str]] = {"person": {*filter(None, actors)}, "organisation": set()}
-        fields = [field for field in case_type.all_fields if field.kind in (*ids, "members")]
-        summaries = case_type.summaries
+        person_ids = {actor for actor in actors if actor}
+        organisation_ids = set()
+        fields = [field for field in case_type.all_fields if field.kind in _KINDS_WITH_NAMES]
         for record in records:
-            ids["organisation"].add(case_type.organisation.id_of(record))
-            for holder in (record, *map(record.get, summaries)):
-                if not isinstance(holder, dict):
+            organisation_ids.add(case_type.organisation.id_of(record))
+            summaries = [record.get(name) for name in case_type.summaries]
+            for values in (record, *summaries):
+                if not isinstance(values, dict):
                     continue
-                for item in walk_values(fields, holder):
-                    if item.field.kind in ids:
-                        ids[item.field.kind].add(item.value)
+                for item in walk_values(fields, values):
+                    if item.field.kind == "person":
+                        person_ids.add(item.value)
+                    elif item.field.kind == "organisation":
+                        organisation_ids.add(item.value)
         self.context = context
         self.today = context.today
-        self._people = context.store.copies.people(ids["person"])
-        self._organisations = context.store.copies.organisations(ids["organisation"])
+        self._people = context.store.copies.people(person_ids)
+        self._organisations = context.store.copies.organisations(organisation_ids)
 
     def person(self, person_id: str) -> str:
         person = self._people.get(person_id) or {}

@@ -20,7 +20,7 @@ from shared.web import allow
 
 _GET = ("GET",)
 _POST = ("POST",)
-_FORM = ("GET", "POST")
+_GET_AND_POST = ("GET", "POST")
 
 
 def pages(
@@ -56,23 +56,24 @@ class CasePages(ListPage, DetailPage, FormPages, ConfidentialPages):
             endpoint = getattr(view, "__name__", rule.rpartition("/")[2])
             blueprint.add_url_rule(rule, endpoint, guard(view), methods=methods)
 
-        add("", self.list_page, _FORM if case_type.number_prefix else _GET)
+        add("", self.list_page, _GET_AND_POST if case_type.number_prefix else _GET)
+        # The case's own page takes a POST to reveal a masked field, or else to make a decision.
         has_form = case_type.masked_fields if case_type.has_timeline else self._transitions
-        add(case, self.detail_page, _FORM if has_form else _GET)
+        add(case, self.detail_page, _GET_AND_POST if has_form else _GET)
         if self._has_new_page:
-            add("/new", self.new_page, _FORM, self._policy.create_role)
+            add("/new", self.new_page, _GET_AND_POST, self._policy.create_role)
         if case_type.editable:
-            add(f"{case}/change", self.edit_page, _FORM, self._policy.create_role)
+            add(f"{case}/change", self.edit_page, _GET_AND_POST, self._policy.create_role)
         if case_type.has_timeline:
-            add(f"{case}/history/<int:sequence>", self.correction_page, _FORM)
+            add(f"{case}/history/<int:sequence>", self.correction_page, _GET_AND_POST)
             for transition in self._transitions:
                 view = partial(self.transition_page, transition=transition)
-                methods = _FORM if transition.inputs else _POST
+                methods = _GET_AND_POST if transition.inputs else _POST
                 add(f"{case}/{transition.name}", view, methods, transition.role)
         if case_type.has_attachments:
             add(f"{case}/attachments/<string:attachment_id>", self.download, _GET)
         if case_type.confidential:
             add(f"{case}/request-access", self.access_request_page, _POST)
             add(f"{case}/accesses", self.access_log_page, _GET)
-            add(f"{case}/retention", self.retention_page, _FORM)
+            add(f"{case}/retention", self.retention_page, _GET_AND_POST)
         return blueprint

@@ -15,9 +15,9 @@ from marshmallow import Schema
 from shared.cases import schemas
 from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext
-from shared.cases.detail_rows import entry_fields
 from shared.cases.repository import PAGE_SIZE, CaseRepository
 from shared.cases.retention import RetentionPage, RetentionStatus
+from shared.cases.timeline import entry_fields
 from shared.cases.transitions import by_verdict
 from shared.cases.views import AccessLogPage, CasePage, CaseView, HistoryPage
 from shared.cases.web import attachment_response

@@ -29,10 +29,10 @@ from services.registers.projects.views import project_results
 from services.registers.venues.cases.venues import VENUES
 from shared.annual_archives.items import Content, Enclosure, Entry, Scope, Section, facts
 from shared.cases import CaseField, CaseRepository, CaseType, Record
-from shared.cases.detail_rows import entry_fields, entry_label
 from shared.cases.display import format_state
 from shared.cases.names import Names
 from shared.cases.retention import RETENTION
+from shared.cases.timeline import entry_fields, entry_label
 from shared.cases.transitions import merged_inputs
 from shared.pages.words import amount
 from shared.security.auth import Identity

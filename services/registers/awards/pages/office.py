@@ -85,7 +85,7 @@ class RoundPages(_AwardPages):
         @allow("coordinator")
         def show_summary(key: str) -> Response:
             table = documents.summary_table(key, current(), self.context)
-            back = BackLink(*self._back_link(key))
+            back = BackLink(*self.back_link(key))
             return table_response(table, "nominations", back, "awards/summary.html")
 
         return routes
@@ -138,7 +138,7 @@ class NominationPages(_AwardPages):
             if is_download():
                 kind = request.args["format"]
                 return download(render_form(form, kind), "nomination", kind, form.title)
-            back = self._back_link(key)
+            back = self.back_link(key)
             return show(
                 "awards/form.html", title=form.title, back=back, grid=form, photo_url=_photo_url
             )
@@ -157,7 +157,7 @@ class NominationPages(_AwardPages):
             return show(
                 "awards/certificate.html",
                 title=certificate.title,
-                back=self._back_link(key),
+                back=self.back_link(key),
                 certificate=certificate,
                 issued=format_full_date(certificate.day, language()),
             )

@@ -31,9 +31,9 @@ class PlanItemPages(CasePages):
         super().__init__(TASKS, context, _URL, related={f"{_URL}/asked": (TITLE.zh, TITLE.en)})
         self._context = context
 
-    def _state_options(self) -> dict[str, Words]:
+    def state_options(self) -> dict[str, Words]:
         """Label the open state "Not completed", as it also covers items that have not started."""
-        return super()._state_options() | {"open": ("未完成", "Not completed")}
+        return super().state_options() | {"open": ("未完成", "Not completed")}
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         assignments = list_assignments(case, current(), self._context)

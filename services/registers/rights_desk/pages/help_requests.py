@@ -240,7 +240,7 @@ class HelpRequestPages(CasePages):
             "rights_desk/requests/record.html",
             title=record.title,
             record=record,
-            back=self._back_link(key),
+            back=self.back_link(key),
         )
 
     def _with_same_phone(self, case: CaseView) -> list[CaseView]:

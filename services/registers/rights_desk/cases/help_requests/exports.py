@@ -21,9 +21,9 @@ from services.registers.rights_desk.cases.help_requests.requests import HELP_REQ
 from services.registers.rights_desk.cases.policy import own_desks
 from services.registers.rights_desk.domain.errors import OnlyDeskMembers, TooManyRequestsToExport
 from shared.cases import CaseField, CaseRepository, CaseView, Record
-from shared.cases.detail_rows import entry_fields
 from shared.cases.display import format_state
 from shared.cases.names import Names
+from shared.cases.timeline import entry_fields
 from shared.cases.views import HistoryEntry
 from shared.documents.tables import Cell, Table, format_full_date
 from shared.documents.word import OfficialDocument
