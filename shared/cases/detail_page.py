@@ -18,8 +18,8 @@ from shared.cases.detail_rows import CaseDisplay
 from shared.cases.display import format_state, format_title, stage_tone
 from shared.cases.header import Header, arrange, transition_action
 from shared.cases.layout import TimelineEvent
+from shared.cases.permissions import Permissions
 from shared.cases.policy import Access
-from shared.cases.repository import Permissions
 from shared.cases.timeline import Timeline
 from shared.cases.transitions import Transition, by_verdict, merged_inputs
 from shared.cases.views import CaseView, HistoryEntry, HistoryPage

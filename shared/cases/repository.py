@@ -9,7 +9,6 @@ Lists are not logged.
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
-from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, Self
 
@@ -22,11 +21,13 @@ from shared.cases.authoriser import Authoriser, Match
 from shared.cases.case_type import CaseType
 from shared.cases.changes import CaseChange, Hook
 from shared.cases.context import CaseContext, Filter, Record
+from shared.cases.disclosure import Discloser
 from shared.cases.facts import FactTotal
 from shared.cases.indexes import HISTORY_LENGTH, LOOKUPS
+from shared.cases.permissions import Permissions, list_permissions, refusal_of
 from shared.cases.policy import Access
 from shared.cases.principals import Principal, actor_id
-from shared.cases.refusals import ActionNotAllowed, CaseLocked, FieldMissing
+from shared.cases.refusals import FieldMissing
 from shared.cases.retention import RetentionPage, RetentionStatus
 from shared.cases.storage import (
     FILES,
@@ -35,50 +36,27 @@ from shared.cases.storage import (
     Order,
     without_encrypted_values,
 )
-from shared.cases.transitions import Transition
 from shared.cases.views import (
     AccessLogPage,
     CasePage,
     CaseView,
-    Detail,
     HistoryEntry,
     HistoryPage,
     build_view,
-    conceal_organisations,
-    mask_values,
 )
 from shared.cases.writer import CaseWriter
 from shared.conditions import Unmet, distinct
 from shared.ids import command_id
 from shared.parsing.phones import parse_phone
-from shared.refusal import NotFound, Refusal
-from shared.security.auth import OutOfScope, RoleMissing
 from shared.storage import paging
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry
 
 PAGE_SIZE = 50
 _BATCH_SIZE = 500
-_NOT_WORTH_EXPLAINING = (OutOfScope, RoleMissing, ActionNotAllowed, CaseLocked, NotFound)
 _HISTORY_ORDER = paging.Keyset(
     DESCENDING, {"sequence": paging.checked(int, lambda number: number >= 1)}, refuses_blank=True
 )
-
-
-@dataclass(frozen=True, slots=True)
-class Permissions:
-    """The actions that a principal may take on a case in its current state."""
-
-    transitions: list[Transition]
-    obstacle: Refusal | None
-    """The reason why a transition is missing, such as a conflict of interest."""
-    inapplicable: list[Transition]
-    """The transitions that the case's state rules out. Empty without access to the content."""
-    can_edit: bool
-    can_correct_others: bool
-    can_export: bool
-    can_request_access: bool
-    can_decide_retention: bool
 
 
 class CaseRepository:
@@ -97,6 +75,7 @@ class CaseRepository:
         self.case_type = case_type
         self._context = context
         self._session = session
+        self._discloser = Discloser(case_type, context, session)
 
     @classmethod
     def joining(cls, change: CaseChange, case_type: CaseType) -> Self:
@@ -107,20 +86,22 @@ class CaseRepository:
 
     def get(self, case_id: str, *, by: Principal) -> CaseView:
         authoriser = self._authoriser(by)
-        return self._disclose(authoriser, authoriser.load_readable(case_id), "masked", "view")
+        return self._discloser.disclose(
+            authoriser, authoriser.load_readable(case_id), "masked", "view"
+        )
 
     def get_for_edit(self, case_id: str, *, by: Principal) -> CaseView:
         """Return a case unmasked to someone who may edit it."""
         authoriser = self._authoriser(by)
         match = authoriser.load_readable(case_id)
         authoriser.check_edit(match)
-        return self._disclose(authoriser, match, "unmasked", "edit")
+        return self._discloser.disclose(authoriser, match, "unmasked", "edit")
 
     def read_unmasked(self, case_id: str, *, by: Principal) -> CaseView:
         """Return a whole case to SYSTEM, for a hook's checks."""
         authoriser = self._authoriser(by)
         authoriser.check_system()
-        return self._disclose(authoriser, authoriser.load(case_id), "unmasked", "view")
+        return self._discloser.disclose(authoriser, authoriser.load(case_id), "unmasked", "view")
 
     def reveal(self, case_id: str, field_name: str, reason: str = "", *, by: Principal) -> Any:
         """Return the value of a masked field, and log that."""
@@ -130,43 +111,13 @@ class CaseRepository:
             if field.name == field_name:
                 check = partial(self.case_type.policy.check_reveal, name=field_name)
                 authoriser.check(check, document)
-                self._log(authoriser, document, "reveal", field_name, reason)
+                self._discloser.log(authoriser, document, "reveal", field_name, reason)
                 return authoriser.storage.decrypt(document).get(field.stored_name, field.blank)
         raise self.case_type.not_found_error
 
     def permissions(self, case_id: str, *, by: Principal) -> Permissions:
-        case_type = self.case_type
         authoriser = self._authoriser(by)
-        match = authoriser.load_readable(case_id)
-        allowed = []
-        inapplicable = []
-        obstacle = None
-        for transition in case_type.transitions:
-            if case_type.is_applicable(transition, match.document):
-                refusal = _refusal_of(authoriser.check_transition, transition, match)
-                if refusal is None:
-                    allowed.append(transition)
-                elif match.access is Access.CONTENT:
-                    # Only one reason is shown: the last that is more than a lack of permission.
-                    obstacle = obstacle if isinstance(refusal, _NOT_WORTH_EXPLAINING) else refusal
-            elif match.access is Access.CONTENT:
-                inapplicable.append(transition)
-        is_open = not case_type.is_final(case_type.state_of(match.document))
-        is_editor = match.access is Access.CONTENT and not _refusal_of(
-            authoriser.check, case_type.policy.check_edit, match.document
-        )
-        return Permissions(
-            transitions=allowed,
-            obstacle=obstacle,
-            inapplicable=inapplicable,
-            can_edit=case_type.editable and is_open and is_editor,
-            can_correct_others=is_editor,
-            can_export=not _refusal_of(authoriser.check_export, match),
-            can_request_access=match.access is Access.METADATA
-            and not _refusal_of(authoriser.check_access_request, match),
-            can_decide_retention=case_type.confidential
-            and not _refusal_of(authoriser.check_retention, match),
-        )
+        return list_permissions(self.case_type, authoriser, authoriser.load_readable(case_id))
 
     def unmet_conditions(self, case_id: str, *, by: Principal) -> list[Unmet]:
         """Return what stands against the case's next steps, as far as the principal may know."""
@@ -213,10 +164,10 @@ class CaseRepository:
             transitions = shared if transitions is None else shared & {*transitions}
         before = (_HISTORY_ORDER.position(cursor) or {}).get("sequence")
         entries = authoriser.storage.history(document["_id"], limit + 1, before, transitions)
-        items = [self._mask_entry(entry, access) for entry in entries[:limit]]
-        self._hide_unreadable_links([entry.values for entry in items], by)
+        items = [self._discloser.mask_entry(entry, access) for entry in entries[:limit]]
+        self._discloser.hide_unreadable_links([entry.values for entry in items], by)
         if items:
-            self._log(authoriser, document, "history")
+            self._discloser.log(authoriser, document, "history")
         _, next_cursor = _HISTORY_ORDER.split(
             [{"sequence": row.sequence} for row in entries], limit
         )
@@ -229,9 +180,9 @@ class CaseRepository:
         if not 0 < sequence <= document.get(HISTORY_LENGTH, 0):
             return None
         [stored] = authoriser.storage.history(document["_id"], 1, before=sequence + 1)
-        entry = self._mask_entry(stored, access)
-        self._hide_unreadable_links([entry.values], by)
-        self._log(authoriser, document, "history")
+        entry = self._discloser.mask_entry(stored, access)
+        self._discloser.hide_unreadable_links([entry.values], by)
+        self._discloser.log(authoriser, document, "history")
         return entry
 
     def attachment(self, case_id: str, attachment_id: str, *, by: Principal) -> File:
@@ -240,7 +191,7 @@ class CaseRepository:
         stored = authoriser.storage.decrypt(document).get(FILES, {}).get(attachment_id)
         if stored is None:
             raise self.case_type.not_found_error
-        self._log(authoriser, document, "download", attachment_id)
+        self._discloser.log(authoriser, document, "download", attachment_id)
         return CaseFiles(self._context).read(stored)
 
     def access_log(
@@ -254,7 +205,7 @@ class CaseRepository:
 
     def log_match(self, case: Record, *, by: Principal) -> None:
         """Log that someone without access entered a record that matches this case."""
-        self._log(self._authoriser(by), case, "match")
+        self._discloser.log(self._authoriser(by), case, "match")
 
     # Several cases.
 
@@ -474,7 +425,7 @@ class CaseRepository:
         command = command_id()
 
         def create(writer: CaseWriter) -> Document:
-            new_id = case_id or writer.derive_id(command, values)
+            new_id = case_id or writer.retries.derive_id(command, values)
             return writer.create(new_id, values, check_people=check_people)
 
         return self._write(by, create, values)
@@ -554,7 +505,9 @@ class CaseRepository:
                 access = Access.CONTENT
                 if self.case_type.policy.conceals_cases:
                     access = writer.authoriser.access_to(document)
-                return self._disclose(writer.authoriser, Match(document, access), "masked", "write")
+                return self._discloser.disclose(
+                    writer.authoriser, Match(document, access), "masked", "write"
+                )
 
             if self._session:
                 return attempt(self._session)
@@ -565,11 +518,9 @@ class CaseRepository:
         while True:
             authoriser = self._authoriser(by)
             matches = authoriser.select([where], _BATCH_SIZE, minimum=Access.READ_ONLY, after=after)
-            allowed = [
-                match for match in matches if not _refusal_of(authoriser.check_export, match)
-            ]
-            for view in self._views(authoriser, allowed, "unmasked"):
-                self._log(authoriser, view, "export", reason=reason)
+            allowed = [match for match in matches if not refusal_of(authoriser.check_export, match)]
+            for view in self._discloser.build_views(authoriser, allowed, "unmasked"):
+                self._discloser.log(authoriser, view, "export", reason=reason)
                 yield view
             if len(matches) < _BATCH_SIZE:
                 return
@@ -593,79 +544,8 @@ class CaseRepository:
     def _page_of(
         self, authoriser: Authoriser, matches: list[Match], order: Order, limit: int
     ) -> CasePage:
-        items = self._views(authoriser, matches[:limit], "list")
+        items = self._discloser.build_views(authoriser, matches[:limit], "list")
         next_cursor = None
         if items and matches[limit:]:
             next_cursor = ORDERS[order].cursor_at(items[-1])
         return {"items": items, "next_cursor": next_cursor}
-
-    def _disclose(
-        self, authoriser: Authoriser, match: Match, detail: Detail, action: str
-    ) -> CaseView:
-        [view] = self._views(authoriser, [match], detail)
-        if view.has_content:
-            self._log(authoriser, view, action)
-        return view
-
-    def _views(
-        self, authoriser: Authoriser, matches: Sequence[Match], detail: Detail
-    ) -> list[CaseView]:
-        storage = authoriser.storage
-        views = []
-        readable = {match.document["_id"] for match in matches if match.access >= Access.READ_ONLY}
-        if self.case_type.confidential:
-            storage.cipher.load_keys(readable)
-        for document, access in matches:
-            record = storage.decrypt(document) if document["_id"] in readable else document
-            view = build_view(self.case_type, record, access, detail)
-            if not view.has_content:
-                conceal_organisations(self.case_type, view, authoriser.concealed_organisations)
-            views.append(view)
-        if self.case_type.links:
-            summaries = [
-                view.get(name) or {} for view in views for name in self.case_type.summaries
-            ]
-            self._hide_unreadable_links([*views, *summaries], authoriser.principal)
-        return views
-
-    def _hide_unreadable_links(self, holders: Sequence[Any], by: Principal) -> None:
-        """Clear the links to concealed cases that the principal may not read."""
-        for field in self.case_type.all_fields:
-            name = field.stored_name
-            linking = [holder for holder in holders if field.kind == "case" and holder.get(name)]
-            target = self.case_type.links[field.name].case_type if linking else None
-            if target is None or not target.policy.conceals_cases:
-                continue
-            authoriser = CaseRepository(target, self._context, self._session)._authoriser(by)
-            linked = {"_id": {"$in": [holder[name] for holder in linking]}}
-            matches = authoriser.select([linked], len(linking), minimum=Access.READ_ONLY)
-            readable = {match.document["_id"] for match in matches}
-            for holder in linking:
-                if holder[name] not in readable:
-                    holder[name] = None
-
-    def _mask_entry(self, entry: HistoryEntry, access: Access) -> HistoryEntry:
-        return replace(
-            entry,
-            by=entry.by if access > Access.METADATA else None,
-            values=mask_values(self.case_type, entry.values),
-            previous=mask_values(self.case_type, entry.previous),
-        )
-
-    def _log(
-        self, authoriser: Authoriser, case: Record, action: str, field: str = "", reason: str = ""
-    ) -> None:
-        """Log a disclosure before it is returned. The system's routine reads are left out."""
-        is_routine = authoriser.is_system and action in ("view", "history", "write")
-        if self.case_type.confidential and not is_routine:
-            actor = actor_id(authoriser.principal)
-            now = self._context.clock()
-            authoriser.storage.log_access(case["_id"], actor, now, action, field, reason)
-
-
-def _refusal_of(check: Callable[..., object], *arguments: object) -> Refusal | None:
-    try:
-        check(*arguments)
-    except Refusal as refusal:
-        return refusal
-    return None

@@ -9,7 +9,7 @@ the history's length in the record. 4. ``_save`` stores the case with its events
 The hooks of a locked case get it without its encrypted values.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from copy import deepcopy
 from datetime import timedelta
 from typing import Any
@@ -17,7 +17,7 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from shared.cases import retention
-from shared.cases.attachments import MAX_FILES, CaseFiles, File, StoredFile
+from shared.cases.attachments import MAX_FILES, CaseFiles, StoredFile
 from shared.cases.authoriser import Authoriser, Match
 from shared.cases.case_type import CaseType
 from shared.cases.changes import CaseChange, Hook
@@ -25,7 +25,7 @@ from shared.cases.context import CaseContext, Record, is_empty
 from shared.cases.custom_fields import CUSTOM_VALUES
 from shared.cases.deadlines import update_deadlines
 from shared.cases.events import check_no_free_text
-from shared.cases.fields import CaseField, FieldValue, walk_values
+from shared.cases.fields import CaseField, walk_values
 from shared.cases.indexes import ACCESS_REQUESTS, HISTORY_LENGTH
 from shared.cases.policy import Access
 from shared.cases.principals import Principal, actor_id
@@ -33,22 +33,17 @@ from shared.cases.refusals import (
     CaseLocked,
     FieldMissing,
     TooManyAttachments,
-    UnknownLinkedCase,
-    UnknownPerson,
 )
+from shared.cases.retries import Retries
 from shared.cases.storage import FILES, CaseStorage, without_encrypted_values
 from shared.cases.transitions import Transition
 from shared.cases.views import Action, HistoryEntry, mask_values
+from shared.cases.write_checks import WriteChecks
 from shared.conditions import require
-from shared.context import command_key
-from shared.decisions import with_decision
-from shared.ids import id_from
 from shared.parsing.phones import parse_phone
-from shared.refusal import Conflict, Forbidden, NotFound
 from shared.sole_decisions.waivers import decide_alone
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry
-from shared.storage.repeats import is_retry
 
 ACCESS_REQUEST_DURATION = timedelta(hours=1)
 # A uniqueness key that a type may store. It is removed in a final state, so that it can be reused.
@@ -78,21 +73,14 @@ class CaseWriter:
         self._storage = CaseStorage(case_type, context, session)
         self._now = context.clock()
         self.authoriser = Authoriser(case_type, context, self._storage, by)
-
-    def derive_id(self, command: str, values: Record) -> str:
-        """Return the id of the case that a command creates.
-
-        Anonymous callers share their idempotency keys, and the requests for concealed cases are not
-        stored for comparison. Without the values in the id, a different submission under a used key
-        would pass for a retry and be lost.
-        """
-        return self._fingerprint(command, values) if self._type.policy.conceals_cases else command
+        self.retries = Retries(case_type, self._storage)
+        self._checks = WriteChecks(case_type, context, session, self.authoriser)
 
     def create(self, case_id: str, values: Record, *, check_people: bool) -> Document:
         case_type = self._type
-        for document in self._storage.find([{"_id": case_id}], 1):
-            return self._authorise_retry(document)
-        self._check_declared(case_type.fields, values)
+        if stored := self._storage.find([{"_id": case_id}], 1):
+            return self._authorise_retry(stored[0])
+        self._checks.check_declared(case_type.fields, values)
         change = self._begin_change({}, case_type.fields, values)
         change.record |= {"_id": case_id, **case_type.discriminator, "by": self._actor}
         change.record |= deepcopy(change.values)
@@ -100,21 +88,23 @@ class CaseWriter:
         change.record |= dict.fromkeys(case_type.summaries)
         if case_type.on_create and (existing := case_type.on_create(change)):
             return self._storage.find([{"_id": existing["_id"]}], 1)[0]
-        handler = case_type.organisation
-        if handler.path in change.record:  # copied from a record that may predate a move
-            change.record[handler.path] = handler.current_path(change.record, self._context)
+        organisation = case_type.organisation
+        if organisation.path in change.record:  # copied from a record that may predate a move
+            change.record[organisation.path] = organisation.current_path(
+                change.record, self._context
+            )
         else:
-            change.move_to(change.record[handler.id])
+            change.move_to(change.record[organisation.id])
         self.authoriser.check(
             case_type.policy.check_create, self._storage.clear_values(change.record)
         )
         if case_type.number_prefix:
             change.record["number"] = self._storage.next_number(change.today.year)
         self._merge_custom_values(change)
-        self._check_links(case_type.input_fields, change)
+        self._checks.check_links(case_type.input_fields, change)
         self._complete_change(change, case_type.on_save)
         if check_people:
-            self._check_people(case_type.input_fields, change)
+            self._checks.check_people(case_type.input_fields, change)
         return self._storage.insert(change.record, change.events)
 
     def edit(self, case_id: str, values: Record) -> Document:
@@ -122,16 +112,16 @@ class CaseWriter:
         match = self.authoriser.load(case_id)
         self.authoriser.check_edit(match)
         document = match.document
-        command = self._command_id("edit", values)
-        if self._is_retry(document, command):
+        command = self.retries.command_id("edit", values)
+        if self.retries.is_retry(document, command):
             return document
         if case_type.is_final(case_type.state_of(document)):
-            raise self._already_decided(match)
-        self._check_declared(case_type.editable_fields, values)
+            raise self._checks.already_decided(match)
+        self._checks.check_declared(case_type.editable_fields, values)
         change = self._begin_change(
             document, case_type.fields, self._without_masks(document, values)
         )
-        self._check_people(case_type.editable_fields, change)
+        self._checks.check_people(case_type.editable_fields, change)
         change.record |= deepcopy(change.values)
         self._merge_custom_values(change)
         if case_type.on_edit:
@@ -146,19 +136,19 @@ class CaseWriter:
         match = self.authoriser.load(case_id)
         waiver = self.authoriser.check_transition(transition, match)
         document = match.document
-        command = self._command_id(f"apply {transition.name}", values)
-        if self._is_retry(document, command):
+        command = self.retries.command_id(f"apply {transition.name}", values)
+        if self.retries.is_retry(document, command):
             return document
         if not self._type.is_applicable(transition, document):
-            raise self._already_decided(match, transition)
+            raise self._checks.already_decided(match, transition)
         for field in transition.inputs:
             if field.required and values.get(field.stored_name) in (None, ""):
                 raise field.missing_error(field=field.name)
         change = self._begin_change(document, transition.inputs, values)
         if transition.conditions:
             require(transition.conditions(change.before, self._context, self._session))
-        self._check_people(transition.inputs, change)
-        self._check_links(transition.inputs, change)
+        self._checks.check_people(transition.inputs, change)
+        self._checks.check_links(transition.inputs, change)
         inputs = {
             field.stored_name: change.values.get(field.stored_name, field.blank)
             for field in transition.inputs
@@ -187,8 +177,8 @@ class CaseWriter:
         if not self.authoriser.caller.is_person(entry.by):
             self.authoriser.check(self._type.policy.check_edit, document)
         values = _required_text("text", text)
-        command = self._command_id(f"correct {sequence}", values)
-        if self._is_retry(document, command):
+        command = self.retries.command_id(f"correct {sequence}", values)
+        if self.retries.is_retry(document, command):
             return document
         change = self._begin_change(document, (), values)
         self._append_history(change, "correction", command, corrects=sequence, values=values)
@@ -214,8 +204,8 @@ class CaseWriter:
         name = values["decision"]
         self.authoriser.check_retention(match)
         document = match.document
-        command = self._command_id("retention", values)
-        if self._is_retry(document, command):
+        command = self.retries.command_id("retention", values)
+        if self.retries.is_retry(document, command):
             return document
         _required_text("reason", values["reason"])
         person_ids = self.authoriser.caller.person_ids
@@ -293,28 +283,6 @@ class CaseWriter:
 
     # The phases of a write.
 
-    def _already_decided(self, match: Match, attempt: Transition | None = None) -> Conflict:
-        """Return the wrong-state error. For staff who read the case, it names who was first."""
-        case_type = self._type
-        document = match.document
-        error = case_type.wrong_state_error()
-        state = case_type.state_of(document)
-        identity = self.authoriser.caller.identity
-        is_staff = identity and identity.has("organiser") and not (attempt and attempt.owner_only)
-        if not is_staff or match.access < Access.READ_ONLY:
-            return error
-        steps = [
-            (summary, case_type.states[state] if step.target else (step.zh, step.en))
-            for step in case_type.transitions
-            if step.target == state or (step is attempt and not step.target)
-            if (summary := document.get(step.stored_name)) and summary.get("by")
-        ]
-        if not steps:
-            return error
-        summary, outcome = max(steps, key=lambda step: step[0]["at"])
-        person = self._context.store.copies.person(summary["by"])
-        return with_decision(error, person, outcome, summary["at"], self._context.zone)
-
     def _load_as_system(self, case_id: str) -> Match:
         self.authoriser.check_system()
         return self.authoriser.load(case_id)
@@ -322,8 +290,11 @@ class CaseWriter:
     def _begin_change(
         self, document: Record, fields: Sequence[CaseField], values: Record
     ) -> CaseChange:
-        is_locked = document.get("locked_at")
-        before = (without_encrypted_values if is_locked else self._storage.decrypt)(document)
+        """Build the change, with its phone numbers parsed and its files' references filled in."""
+        if document.get("locked_at"):
+            before = without_encrypted_values(document)
+        else:
+            before = self._storage.decrypt(document)
         record = deepcopy(before)
         values = deepcopy(dict(values))
         for item in walk_values(fields, values):
@@ -349,6 +320,7 @@ class CaseWriter:
         )
 
     def _enter_state(self, change: CaseChange, transition: Transition, inputs: Document) -> None:
+        """Store the transition's summary, without its encrypted inputs, and set the new state."""
         case_type = self._type
         record = change.record
         source = case_type.state_of(record)
@@ -421,6 +393,7 @@ class CaseWriter:
         }
 
     def _edited_values(self, change: CaseChange) -> tuple[Document, Document]:
+        """Return the new and the previous values of the fields that an edit changed."""
         new = {}
         previous = {}
         for name in (*(field.stored_name for field in self._type.editable_fields), CUSTOM_VALUES):
@@ -431,29 +404,6 @@ class CaseWriter:
                 previous[name] = earlier
         return new, previous
 
-    # Retries.
-
-    def _command_id(self, action: str, values: Record) -> str:
-        """Identify one action of the current command, which may take several on the same case."""
-        key = command_key.get()
-        return self._fingerprint(f"{key} {action}", values) if key else ""
-
-    def _fingerprint(self, command: str, values: Record) -> str:
-        if not self._type.policy.conceals_cases:
-            return id_from(command)
-        content = {
-            name: value.digest if isinstance(value, File) else value
-            for name, value in sorted(values.items())
-        }
-        if self._type.confidential:
-            return self._storage.cipher.fingerprint("command", command, content)[:24]
-        return id_from(command, repr(content))
-
-    def _is_retry(self, document: Record, command: str) -> bool:
-        if HISTORY_LENGTH not in document:  # last written by an earlier release
-            return is_retry(document)
-        return bool(command) and self._storage.has_command(document["_id"], command)
-
     def _authorise_retry(self, document: Document) -> Document:
         """Check a repeated creation. For a concealed case, the view is limited instead."""
         if not self._type.policy.conceals_cases:
@@ -461,43 +411,6 @@ class CaseWriter:
                 raise self._type.not_found_error
             self.authoriser.check(self._type.policy.check_create, document)
         return document
-
-    # Validation.
-
-    def _check_declared(self, fields: Iterable[CaseField], values: Record) -> None:
-        """Raise ValueError for an undeclared value, which would be stored in clear."""
-        unknown = values.keys() - {CUSTOM_VALUES, *(field.stored_name for field in fields)}
-        if unknown and self._type.confidential:
-            raise ValueError(f"{self._type.name} does not accept {sorted(unknown)}")
-
-    def _check_people(self, fields: Sequence[CaseField], change: CaseChange) -> None:
-        """Raise UnknownPerson unless the caller may name each person, as pages will show them."""
-        if self.authoriser.is_system:
-            return
-        named = [self._actor, *(item.value for item in _people(fields, change.before))]
-        policy = self._type.policy
-        named += policy.related_people(self.authoriser.caller, change.before)
-        # When an ordinary case is created, its ``on_create`` hook must check the owner instead.
-        checked_by_hook = self._type.on_create and not (change.before or policy.conceals_cases)
-        for item in _people(fields, change.values):
-            is_owner = item.field.stored_name == policy.owner_field
-            if item.value in named or (is_owner and checked_by_hook):
-                continue
-            person = self._context.store.copies.person(item.value)
-            paths = tuple(policy.people_paths(self.authoriser.caller))
-            if person is None or not person["organisation_path"].startswith(paths):
-                raise UnknownPerson(field=item.input_name)
-
-    def _check_links(self, fields: Iterable[CaseField], change: CaseChange) -> None:
-        for item in walk_values(fields, change.values):
-            if item.field.kind == "case":
-                target = self._type.links[item.field.name].case_type
-                storage = CaseStorage(target, self._context, self._session)
-                authoriser = Authoriser(target, self._context, storage, self._principal)
-                try:
-                    authoriser.load_readable(item.value, Access.READ_ONLY)
-                except (NotFound, Forbidden, CaseLocked):
-                    raise UnknownLinkedCase(field=item.input_name) from None
 
 
 def _history_from_summaries(case_type: CaseType, record: Record) -> list[HistoryEntry]:
@@ -523,10 +436,6 @@ def _history_from_summaries(case_type: CaseType, record: Record) -> list[History
             )
             entries.append(entry)
     return sorted(entries, key=lambda entry: entry.at)
-
-
-def _people(fields: Iterable[CaseField], values: Record) -> list[FieldValue]:
-    return [item for item in walk_values(fields, values) if item.field.kind == "person"]
 
 
 def _required_text(name: str, text: str) -> Record:

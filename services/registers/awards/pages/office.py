@@ -40,7 +40,7 @@ from shared.cases import (
 )
 from shared.cases.dates import day_formatter
 from shared.cases.pages import CasePages
-from shared.cases.repository import Permissions
+from shared.cases.permissions import Permissions
 from shared.cases.tables import build_table
 from shared.documents.tables import format_full_date
 from shared.pages import Form, Pages, done, show, t

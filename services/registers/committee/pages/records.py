@@ -36,7 +36,7 @@ from shared.cases import (
 from shared.cases.fields import Options
 from shared.cases.names import Names
 from shared.cases.pages import CasePages
-from shared.cases.repository import Permissions
+from shared.cases.permissions import Permissions
 from shared.documents.tables import format_number
 from shared.pages import Form, done, t
 from shared.pages.form_data import load_query

@@ -33,7 +33,7 @@ from shared.cases.detail_page import LinkedEvents
 from shared.cases.display import ListRow, list_row
 from shared.cases.names import PageNames
 from shared.cases.pages import CasePages
-from shared.cases.repository import Permissions
+from shared.cases.permissions import Permissions
 from shared.pages import Form, t
 from shared.web import current
 

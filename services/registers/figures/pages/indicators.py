@@ -32,7 +32,7 @@ from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseField, CaseView, PageAction
 from shared.cases.detail_rows import CaseDisplay, FieldRow
 from shared.cases.pages import CasePages
-from shared.cases.repository import Permissions
+from shared.cases.permissions import Permissions
 from shared.pages import Form, show, t
 from shared.pages.form_data import load_query
 from shared.time.dates import year_in_review

@@ -35,7 +35,7 @@ from services.registers.rights_desk.pages.transitions import rare_transitions
 from shared.cases import Access, CaseField, CaseView, PageAction
 from shared.cases.names import PageNames
 from shared.cases.pages import CasePages
-from shared.cases.repository import Permissions
+from shared.cases.permissions import Permissions
 from shared.cases.schemas import input_schema
 from shared.cases.views import CasePage, HistoryEntry
 from shared.pages import Form, Pages, done, show, t

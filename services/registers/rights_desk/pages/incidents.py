@@ -21,7 +21,7 @@ from services.registers.rights_desk.web import report_response
 from shared.cases import CaseView, PageAction, schemas
 from shared.cases.forms import fold_controls
 from shared.cases.pages import CasePages
-from shared.cases.repository import Permissions
+from shared.cases.permissions import Permissions
 from shared.cases.views import CasePage
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
