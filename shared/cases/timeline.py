@@ -86,8 +86,8 @@ class Timeline:
         for entry in entries:
             if entry.action == "transition":
                 files = [field for field in entry_fields(self._type, entry) if field.kind == "file"]
-                for row in self._display.build_rows(files, entry.values):
-                    rows.append(row._replace(label=words.when(entry.at)))
+                file_rows = self._display.build_rows(files, entry.values)
+                rows += [row._replace(label=words.when(entry.at)) for row in file_rows]
         return rows
 
     def items(
