@@ -234,20 +234,17 @@ def list_ranges(first: Clock, second: Clock) -> list[tuple[int, int]]:
 def is_likeliest_evident(first: Clock, second: Clock) -> bool:
     """Check whether the first of several meanings of a range can be taken without asking.
 
-    - An end names its part of the day because the start is in another: 8:00-晚上9点 starts in the
-      morning. An earlier start, as in 7:00-晚上9点 or 2:00-下午4:00, may well share it.
-    - A 24-hour start from 16:00 on begins a night shift: 18:00-8:00, but not 18:00-12:30.
-    - After an earlier one, 14:00-5:00 ends that afternoon and 14:00-08:00 on the next day.
-      14:00-8:00 may do either.
+    - An end names its part of the day because the start is in another: 7:00-晚上9点 starts in the
+      morning. A start in the small hours, as in 2:00-下午4:00, may well share it.
+    - After a start on the 24-hour clock, 14:00-8:00 and 22:00-12:00 end on the next day. Only an
+      end that would fall in the small hours is read as that afternoon: 14:00-5:00.
     """
-    start, end = list_ranges(first, second)[0]
+    start, _ = list_ranges(first, second)[0]
     if first.day_part:
         return False
     if second.day_part:
-        return start < _HALF_DAY and (first.is_24_hour or start >= _DAY_SHIFTS_FROM)
-    if start >= _NIGHT_SHIFTS_FROM:
-        return end >= DAY_MINUTES + _ONE_AM
-    return start >= _ONE_PM and (second.is_24_hour or second.minutes < _AFTERNOONS_END_BEFORE)
+        return start < _HALF_DAY and (first.is_24_hour or start >= _EARLY)
+    return start >= _ONE_PM
 
 
 def _list_ends(first: Clock, second: Clock) -> list[int]:
@@ -262,12 +259,12 @@ def _list_ends(first: Clock, second: Clock) -> list[int]:
     next_day = end + DAY_MINUTES
     if soonest == next_day:
         return [soonest]
-    is_night_shift = first.is_24_hour and start >= _NIGHT_SHIFTS_FROM and soonest < DAY_MINUTES
+    is_night_shift = first.is_24_hour and start >= _NIGHT_SHIFTS_FROM
     if first.day_part:
         is_evening = first.day_part.startswith(("晚", "夜"))
         may_be_overnight = is_night_shift and is_evening and end <= _DAY_SHIFTS_FROM
         return [next_day, soonest] if may_be_overnight else [soonest]
-    is_all_24_hour = start >= _ONE_PM and second.is_24_hour
+    is_all_24_hour = start >= _ONE_PM and (second.is_24_hour or end >= _AFTERNOONS_END_BEFORE)
     is_overnight = is_night_shift or is_all_24_hour or end == start
     return [next_day, soonest] if is_overnight else [soonest, next_day]
 

@@ -41,9 +41,16 @@ RANGES = {
     "9am-1pm": "09:00-13:00",
     "2-4 pm": "14:00-16:00",
     "8:00-晚上9点": "08:00-21:00",
+    "7:00-晚上9点": "07:00-21:00",
     "晚上19:00-9:00": "19:00-21:00",
     "晚上07:00-08:00": "19:00-20:00",
     "下午16:00-5:30": "16:00-17:30",
+}
+OVERNIGHT_RANGES = {
+    "14:00-8:00": "14:00-08:00",
+    "14:00-9:00": "14:00-09:00",
+    "18:00-12:30": "18:00-12:30",
+    "22:00-12:00": "22:00-12:00",
 }
 TIMES = {"9:30": "09:30", "１４：００": "14:00", "下午两点半": "14:30", "7:15 pm": "19:15"}
 DATES = (
@@ -121,9 +128,7 @@ def test_a_single_time_means_the_same_everywhere(text, time):
     assert hours == {"2026-11-02": count_hours(f"{time}-20:00")}
 
 
-@pytest.mark.parametrize(
-    "text", ["9:00-5:00", "2:00-下午4:00", "14:00-8:00", "18:00-12:30", "晚上19:00-8:00"]
-)
+@pytest.mark.parametrize("text", ["9:00-5:00", "2:00-下午4:00", "晚上19:00-8:00"])
 def test_a_range_with_two_lengths_is_refused_or_asked_about(text):
     with pytest.raises(Invalid, match="am or pm"):
         import_activity(times=text)
@@ -131,6 +136,24 @@ def test_a_range_with_two_lengths_is_refused_or_asked_about(text):
         import_hours(["姓名", "日期", "服务时间"], ["王兰", "2026-11-02", text])
     [question] = refusal.value.questions
     assert len(question.options) == 2
+
+
+@pytest.mark.parametrize(("text", "times"), OVERNIGHT_RANGES.items())
+def test_a_24_hour_range_ends_on_the_next_day_but_credits_no_hours_unasked(text, times):
+    assert "{:%H:%M}-{:%H:%M}".format(*import_activity(times=text)) == times
+
+    [turn] = import_rota(["日期", "时间", "姓名"], ["11月2日", text, "王兰"])
+    assert turn.slot.shifts == (times,)
+
+    with pytest.raises(Invalid) as refusal:
+        import_hours(["姓名", "日期", "服务时间"], ["王兰", "2026-11-02", text])
+    [question] = refusal.value.questions
+    assert len(question.options) == 2
+
+
+def test_hours_from_midnight_need_no_question():
+    hours = import_hours(["姓名", "日期", "服务时间"], ["王兰", "2026-11-02", "晚上12点-7点"])
+    assert hours == {"2026-11-02": 7}
 
 
 @pytest.mark.parametrize("text", DATES)

@@ -87,7 +87,9 @@ def find_certain_span(start: Clock, end: Clock) -> tuple[int, int] | None:
     written_start = start.minutes - DAY_MINUTES // 2 if is_on_face else start.minutes
     is_in_order = end.is_next_day or (end.minutes > written_start and last <= DAY_MINUTES)
     is_short = bool(start.day_part) and last - first <= _LONGEST_UNCONFIRMED
-    return (first, last) if is_in_order or is_short else None
+    # 晚上12点-7点 starts at midnight, so its end is in order too.
+    is_from_midnight = bool(start.day_part) and first == DAY_MINUTES and end.minutes < 12 * 60
+    return (first, last) if is_in_order or is_short or is_from_midnight else None
 
 
 def is_clock_time(text: str) -> bool:
