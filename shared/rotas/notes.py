@@ -59,15 +59,16 @@ def _limit_to_days(text: UnusedText, note: Note) -> UnusedText:
     """Give the text the days that its note names, unless it is about days beyond them."""
     line = note.line
     dated = select(line.tokens, kinds.DATE + kinds.WEEKDAY)
-    is_signature = line.has(kinds.SIGNER) and not (line.is_note or text.is_pressing)
-    if not dated or is_signature:
-        # 月底交记录 (hand in the log at the month's end) names a period, but is only a house rule.
-        is_rule = not (note.names or vocabulary.CANCELS.search(text.words))
-        return text._replace(is_pressing=False) if is_rule else text
-    is_denial = bool(kinds.NEGATION.search(text.words))
-    is_pressing = text.is_pressing or (
-        (line.is_note or is_denial) and line.has(kinds.DATE) and not note.names
-    )
+    is_signature = line.has(kinds.SIGNER) and not line.is_note
+    cancels = bool(vocabulary.CANCELS.search(text.words))
+    if not dated or (is_signature and not cancels):
+        is_away = bool(note.names and vocabulary.PART_OF_MONTH.search(text.words))  # 王芳下旬外出
+        return text._replace(is_pressing=text.is_pressing or is_away)
+    is_change = line.has(kinds.REMARK_KINDS) or bool(kinds.NEGATION.search(text.words))
+    is_pressing = cancels or (is_change and line.has(kinds.DATE) and not note.names)
+    # 周末及节假日休息 is a standing rule, which the duty's own calendar follows.
+    if vocabulary.CONDITIONS.search(text.words) and not line.has(kinds.DATE):
+        is_pressing = False
     # 16日起 (from the 16th) and 9日以后 (after the 9th) reach further than the day that they name.
     if vocabulary.OPEN_ENDED.search(line.text):
         days = [Slot(weekdays=tuple(range(7)))]
@@ -86,7 +87,7 @@ def _list_governed(text: UnusedText, note: Note, turns: Sequence[Turn]) -> list[
         return [any(_may_share_day(turn.slot, slot) for slot in text.days) for turn in turns]
     if is_personal:
         return [turn.name in note.names for turn in turns]
-    is_general = cancels or bool(vocabulary.PERIODS.search(text.words))
+    is_general = cancels or text.is_pressing or bool(vocabulary.PERIODS.search(text.words))
     return [is_general] * len(turns)
 
 

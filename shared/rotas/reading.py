@@ -19,6 +19,7 @@ from shared.rotas.groups import expand_groups
 from shared.rotas.header_rows import RowClassifier
 from shared.rotas.lines import LineReader
 from shared.rotas.marks import Key
+from shared.rotas.misreadings import clear_false_alarms
 from shared.rotas.names import KnownNames
 from shared.rotas.notes import apply_note
 from shared.rotas.records import RotaReading, Slot, Turn
@@ -112,6 +113,7 @@ def read_rota(
     if len(turns) > MAX_TURNS or sum(len(turn.unused) for turn in turns) > _MAX_GOVERNED:
         raise _too_large()
     turns = list(dict.fromkeys(map(_drop_quoted, seat_stand_ins(turns))))
+    turns = clear_false_alarms(turns)
     note_texts = [text for reading in readings.values() for text in reading.unused]
     governing = [text for turn in turns for text in turn.unused]
     return RotaReading(turns, list(dict.fromkeys(governing + note_texts)))

@@ -38,6 +38,10 @@ class Slot:
     def has_days(self) -> bool:
         return bool(self.first or self.weekdays)
 
+    @property
+    def is_one_date(self) -> bool:
+        return bool(self.first and not self.last)
+
     def over(self, general: "Slot") -> "Slot":
         """Fill in what is missing from a more general statement, such as a heading."""
         dated = self if self.first else general

@@ -48,7 +48,9 @@ AXIS_KINDS = DAY_KINDS + SHIFT  # everything that says when
 REMARK_KINDS = OFF + INSTEAD + ARROW + CHANGE
 
 MAX_REMARK = 60
-NEGATION = re.compile(r"[不没无未别勿停改迟退病除]|有事|可能|临时|半天|\b(?:not?|off|leave|sick)\b")
+NEGATION = re.compile(
+    r"[不没无未别勿停改迟退病]|除(?!夕)|有事|可能|临时|半天|\b(?:not?|off|leave|sick)\b"
+)
 _READERS: dict[str, tuple[str, Callable[[str], Slot]]] = {
     "clock": (SHIFT, lambda text: Slot(shifts=(text,))),
     "month": (MONTH, dates.read_month),

@@ -11,6 +11,7 @@ from itertools import pairwise
 from shared.rotas import tokens as kinds
 from shared.rotas import vocabulary
 from shared.rotas.cells import Cell
+from shared.rotas.misreadings import contradicts_days, suggests_misreading
 from shared.rotas.records import Source, UnusedText
 from shared.rotas.tokens import Token, normalise, quote, select
 
@@ -70,10 +71,10 @@ def describe(
     if not (words or dropped):
         return []
     joined = " ".join((*dropped, *words))[:_MAX_TEXT]
-    needs_days = bool(dropped) or (gives_days and _contradicts_days(tokens, joined))
+    needs_days = bool(dropped) or (gives_days and contradicts_days(tokens, joined))
     if source == "cell" and select(tokens, kinds.DATE + kinds.WEEKDAY):
         source = "days"
-    is_pressing = needs_days or _is_pressing(tokens, joined, source)
+    is_pressing = needs_days or suggests_misreading(tokens, joined, source)
     text = quote(tokens, _MAX_TEXT)
     return [UnusedText(source, where, text, joined, is_pressing, needs_days=needs_days)]
 
@@ -82,41 +83,9 @@ def _list_dropped_days(tokens: Sequence[Token]) -> list[str]:
     """Return the 每周五 of 每周五（13日）, which is read as no more than that date's weekday."""
     dropped = []
     for pair in pairwise(select(tokens, kinds.DATE + kinds.WEEKDAY + kinds.NAME)):
-        if any(token.slot.first and not token.slot.last for token in pair):
+        if any(token.slot.is_one_date for token in pair):
             dropped += [token.text for token in pair if token.slot.is_weekly]
     return dropped
-
-
-def _contradicts_days(tokens: Sequence[Token], words: str) -> bool:
-    """Check for words that exclude some of the days beside them, or reach beyond them."""
-    days = select(tokens, kinds.DATE + kinds.WEEKDAY)
-    # The duty's own calendar follows a standing rule such as 每周五（节假日除外）.
-    if not days or (len(days) == 1 and vocabulary.CONDITIONS.search(words)):
-        return False
-    if vocabulary.CANCELS.search(words) or vocabulary.OPEN_ENDED.search(quote(tokens)):
-        return True
-    has_one_date = any(token.slot.first and not token.slot.last for token in days)
-    return not has_one_date and bool(vocabulary.PERIODS.search(words))
-
-
-def _is_pressing(tokens: Sequence[Token], words: str, source: Source) -> bool:
-    """Check for words that probably change who serves when, unlike the 带钥匙 of a remark."""
-    warnings = [vocabulary.CANCELS, vocabulary.PERIODS, vocabulary.VERSIONS]
-    if source in ("title", "sheet"):  # 寒假 (winter holidays) or 调整后 (revised) only names a rota
-        warnings = [vocabulary.CANCELS, vocabulary.PARTIAL]
-    if any(pattern.search(words) for pattern in warnings):
-        return source in ("cell", "days") or not vocabulary.CONDITIONS.search(words)
-    if source not in ("cell", "days", "heading"):
-        return False
-    has_days = bool(select(tokens, kinds.DAY_KINDS))
-    if has_days and vocabulary.OPEN_ENDED.search(quote(tokens)):
-        return True
-    # Words beside a weekday or a range may choose some of its days: 每月头两个周五.
-    has_one_date = any(token.slot.first and not token.slot.last for token in tokens)
-    has_several_days = has_days and not has_one_date
-    if has_several_days and vocabulary.ORDINALS.search(words):
-        return True
-    return source != "heading" and bool(kinds.NEGATION.search(words))
 
 
 def describe_rival(cell: Cell, source: Source) -> list[UnusedText]:

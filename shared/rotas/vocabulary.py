@@ -48,24 +48,39 @@ CANCELS = re.compile(
 )
 """Words that take duty away, as in 9日暂停值班."""
 
+VOID = re.compile(r"作废|废止|无效|过期|(?:暂停|取消)(?!期间)|\b(?:cancell?ed|void)\b")
+"""Words by which a title or a sheet's name withdraws its whole rota."""
+
+VOID_IN_NOTE = re.compile(
+    r"(?:[本此该]表|以上|^\W*(?:备?注:)?)已?(?:作废|废止|无效)"
+    "|(?:暂停|取消|停止)值[班勤]|值[班勤](?:暂停|取消)"
+)
+"""A note that withdraws this rota: 本表作废, but not 以前的值班表作废 (earlier rotas are void)."""
+
+PART_OF_MONTH = re.compile("[上下前后]?半个?月|[上中下]?旬")
 PERIODS = re.compile(
-    "半个?月|旬|月[初中底末]|[单双][日号数]|最后|[每间]隔|假[日期]|[寒暑]假|雨天|季|仅|只"
+    f"{PART_OF_MONTH.pattern}|月[初中底末]|[单双][日号数]|最后|[每间]隔|假[日期]|[寒暑]假|季"
 )
 """Days that the reader cannot list, such as 上半月 (the first half of the month)."""
+
+ONLY = re.compile("[仅只]")
+
+REPEATS_DAYS = re.compile(r"[从自止仅]|每?逢|每个|[一1]周|共[\d一二两三四五六七八九十]+天")
+"""Words that add nothing to a range or a weekday: 从2日到6日, 每逢周五."""
+
+OUTDATED = re.compile(r"(?<!\S)(?:[原旧][定版]?|[草初]稿|(?:调整|修[改订]|变更)前)(?!\S)")
+"""Whole words for an earlier version: the 原 of 原值班表, but not that of 草原 (grassland)."""
 
 VERSIONS = re.compile(
     "[草初]稿|过期|旧|原|调整|修[改订]|变更|更[新正]|最新|新[版表值]|^新$|拟|实际"
 )
-"""Words that set one version of a rota against another, as 原值班人 does."""
+"""Words that set one column of a rota against another, as 原值班人 does."""
 
-PARTIAL = re.compile("[草初]稿|过期|旧|原|(?:调整|修[改订]|变更)前|半个?月|旬|[单双][日号]")
-"""Words by which a title says that its rota is outdated, or holds for a part of the month."""
-
-CONDITIONS = re.compile("节假日|法定|如[遇有需因]|若|遇|雨")
+CONDITIONS = re.compile("节假日|法定|如[遇有需因]|若|遇|雨|不得|无故|严禁")
 """Words of a standing rule, such as 节假日除外, which a duty's own calendar usually follows."""
 
-OPEN_ENDED = re.compile("[日号]起|从|截[至止]|开始|[以之][前后]|[日号]后|为止|除")
-"""Words that make a day the edge of a period, or an exception: 16日起暂停."""
+OPEN_ENDED = re.compile("[日号]起|从|截[至止]|开始|[以之][前后]|[日号]后|为止|除(?![外夕])")
+"""Words that make a day the edge of a period, or all that is spared: 16日起暂停, 除周五外."""
 
 ORDINALS = re.compile(r"[一二三四五六七八九十两\d单双首末初前后隔逢每起止外月周]")
 """Signs of counting or choosing among days, as in 逢单 (on odd days) or 头两个 (the first two)."""

@@ -45,6 +45,10 @@ def list_doubts(*sheets, own_names=()):
         (f"青禾镇妇联2026年11月巾帼志愿者排班表\n{TABLE}\n注：请提前十分钟到岗", []),
         (f"{TABLE}\n注：月底交值班记录", ["王芳 月底交", "李娟 月底交"]),
         ("时间|值班人\n1、3、5周的周一|王芳", ["王芳 5周的!"]),
+        ("11月上半月值班表\n星期|值班人\n周一|王芳", ["王芳 上半月!"]),
+        (f"{TABLE}\n注：本表作废", ["王芳 本 作废!", "李娟 本 作废!"]),
+        (f"{TABLE}\n注：下旬暂停", ["王芳 下旬暂停!", "李娟 下旬暂停!"]),
+        ("时间|值班人\n从11月16日|王芳", ["王芳 从!"]),
         ("时间|值班人\n每周五、13日|王芳", ["王芳 每周五!"]),
         ("@所有人 姐妹们，11月值班安排如下[玫瑰]\n11月2日 王芳", []),
         ("@所有人 姐妹们，11月值班安排如下[作废]\n11月2日 王芳", ["王芳 作废!"]),
@@ -57,6 +61,35 @@ def list_doubts(*sheets, own_names=()):
 )
 def test_unused_words_make_the_turns_that_they_govern_doubtful(text, doubts):
     assert list_doubts(build_sheet(text)) == doubts
+
+
+NOTES = (
+    *("中午休息一小时", "不得无故取消值班", "下班关门关窗", "11月3日有上级检查", "不含午休"),
+    *("本表自11月1日起执行", "以前的值班表作废", "王芳负责月底汇总", "除值班外还要打扫卫生"),
+)
+TITLES = ("11月上半月", "旧衣回收", "国庆放假", "休息日", "草原妇女微家", "停课期间", "草稿")
+DAYS = (
+    *("11月2日（雨天）", "11月2日（假期）", "11月2日（除夕）", "每周五（节假日除外）", "每逢周五"),
+    *("从11月2日到11月6日", "仅周五", "每个周五", "11月2日至6日（共五天）", "11月上旬（2日-6日）"),
+)
+REMARKS = ("新人", "原村主任", "雨天带伞", "周一")
+HEADINGS = ("实际值班人", "拟值班人员", "值班人（只填一人）", "调整后值班人")
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        *(f"{TABLE}\n注：{note}" for note in NOTES),
+        *(f"{title}值班表\n{TABLE}" for title in TITLES),
+        *(f"日期|值班人\n{days}|王芳\n11月30日|李娟" for days in DAYS),
+        *(f"日期|值班人|备注\n11月2日|王芳|{remark}\n11月3日|李娟|" for remark in REMARKS),
+        *(TABLE.replace("值班人", heading) for heading in HEADINGS),
+    ],
+)
+def test_a_text_that_agrees_with_the_turns_is_reported_but_not_pressing(text):
+    reading = read_rota([build_sheet(text)], PEOPLE)
+
+    assert {unused.is_pressing or unused.needs_days for unused in reading.unused} == {False}
 
 
 def test_a_title_may_repeat_the_names_of_the_duty_and_its_office():
