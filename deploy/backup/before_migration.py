@@ -12,6 +12,7 @@ from deploy.backup.snapshot import open_snapshot
 from deploy.backup.writer import DATABASES, open_atomic, write
 from deploy.keys import secret_store
 from deploy.local.upgrade_backup import read_pending, write_pending
+from shared.storage.client import PrimaryClient
 
 
 def back_up(mongo_uri: str, folder: Path) -> Path:
@@ -21,7 +22,7 @@ def back_up(mongo_uri: str, folder: Path) -> Path:
     """
     secrets = secret_store.load_secrets()
     keys = secret_store.get_keys("BACKUP_KEYS", secrets)
-    with MongoClient[Document](mongo_uri, appname="backup") as client:
+    with PrimaryClient(mongo_uri, appname="backup") as client:
         pending = read_pending(folder)
         if pending and _read_formats(client) != pending["formats"]:
             return Path(pending["backup"])

@@ -1,9 +1,8 @@
 """Let the local MongoDB use more memory for a restore, after which it is stopped."""
 
 import psutil
-from pymongo import MongoClient
 
-from deploy.backup.contents import Document
+from shared.storage.client import PrimaryClient
 
 _MIB = 2**20
 _CACHE_MIB = (256, 2048)
@@ -18,7 +17,7 @@ def prepare_for_loading(mongo_uri: str) -> None:
     cache = _within(free // 4, *_CACHE_MIB)
     sort = _within(free // 8, *_SORT_MIB)
     eviction = "eviction_target=80,eviction_dirty_target=40,eviction_updates_target=20"
-    with MongoClient[Document](mongo_uri, appname="restore") as client:
+    with PrimaryClient(mongo_uri, appname="restore") as client:
         client.admin.command(
             "setParameter",
             wiredTigerEngineRuntimeConfig=f"cache_size={cache}M,{eviction},eviction_updates_trigger=30",
@@ -29,7 +28,7 @@ def prepare_for_loading(mongo_uri: str) -> None:
 
 def finish_loading(mongo_uri: str) -> None:
     """Put the snapshot history back to MongoDB's default, which the services' queries need."""
-    with MongoClient[Document](mongo_uri, appname="restore") as client:
+    with PrimaryClient(mongo_uri, appname="restore") as client:
         client.admin.command("setParameter", minSnapshotHistoryWindowInSeconds=300)
 
 

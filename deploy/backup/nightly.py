@@ -18,12 +18,10 @@ from datetime import datetime, time, timedelta
 from pathlib import Path
 from typing import Protocol
 
-from pymongo import MongoClient
-
 from deploy.backup import settings as backup_settings
 from deploy.backup import status
 from deploy.backup.catalogue import Catalogue, Entry, Place
-from deploy.backup.contents import Document, read
+from deploy.backup.contents import read
 from deploy.backup.encryption import decrypt_blocks
 from deploy.backup.failures import BackupFailed, explain, not_mounted
 from deploy.backup.folders import CopyFolder, Folder, new_file, require_space, rewind_to_disk
@@ -38,6 +36,7 @@ from shared.health.store import SERVICE
 from shared.observability import logs
 from shared.pages import Bilingual
 from shared.storage import clock_guard, restore_hold
+from shared.storage.client import PrimaryClient
 from shared.storage.mongo import Db
 from shared.time.clock import Clock, system_clock
 
@@ -227,7 +226,7 @@ def run(*, force: bool) -> Path:
     secrets = secret_store.load_secrets()
     with (
         interruptible("interrupted: no partial backup was kept"),
-        MongoClient[Document](get_endpoints().mongo_uri, appname="backup") as client,
+        PrimaryClient(get_endpoints().mongo_uri, appname="backup") as client,
     ):
         backup = NightlyBackup(settings, secrets, client, database_of(SERVICE), system_clock)
         return backup.run(force=force)

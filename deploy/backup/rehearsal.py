@@ -8,14 +8,14 @@ from pathlib import Path
 
 import click
 import psutil
-from pymongo import MongoClient
 
-from deploy.backup.contents import Document, Manifest
+from deploy.backup.contents import Manifest
 from deploy.backup.folders import require_space
 from deploy.keys import secret_store
 from deploy.local import keys
 from services.notifications.channels.store import configuration
 from services.notifications.webhooks.store import ENDPOINTS
+from shared.storage.client import PrimaryClient
 
 ENVIRONMENT = {"SMTP_HOST": "", "SMS_APP_ID": "", "GROUP_KEY": "", "METRICS_PORT": "0"}
 """Switches off the channels and ports that the operator's settings would give the services."""
@@ -53,6 +53,6 @@ def temporary_folder(data: Path, manifest: Manifest, secrets: Mapping[str, str])
 
 def remove_channels(mongo_uri: str, database: str = "kindhours_notifications") -> None:
     """Delete the restored copy of the channels' settings and the webhook endpoints."""
-    with MongoClient[Document](mongo_uri, appname="restore") as client:
+    with PrimaryClient(mongo_uri, appname="restore") as client:
         for collection in (configuration.COLLECTION, ENDPOINTS):
             client[database][collection].delete_many({})

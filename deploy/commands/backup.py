@@ -4,12 +4,10 @@ from datetime import datetime
 from pathlib import Path
 
 import click
-from pymongo import MongoClient
 from rich.console import Console
 from rich.filesize import decimal
 
 from deploy.backup import nightly
-from deploy.backup.contents import Document
 from deploy.backup.failures import BackupFailed, explain_output
 from deploy.backup.folders import new_file
 from deploy.backup.progress_bar import phase
@@ -19,6 +17,7 @@ from deploy.backup.writer import open_atomic, write
 from deploy.keys import secret_store
 from deploy.local.discovery import get_endpoints
 from deploy.signals import interruptible
+from shared.storage.client import PrimaryClient
 from shared.storage.format import Unfit
 
 
@@ -59,7 +58,7 @@ def _back_up_to(file: Path) -> None:
     try:
         with (
             interruptible("interrupted: nothing was written"),
-            MongoClient[Document](get_endpoints().mongo_uri, appname="backup") as client,
+            PrimaryClient(get_endpoints().mongo_uri, appname="backup") as client,
             phase(console, "copying") as on_progress,
             open_atomic(file) as out,
         ):

@@ -32,6 +32,7 @@ from deploy.local.processes import REFUSED
 from deploy.local.upgrade_backup import BACKED_UP, read_pending
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.messaging.connection import connection_to
+from shared.storage.client import PrimaryClient
 from shared.storage.format import Format, Unfit, migrate, plan
 from shared.storage.indexes import sync_indexes, undeclared
 from shared.storage.mongo import Db
@@ -67,9 +68,7 @@ def command(dry_run: bool, backup_to: Path | None, stop_after_backup: bool) -> N
     endpoints = get_endpoints()
     console = Console(highlight=False, emoji=False, markup=False, soft_wrap=True)
     # No socket timeout: indexing millions of documents is slow.
-    with MongoClient[Any](
-        endpoints.mongo_uri, tz_aware=True, w="majority", readConcernLevel="majority"
-    ) as client:
+    with PrimaryClient(endpoints.mongo_uri, tz_aware=True, readConcernLevel="majority") as client:
 
         def database_of(service: str) -> Db:
             return client[f"kindhours_{service}"]

@@ -60,6 +60,7 @@ from services.notifications.store import Store
 from shared.contracts.catalogue import KEY_USES
 from shared.health.store import SERVICE
 from shared.storage import restore_hold
+from shared.storage.client import PrimaryClient
 from shared.time.clock import system_clock
 
 _TIMEOUT_SECONDS = 600
@@ -242,7 +243,7 @@ def _restore_local(
 
     def fill(mongo_uri: str) -> None:
         prepare_for_loading(mongo_uri)
-        with MongoClient[Document](mongo_uri, appname="restore") as client:
+        with PrimaryClient(mongo_uri, appname="restore") as client:
             if new_secrets:
                 require_empty(client)  # no data may still need the earlier secrets
                 secret_store.adopt(STATE, new_secrets)
@@ -302,7 +303,7 @@ def _load_databases(
         _record_restore(client, manifest, console)
         delete_queues(amqp_uri)
 
-    with MongoClient[Document](mongo_uri, appname="restore") as client:
+    with PrimaryClient(mongo_uri, appname="restore") as client:
         require_empty(client)
         with phase(console, "restoring") as on_progress:
             load(client, manifest, pause_endpoints(parts), on_progress, finish)

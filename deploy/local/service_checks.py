@@ -14,6 +14,7 @@ from shared.contracts.catalogue import SERVICES
 from shared.health import store
 from shared.health.checks import TIMEOUT_SECONDS
 from shared.health.services import check_service
+from shared.storage.client import PrimaryClient
 from shared.storage.mongo import Document
 from shared.time.clock import system_clock
 
@@ -22,7 +23,7 @@ _INTERVAL = timedelta(seconds=15)
 
 def record_until(stop_requested: threading.Event, mongo_uri: str) -> None:
     """Keep the records current until the event is set, and leave none behind."""
-    with pymongo.MongoClient[Document](mongo_uri, tz_aware=True, appname="run") as client:
+    with PrimaryClient(mongo_uri, tz_aware=True, appname="run") as client:
         _forget_all(client)
         while not stop_requested.wait(_INTERVAL.total_seconds()):
             record_faults(client)

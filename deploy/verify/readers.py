@@ -17,7 +17,7 @@ from datetime import datetime, timedelta
 from itertools import groupby
 from typing import Any, TypeVar
 
-from pymongo import ASCENDING, MongoClient
+from pymongo import ASCENDING
 from pymongo.client_session import ClientSession
 from pymongo.database import Database
 
@@ -26,6 +26,7 @@ from shared.contracts.catalogue import SERVICES
 from shared.contracts.envelope import Event
 from shared.storage import outbox
 from shared.storage.cached_collections import ServiceDatabase
+from shared.storage.client import PrimaryClient
 
 Document = dict[str, Any]
 Db = Database[Document]
@@ -94,9 +95,7 @@ class Databases:
 
 def open_databases(mongo_uri: str, names: Mapping[str, str] | None = None) -> Databases:
     """Connect with an operator's URI. ``names`` overrides the default ``kindhours_<service>``."""
-    client: MongoClient[Document] = MongoClient(
-        mongo_uri, tz_aware=True, readConcernLevel="majority", appname="verify"
-    )
+    client = PrimaryClient(mongo_uri, tz_aware=True, readConcernLevel="majority", appname="verify")
     defaults = {service: f"kindhours_{service}" for service in SERVICES}
     by_service = {
         service: ServiceDatabase(client, name, service)

@@ -9,7 +9,7 @@ import socket
 import time
 from contextlib import suppress
 from typing import Any
-from urllib.parse import parse_qsl, urlsplit
+from urllib.parse import parse_qsl, urlencode, urlsplit
 
 import amqp
 from kombu import Connection
@@ -17,6 +17,8 @@ from kombu.transport import pyamqp
 
 _TLS = "amqps://"
 _FILES = {"cacertfile": "ca_certs", "certfile": "certfile", "keyfile": "keyfile"}
+# kombu would apply any other option too: "?heartbeat=0" would stop a worker noticing a dead node.
+_KOMBU_OPTIONS = ("ssl", "login_method")
 # Splits "amqp://user:password@a,b/%2F" into "amqp://user:password@", "a,b" and "/%2F".
 _URI = re.compile(r"(\w+://(?:[^/?]*@)?)([^/?]*)(.*)")
 _UNESCAPED_VHOST = re.compile(r"(://[^/?;]*)//(?=[?;]|$)")
@@ -74,10 +76,12 @@ def standardise_uri(amqp_uri: str) -> str:
 
 def _node_settings(uri: str, heartbeat: int, reply_seconds: float) -> Connection:
     tls = None
-    if uri.startswith(_TLS):
-        uri, _, query = uri.partition("?")
+    uri, _, query = uri.partition("?")
+    if uri.lower().startswith(_TLS):
         files = {_FILES[name]: file for name, file in parse_qsl(query) if name in _FILES}
         tls = {"server_hostname": urlsplit(uri).hostname, **files}
+    elif options := [pair for pair in parse_qsl(query) if pair[0].startswith(_KOMBU_OPTIONS)]:
+        uri += f"?{urlencode(options)}"
     settings = Connection(
         uri,
         heartbeat=heartbeat,

@@ -11,8 +11,9 @@ without a token is not cached.
 
 import secrets
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
+from bson import Timestamp
 from pymongo import ASCENDING, UpdateMany
 from pymongo.client_session import ClientSession
 from pymongo.database import Database
@@ -37,14 +38,27 @@ def versioned_collections(service: str) -> frozenset[str]:
     return frozenset((*_EVERYWHERE, *_BY_SERVICE.get(service, ())))
 
 
-def load(database: Database[Any]) -> Mapping[str, str]:
-    """Return the tokens by collection."""
-    rows = database[COLLECTION].find(sort=[("_id", ASCENDING)])
-    return {row["_id"]: row["token"] for row in rows}
+class Version(NamedTuple):
+    """The tokens by collection, and the cluster time at which they were read."""
+
+    tokens: Mapping[str, str]
+    read_at: Timestamp | None
+
+    def token_of(self, collection: str) -> str | None:
+        return self.tokens.get(collection) or self.tokens.get(ALL)
 
 
-def token_of(version: Mapping[str, str], collection: str) -> str | None:
-    return version.get(collection) or version.get(ALL)
+def load(database: Database[Any]) -> Version:
+    """Read the tokens with the client's majority read concern.
+
+    After a snapshot read, ``read_at`` could be the time of a write that a majority still lacks, and
+    the next query would wait for it.
+    """
+    client = database.client
+    with client.start_session() as session:
+        rows = client[database.name][COLLECTION].find(sort=[("_id", ASCENDING)], session=session)
+        tokens = {row["_id"]: row["token"] for row in rows}
+        return Version(tokens, session.operation_time)
 
 
 def record_change(database: Database[Any], collection: str, session: ClientSession) -> None:

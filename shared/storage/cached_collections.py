@@ -22,16 +22,18 @@ moment. A collection ``is_versioned`` if it has a token.
 
 import time
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from typing import Any, Self
 
 import bson
 from bson.errors import InvalidDocument
 from pymongo import MongoClient
+from pymongo.client_session import ClientSession
 from pymongo.cursor import Cursor
 from pymongo.database import Database
 
 from shared.storage import cache_version, read_cache
-from shared.storage.read_cache import Replies, current_scope
+from shared.storage.read_cache import Memory, Replies, current_scope
 from shared.storage.watched_collections import Document, WatchedCollection, options_of
 
 _READ_ONCE = frozenset({"people", "teams", "data_keys"})
@@ -113,27 +115,41 @@ class CachedCollection(WatchedCollection):
             return None
         memory = scope.memory()
         if self.full_name not in memory.replies:
-            token = None
             # A pinned scope must not see later data, nor leave its earlier data to others.
-            if self.is_versioned and not scope.is_pinned:
-                if self.database.name not in memory.versions:
-                    memory.versions[self.database.name] = cache_version.load(self.database)
-                token = cache_version.token_of(memory.versions[self.database.name], self.name)
-            memory.replies[self.full_name] = self._replies_of_process(token) if token else Replies()
+            is_shared = self.is_versioned and not scope.is_pinned
+            replies = self._replies_of_process(memory) if is_shared else Replies()
+            memory.replies[self.full_name] = replies
         return memory.replies[self.full_name]
 
-    def _replies_of_process(self, token: str) -> Replies:
-        """Return the replies for this token.
+    @contextmanager
+    def session_to_fill(self, replies: Replies) -> Iterator[ClientSession | None]:
+        """Yield a causally consistent session, whose queries are never older than the token.
 
-        They are read after the token, so they can be newer than it but never older.
+        Otherwise, during a failover, one member could give the token and another, which lags, the
+        data. The old data would then stay cached under the new token.
         """
+        if replies.token_read_at is None:
+            yield None
+            return
+        with self.database.client.start_session(causal_consistency=True) as session:
+            session.advance_operation_time(replies.token_read_at)
+            yield session
+
+    def _replies_of_process(self, memory: Memory) -> Replies:
+        """Return the process's replies for the collection's token, or new ones if it has none."""
+        if self.database.name not in memory.versions:
+            memory.versions[self.database.name] = cache_version.load(self.database)
+        version = memory.versions[self.database.name]
+        token = version.token_of(self.name)
+        if token is None:
+            return Replies()
         replies = process_replies.get(self._key)
         if (
             replies is None
             or replies.token != token
             or time.monotonic() - replies.created_at > _MAX_AGE_SECONDS
         ):
-            replies = Replies(token)
+            replies = Replies(token, version.read_at)
             process_replies[self._key] = replies
         return replies
 
@@ -144,7 +160,8 @@ class CachedCollection(WatchedCollection):
             return method(*arguments, **named)
         if reply := replies.get(query):
             return bson.decode(reply, self.codec_options)["value"]
-        value = method(*arguments, **named)
+        with self.session_to_fill(replies) as session:
+            value = method(*arguments, **named | {"session": session})
         replies.put(query, bson.encode({"value": value}))
         return value
 
@@ -209,8 +226,8 @@ class _Query:
     def to_list(self) -> list[Document]:
         return list(self)
 
-    def _open_cursor(self) -> Any:
-        cursor = self._collection.find_uncached(*self._arguments, **self._named)
+    def _open_cursor(self, session: ClientSession | None = None) -> Any:
+        cursor = self._collection.find_uncached(*self._arguments, **self._named, session=session)
         for name, arguments in self._steps:
             cursor = getattr(cursor, name)(*arguments)
         self._cursor = cursor
@@ -265,10 +282,11 @@ class _Query:
         documents: dict[str, Document] = {}
         if missing:
             condition = {"_id": missing[0] if len(missing) == 1 else {"$in": missing}}
-            cursor = self._collection.find_uncached(
-                condition, *self._arguments[1:], batch_size=_MAX_IDS + 1
-            )
-            documents = {document["_id"]: document for document in cursor}
+            with self._collection.session_to_fill(replies) as session:
+                cursor = self._collection.find_uncached(
+                    condition, *self._arguments[1:], batch_size=_MAX_IDS + 1, session=session
+                )
+                documents = {document["_id"]: document for document in cursor}
         for key in missing:
             reply = bson.encode(documents[key]) if key in documents else _MISSING
             replies.put(query, reply, key)
@@ -280,13 +298,14 @@ class _Query:
     def _read_and_keep(self, query: bytes, replies: Replies) -> Iterator[Document]:
         """Yield MongoDB's documents, and keep them if the caller reads all and they are few."""
         reply = bytearray()
-        cursor = self._open_cursor()
-        for document in cursor:
-            reply += bson.encode(document)
-            yield document
-            if len(reply) > read_cache.MAX_BYTES:
-                yield from cursor
-                return
+        with self._collection.session_to_fill(replies) as session:
+            cursor = self._open_cursor(session)
+            for document in cursor:
+                reply += bson.encode(document)
+                yield document
+                if len(reply) > read_cache.MAX_BYTES:
+                    yield from cursor
+                    return
         replies.put(query, bytes(reply))
 
 

@@ -1,34 +1,29 @@
-"""Connect to MongoDB and run transactions with retries."""
+"""Connect a service to MongoDB, and choose the moment that its queries see."""
 
-import random
 import re
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from bson import Timestamp
-from pymongo import MongoClient, ReadPreference, WriteConcern, network_layer, timeout
-from pymongo.client_session import ClientSession
+from pymongo import network_layer, timeout
 from pymongo.collection import Collection
 from pymongo.database import Database
-from pymongo.errors import ConnectionFailure, OperationFailure
 from pymongo.read_concern import ReadConcern
 
-from shared.refusal import TooMany
 from shared.settings import Settings
 from shared.storage.cached_collections import ServiceDatabase
+from shared.storage.client import PrimaryClient
 from shared.storage.read_cache import cached_reads
+from shared.storage.transactions import RETRY_TIMEOUT_SECONDS as RETRY_TIMEOUT_SECONDS
+from shared.storage.transactions import Busy as Busy
+from shared.storage.transactions import transaction as transaction
 
 Document = dict[str, Any]
 Db = Database[Document]
-Result = TypeVar("Result")
 
-RETRY_TIMEOUT_SECONDS = 8.0
-# TransactionExceededLifetimeLimitSeconds and TransactionTooLargeForCache: a retry would fail too.
-_TOO_LARGE_CODES = {290, 388}
-_MAX_BACKOFF_SECONDS = 0.1
 _PIN_SECONDS = 240.0  # leaves the last query a minute of MongoDB's five minutes of history
 
 
@@ -69,16 +64,6 @@ class _SnapshotReads(ReadConcern):
         return {"level": "snapshot"}
 
 
-class Busy(TooMany):
-    """Raised when a transaction times out under contention or is too large for this machine.
-
-    Callers that process batches can retry with half the batch.
-    """
-
-    zh = "当前访问人数较多，请稍后再试。"
-    en = "The system is busy. Please try again in a moment."
-
-
 def connect(settings: Settings, *, snapshot_reads: bool = True) -> Db:
     """Return the service's database, with UTC datetimes. Requests wait 5 seconds for a primary.
 
@@ -91,10 +76,9 @@ def connect(settings: Settings, *, snapshot_reads: bool = True) -> Db:
     """
     monitoring = _CLUSTER if _CLUSTER_URI.match(settings.mongo_uri) else _SINGLE_SERVER
     network_layer._POLL_TIMEOUT = monitoring.between_wake_ups
-    client: MongoClient[Document] = MongoClient(
+    client = PrimaryClient(
         settings.mongo_uri,
         tz_aware=True,
-        w="majority",
         readConcernLevel="majority",
         serverSelectionTimeoutMS=5000,
         heartbeatFrequencyMS=monitoring.between_checks * 1000,
@@ -150,65 +134,3 @@ def query_deadline(deadline: float) -> Iterator[None]:
 def estimate_count(collection: Collection[Document]) -> int:
     """Estimate the number of documents without reading any, also on a snapshot connection."""
     return collection.with_options(read_concern=ReadConcern()).estimated_document_count()
-
-
-def transaction(
-    database: Db,
-    work: Callable[[ClientSession], Result],
-    *,
-    patience: float = RETRY_TIMEOUT_SECONDS,
-) -> Result:
-    """Run ``work`` in a transaction, retrying on transient errors such as write conflicts.
-
-    ``work`` may run several times, and its exceptions propagate. Raises Busy after ``patience``
-    seconds of conflicts.
-    """
-    deadline = time.monotonic() + patience
-    pause = 0.002
-    with database.client.start_session() as session:
-        while True:
-            try:
-                return _run_attempt(session, work)
-            except (OperationFailure, ConnectionFailure) as error:
-                code = error.code if isinstance(error, OperationFailure) else None
-                if code in _TOO_LARGE_CODES:
-                    raise Busy(seconds=2) from error
-                if not error.has_error_label("TransientTransactionError"):
-                    raise
-                if time.monotonic() >= deadline:
-                    if isinstance(error, OperationFailure):
-                        raise Busy(seconds=2) from error
-                    raise
-            time.sleep(random.uniform(0, pause))
-            pause = min(pause * 2, _MAX_BACKOFF_SECONDS)
-
-
-def _run_attempt(session: ClientSession, work: Callable[[ClientSession], Result]) -> Result:
-    session.start_transaction(
-        read_concern=ReadConcern("snapshot"),
-        write_concern=WriteConcern("majority"),
-        read_preference=ReadPreference.PRIMARY,
-    )
-    with cached_reads(is_transaction=True):
-        try:
-            result = work(session)
-        except BaseException:
-            if session.in_transaction:
-                session.abort_transaction()
-            raise
-        _commit(session)
-    return result
-
-
-def _commit(session: ClientSession) -> None:
-    """Commit, retrying if the result is unknown. Committing twice is safe."""
-    for _ in range(5):
-        try:
-            session.commit_transaction()
-            return
-        except (OperationFailure, ConnectionFailure) as error:
-            if not error.has_error_label("UnknownTransactionCommitResult"):
-                raise
-            last_error = error
-            time.sleep(0.2)
-    raise last_error

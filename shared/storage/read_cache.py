@@ -10,13 +10,17 @@ go to MongoDB.
 """
 
 import time
-from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Hashable, Iterable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from copy import copy
 from dataclasses import dataclass, field
 from functools import wraps
 from typing import Any, TypeVar, cast
+
+from bson import Timestamp
+
+from shared.storage.cache_version import Version
 
 Lookup = TypeVar("Lookup", bound=Callable[..., Any])
 
@@ -30,8 +34,9 @@ _MAX_RESULTS = 1_000
 class Replies:
     """One collection's replies as BSON, by query. It starts again when it is full."""
 
-    def __init__(self, token: str = "") -> None:
+    def __init__(self, token: str = "", token_read_at: Timestamp | None = None) -> None:
         self.token = token
+        self.token_read_at = token_read_at
         self.created_at = time.monotonic()
         self.size = 0
         self._replies: dict[tuple[bytes, str], bytes] = {}
@@ -59,7 +64,7 @@ class Memory:
     """A scope's knowledge since it last forgot."""
 
     created_at: float = field(default_factory=time.monotonic)
-    versions: dict[str, Mapping[str, str]] = field(default_factory=dict)  # by database
+    versions: dict[str, Version] = field(default_factory=dict)  # by database
     replies: dict[str, Replies] = field(default_factory=dict)  # by database and collection
     results: dict[Hashable, tuple[object, Any]] = field(default_factory=dict)  # (store, result)
 

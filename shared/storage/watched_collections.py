@@ -22,6 +22,7 @@ from pymongo.results import (
 
 from shared.storage import cache_version
 from shared.storage.read_cache import current_scope, forget_reads
+from shared.storage.transactions import transaction
 
 Document = dict[str, Any]
 Result = TypeVar("Result")
@@ -98,8 +99,7 @@ class WatchedCollection(Collection[Document]):
             write = partial(self._write_with_token, partial(method, *arguments, **named))
             if is_in_transaction:
                 return write(named["session"])
-            with self.database.client.start_session() as own:
-                return own.with_transaction(write)  # with the connection's majority concerns
+            return transaction(self.database, write)
         finally:
             # Also after an error: a duplicate key shows that someone else has written.
             if is_in_transaction and (scope := current_scope.get()):

@@ -15,7 +15,6 @@ from unittest.mock import patch
 
 import structlog
 from flask.testing import FlaskClient
-from pymongo import MongoClient
 
 from deploy.local.keys import DATA_KEYS, token_pair
 from deploy.verify.readers import Databases
@@ -24,6 +23,7 @@ from shared.context import Context
 from shared.contracts.catalogue import SERVICES
 from shared.messaging.batch import Handler
 from shared.settings import Settings
+from shared.storage.client import PrimaryClient
 from shared.storage.mongo import connect
 from tests.simulation.writes import WriteListener
 from tests.support.databases import Snapshot, restore, take_snapshot
@@ -77,8 +77,8 @@ class System:
         # Reset codes are issued as events, but no service has a channel that could send them.
         self._own["volunteers"] = replace(self._own["volunteers"], code_channels={"sms": True})
         self._apps: dict[str, SharedApp] = {}
-        listening_client = partial(MongoClient, event_listeners=[self.writes])
-        with patch("shared.storage.mongo.MongoClient", listening_client):
+        listening_client = partial(PrimaryClient, event_listeners=[self.writes])
+        with patch("shared.storage.mongo.PrimaryClient", listening_client):
             self.db = Databases(**{name: connect(row) for name, row in self._general.items()})
 
     def start(self) -> None:

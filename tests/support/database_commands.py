@@ -1,8 +1,8 @@
 """Count MongoDB commands, a measure that does not depend on the machine's load."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from unittest.mock import patch
 
 from pymongo import MongoClient
@@ -20,13 +20,15 @@ from shared.storage.revocations import COLLECTION as REVOCATIONS
 
 
 class Commands(CommandListener):
-    """Records the names of the commands sent, in order."""
+    """Records the commands sent and their names, in order."""
 
     def __init__(self) -> None:
         self.names: list[str] = []
+        self.sent: list[Mapping[str, Any]] = []
 
     def started(self, event: CommandStartedEvent) -> None:
         self.names.append(event.command_name)
+        self.sent.append(event.command)
 
     def succeeded(self, event: CommandSucceededEvent) -> None:
         pass

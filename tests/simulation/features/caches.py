@@ -43,7 +43,7 @@ def cache_agrees(county):
 def _compare(county, service, name):
     database = county.db.of(service)
     replies = process_replies[service, name]
-    if replies.token != cache_version.token_of(cache_version.load(database), name):
+    if replies.token != cache_version.load(database).token_of(name):
         return  # the next request discards these replies
     for (query, record_id), reply in replies.items():
         parts = bson.decode(query, database.codec_options)["query"]

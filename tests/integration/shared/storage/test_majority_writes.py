@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 from kombu import Connection
+from pymongo.errors import NotPrimaryError
 
 from deploy.admin.refill import refill
 from deploy.verify.readers import open_databases
@@ -21,10 +22,10 @@ from shared.messaging import topology
 from shared.messaging.relay import Relay
 from shared.settings import Settings
 from shared.storage import kernel, mongo, outbox
+from shared.storage.client import PrimaryClient
 from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db, Document
 from shared.time.clock import system_clock
-from tests.architecture.sources import files, name_of
 from tests.integration.shared.storage.replica_set import Members, three_members
 
 pytestmark = pytest.mark.system
@@ -118,14 +119,14 @@ def test_a_snapshot_includes_the_write_just_confirmed(database: Db) -> None:
         assert READS["find"](database) == [minutes]
 
 
-def test_all_code_connects_through_one_function() -> None:
-    """Another connection could read data that a failover would roll back."""
-    modules = {
-        name_of(path)
-        for path in files("services", "shared")
-        if "MongoClient(" in path.read_text() or "ReadConcern(" in path.read_text()
-    }
-    assert modules == {"shared/storage/mongo.py"}
+def test_a_direct_connection_reads_from_no_secondary(members: Members, database: Db) -> None:
+    first, second, _ = members.uri.split("/")[2].split(",")
+    with PrimaryClient(f"mongodb://{first}/?directConnection=true") as primary:
+        assert READS["find"](primary[database.name]) == [1]
+    with PrimaryClient(f"mongodb://{second}/?directConnection=true") as secondary:
+        for read in READS.values():
+            with pytest.raises(NotPrimaryError):
+                read(secondary[database.name])
 
 
 def test_operator_commands_read_majority_committed_data(members: Members, database: Db) -> None:

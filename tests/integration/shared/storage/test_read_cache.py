@@ -17,14 +17,14 @@ from pymongo.errors import DuplicateKeyError
 from shared.background.jobs import Job, JobRunner
 from shared.messaging.batch import Handler, ReceivedEvent, process_received
 from shared.replicas.volunteers import Replicas
-from shared.storage import cache_version, cached_collections, read_cache
+from shared.storage import cache_version, cached_collections, read_cache, transactions
 from shared.storage.batching import Batcher
 from shared.storage.format import Format, migrate
-from shared.storage.mongo import connect, one_snapshot, transaction, without_snapshots
+from shared.storage.mongo import Busy, connect, one_snapshot, transaction, without_snapshots
 from shared.storage.read_cache import cacheable, cached_reads
 from shared.web import allow
 from shared.web.app import create_app
-from tests.support.database_commands import count_queries
+from tests.support.database_commands import count_queries, record_commands
 
 TOWN = {"_id": "town", "name": "东镇", "path": "/town/"}
 RENAME = {"$set": {"name": "新镇"}}
@@ -247,10 +247,10 @@ def test_a_write_that_changes_nothing_keeps_the_version(database):
     state = {"organisation_id": "town", "revision": 1, "name": "东镇"}
     replica = Replicas(database).kept["organisations"]
     replica.keep([state])
-    version = cache_version.load(database)
+    version = cache_version.load(database).tokens
     replica.keep([state])
     replica.rows.update_one({"_id": "unknown"}, RENAME)
-    assert cache_version.load(database) == version
+    assert cache_version.load(database).tokens == version
 
 
 def test_concurrent_writers_all_succeed(database):
@@ -278,7 +278,7 @@ def test_a_restore_and_its_migration_end_every_cache(database):
 def test_a_version_is_never_used_twice(database):
     """A counter would repeat itself when changes follow a restore of older data."""
     unwatched = database.client[database.name]
-    backup = cache_version.load(database)
+    backup = cache_version.load(database).tokens
     rename(database["organisations"])
     assert in_request(town_name, database) == "新镇"
     for name, token in backup.items():
@@ -430,3 +430,30 @@ def test_a_reply_beyond_the_limit_is_returned_whole(database, monkeypatch):
     for _ in range(2):
         assert in_request(read_in_every_way, database) == read_in_every_way(database)
     assert cached_collections.process_replies["hours", "organisations"].items() == []
+
+
+CACHED_QUERIES = {
+    "by id": lambda rows: rows.find_one({"_id": "town"}),
+    "search": lambda rows: rows.find({"name": "东镇"}).to_list(),
+    "distinct": lambda rows: rows.distinct("name"),
+    "count": lambda rows: rows.count_documents({}),
+}
+
+
+@pytest.mark.parametrize("query", CACHED_QUERIES.values(), ids=CACHED_QUERIES)
+def test_a_cached_query_asks_for_data_no_older_than_its_token(database, settings, query):
+    before_token = cache_version.load(database).read_at
+    with (
+        record_commands(settings.mongo_uri, database.name, "hours") as (recorded, commands),
+        cached_reads(),
+    ):
+        assert query(recorded["organisations"])
+        assert commands.sent[-1]["readConcern"]["afterClusterTime"] >= before_token
+
+
+def test_a_write_to_a_cached_collection_gives_up_like_any_transaction(database, monkeypatch):
+    monkeypatch.setitem(transactions.transaction.__kwdefaults__, "patience", 0.05)
+    with database.client.start_session() as blocker, blocker.start_transaction():
+        database["organisations"].update_one({"_id": "town"}, RENAME, session=blocker)
+        with pytest.raises(Busy):
+            database["organisations"].delete_one({"_id": "town"})
