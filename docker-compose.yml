@@ -288,7 +288,15 @@ services:
           {"user": "notifications", "vhost": "/", "configure": "^$$",
            "write": "^notifications[.](events|dead)$$", "read": "^notifications[.].+$$"},
           {"user": "registers", "vhost": "/", "configure": "^$$",
-           "write": "^registers[.](events|dead)$$", "read": "^registers[.].+$$"}]}
+           "write": "^registers[.](events|dead)$$", "read": "^registers[.].+$$"}],
+         "policies": [
+          {"vhost": "/", "name": "kindhours-readers", "pattern": "^reader[.]", "apply-to": "queues",
+           "priority": 0, "definition": {"delivery-limit": 1000, "dead-letter-exchange": "",
+                                         "dead-letter-routing-key": "readers.dead"}}],
+         "queues": [
+          {"vhost": "/", "name": "readers.dead", "durable": true, "auto_delete": false,
+           "arguments": {"x-queue-type": "quorum", "x-max-length-bytes": 200000000,
+                         "x-message-ttl": 604800000}}]}
     healthcheck:
       <<: *probe
       test: [CMD, rabbitmq-diagnostics, -q, check_port_connectivity]

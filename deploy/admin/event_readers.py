@@ -6,10 +6,14 @@ Readers are stored only in the broker. docs/api/rabbitmq.md describes them for i
 """
 
 import re
+from collections import Counter
 from datetime import timedelta
+from typing import Any
 from urllib.parse import urlsplit
 
-from deploy.local import users
+from amqp import Message, PreconditionFailed
+
+from deploy.local import reader_policy, users
 from shared.contracts.catalogue import exchange_name
 from shared.json_types import JsonDict
 from shared.messaging.connection import connection_to, node_uris, standardise_uri
@@ -21,13 +25,12 @@ PREFIX = "reader."
 _QUEUE_ARGUMENTS = {
     "x-queue-type": "quorum",
     # The services' queues reject new messages when full. Here, that would let a stopped reader
-    # hold up the relay of the hours service, so the oldest messages are dropped instead.
+    # hold up the relay of the hours service, so the oldest become dead letters instead.
     "x-overflow": "drop-head",
     "x-max-length-bytes": 50_000_000,
     "x-message-ttl": timedelta(days=7) // timedelta(milliseconds=1),
-    # RabbitMQ 4 drops a message after 20 deliveries, so a reader that keeps crashing would empty
-    # its queue. A large number works on 3.13 too, where -1 does not mean "no limit".
-    "x-delivery-limit": 1_000_000_000,
+    # The policy sets these too, but an operator's own broker may lack it.
+    **{f"x-{name}": value for name, value in reader_policy.LIMITS.items()},
 }
 _USER_LIMITS = {"max-connections": 10, "max-channels": 20}
 
@@ -37,7 +40,13 @@ def declare_queue(amqp_uri: str, reader: str) -> None:
     with connection_to(amqp_uri) as connection:
         connection.connect()
         channel = connection.channel()
-        channel.queue_declare(reader, durable=True, auto_delete=False, arguments=_QUEUE_ARGUMENTS)
+        count_dead_letters(channel)
+        try:
+            channel.queue_declare(
+                reader, durable=True, auto_delete=False, arguments=_QUEUE_ARGUMENTS
+            )
+        except PreconditionFailed:  # a queue of release 0.6, which gets its limit from the policy
+            channel = connection.channel()
         for event_type in EVENT_TYPES:
             channel.queue_bind(reader, exchange_name(event_type), reader_routing_key(event_type))
 
@@ -49,16 +58,53 @@ def delete_queue(amqp_uri: str, reader: str) -> None:
         connection.channel().queue_delete(reader)
 
 
+def count_dead_letters(channel: Any) -> int:
+    """Return the number of messages that readers did not take. Creates their queue if necessary."""
+    queue = channel.queue_declare(
+        reader_policy.DEAD_QUEUE,
+        durable=True,
+        auto_delete=False,
+        arguments=reader_policy.DEAD_QUEUE_ARGUMENTS,
+    )
+    return int(queue.message_count)
+
+
+def resend_dead_letters(amqp_uri: str) -> Counter[str]:
+    """Return each dead letter to its reader's queue, and count them by reader.
+
+    The broker discards those of a removed reader. An interruption can repeat a message, but cannot
+    lose one.
+    """
+    sent: Counter[str] = Counter()
+    with connection_to(amqp_uri) as connection:
+        connection.connect()
+        channel = connection.channel()
+        # A reader that still fails sends its messages back, so "until empty" might never end.
+        for _ in range(count_dead_letters(channel)):
+            letter = channel.basic_get(reader_policy.DEAD_QUEUE)
+            if letter is None:
+                break
+            reader = letter.headers["x-first-death-queue"]
+            # Without the headers, the message starts again with no deliveries.
+            properties = letter.properties | {"application_headers": {}}
+            channel.basic_publish_confirm(Message(letter.body, **properties), "", reader)
+            channel.basic_ack(letter.delivery_tag)
+            sent[reader] += 1
+    return sent
+
+
 def build_definitions(amqp_uri: str, reader: str, password: str) -> JsonDict:
-    """Describe the user for ``rabbitmqctl import_definitions``, with its password hashed."""
+    """Describe the user and its limits for ``import_definitions``, with its password hashed."""
     only_own_queue = f"^{re.escape(reader)}$"
     user = users.BusUser(reader, password, configure="^$", write="^$", read=only_own_queue)
     definitions = users.definitions([user])
     [account] = definitions["users"]
     [permissions] = definitions["permissions"]
+    vhost = connection_to(amqp_uri).virtual_host
     return {
         "users": [{**account, "limits": _USER_LIMITS}],
-        "permissions": [{**permissions, "vhost": connection_to(amqp_uri).virtual_host}],
+        "permissions": [{**permissions, "vhost": vhost}],
+        **reader_policy.definitions(vhost),
     }
 
 

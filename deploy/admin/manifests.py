@@ -11,7 +11,7 @@ import sys
 from collections.abc import Mapping
 from pathlib import Path
 
-from deploy.local import nginx, users
+from deploy.local import nginx, reader_policy, users
 from deploy.local.service_environment import (
     ENV_EXAMPLE,
     LOW_MEMORY_ENV,
@@ -63,7 +63,8 @@ def write(kind: str, folder: Path, values: Mapping[str, str]) -> None:
     }
     broker_users = [users.operator(values["BUS_OPERATOR"])]
     broker_users += [users.service(name, values[f"BUS_{name.upper()}"]) for name in SERVICES]
-    files["rabbitmq-users.json"] = json.dumps(users.definitions(broker_users), indent=1)
+    definitions = users.definitions(broker_users) | reader_policy.definitions()
+    files["rabbitmq-users.json"] = json.dumps(definitions, indent=1)
     files["nginx/kindhours.conf"] = _nginx_config(kind, values)
     if kind == "kubernetes":
         files["nginx/nginx.conf"] = nginx.TEMPLATE.with_name("container.conf").read_text()

@@ -16,6 +16,7 @@ from deploy.admin import event_readers
 from deploy.local import rabbitmq
 from deploy.local.discovery import STATE, get_endpoints
 from deploy.local.run_file import RunFile
+from shared.language.english import agree
 
 _VALID_NAME = re.compile(r"[a-z][a-z0-9-]{0,39}")  # "city-portal", but not "City" or "hours.*"
 
@@ -79,6 +80,21 @@ def remove(name: str) -> None:
     else:
         line = f"rabbitmqctl delete_user {reader}"
         _print_for_broker("The queue is deleted. To delete its user", line)
+
+
+@command.command()
+def resend() -> None:
+    """Send the readers the events that they did not take.
+
+    A message is kept aside for seven days if its reader requeued it 1,000 times, rejected it or
+    left it waiting too long. The messages of removed readers are discarded.
+    """
+    sent = event_readers.resend_dead_letters(get_endpoints(STATE).amqp_uri)
+    for reader, count in sorted(sent.items()):
+        name = reader.removeprefix(event_readers.PREFIX)
+        click.echo(agree(f"{name}: {count:,} message[s]", count))
+    if not sent:
+        click.echo("nothing to resend")
 
 
 def _list_names(endpoints: RunFile) -> list[str]:

@@ -6,6 +6,7 @@ from typing import Any
 
 from amqp import Message
 
+from deploy.admin.event_readers import count_dead_letters
 from shared.messaging.connection import connection_to
 
 _LISTEN_SECONDS = 1.0
@@ -36,6 +37,10 @@ class BrokerProbe:
         self._connection = connection
         self._is_blocked = False
         return self._publish()
+
+    def has_reader_dead_letters(self) -> bool:
+        """Return whether events did not reach an event reader. Call ``is_blocked`` first."""
+        return count_dead_letters(self._connection.default_channel) > 0
 
     def _set_blocked(self, *, is_blocked: bool) -> None:
         self._is_blocked = is_blocked

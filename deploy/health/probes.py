@@ -103,8 +103,16 @@ def _broker(site: Installation) -> Finding | None:
         return None
     try:
         is_blocked = site.broker.is_blocked()
+        has_reader_missed_events = not is_blocked and site.broker.has_reader_dead_letters()
     except Exception:
         return "failing", BROKER_UNREACHABLE.text
+    if has_reader_missed_events:
+        return "warning", Bilingual(
+            "有程序未能接收时长入账事件，这些事件保留七天。请修复该程序或删除其只读账号，"
+            "再运行 kindhours event-readers resend。",
+            "A program did not take some events about credited hours, which are kept for seven "
+            "days. Repair it or remove its reader, then run kindhours event-readers resend.",
+        )
     if not is_blocked:
         return "ok", Bilingual("可以接收消息。", "It accepts messages.")
     return "failing", Bilingual(

@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
-from deploy.local import keys, mongo, mongo_data, rabbitmq, users
+from deploy.local import keys, mongo, mongo_data, rabbitmq, reader_policy, users
 from deploy.local.processes import Process
 from shared.contracts.catalogue import SERVICES
 
@@ -63,7 +63,7 @@ def _start_rabbitmq(config: ServerConfig) -> None:
     secrets = config.secrets
     broker_users = [users.operator(secrets["BUS_OPERATOR"])]
     broker_users += [users.service(name, secrets[f"BUS_{name}"]) for name in SERVICES]
-    definitions = users.definitions(broker_users)
+    definitions = users.definitions(broker_users) | reader_policy.definitions()
     folder = config.folder / "rabbitmq"
     log = config.log("rabbitmq")
     broker = rabbitmq.process(folder, log, config.ports, definitions)

@@ -14,7 +14,10 @@ from click.testing import CliRunner, Result
 from kombu import Connection
 
 from deploy import cli
+from deploy.admin import event_readers
+from deploy.county.waiting import wait_for
 from deploy.demo.temporary_stack import DemoStack
+from deploy.local.reader_policy import DELIVERY_LIMIT
 from tests.journeys.api_walkthrough import Walkthrough
 
 EXAMPLE = Path(__file__).parents[2] / "docs/examples/publish_to_roster.py"
@@ -75,12 +78,28 @@ def test_example_goes_from_publishing_to_the_roster(
     def advance_clock(seconds: float) -> None:
         clock.move_to(clock.now() + timedelta(seconds=seconds))
 
-    runpy.run_path(str(EXAMPLE))["main"](clock.now(), advance_clock)
+    for _ in range(2):  # a learner runs it again after an edit
+        runpy.run_path(str(EXAMPLE))["main"](clock.now(), advance_clock)
 
-    assert capsys.readouterr().out.splitlines()[-2:] in [
-        [f"Received hours.hours_credited: {minutes} min", f"Roster: 王小芳, {minutes} min"]
-        for minutes in (1, 2)  # the clock also runs between the requests
-    ]
+        assert capsys.readouterr().out.splitlines()[-2:] in [
+            [f"Received hours.hours_credited: {minutes} min", f"Roster: 王小芳, {minutes} min"]
+            for minutes in (1, 2)  # the clock also runs between the requests
+        ]
+
+
+def test_queue_of_the_previous_release_gets_the_limit(live_system: DemoStack) -> None:
+    arguments = {"x-queue-type": "quorum", "x-delivery-limit": 1_000_000_000}
+    with Connection(live_system.stack.run.amqp_uri) as connection:
+        channel = connection.channel()
+        channel.queue_declare("reader.old", durable=True, auto_delete=False, arguments=arguments)
+        channel.basic_publish_confirm(Message("credited"), "", "reader.old")
+        event_readers.declare_queue(live_system.stack.run.amqp_uri, "reader.old")
+        for _ in range(DELIVERY_LIMIT + 1):
+            channel.basic_reject(channel.basic_get("reader.old").delivery_tag, requeue=True)
+        wait_for(lambda: event_readers.count_dead_letters(channel), "the dead letter", seconds=30)
+        assert run(live_system.stack.folder, "resend").output == "old: 1 message\n"
+        assert channel.basic_get("reader.old", no_ack=True).body == "credited"
+        channel.queue_delete("reader.old")
 
 
 @pytest.mark.parametrize("action", FORBIDDEN.values(), ids=FORBIDDEN)

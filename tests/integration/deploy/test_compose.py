@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import yaml
 
-from deploy.local import users
+from deploy.local import reader_policy, users
 from deploy.local.service_environment import ENV_EXAMPLE, ROOT
 from shared.contracts.catalogue import SERVICES
 
@@ -93,6 +93,7 @@ def test_broker_permissions_match_the_local_run(compose: dict[str, Any]) -> None
     content = yaml.safe_load(definitions.replace("$$", "$"))
     everybody = [users.operator(""), *(users.service(name, "") for name in SERVICES)]
     assert content["permissions"] == users.definitions(everybody)["permissions"]
+    assert content.items() >= reader_policy.definitions().items()
 
 
 def test_only_new_installations_get_newer_server_versions(compose: dict[str, Any]) -> None:
