@@ -49,11 +49,13 @@ class Account:
         return response.json()
 
 
-def publish(organiser: Account, start: datetime) -> str:
-    """Publish an activity with one shift, and return the shift's id."""
+def publish(organiser: Account, start: datetime) -> Any:
+    """Publish an activity with one shift, and return it."""
     shift = {
         "start": start.isoformat(),
-        "end": (start + timedelta(minutes=30)).isoformat(),
+        # Nobody can sign up for overlapping shifts. A run takes over a minute, so the next run's
+        # shift starts after this one ends.
+        "end": (start + timedelta(minutes=1)).isoformat(),
         "roles": [{"name": "reader", "places": 5}],
     }
     activity = {
@@ -66,14 +68,28 @@ def publish(organiser: Account, start: datetime) -> str:
         "shifts": [shift],
     }
     draft = organiser.call("POST", "/activities", activity)
-    published = organiser.call("POST", f"/activities/{draft['activity_id']}/publish")
-    return str(published["shifts"][0]["shift_id"])
+    return organiser.call("POST", f"/activities/{draft['activity_id']}/publish")
 
 
 def read_code(organiser: Account, shift_id: str) -> dict[str, str]:
     """Return the body of a check-in or check-out, with the digits on the organiser's screen."""
     code = organiser.call("GET", f"/shifts/{shift_id}/code")
     return {"shift_id": shift_id, "digits": code["digits"]}
+
+
+def attend(
+    volunteer: Account, organiser: Account, shift_id: str, wait: Callable[[float], None]
+) -> Any:
+    """Sign up, check in, stay for a minute and check out. Return the attendance."""
+    sign_up = volunteer.call("POST", f"/shifts/{shift_id}/sign-ups", {})
+    print(f"Signed up: {sign_up['status']}")
+
+    attendance = volunteer.call("POST", "/check-ins", read_code(organiser, shift_id))
+    print("Checked in; staying for a minute")
+    wait(60)  # only whole minutes count
+    volunteer.call("POST", "/check-outs", read_code(organiser, shift_id))
+    print("Checked out")
+    return attendance
 
 
 def receive_credit(broker: kombu.Connection, attendance_id: str) -> Any:
@@ -111,17 +127,17 @@ def main(now: datetime, wait: Callable[[float], None] = time.sleep) -> None:
     volunteer = Account(os.environ["VOLUNTEER_PHONE"], os.environ["VOLUNTEER_PASSWORD"])
 
     # A shift must start in the future. Check-in opens before it starts.
-    shift_id = publish(organiser, start=now + timedelta(minutes=5))
+    activity = publish(organiser, start=now + timedelta(minutes=5))
+    shift_id = activity["shifts"][0]["shift_id"]
     print("Published Story time")
 
-    sign_up = volunteer.call("POST", f"/shifts/{shift_id}/sign-ups", {})
-    print(f"Signed up: {sign_up['status']}")
-
-    attendance = volunteer.call("POST", "/check-ins", read_code(organiser, shift_id))
-    print("Checked in; staying for a minute")
-    wait(60)  # only whole minutes count
-    volunteer.call("POST", "/check-outs", read_code(organiser, shift_id))
-    print("Checked out")
+    try:
+        attendance = attend(volunteer, organiser, shift_id, wait)
+    except (Exception, SystemExit, KeyboardInterrupt):
+        # Leave no open activity behind, and no sign-up that the next run would clash with.
+        path = f"/activities/{activity['activity_id']}/cancel"
+        organiser.call("POST", path, {"reason": "The example was interrupted."})
+        raise
 
     with kombu.Connection(os.environ["KINDHOURS_EVENTS_URI"]) as broker:
         broker.connect()
