@@ -17,6 +17,7 @@ _POLICY = (
 _CONFIG = {
     "dom_id": "#swagger-ui",
     "deepLinking": True,
+    "filter": True,
     "docExpansion": "none",
     "defaultModelsExpandDepth": -1,
     "displayOperationId": True,
@@ -28,10 +29,44 @@ _SCRIPT = """
 const quickResolver = ({fn: {resolveSubtree}}) => ({fn: {
   resolveSubtree: (spec, ...rest) => resolveSubtree({...spec, openapi: "3.0.3"}, ...rest),
 }});
-SwaggerUIBundle({...%s, plugins: [quickResolver]});
+
+// Swagger UI's own filter searches only the tags' names, and minds their case.
+const opsFilter = (tags, phrase) => {
+  const words = phrase.toLowerCase().split(" ");
+  const matches = (name, tag, row) => {
+    const text = [
+      name, tag.getIn(["tagDetails", "description"]), row.get("method"), row.get("path"),
+      row.getIn(["operation", "summary"]), row.getIn(["operation", "operationId"]),
+    ].join(" ").toLowerCase();
+    return words.every(word => text.includes(word));
+  };
+  return tags
+    .map((tag, name) => tag.update("operations", all => all.filter(row => matches(name, tag, row))))
+    .filter(tag => tag.get("operations").size);
+};
+const labelFilter = () => setTimeout(() => {
+  const input = document.querySelector(".operation-filter-input");
+  input.placeholder = input.ariaLabel = "Filter by path or words 筛选";
+});
+const ui = SwaggerUIBundle({
+  ...%s, plugins: [quickResolver, () => ({fn: {opsFilter}})], onComplete: labelFilter,
+});
+
+// A link in the introduction would open a new tab, which lacks the token under Authorize.
+document.addEventListener("click", event => {
+  const link = event.target.closest(".info a[href^='#/']");
+  if (!link) return;
+  event.preventDefault();
+  const [, tag, id] = link.hash.split("/").map(decodeURIComponent);
+  ui.layoutActions.updateFilter("");
+  ui.layoutActions.show(["operations-tag", tag], true);
+  ui.layoutActions.show(["operations", tag, id], true);
+  setTimeout(() => document.querySelector(`.opblock[id$="-${id}"]`)?.scrollIntoView());
+});
 """
 _STYLE = """
 .swagger-ui .response-col_links { display: none; }
+.swagger-ui .info a { font-size: inherit; overflow-wrap: anywhere; text-decoration: underline; }
 @media (max-width: 640px) {
   .swagger-ui .wrapper { padding: 0 12px; }
   .swagger-ui .opblock-tag { flex-wrap: wrap; }

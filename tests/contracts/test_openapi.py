@@ -3,6 +3,7 @@
 import re
 import warnings
 from typing import Any
+from urllib.parse import unquote
 
 import pytest
 from openapi_spec_validator import OpenAPIV31SpecValidator
@@ -79,13 +80,23 @@ def test_the_reference_describes_keys_and_webhooks(reference: Plain) -> None:
     assert reference["webhooks"]["hours"]["post"]["summary"] == "hours.credited, hours.corrected"
 
 
+def test_the_opening_steps_link_to_their_operations(reference: Plain) -> None:
+    description = reference["info"]["description"]
+    links = re.findall(r"\[(GET|POST) (\S+)\]\(#/(\S+)/(\w+)\)", description)
+    assert len(links) == description.count("/api/v1/") > 10
+    for method, path, tag, name in links:
+        operation = reference["paths"][path][method.lower()]
+        assert (operation["tags"], operation["operationId"]) == ([unquote(tag)], name)
+
+
 def test_the_reference_leads_a_program_to_the_roster_by_routes_open_to_keys(
     reference: Plain,
 ) -> None:
     steps = reference["info"]["description"].partition("with an API key")[2]
-    routes = re.findall(r"`(GET|POST) (\S+)`", steps)
+    routes = re.findall(r"\[(GET|POST) (\S+)\]", steps)
     operations = [reference["paths"][path][method.lower()] for method, path in routes]
     assert [operation["x-api-key-permission"] for operation in operations] == [
+        "activities:write",
         "activities:write",
         "sign-ups:write",
         "attendance:write",

@@ -4,6 +4,7 @@ import json
 import re
 from collections import defaultdict
 from collections.abc import Mapping
+from urllib.parse import quote
 
 from shared.contracts.catalogue import SERVICES
 from shared.json_types import JsonDict
@@ -12,25 +13,25 @@ from shared.web.reference.errors import error_response, error_statuses
 from shared.web.reference.names import MAIN_JOB, TAGS, operation_id, tag_of
 
 _SCHEMA_REFERENCE = re.compile(r'(?<="#/components/schemas/)[^"]+')
+_STEP = re.compile(r"`(GET|POST) (/\S+)`")
 _TITLE = "Kindhours API"
 _INTRODUCTION = """\
 Coordinate volunteers and bank their hours. 组织志愿活动，记录服务时长。
 
 ### As a person
-1. **Sign in** with `POST /api/v1/sessions`, and enter the token under **Authorize**.
-2. **Publish** an activity: `POST /api/v1/activities`, then `…/{activity_id}/publish`.
-3. **Sign up** with `POST /api/v1/shifts/{shift_id}/sign-ups`.
-4. **Check in and out** with `POST /api/v1/check-ins` and `/api/v1/check-outs`.
-5. **Read** the roster at `GET /api/v1/rosters` and the hours at `GET /api/v1/hours/me`.
+1. **Sign in** with `POST /sessions`, and enter the token under **Authorize**.
+2. **Publish** an activity: `POST /activities`, then `POST /activities/{activity_id}/publish`.
+3. **Sign up** with `POST /shifts/{shift_id}/sign-ups`.
+4. **Check in and out** with `POST /check-ins` and `POST /check-outs`.
+5. **Read** the roster at `GET /rosters` and the hours at `GET /hours/me`.
 
 ### As a program, with an API key
 1. **Enter the key** under **Authorize**. It opens only the operations that name a permission.
-2. **Publish** an activity: `POST /api/v1/activities` with a `person_in_charge_id`, then \
-`…/{activity_id}/publish`.
-3. **Add volunteers** by id or number with `POST /api/v1/shifts/{shift_id}/entries`.
-4. **Check them in and out** with `POST /api/v1/shifts/{shift_id}/roll-call`.
-5. **Read** the roster at `GET /api/v1/rosters` and the hours at \
-`GET /api/v1/hours/volunteers/{volunteer_id}`.
+2. **Publish** an activity: `POST /activities` with a `person_in_charge_id`, then \
+`POST /activities/{activity_id}/publish`.
+3. **Add volunteers** by id or number with `POST /shifts/{shift_id}/entries`.
+4. **Check them in and out** with `POST /shifts/{shift_id}/roll-call`.
+5. **Read** the roster at `GET /rosters` and the hours at `GET /hours/volunteers/{volunteer_id}`.
 
 Errors are problem details (RFC 9457): `type` is stable, and `Accept-Language` selects Chinese or \
 English for `detail`. To read the next page of a list, pass its `next_cursor` as `cursor`.
@@ -140,9 +141,17 @@ def _in_reading_order(paths: JsonDict, tags: list[str]) -> JsonDict:
     return {path: paths[path] for path in sorted(paths, key=position)}
 
 
+def _link_step(step: re.Match[str]) -> str:
+    """Turn a step of the introduction into a link to its operation in Swagger UI."""
+    method = step[1]
+    path = f"/api/v1{step[2]}"
+    return f"[{method} {path}](#/{quote(tag_of(path))}/{operation_id(method.lower(), path)})"
+
+
 def _info(missing: list[str]) -> JsonDict:
+    introduction = _STEP.sub(_link_step, _INTRODUCTION)
     if not missing:
-        return {"title": _TITLE, "version": VERSION, "description": _INTRODUCTION}
+        return {"title": _TITLE, "version": VERSION, "description": introduction}
     warning = (
         f"**These services did not respond, so their routes are missing: {', '.join(missing)}. "
         "部分服务没有响应，接口不全，请稍后重试。**"
@@ -150,6 +159,6 @@ def _info(missing: list[str]) -> JsonDict:
     return {
         "title": f"{_TITLE} (incomplete)",
         "version": VERSION,
-        "description": f"{warning}\n\n{_INTRODUCTION}",
+        "description": f"{warning}\n\n{introduction}",
         "x-missing-services": missing,
     }
