@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from datetime import datetime, tzinfo
 from typing import Any, TypeVar
 
-from shared.refusal import Refusal
+from shared.refusal import Refusal, write_date
 
 Error = TypeVar("Error", bound=Refusal)
 
@@ -23,7 +23,7 @@ def with_decision(
     if name := person and (person.get("name") or person.get("number")):
         time = f"{at.astimezone(zone):%Y-%m-%d %H:%M}"
         error.note = (
-            f"{name}已于 {time} 处理，结果：{outcome[0]}。",
-            f" Decided by {name} on {time}: {outcome[1]}.",
+            f"{name}已于{write_date(time, 'zh')} 处理，结果：{outcome[0]}。",
+            f" Decided by {name} on {write_date(time, 'en')}: {outcome[1]}.",
         )
     return error

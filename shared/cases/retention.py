@@ -48,18 +48,19 @@ class CaseNotClosed(Conflict):
 
 
 class RetentionRunning(Conflict):
-    zh = "该记录须保管至{until}，期满后才能销毁。"
-    en = "This record must be kept until {until}."
+    zh = "该记录须保管至{until:date}，期满后才能销毁。"
+    en = "This record must be kept until {until:date}."
 
 
 class ChildTooYoung(Invalid):
     zh = (
-        "记录涉及未成年人或年龄不详的人，须保管到其年满21周岁（{until}）才能销毁。"
+        "记录涉及未成年人或年龄不详的人，须保管到其年满21周岁（{until:date}）才能销毁。"
         "未填出生日期的，须从办结之日起保管21年。"
     )
     en = (
         "A record about a child, or someone of unknown age, must be kept until that person "
-        "turns 21 ({until}). Without a date of birth, the years count from the day it was closed."
+        "turns 21 ({until:date}). Without a date of birth, the years count from the "
+        "day it was closed."
     )
 
 

@@ -153,8 +153,16 @@ def read_rules(data: bytes | None, columns: Sequence[Column]) -> tuple[FieldMap 
         parts = set(PARTS) - {"headings", "values"} if has_fields else set(PARTS)
         choices = Choices.from_json({name: config.pop(name) for name in parts & config.keys()})
         field_map, unknown = _parse(config) if has_fields else (None, set[str]())
-    except (ValueError, KeyError, TypeError, AttributeError, RecursionError) as error:
-        reason = str(error)[:200] or type(error).__name__
+    except UnicodeError:
+        raise BadMapping(field="mapping", zh="不是 UTF-8 文本", en="it is not UTF-8 text") from None
+    except (KeyError, AttributeError, RecursionError):
+        raise BadMapping(
+            field="mapping",
+            zh="缺少 fields 部分，或某一部分不是“名称 = 值”的形式",
+            en="it lacks the section “fields”, or a section is not made of names and values",
+        ) from None
+    except (ValueError, TypeError) as error:  # these name the line or the value at fault
+        reason = str(error)[:200].rstrip(".")
         raise BadMapping(field="mapping", zh=f"无法读取（{reason}）", en=reason) from None
     names = {*filter(None, choices.headings.values()), *choices.constants, *choices.values}
     if field_map:

@@ -127,8 +127,11 @@ def on_http(error: HTTPException) -> Any:
     if error.code and error.code < 400:
         return error
     status = error.code or 500
+    if status in (404, 405):
+        message = t("该地址不存在。", "Page not found. Check the web address.")
+        return _render_error(error, status, message)
     titles = TITLES[language()]
-    return _render_error(error, status, titles.get(404 if status == 405 else status, titles[500]))
+    return _render_error(error, status, titles.get(status, titles[500]))
 
 
 def on_validation_error(error: ValidationError) -> Any:

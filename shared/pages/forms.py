@@ -29,7 +29,6 @@ _PAGE_WORDING = (
     ),
     (r"Must be greater than or equal to (\S+)\.", "Enter {0} or more."),
     (r"Must be less than or equal to (\S+)\.", "Enter {0} or less."),
-    (r"String does not match expected pattern\.", "Check the format."),
 )
 _TOO_FEW = re.compile(r"Length must be between 1 and \d+\.|Shorter than minimum length 1\.")
 

@@ -129,5 +129,5 @@ def _split(text: str, separator: str, make_error: ErrorFactory) -> Iterator[list
     except UnmatchedQuotes as error:
         raise make_error(
             f"从第 {error.line} 行起有引号不成对",
-            f"there is an unmatched quote from line {error.line} ({error})",
+            f"there is an unmatched quote from line {error.line}",
         ) from None

@@ -1,4 +1,4 @@
-"""HTTP error titles in both languages, and Chinese translations of validation messages."""
+"""HTTP error titles in both languages, and the wording of validation messages."""
 
 import re
 
@@ -7,7 +7,7 @@ TITLES: dict[str, dict[int, str]] = {
         400: "The request cannot be read. Send valid JSON.",
         401: "Please sign in first.",
         403: "You do not have permission to do this.",
-        404: "Page not found. Check the web address.",
+        404: "Not found.",
         405: "This method is not allowed for this URL.",
         406: "The requested format is not available.",
         409: "The current status does not allow this action.",
@@ -23,7 +23,7 @@ TITLES: dict[str, dict[int, str]] = {
         400: "请求无法解析，请发送有效的 JSON。",
         401: "请先登录。",
         403: "没有权限。",
-        404: "该地址不存在。",
+        404: "未找到。",
         405: "该地址不支持此方法。",
         406: "无法按所要求的格式提供。",
         409: "当前状态不允许此操作。",
@@ -36,7 +36,13 @@ TITLES: dict[str, dict[int, str]] = {
         503: "系统正忙，请稍后重试。",
     },
 }
+NO_SUCH_URL = {"en": "Nothing was found at this URL.", "zh": "该地址不存在。"}
 
+# marshmallow's messages that speak of Python's types, or of a pattern that the caller cannot see.
+_ENGLISH = (
+    (r"Not a valid mapping type\.|Invalid (input )?type\.", "Must be a JSON object."),
+    (r"String does not match expected pattern\.", "Check the format."),
+)
 _CHINESE: tuple[tuple[str, str], ...] = (
     (r"Missing data for required field\.", "必填，请填写。"),
     (r"Field may not be null\.", "不能为空，请填写。"),
@@ -54,6 +60,7 @@ _CHINESE: tuple[tuple[str, str], ...] = (
     (r"Shorter than minimum length (\d+)\.", "至少 {0} 个。"),
     (r"Longer than maximum length (\d+)\.", "最多 {0} 个。"),
     (r"Length must be between (\d+) and (\d+)\.", "长度应在 {0} 到 {1} 之间。"),
+    (r"Not a valid (datetime|time)\.", "时间无效。"),
     (r"Tick at least one\.", "请至少勾选一项。"),
     (r"Length must be (\d+)\.", "长度应为 {0}。"),
     (r"Must be greater than or equal to (\S+?) and less than .+ (\S+)\.", "应在 {0} 到 {1} 之间。"),
@@ -71,13 +78,9 @@ _CHINESE: tuple[tuple[str, str], ...] = (
 
 
 def translate(message: str, language: str) -> str:
-    """Translate a marshmallow message or an error title. Unknown messages are left unchanged."""
-    if language != "zh":
-        return message
-    for status, english in TITLES["en"].items():
-        if message == english:
-            return TITLES["zh"][status]
-    for pattern, chinese in _CHINESE:
+    """Word a marshmallow message in ``language``. Unknown messages are left unchanged."""
+    wordings = _CHINESE if language == "zh" else _ENGLISH
+    for pattern, wording in wordings:
         if match := re.fullmatch(pattern, message):
-            return chinese.format(*match.groups())
+            return wording.format(*match.groups())
     return message

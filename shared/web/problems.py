@@ -18,7 +18,7 @@ from shared.context import request_id
 from shared.observability.logs import logger
 from shared.security.tokens import NotSignedIn
 from shared.storage.faults import is_data_error
-from shared.web.messages import TITLES, translate
+from shared.web.messages import NO_SUCH_URL, TITLES, translate
 from shared.web.middleware import MAX_BODY_BYTES
 
 # The first match wins, so a subclass must precede its base: Changed is a Conflict.
@@ -106,15 +106,23 @@ def on_http(error: HTTPException) -> Response:
     data = getattr(error, "data", None) or {}
     errors = list(islice(flat_messages(data.get("messages", {})), 100))
     slug = re.sub(r"[^a-z]+", "-", (error.name or "problem").lower()).strip("-")
-    detail = translate(TITLES["en"].get(status, str(error.description)), language())
+    detail = TITLES[language()].get(status, str(error.description))
+    if status == 404:
+        detail = NO_SUCH_URL[language()]
     if status == 413:
         megabytes = (request.max_content_length or MAX_BODY_BYTES) // 1_000_000
         detail += {"zh": f"最多 {megabytes} MB。", "en": f" The limit is {megabytes} MB."}[
             language()
         ]
     if errors:
-        detail = "；".join(f"{item['field']}: {item['message']}" for item in errors[:3])
+        detail = summarise(errors)
     return problem(status, slug, detail, errors or None)
+
+
+def summarise(errors: list[dict[str, str]]) -> str:
+    """Join the first three field errors, each of which is a sentence, into a ``detail``."""
+    separator = "" if language() == "zh" else " "
+    return separator.join(f"{error['field']}: {error['message']}" for error in errors[:3])
 
 
 def on_validation_error(error: ValidationError) -> Response:

@@ -36,7 +36,7 @@ from shared.pages import Pages, answer, cookies, show, t
 from shared.pages.rendering import csrf
 from shared.pages.words import clock
 from shared.web import allow, current
-from shared.web.problems import flat_messages, language, problem
+from shared.web.problems import flat_messages, language, problem, summarise
 from shared.web.schemas import Id, Input, Instant, Text, YesNo
 
 _WORKER = Path(__file__).parent / "static" / "service_worker.js"
@@ -134,8 +134,7 @@ def offline_roll_call_pages(context: Context) -> Pages:
 
 def _validation_problem(error: ValidationError) -> Response:
     rows = list(flat_messages(error.normalized_messages()))  # type: ignore[no-untyped-call]
-    detail = "；".join(f"{row['field']}: {row['message']}" for row in rows[:3])
-    return problem(422, "not-valid", detail, rows)
+    return problem(422, "not-valid", summarise(rows), rows)
 
 
 def _serialise_sync(synced: SyncResult) -> JsonDict:

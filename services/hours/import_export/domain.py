@@ -32,9 +32,9 @@ class Content(NamedTuple):
 
 
 class RecordDiffers(Conflict):
-    zh = "此人已有{date}的“{title}”，但{zh}与此行不同。如原记录有误，请先撤销再导入。"
+    zh = "此人已有{date:date}的“{title}”，但{zh}与此行不同。如原记录有误，请先撤销再导入。"
     en = (
-        "This person already has “{title}” of {date}, but this row differs in: {en}. If that "
+        "This person already has “{title}” of {date:date}, but this row differs in: {en}. If that "
         "record is wrong, revoke it first."
     )
 

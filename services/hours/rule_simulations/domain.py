@@ -28,10 +28,10 @@ class RuleNotForThePast(Invalid):
 
 
 class TrialPeriodInvalid(Invalid):
-    zh = "请在 {first} 至 {today} 之间选择期间：结束日期不能早于开始日期，最长10年。"
+    zh = "请在 {first:date} 至 {today:date} 之间选择期间：结束日期不能早于开始日期，最长10年。"
     en = (
-        "The period must be between {first} and {today}, must not end before it starts and "
-        "must be no longer than 10 years."
+        "The period must be between {first:date} and {today:date}, must not end before it starts "
+        "and must be no longer than 10 years."
     )
 
 

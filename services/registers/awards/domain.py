@@ -97,8 +97,8 @@ class RoundInUse(Conflict):
 
 
 class NominationsClosed(Conflict):
-    zh = "该评选现在不接受推荐（推荐时间：{first}至{last}）。"
-    en = "This round accepts nominations only from {first} to {last}."
+    zh = "该评选现在不接受推荐（推荐时间：{first:date}至{last:date}）。"
+    en = "This round accepts nominations only from {first:date} to {last:date}."
 
 
 class OutsideRound(Invalid):
@@ -194,8 +194,8 @@ class ServiceSummaryPending(Conflict):
 
 
 class AwardNoticeRunning(Conflict):
-    zh = "公示至{last}（含当天），期满后才能授予荣誉。"
-    en = "The public notice runs until the end of {last}. You can make the award after that."
+    zh = "公示至{last:date}（含当天），期满后才能授予荣誉。"
+    en = "The public notice runs until the end of {last:date}. You can make the award after that."
 
 
 class AwardNoticeNotFound(NotFound):

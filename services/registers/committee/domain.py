@@ -68,8 +68,8 @@ class InTheFuture(Invalid):
 
 
 class EndsBeforeStart(Invalid):
-    zh = "日期须晚于{day}。"
-    en = "Enter a date after {day}."
+    zh = "日期须晚于{day:date}。"
+    en = "Enter a date after {day:date}."
 
 
 class OutsideOffice(Invalid):

@@ -49,13 +49,13 @@ class ShiftCancelled(Conflict):
 
 
 class TooEarly(Conflict):
-    zh = "签到将于{opens}开始，请届时再来。"
-    en = "Check-in opens at {opens}. Please come back then."
+    zh = "签到将于{opens:date}开始，请届时再来。"
+    en = "Check-in opens on {opens:date}. Please come back then."
 
 
 class TooLate(Conflict):
-    zh = "这个场次已于{end}结束，不能再签到。"
-    en = "This shift ended at {end}. Check-in has closed."
+    zh = "这个场次已于{end:date}结束，不能再签到。"
+    en = "This shift ended on {end:date}. Check-in has closed."
 
 
 class PairsUsed(Conflict):
@@ -98,12 +98,12 @@ class CheckInRules:
         return at.astimezone(self.zone).date().isoformat()
 
 
-STATUS_ZH = {
-    "applied": "待审核",
-    "waitlisted": "候补中",
-    "declined": "未通过",
-    "withdrawn": "已取消报名",
-    "no_show": "缺席",
+_STATUS_LABELS = {
+    "applied": ("待审核", "awaiting approval"),
+    "waitlisted": ("候补中", "on the waitlist"),
+    "declined": ("未通过", "declined"),
+    "withdrawn": ("已取消报名", "cancelled"),
+    "no_show": ("缺席", "no-show"),
 }
 
 
@@ -125,7 +125,8 @@ def check_in_refusal(
     if status == "no_show" or (status == "accepted" and now >= row["end"] and not row["open"]):
         return TooLate(end=format_local_time(row["end"], rules.zone))
     if status != "accepted":
-        return NotAccepted(status=status, status_zh=STATUS_ZH[status])
+        zh, en = _STATUS_LABELS[status]
+        return NotAccepted(status=en, status_zh=zh)
     if row["open"]:
         return None
     if now < row["opens_at"]:

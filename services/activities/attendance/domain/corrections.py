@@ -56,8 +56,8 @@ class CheckOutBeforeCheckIn(Invalid):
 
 
 class OutsideShift(Conflict):
-    zh = "更正后的时间须在{opens}至{closes}之间。"
-    en = "The corrected times must be between {opens} and {closes}."
+    zh = "更正后的时间须在{opens:date}至{closes:date}之间。"
+    en = "The corrected times must be between {opens:date} and {closes:date}."
 
 
 class NotOverYet(Conflict):
@@ -81,8 +81,11 @@ class ActivityVoided(Conflict):
 
 
 class OverlapsAnother(Conflict):
-    zh = "更正后的时间与同一场次的另一条考勤（{begin}至{end}）重叠。"
-    en = "The corrected times overlap another attendance record for this shift ({begin} to {end})."
+    zh = "更正后的时间与同一场次的另一条考勤（{begin:date}至{end:date}）重叠。"
+    en = (
+        "The corrected times overlap another attendance record for this shift "
+        "({begin:date} to {end:date})."
+    )
 
 
 class NothingToConfirm(Conflict):

@@ -32,8 +32,8 @@ class NoCommonOrganisation(Invalid):
 
 
 class ShiftNotOver(Conflict):
-    zh = "这一班还没有结束，请在{end}之后再登记。"
-    en = "This shift is not over yet. Record it after {end}."
+    zh = "这一班还没有结束，请在{end:date}之后再登记。"
+    en = "This shift is not over yet. Record it after {end:date}."
 
 
 class ShiftNotHeld(Conflict):
@@ -62,8 +62,8 @@ class BackEntriesOff(Conflict):
 
 
 class OutsideShift(Invalid):
-    zh = "补录的时间不能超出班次时间，请填写{start}至{end}之间的时间。"
-    en = "The times must be within the shift. Enter a time from {start} to {end}."
+    zh = "补录的时间不能超出班次时间，请填写{start:date}至{end:date}之间的时间。"
+    en = "The times must be within the shift. Enter a time from {start:date} to {end:date}."
 
 
 class LeftTooEarly(Invalid):
@@ -82,9 +82,9 @@ class AlreadyRecorded(Conflict):
 
 
 class Overlaps(Conflict):
-    zh = "此人{start}至{end}还有另一场活动或值班的记录。请修改时间，或只登记其中一处。"
+    zh = "此人{start:date}至{end:date}还有另一场活动或值班的记录。请修改时间，或只登记其中一处。"
     en = (
-        "From {start} to {end} this overlaps another shift of hers. "
+        "From {start:date} to {end:date} this overlaps another shift of hers. "
         "Change the times, or record only one."
     )
 

@@ -58,8 +58,8 @@ class ChangeDayInvalid(Invalid):
 
 
 class ChangeAfterEnd(Invalid):
-    zh = "这项值班到{last}结束，生效日期不能晚于这一天。"
-    en = "The duty ends on {last}, so the change cannot take effect later than that."
+    zh = "这项值班到{last:date}结束，生效日期不能晚于这一天。"
+    en = "The duty ends on {last:date}, so the change cannot take effect later than that."
 
 
 def add_months(first: date, months: int) -> date:

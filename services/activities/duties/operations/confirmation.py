@@ -48,8 +48,8 @@ class DraftChanged(Conflict):
 
 
 class SeatRefused(Conflict):
-    zh = "{name}（{day}）：{zh}尚未通知任何人。"
-    en = "{name} ({day}): {en} Nobody was notified."
+    zh = "{name}（{day:date}）：{zh}尚未通知任何人。"
+    en = "{name} ({day:date}): {en} Nobody was notified."
 
 
 @dataclass(frozen=True, slots=True)

@@ -31,8 +31,8 @@ from shared.refusal import Conflict, Refusal
 
 
 class CannotTakeShift(Conflict):
-    zh = "{name}（{day}）：{zh}"
-    en = "{name} ({day}): {en}"
+    zh = "{name}（{day:date}）：{zh}"
+    en = "{name} ({day:date}): {en}"
 
 
 class AlreadyOnShift(Conflict):

@@ -108,8 +108,8 @@ class EndWithoutTime(Invalid):
 
 
 class PeriodNotShift(Invalid):
-    zh = "从{first}到{last}是一段时期而不是一个场次：每个场次请单独写一行。"
-    en = "{first} to {last} is a date range, not a shift. Use one row for each shift."
+    zh = "从{first:date}到{last:date}是一段时期而不是一个场次：每个场次请单独写一行。"
+    en = "{first:date} to {last:date} is a date range, not a shift. Use one row for each shift."
 
 
 class EndBeforeStart(Invalid):

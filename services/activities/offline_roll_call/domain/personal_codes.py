@@ -35,8 +35,8 @@ class PersonalCodeNotOurs(Invalid):
 
 
 class PersonalCodeOver(Conflict):
-    zh = "这是{day}的个人码，已失效。请志愿者出示今天的个人码。"
-    en = "This personal code is for {day} and has expired. Ask the volunteer for today's code."
+    zh = "这是{day:date}的个人码，已失效。请志愿者出示今天的个人码。"
+    en = "This personal code is for {day:date} and has expired. Ask the volunteer for today's code."
 
 
 @dataclass(frozen=True, slots=True)

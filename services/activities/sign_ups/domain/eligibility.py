@@ -31,8 +31,8 @@ class OrganisationClosed(Conflict):
 
 
 class WindowNotOpen(Conflict):
-    zh = "报名尚未开始，开始时间：{opens_at}。"
-    en = "Sign-up opens at {opens_at}."
+    zh = "报名尚未开始，开始时间：{opens_at:date}。"
+    en = "Sign-up opens on {opens_at:date}."
 
 
 class WindowClosed(Conflict):
@@ -263,7 +263,7 @@ class Requirements:
         ):
             yield AgeUnknown()
         if missing := self._missing_qualifications(person, shift):
-            yield QualificationMissing(missing="、".join(missing))
+            yield QualificationMissing(missing=list(missing))
 
     def _shift(self, row: SignUp) -> Shift | SignUp:
         """Return the current shift, since the sign-up's copy of its times may be stale."""

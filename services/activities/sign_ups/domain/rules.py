@@ -56,8 +56,10 @@ class HasAttendance(Conflict):
 class TooLateToWithdraw(Conflict):
     """Raised after the cancellation deadline (Regulations, article 22, requires timely notice)."""
 
-    zh = "取消报名截止时间（{deadline}）已过。如不能参加，请尽快联系负责人{name}：{phone}。"
-    en = "The cancellation deadline was {deadline}. If you cannot attend, call {name}: {phone}."
+    zh = "取消报名截止时间（{deadline:date}）已过。如不能参加，请尽快联系负责人{name}：{phone}。"
+    en = (
+        "The cancellation deadline was {deadline:date}. If you cannot attend, call {name}: {phone}."
+    )
 
 
 class NotAnApplication(Conflict):

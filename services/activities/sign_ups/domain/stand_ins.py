@@ -53,10 +53,10 @@ class OfferClosed(Conflict):
 
 
 class WaitlistGoesFirst(Conflict):
-    zh = "这个名额先留给候补的人。如无人接替，您可从{time}起替班。"
+    zh = "这个名额先留给候补的人。如无人接替，您可从{time:date}起替班。"
     en = (
         "People on the waitlist have first claim. If none of them takes the place, you can from "
-        "{time}."
+        "{time:date}."
     )
 
 

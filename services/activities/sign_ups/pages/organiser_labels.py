@@ -32,5 +32,6 @@ def summarise_bulk_action(verb: Bilingual, number: int, refused: list[str]) -> t
     if refused:
         details = "；".join(refused[:3]) + ("……" if len(refused) > 3 else "")
         zh = f"{zh}未完成{len(refused)}人：{details}"
+        details = " ".join(refused[:3]) + (" …" if len(refused) > 3 else "")
         en = f"{en} {len(refused)} failed: {details}"
     return zh, en

@@ -56,8 +56,11 @@ class IntervalAhead(Invalid):
 class IntervalOutside(Conflict):
     """Raised when an interval is outside the shift and its grace periods."""
 
-    zh = "该场次只计 {opens} 至 {closes} 的服务，请填写这个范围内的时间。"
-    en = "Times must be between {opens} and {closes}. This shift counts no time outside them."
+    zh = "该场次只计 {opens:date} 至 {closes:date} 的服务，请填写这个范围内的时间。"
+    en = (
+        "Times must be between {opens:date} and {closes:date}. "
+        "This shift counts no time outside them."
+    )
 
 
 class IntervalTooLong(Conflict):

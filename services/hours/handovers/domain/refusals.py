@@ -76,8 +76,8 @@ class TemplateNotConfirmed(Conflict):
 
 
 class HandoverDateInvalid(Invalid):
-    zh = "日期应在 {first} 至 {last} 之间。"
-    en = "Enter a date from {first} to {last}."
+    zh = "日期应在 {first:date} 至 {last:date} 之间。"
+    en = "Enter a date from {first:date} to {last:date}."
 
 
 class NothingToHandOver(Conflict):

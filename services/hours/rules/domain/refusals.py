@@ -19,13 +19,16 @@ class RuleInvalid(Invalid):
 
 
 class RuleTooEarly(Invalid):
-    zh = "新规则最早从 {earliest} 起生效；如需重算以往的时长，请使用“规则试算”。"
-    en = "A new rule cannot start before {earliest}. To change past hours, run a simulation first."
+    zh = "新规则最早从 {earliest:date} 起生效；如需重算以往的时长，请使用“规则试算”。"
+    en = (
+        "A new rule cannot start before {earliest:date}. "
+        "To change past hours, run a simulation first."
+    )
 
 
 class RuleTooFar(Invalid):
-    zh = "规则生效日期最晚为 {latest}。"
-    en = "The start date must be on or before {latest}."
+    zh = "规则生效日期最晚为 {latest:date}。"
+    en = "The start date must be on or before {latest:date}."
 
 
 class NoSuchRule(NotFound):

@@ -89,8 +89,8 @@ class CountingDateTwice(Invalid):
 
 
 class CountingDateOutOfRange(Invalid):
-    zh = "请填写{first}至今天的日期。"
-    en = "Enter a date from {first} to today."
+    zh = "请填写{first:date}至今天的日期。"
+    en = "Enter a date from {first:date} to today."
 
 
 class RegisterStillNamesPeople(Invalid):

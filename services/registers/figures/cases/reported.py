@@ -140,7 +140,7 @@ def _include_merged(change: CaseChange, indicator: Indicator, entry: Entry) -> N
         record["includes_merged"] = bool(entry.includes)
     elif not record["is_assumed"]:
         units = store.copies.organisations(map(organisation_id_of, entry.includes))
-        names = "、".join(unit["name"] for unit in units.values())
+        names = [unit["name"] for unit in units.values()]
         raise MergedTotalFalls(field="number", names=names, value=str(before))
 
 

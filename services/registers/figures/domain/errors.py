@@ -75,12 +75,13 @@ class MergedTotalFalls(Invalid):
 
 class RunningTotalFalls(Invalid):
     zh = (
-        "截至{day}的累计数是{value}，而累计数不应减少。如果填的是本期新增数，请将口径改为“本期数”；"
+        "截至{day:date}的累计数是{value}，而累计数不应减少。如果填的是本期新增数，请将口径改为“本期数”；"
         "如确属核减，请勾选“累计数确有核减”。"
     )
     en = (
-        "The running total to {day} is {value}, and running totals do not fall. If yours is only "
-        "what is new, set its meaning to “Amount for a period”. Otherwise confirm the reduction."
+        "The running total to {day:date} is {value}, and running totals do not fall. "
+        "If yours is only what is new, set its meaning to “Amount for a period”. "
+        "Otherwise confirm the reduction."
     )
 
 

@@ -176,7 +176,7 @@ def _read_entry(
     if not entry.is_rate_checked and (
         rates := rates_above_100(own, asked) or rates_above_100(figures, asked)
     ):
-        raise errors.RateUnchecked(field="is_rate_checked", name=rates[0].zh)
+        raise errors.RateUnchecked(field="is_rate_checked", name=rates[0].zh, name_en=rates[0].en)
     rows: list[Row] = [
         {"organisation_id": record["organisation_id"], "cells": cells} for cells in own_rows
     ]

@@ -39,13 +39,16 @@ class DueDayPassed(Invalid):
 
 
 class DueDayTooLate(Invalid):
-    zh = "您须在{day}前向上级报送，给下级的截止日期不能晚于这一天。"
-    en = "Your own answer is due on {day}. Give the organisations below that day or an earlier one."
+    zh = "您须在{day:date}前向上级报送，给下级的截止日期不能晚于这一天。"
+    en = (
+        "Your own answer is due on {day:date}. "
+        "Give the organisations below that day or an earlier one."
+    )
 
 
 class DueDayNotLater(Invalid):
-    zh = "新的截止日期须晚于{day}。"
-    en = "The new due day must be after {day}."
+    zh = "新的截止日期须晚于{day:date}。"
+    en = "The new due day must be after {day:date}."
 
 
 class IndicatorNotUsable(Invalid):
@@ -59,8 +62,8 @@ class PeriodMissing(Invalid):
 
 
 class PeriodNotBegun(Invalid):
-    zh = "统计期间从{day}开始，目前还不能报送。"
-    en = "The period begins on {day}, so its figures cannot be sent yet."
+    zh = "统计期间从{day:date}开始，目前还不能报送。"
+    en = "The period begins on {day:date}, so its figures cannot be sent yet."
 
 
 class PeriodSpansYears(Invalid):
@@ -170,7 +173,10 @@ class NumberInOtherUnit(Invalid):
 
 class RateUnchecked(Invalid):
     zh = "“{name}”将超过100%。请核对所填的两个数；确实如此的，请勾选“已核对”。"
-    en = "{name} would be above 100%. Check its two numbers, and confirm them if they are right."
+    en = (
+        "“{name_en}” would be above 100%. "
+        "Check its two numbers, and confirm them if they are right."
+    )
 
 
 class NumberNegative(Invalid):

@@ -70,7 +70,7 @@ def assign_item(
             if all(is_retry(row) for row in existing):
                 return existing
             units = copies.organisations({keys[row["_id"]] for row in existing}).values()
-            names = "、".join(organisation["name"] for organisation in units)
+            names = [organisation["name"] for organisation in units]
             raise HandedDown(field="organisation_ids", names=names)
         if TASKS.state_of(item) != TASKS.initial_state:
             raise TASKS.wrong_state_error

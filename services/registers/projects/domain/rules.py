@@ -41,8 +41,8 @@ class DaysTurned(Invalid):
 
 
 class OutsideProject(Invalid):
-    zh = "日期不在项目期内（{starts}至{ends}）。"
-    en = "The date must be within the project period, {starts} to {ends}."
+    zh = "日期不在项目期内（{starts:date}至{ends:date}）。"
+    en = "The date must be within the project period, {starts:date} to {ends:date}."
 
 
 class NotSpentYet(Invalid):
@@ -79,9 +79,12 @@ class CallTurned(Invalid):
 
 
 class OutsideCall(Invalid):
-    zh = "申报时间为{first}至{last}，现在不能申报。需要延长的，请征集单位修改申报截止日期。"
+    zh = (
+        "申报时间为{first:date}至{last:date}，现在不能申报。"
+        "需要延长的，请征集单位修改申报截止日期。"
+    )
     en = (
-        "You can only apply from {first} to {last}. Ask the issuing organisation if you "
+        "You can only apply from {first:date} to {last:date}. Ask the issuing organisation if you "
         "need an extension."
     )
 

@@ -1,6 +1,6 @@
 """Domain errors of desks and help requests."""
 
-from shared.refusal import Conflict, Forbidden, Invalid
+from shared.refusal import Conflict, Forbidden, Invalid, write_date
 
 
 class ExclusionPermanent(Invalid):
@@ -83,14 +83,15 @@ class RequestEmpty(Invalid):
 class DateOutOfOrder(Invalid):
     """Raised when a step is dated in the future or before the step that it follows."""
 
-    zh = "日期应在{first}至{last}之间。"
-    en = "Enter a date from {first} to {last}."
+    zh = "日期应在{first:date}至{last:date}之间。"
+    en = "Enter a date from {first:date} to {last:date}."
 
     def text(self, language: str) -> str:
         if (day := self.facts["first"]) != self.facts["last"]:
             return super().text(language)
         if language == "zh":
-            return f"日期只能是{day}：办理日期须按先后顺序，且不能晚于今天。"
+            return f"日期只能是{write_date(day, 'zh')}：办理日期须按先后顺序，且不能晚于今天。"
+        day = write_date(day, "en")
         return f"The date can only be {day}: steps must be in order, and not after today."
 
 
@@ -100,8 +101,8 @@ class OnlyTheHead(Forbidden):
 
 
 class ReviewTooLate(Invalid):
-    zh = "复查、复核应在收到答复之日起30日内提出，最晚为{last}。"
-    en = "A review must be requested within 30 days of receiving the decision, by {last}."
+    zh = "复查、复核应在收到答复之日起30日内提出，最晚为{last:date}。"
+    en = "A review must be requested within 30 days of receiving the decision, by {last:date}."
 
 
 class SelfAppointment(Forbidden):

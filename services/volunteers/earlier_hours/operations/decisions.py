@@ -59,7 +59,7 @@ from shared.imports.processing import run_next
 from shared.json_types import JsonDict
 from shared.parsing.identity_numbers import redact
 from shared.people.namesakes import Namesakes
-from shared.refusal import NotFound, Refusal
+from shared.refusal import NamedNumber, NotFound, Refusal
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import Waiver, decide_alone, waive
 from shared.storage.outbox import outbox_entry
@@ -189,7 +189,7 @@ def _compare_with_other_imports(
             uploaded_minutes += _minutes(group)
             settled_minutes += sum(row["minutes"] for row in rows)
     if doubtful_ids:
-        numbers = {person["number"] for person in repository.kept_profiles(doubtful_ids).values()}
+        numbers = set(map(NamedNumber.of, repository.kept_profiles(doubtful_ids).values()))
         yield Unmet(RowsMayCountTwice(numbers=_listed([*numbers])))
     elif settled_minutes != uploaded_minutes:
         now = round(settled_minutes / 60, 2)
@@ -201,22 +201,22 @@ def _warn_about_people(groups: Sequence[VolunteerRows], repository: EarlierHours
     periods = {
         group["volunteer_id"]: {row["date"] or "" for row in group["rows"]} for group in groups
     }
-    numbers: defaultdict[type[Refusal], list[str]] = defaultdict(list)
+    numbers: defaultdict[type[Refusal], list[NamedNumber]] = defaultdict(list)
     for key, person in repository.kept_profiles([*periods]).items():
         if person.get("closed") == "erased":
-            numbers[RowsOfErased].append(person["number"])
+            numbers[RowsOfErased].append(NamedNumber.of(person))
         elif any(any(lifetime_conditions(person, period)) for period in periods[key]):
-            numbers[RowsOutsideLifetime].append(person["number"])
+            numbers[RowsOutsideLifetime].append(NamedNumber.of(person))
         elif person.get("closed") == "deceased":
-            numbers[RowsOfDeceased].append(person["number"])
+            numbers[RowsOfDeceased].append(NamedNumber.of(person))
         elif person.get("status") == "suspended":
-            numbers[RowsOfSuspended].append(person["number"])
+            numbers[RowsOfSuspended].append(NamedNumber.of(person))
     return [Unmet(reason(numbers=_listed(rows)), blocks=False) for reason, rows in numbers.items()]
 
 
-def _listed(numbers: Sequence[str]) -> str:
-    ellipsis = " …" if len(numbers) > _MAX_LISTED_PEOPLE else ""
-    return ", ".join(sorted(numbers)[:_MAX_LISTED_PEOPLE]) + ellipsis
+def _listed(numbers: Sequence[NamedNumber]) -> list[NamedNumber | str]:
+    ellipsis = ["…"] if len(numbers) > _MAX_LISTED_PEOPLE else []
+    return [*sorted(numbers, key=str)[:_MAX_LISTED_PEOPLE], *ellipsis]
 
 
 def approve_import(

@@ -124,7 +124,7 @@ def test_faulty_lines_are_named_and_the_other_marks_are_kept(town):
 
     refused = form.submit(status=422)
 
-    expected = ("died on 2026-03-14", "is suspended", "already on this shift", "09:00 to 11:30")
+    expected = ("died on 14 Mar 2026", "is suspended", "already on this shift", "09:00 to 11:30")
     assert len(errors(refused)) == 5
     for text, error in zip((*expected, "Enter a time"), errors(refused), strict=True):
         assert text in error

@@ -51,7 +51,7 @@ def test_sign_up_is_allowed_only_within_the_window(service: ActivitiesService) -
     person = service.put_volunteer()
     early = service.sign_up(shift_id, person)
     assert problem_type(early) == "window-not-open"
-    assert "2026-11-21 10:00" in early.json["detail"]
+    assert "2026年11月21日 10:00" in early.json["detail"]
     service.clock.advance(hours=2)
     assert problem_type(service.sign_up(shift_id, person)) == "window-closed"
     service.clock.advance(minutes=-1)

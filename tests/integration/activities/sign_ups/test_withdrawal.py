@@ -53,7 +53,7 @@ def test_late_withdrawal_says_whom_to_call(service: ActivitiesService) -> None:
     english = service.request(
         "POST", f"/sign-ups/{rows[0]}/withdraw", by=taker, **{"Accept-Language": "en"}
     )
-    assert "2026-11-23 09:00" in english.json["detail"]
+    assert "23 Nov 2026, 09:00" in english.json["detail"]
     waiting = service.request("POST", f"/sign-ups/{rows[1]}/withdraw", by=waiter)
     assert waiting.status_code == 200
 

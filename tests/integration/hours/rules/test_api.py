@@ -111,7 +111,7 @@ def test_rule_applies_from_its_start_date_and_is_inherited(client: RulesClient) 
 def test_rule_cannot_start_today_or_earlier(client: RulesClient, first: str) -> None:
     response = client.set(TOWN, first, {"step": 30})
     assert (response.status_code, response.get_json()["type"]) == (422, "/problems/rule-too-early")
-    assert response.get_json()["detail"].startswith("A new rule cannot start before 2026-05-04")
+    assert response.get_json()["detail"].startswith("A new rule cannot start before 4 May 2026")
 
 
 def test_earliest_start_date_follows_the_local_time_zone(

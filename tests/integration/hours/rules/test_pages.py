@@ -137,7 +137,7 @@ def test_change_cannot_start_today(office_site: OfficeSite) -> None:
     assert "values.grace_before" not in form.fields, "only the requested rule is shown"
     form["from"], form["values.step"] = "2026-05-03", "15"
     page = submit(form)
-    assert "cannot start before 2026-05-04" in page.html.select_one("#e-from").text
+    assert "cannot start before 4 May 2026" in page.html.select_one("#e-from").text
 
 
 def test_form_saves_weights_booleans_and_a_return_to_inheritance(office_site: OfficeSite) -> None:

@@ -136,7 +136,7 @@ def test_the_second_reviewer_learns_who_decided_first(office_site: OfficeSite) -
     refusals.append(decide(site, ids["correction"], by=second))
     for refusal, outcome in zip(refusals, ("Rejected", "Dismissed", "Rejected"), strict=True):
         assert refusal.status_code == 409
-        assert f"Decided by 陈书记 on 2026-05-03 18:00: {outcome}." in refusal.json["detail"]
+        assert f"Decided by 陈书记 on 3 May 2026, 18:00: {outcome}." in refusal.json["detail"]
 
 
 def test_a_stale_objection_form_names_the_colleague_who_decided(office_site) -> None:
@@ -147,7 +147,7 @@ def test_a_stale_objection_form_names_the_colleague_who_decided(office_site) -> 
     )
     submit(first, verdict="dismissed", reason="已核实")
     refused = submit(second, verdict="upheld", reason="不属实")
-    assert "Decided by 陈书记 on 2026-05-03 18:00: Dismissed." in refused.text
+    assert "Decided by 陈书记 on 3 May 2026, 18:00: Dismissed." in refused.text
 
 
 def test_a_page_opened_before_a_rejection_cannot_approve_the_long_day(office_site) -> None:
@@ -159,4 +159,4 @@ def test_a_page_opened_before_a_rejection_cannot_approve_the_long_day(office_sit
     )
     submit(first, decision="decline", reason="不属实")
     refused = submit(second, decision="approve", reason="属实")
-    assert "Decided by 陈书记 on 2026-05-03 18:00: Rejected." in refused.text
+    assert "Decided by 陈书记 on 3 May 2026, 18:00: Rejected." in refused.text

@@ -64,7 +64,7 @@ def test_an_end_before_the_stored_date_is_refused_in_the_preview(workshops, coun
     job = bring(workshops, text)
 
     assert county.ok("County", row)["until"] == "2024-06-01"
-    assert "from 2020-05-06" in job["problems"][0]["en"]
+    assert "from 6 May 2020" in job["problems"][0]["en"]
 
 
 def test_an_ended_row_keeps_its_end_if_its_update_is_refused(workshops, county, monkeypatch):

@@ -14,7 +14,7 @@ def test_a_coordinator_confirms_a_visit_only_up_to_the_day_of_a_death(village, c
     village.replicate(volunteer, status="left", closed="deceased", died_on="2026-09-27")
     [pending] = village.get("visits/pending")["items"]
     assert [row["blocks"] for row in pending["unmet_conditions"]] == [True]
-    assert "已于2026-09-27去世" in village.browser().get(f"/desk/visits/{key}").text
+    assert "已于2026年9月27日去世" in village.browser().get(f"/desk/visits/{key}").text
     reviewed = [{name: pending[name] for name in ("visit_id", "started_at", "ended_at")}]
     assert village.refusal("visits/confirmations", visits=reviewed) == "dated-after-death"
     village.replicate(volunteer, died_on="2026-09-28")

@@ -111,7 +111,7 @@ def test_applications_are_accepted_only_within_the_window(
     response = api("POST", "applications", {**APPLICATION, "call_id": call})
     assert response.status_code == status
     if status == 422:
-        assert "from 2026-03-01 to 2026-03-05" in response.json["errors"][0]["message"]
+        assert "from 1 Mar 2026 to 5 Mar 2026" in response.json["errors"][0]["message"]
     editable = {name: value for name, value in APPLICATION.items() if name != "organisation_id"}
     changed = api("PUT", f"applications/{application_id}", editable)
     assert changed.status_code == (200 if status == 201 else 422)

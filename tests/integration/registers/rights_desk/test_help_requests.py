@@ -449,7 +449,7 @@ def test_a_date_with_only_one_possible_day_names_that_day(office):
     refused = office.call(
         office.head, f"{office.record(office.head)}/accept", {"day": "2026-09-27"}
     )
-    assert "only be 2026-09-28" in refused.json["detail"]
+    assert "only be 28 Sep 2026" in refused.json["detail"]
 
 
 def test_a_petition_is_reviewed_twice_each_time_one_level_higher(office, clock):

@@ -37,7 +37,7 @@ def test_the_second_member_to_accept_a_request_learns_who_was_first(office):
     case = office.accepted(office.head)
     refusal = office.call(office.deputy, f"{case}/accept", {})
     assert (refusal.status_code, refusal.json["type"]) == (409, "/problems/step-taken")
-    assert "Decided by Zhao on 2026-09-28 10:00: " in refusal.json["detail"]
+    assert "Decided by Zhao on 28 Sep 2026, 10:00: " in refusal.json["detail"]
     assert "Zhao" not in office.call(office.town, f"{case}/accept", {}).text
 
 

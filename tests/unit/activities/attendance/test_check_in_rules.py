@@ -69,7 +69,7 @@ def test_check_in_is_refused_outside_the_window(minute: int) -> None:
 def test_refusal_shows_local_time() -> None:
     refusal = check_in_refusal(row(), START - 61 * MINUTE, RULES)
     assert refusal is not None
-    assert "2025-11-22 21:00" in refusal.text("zh")
+    assert "2025年11月22日 21:00" in refusal.text("zh")
 
 
 def test_repeated_check_in_is_not_refused_after_the_end() -> None:
