@@ -4,11 +4,6 @@ archives         a ``Package`` per request; it outlives its files, as the record
 archive_parts    a ``Part`` per finished item, so that an interrupted build resumes
 archive_numbers  a ``FileNumber`` per organisation and record; never changed or deleted
 archive_files    the parts' files, as attachments
-
-A *package* holds an organisation's records of one year, for handing to an archive. It is laid out
-as a BagIt *bag*: files with manifests of their checksums. Each *item* in it has a permanent file
-number. A *series* is a category of records, *retention* is how long they are kept, and ``fonds`` is
-the archive's code for the organisation.
 """
 
 from collections.abc import Iterator, Sequence
@@ -65,7 +60,7 @@ class Package(TypedDict):
     organisation_id: str
     organisation: str
     year: int
-    fonds: str
+    fonds: str  # the archive's code for the organisation
     retention: dict[str, str]  # by series, for items without a number yet
     by: str
     grants: list[Document]
@@ -89,7 +84,7 @@ class FileNumber(TypedDict):
     key: str
     year: int
     retention: str
-    series: str
+    series: str  # the category of records
     sequence: int
     restricted: bool
 

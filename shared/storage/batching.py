@@ -3,7 +3,7 @@
 There is no background thread. The first caller processes the batch, and callers that arrive in the
 meantime form the next one. A request that arrives alone is a batch of one and does not wait.
 
-For example, A checks out and becomes the *leader*: its thread writes the batch [A]. B and C arrive
+For example, A checks out and becomes the leader: its thread writes the batch [A]. B and C arrive
 during that write, and wait. When A has finished, it wakes B, whose thread writes [B, C] at once and
 hands C its result. Three requests have taken two writes.
 """

@@ -14,10 +14,6 @@ Of these three requests, the second costs one query however many organisations i
 ``find``, ``find_one``, ``distinct`` and ``count_documents`` are cached. A query with a session or
 on a handle from ``with_options`` always goes to MongoDB. Replies are kept as BSON, so their size is
 known and each caller gets documents of its own.
-
-A *scope* is one request, batch of events or job. It forgets what it has read when it writes, begins
-or ends a transaction, and after a second. A *pinned* scope reads the database as of an earlier
-moment. A collection ``is_versioned`` if it has a token.
 """
 
 import time

@@ -1,7 +1,7 @@
 """Worker heartbeats, leader election and the infrastructure collections every service has.
 
-Live workers form a *line*, ordered by the ``since`` of their heartbeats, and the first one leads.
-``owner`` is a worker's id. If the leader's heartbeats stop, the next in line takes over.
+Live workers line up by the ``since`` of their heartbeats, and the first one leads. If the leader's
+heartbeats stop, the next in line takes over.
 """
 
 from collections.abc import Mapping

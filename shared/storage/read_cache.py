@@ -3,8 +3,7 @@
 A scope remembers the version of its database's slow-changing collections, the people that it has
 read and the results of ``cacheable`` lookups. It forgets all of that whenever it writes, begins or
 ends a transaction, and after a second. So code that takes a lock and then reads, or that retries
-after a conflict, sees what others have committed meanwhile. Outside a scope, queries
-go to MongoDB.
+after a conflict, sees what others have committed meanwhile. Outside a scope, queries go to MongoDB.
 
 ``cached_collections`` applies this to queries.
 """

@@ -2,10 +2,9 @@
 
 Undoing an import keeps whatever is referred to. Each service lists its references in
 ``store/references.py``. Most follow from its inventory, so a new collection counts by default.
-The *inventory* declares which collections name a person or an organisation (inventory.py).
 
 For example, an imported volunteer who has since signed up is not removed, because the sign-up holds
-that volunteer's id. The *subject* of such a reference, the kind of record referred to, is "person".
+that volunteer's id.
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -24,7 +23,7 @@ class Reference(NamedTuple):
     ``reason`` is a key of shared.imports.undo.reasons.REASONS.
     """
 
-    subject: str
+    subject: str  # the kind of record referred to, such as "person"
     collection: str
     field: str
     reason: str

@@ -1,6 +1,6 @@
 """Keep an installation that was restored from a backup from sending any message.
 
-That block, the *hold*, lasts until someone confirms that the copy is the live installation.
+The hold lasts until someone confirms that the copy is the live installation.
 ``kindhours restore`` stores it as the document "restore_hold" of ``bus_seen``. The notifications
 service owns it; the volunteers service has a replica, so that it promises no sign-in code.
 """

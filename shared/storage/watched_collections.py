@@ -1,9 +1,4 @@
-"""A collection whose writes invalidate the read caches, so that no caller has to remember to.
-
-There are two caches. A *scope*, which is one request, batch or job, remembers its own reads
-(read_cache.py). Each process also caches the slow-changing, *versioned* collections for as long as
-their *token*, a random value in the database, stays the same (cache_version.py).
-"""
+"""A collection whose writes invalidate the read caches, so that no caller has to remember to."""
 
 from collections.abc import Callable, Iterable
 from functools import partial

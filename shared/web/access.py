@@ -1,9 +1,4 @@
-"""Authentication and role checks for routes. A route without an access policy prevents start-up.
-
-An identity is ``limited`` after a sign-in without a password, and ``provisional`` while staff have
-helped to set its password or phone and nobody has confirmed the owner. Neither can use a staff
-role. The *baseline* is an optional set of idle limits and network rules for staff.
-"""
+"""Authentication and role checks. A route without an access policy prevents start-up."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace

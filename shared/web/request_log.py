@@ -1,7 +1,6 @@
 """The security baseline's request log: who used which route, when and from where.
 
 A line holds the route's pattern and never the URL, so no link, code or case id can reach it.
-The *security baseline* is an optional set of stricter rules; without it there is no such log.
 "/help" is the page for confidential help requests, whose visitors must leave no trace.
 """
 

@@ -2,10 +2,6 @@
 
 A staff token carries the time of its session's last recorded action, so every service enforces the
 limit without a database read. Pages record a newer action by renewing the token.
-
-The *security baseline* is an optional set of stricter rules. A request's *purpose* is "screen" for
-the display of a shift's check-in code, which outlasts the idle limit; "poll" for a page's own
-background request; "reload"; or "action". Only an action makes a page renew its token early.
 """
 
 import re
