@@ -33,7 +33,7 @@ from deploy.local.upgrade_backup import BACKED_UP, read_pending
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.messaging.connection import connection_to
 from shared.storage.client import PrimaryClient
-from shared.storage.format import Format, Unfit, migrate, plan
+from shared.storage.format import Format, Unfit, describe_pending, migrate
 from shared.storage.indexes import sync_indexes, undeclared
 from shared.storage.mongo import Db
 
@@ -103,7 +103,7 @@ def _migrate_all(
     New and current databases need only indexes, and are all prepared at once. Stored data is
     rewritten one service at a time, so that a failure leaves the others as they were.
     """
-    if dry_run or any(plan(database_of(name), _format_of(name)) for name in SERVICES):
+    if dry_run or any(describe_pending(database_of(name), _format_of(name)) for name in SERVICES):
         for service in SERVICES:
             _migrate_service(service, database_of(service), dry_run, console)
         return prepare_bus()
@@ -134,7 +134,9 @@ def _back_up_if_outdated(
     """
     earlier_attempt = read_pending(folder)
     try:
-        steps = [plan(database_of(service), _format_of(service)) for service in SERVICES]
+        steps = [
+            describe_pending(database_of(service), _format_of(service)) for service in SERVICES
+        ]
         if any(steps):
             console.print(f"backup: {back_up(mongo_uri, folder)}")
     except (Unfit, SnapshotExpired) as error:
@@ -178,7 +180,7 @@ def _declare_users(client: MongoClient[Any]) -> None:
 def _migrate_service(service: str, database: Db, dry_run: bool, console: Console) -> None:
     target = _format_of(service)
     if dry_run:
-        for step in plan(database, target):
+        for step in describe_pending(database, target):
             console.print(f"{service}: {step}")
         changes = sync_indexes(database, target.indexes, dry_run=True)
     else:

@@ -90,7 +90,7 @@ class CaseFiles:
         self._discard(map(_id_of, stored.values()))
 
     def link(self, file: StoredFile, session: ClientSession) -> None:
-        self._bucket().mark_linked(_id_of(file), None, self._context.clock(), session)
+        self._bucket().record_link(_id_of(file), None, self._context.clock(), session)
 
     def read(self, file: StoredFile) -> File:
         content = b"".join(self._bucket(file["key"]).read(_id_of(file)))

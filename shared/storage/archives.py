@@ -206,7 +206,7 @@ class ArchiveStore:
             owner = {"package_id": package["_id"], "run": package["run"]}
             self._parts.insert_one({**part, **owner}, session=session)
             for file in part["files"]:
-                self._files.mark_linked(file["file_id"], None, package["at"], session)
+                self._files.record_link(file["file_id"], None, package["at"], session)
 
         transaction(self.database, work)
 

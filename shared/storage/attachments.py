@@ -51,15 +51,15 @@ class Attachments:
         self._bucket().upload_from_stream_with_id(file_id, name, data, metadata=metadata)
         return file_id
 
-    def mark_linked(
+    def record_link(
         self, file_id: ObjectId, old_file_id: ObjectId | None, at: datetime, session: ClientSession
     ) -> None:
-        """Mark the file as linked, and queue the file it replaces for deletion."""
+        """Record that the file is linked, and queue the file it replaces for deletion."""
         self._pending.delete_one({"_id": file_id}, session=session)
         if old_file_id:
-            self.mark_unlinked(old_file_id, at, session)
+            self.queue_deletion(old_file_id, at, session)
 
-    def mark_unlinked(self, file_id: ObjectId, at: datetime, session: ClientSession) -> None:
+    def queue_deletion(self, file_id: ObjectId, at: datetime, session: ClientSession) -> None:
         self._pending.insert_one({"_id": file_id, "at": at}, session=session)
 
     def discard_abandoned(self, now: datetime) -> None:

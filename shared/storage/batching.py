@@ -153,7 +153,7 @@ class Batcher:
         finally:
             with self._lock:
                 if len(batch) > 1 or queue.waiters:
-                    self._mark_crowded(key)
+                    self._record_rush(key)
                 if queue.waiters:
                     queue.waiters[0].released.set()
                 else:
@@ -162,7 +162,7 @@ class Batcher:
                 waiter.outcome.append(outcome)
                 waiter.released.set()
 
-    def _mark_crowded(self, key: str) -> None:
+    def _record_rush(self, key: str) -> None:
         """Make this key's next batch wait for more callers, and forget rushes that are over."""
         now = time.monotonic()
         current = {other: end for other, end in self._crowded_until.items() if end > now}

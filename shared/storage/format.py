@@ -120,7 +120,7 @@ def is_restoring(database: Db) -> bool:
     return database[COLLECTION].find_one({"_id": "restore"}) is not None
 
 
-def plan(database: Db, target: Format) -> list[str]:
+def describe_pending(database: Db, target: Format) -> list[str]:
     """Describe the pending migrations. Raises Unfit if migration is impossible."""
     version, towards, restoring = _read_state(database)
     if blocker := _find_blocker(database, towards, restoring, target):

@@ -75,7 +75,7 @@ def is_leader(database: Db, owner: str) -> bool:
 def step_back(database: Db, owner: str) -> bool:
     """Move a worker to the back of the line, if one behind it is connected to the broker.
 
-    Return whether it moved. It keeps its new place, so leadership does not return when it recovers.
+    Return whether it moved. It keeps its position, so leadership does not return when it recovers.
     """
     line = _line_of_workers(database)
     behind = [*dropwhile(lambda row: row["_id"] != owner, line)][1:]

@@ -25,7 +25,7 @@ from shared.storage.mongo import Db
 
 # An attempt without a response after this long is presumed dead; a phone waits no longer. If it is
 # still running, the record's id or state lets only one of the two attempts succeed.
-_CLAIM_TIMEOUT = timedelta(seconds=15)
+_RESERVATION_TIMEOUT = timedelta(seconds=15)
 _STORED_HEADERS = ("Location", "ETag")
 _MAX_KEY_LENGTH = 200
 
@@ -51,7 +51,7 @@ def run_once(key: str, view: Callable[[], Any]) -> Any:
     scoped_key = _scope_key(key)
     kernel = current_app.extensions["kindhours"]
     fingerprints = _fingerprints(kernel.settings)
-    earlier = _claim(kernel.database, scoped_key, fingerprints, kernel.clock())
+    earlier = _reserve_key(kernel.database, scoped_key, fingerprints, kernel.clock())
     if earlier is not None:
         return _replay_response(earlier, fingerprints)
     response = run_with_command_id(key, lambda: _run(view))
@@ -103,26 +103,28 @@ def _fingerprints(settings: Settings) -> tuple[str, str]:
     return hmac.digest(secret.encode(), plain.digest(), "sha256").hex(), plain.hexdigest()
 
 
-def _claim(
+def _reserve_key(
     database: Db, scoped_key: str, fingerprints: tuple[str, str], now: datetime
 ) -> dict[str, Any] | None:
-    """Claim the key and return None, or return the record of an earlier request with it."""
-    claim = {"_id": scoped_key, "fingerprint": fingerprints[0], "at": now, "answer": None}
+    """Reserve the key and return None, or return the record of an earlier request with it."""
+    reservation = {"_id": scoped_key, "fingerprint": fingerprints[0], "at": now, "answer": None}
     try:
-        database[COLLECTION].insert_one(claim)
+        database[COLLECTION].insert_one(reservation)
         return None
     except DuplicateKeyError:
         pass
-    reclaimed = database[COLLECTION].find_one_and_update(
+    taken_over = database[COLLECTION].find_one_and_update(
         {
             "_id": scoped_key,
             "fingerprint": {"$in": fingerprints},
             "answer": None,
-            "at": {"$lt": now - _CLAIM_TIMEOUT},
+            "at": {"$lt": now - _RESERVATION_TIMEOUT},
         },
         {"$set": {"at": now}},
     )
-    return None if reclaimed else database[COLLECTION].find_one({"_id": scoped_key}) or claim
+    if taken_over:
+        return None
+    return database[COLLECTION].find_one({"_id": scoped_key}) or reservation
 
 
 def _replay_response(earlier: dict[str, Any], fingerprints: tuple[str, str]) -> Response:

@@ -352,7 +352,7 @@ def test_concurrent_retries_run_the_command_once(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     """Each request takes over the key as if the earlier ones had crashed."""
-    monkeypatch.setattr(idempotency, "_CLAIM_TIMEOUT", timedelta(seconds=-1))
+    monkeypatch.setattr(idempotency, "_RESERVATION_TIMEOUT", timedelta(seconds=-1))
     call = make(service)
     service.publish_events()
     auth = (service.bearer(call.by) if isinstance(call.by, str) else call.by) | KEY

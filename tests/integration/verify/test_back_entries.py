@@ -38,7 +38,7 @@ def entry(dataset: Dataset) -> str:
     begin = START + timedelta(hours=4)
     metadata = {"sha256": sha256, "kind": "application/pdf", "bytes": len(PROOF), "at": START}
     file_id = store.proofs.save(PROOF, metadata, START)
-    store.transaction(lambda session: store.proofs.mark_linked(file_id, None, START, session))
+    store.transaction(lambda session: store.proofs.record_link(file_id, None, START, session))
     row: Document = {
         "_id": id_from("back entry"),
         "volunteer_id": PEOPLE[0],

@@ -77,7 +77,7 @@ class Photos:
 
     def link(self, record: Document, session: ClientSession) -> None:
         self._rows.insert_one({**record}, session=session)
-        self._files.mark_linked(record["file_id"], None, record["added_at"], session)
+        self._files.record_link(record["file_id"], None, record["added_at"], session)
 
     def set_alt_text(self, activity_id: str, photo_id: str, alt_text: str) -> bool:
         """Set a photo's alt text. Return False if the photo does not exist."""
@@ -90,7 +90,7 @@ class Photos:
         def unlink(session: ClientSession) -> Document | None:
             query = {"_id": photo_id, "activity_id": activity_id}
             if photo := self._rows.find_one_and_delete(query, session=session):
-                self._files.mark_unlinked(photo["file_id"], at, session)
+                self._files.queue_deletion(photo["file_id"], at, session)
             return photo
 
         if photo := transaction(self._database, unlink):
@@ -115,6 +115,6 @@ def _move_image(database: Db, photo: Document) -> None:
     def link(session: ClientSession) -> None:
         update = {"$set": {"file_id": file_id}, "$unset": {"data": ""}}
         database[COLLECTION].update_one({"_id": photo["_id"]}, update, session=session)
-        files.mark_linked(file_id, None, now, session)
+        files.record_link(file_id, None, now, session)
 
     transaction(database, link)

@@ -64,7 +64,7 @@ def take_photos(
         if _may_use(file, uploader_id, context, session)
     ]
     for photo in photos:
-        proofs.mark_linked(photo["file_id"], None, context.clock(), session)
+        proofs.record_link(photo["file_id"], None, context.clock(), session)
     return photos
 
 

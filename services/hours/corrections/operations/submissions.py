@@ -95,7 +95,7 @@ def attach_proof(
         record = _get_own_record(key, by, repository, session)
         must_be_open(record, "filed", "checked")
         old_file_id: ObjectId | None = (record["proof"] or {}).get("file_id")
-        context.store.proofs.mark_linked(file_id, old_file_id, at, session)
+        context.store.proofs.record_link(file_id, old_file_id, at, session)
         return repository.save(key, {"proof": {"file_id": file_id, **metadata}}, session)
 
     try:
@@ -142,6 +142,6 @@ def _encrypt_file(old: Document, context: Context) -> None:
     def relink(session: ClientSession) -> None:
         for records in (context.store.back_entries, context.store.corrections):
             records.relink_proof(encrypted_id, old["_id"], session)
-        context.store.proofs.mark_linked(encrypted_id, old["_id"], at, session)
+        context.store.proofs.record_link(encrypted_id, old["_id"], at, session)
 
     context.store.transaction(relink)

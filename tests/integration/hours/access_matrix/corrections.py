@@ -118,7 +118,7 @@ def _proof(service: HoursService, now: datetime) -> dict[str, Any]:
     file_id = service.store.proofs.save(PDF, facts, now)
 
     def name(session: ClientSession) -> None:
-        service.store.proofs.mark_linked(file_id, None, now, session)
+        service.store.proofs.record_link(file_id, None, now, session)
 
     service.store.transaction(name)
     return {**facts, "file_id": file_id}

@@ -19,9 +19,9 @@ from shared.storage.format import (
     Migration,
     Progress,
     Unfit,
+    describe_pending,
     find_incompatibility,
     migrate,
-    plan,
     rewrite,
 )
 from shared.storage.mongo import Db
@@ -60,20 +60,20 @@ def test_unversioned_data_counts_as_format_one_and_gets_all_steps(database: Db) 
     assert find_incompatibility(database, FIRST) is None
     assert "run `kindhours migrate`" in (find_incompatibility(database, THIRD) or "")
     expected = ["format 2: names have parts", "format 3: people are counted"]
-    assert plan(database, THIRD) == expected
+    assert describe_pending(database, THIRD) == expected
     progress: list[str] = []
     migrate(database, THIRD, tell=progress.append)
     assert progress == expected
     assert database["people"].find_one({"_id": 0}) == {"_id": 0, "family": "王", "count": 0}
     assert find_incompatibility(database, THIRD) is None
-    assert plan(database, THIRD) == []
+    assert describe_pending(database, THIRD) == []
 
 
 def test_a_new_database_starts_at_the_current_format(database: Db) -> None:
     for name in database.list_collection_names():
         database.drop_collection(name)
     assert find_incompatibility(database, THIRD)
-    assert plan(database, THIRD) == []
+    assert describe_pending(database, THIRD) == []
     migrate(database, THIRD)
     assert find_incompatibility(database, THIRD) is None
 
@@ -86,7 +86,7 @@ def test_an_interrupted_migration_resumes(database: Db) -> None:
         migrate(database, Format({}, (*SECOND.steps, Migration(3, "", dies))))
     assert "being migrated to format 3" in (find_incompatibility(database, THIRD) or "")
     assert "being migrated" not in (find_incompatibility(database, SECOND) or "")
-    assert plan(database, THIRD) == ["format 3: people are counted"]
+    assert describe_pending(database, THIRD) == ["format 3: people are counted"]
     migrate(database, THIRD)
     assert find_incompatibility(database, THIRD) is None
 
