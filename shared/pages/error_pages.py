@@ -34,14 +34,10 @@ from shared.security.tokens import NotSignedIn
 from shared.storage.faults import is_data_error
 from shared.web import problems
 from shared.web.messages import TITLES
-from shared.web.problems import STATUS, language
+from shared.web.problems import language
+from shared.web.problems import status_of as status_of
 
 _MAX_WANTED_LENGTH = 1_000
-
-
-def status_of(error: Refusal) -> int:
-    """Return the HTTP status of a refusal, which is the same as in the API."""
-    return next((code for kind, code in STATUS if isinstance(error, kind)), 409)
 
 
 def retry_after(error: Refusal) -> int | None:

@@ -214,7 +214,7 @@ class ArchiveStore:
         """Delete the files of expired and withdrawn packages, and those that a crash left."""
         if is_trusted(self.database, now):
             self._withdraw({"state": "ready", "expires_at": {"$lte": now}}, "expired")
-        for file_id in self._files.pending_since(now, 0):  # 0: no limit
+        for file_id in self._files.pending_since(now):
             self._files.discard(file_id)
         self._delete_unused_parts()
 

@@ -64,12 +64,12 @@ class Attachments:
 
     def discard_abandoned(self, now: datetime) -> None:
         """Delete a few of the files that a crash left pending over a day ago."""
-        file_ids = self.pending_since(now - timedelta(days=1), 10)
+        file_ids = self.pending_since(now - timedelta(days=1), limit=10)
         if file_ids and is_trusted(self._database, now):
             for file_id in file_ids:
                 self.discard(file_id)
 
-    def pending_since(self, at: datetime, limit: int) -> list[ObjectId]:
+    def pending_since(self, at: datetime, limit: int = 0) -> list[ObjectId]:
         """Return the ids of files pending since ``at`` or earlier, oldest first."""
         rows = self._pending.find({"at": {"$lte": at}}, limit=limit).sort("at", ASCENDING)
         return [row["_id"] for row in rows]

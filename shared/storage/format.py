@@ -14,7 +14,7 @@ import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from itertools import islice
-from typing import Any
+from typing import Any, NamedTuple
 
 from pymongo import UpdateOne
 from pymongo.collection import Collection
@@ -69,6 +69,14 @@ class Format:
         return FIRST + len(self.steps)
 
 
+class _State(NamedTuple):
+    """A database's format. An empty database has version 0."""
+
+    version: int
+    towards: int
+    is_restoring: bool
+
+
 def cache_migration(version: int) -> Migration:
     """Build the migration that stops earlier releases, whose writes no cache would notice.
 
@@ -100,16 +108,17 @@ def rewrite(
 
 def find_incompatibility(database: Db, target: Format) -> str | None:
     """Return why this release cannot use the database now, or None if it can."""
-    version, towards, restoring = _read_state(database)
-    if blocker := _find_blocker(database, towards, restoring, target):
+    state = _read_state(database)
+    if blocker := _find_blocker(database, state, target):
         return blocker
-    if version < towards:
+    if state.version < state.towards:
         return (
-            f"{database.name} is being migrated to format {towards}: wait for `kindhours migrate`"
+            f"{database.name} is being migrated to format {state.towards}: "
+            "wait for `kindhours migrate`"
         )
-    if version < target.version:
+    if state.version < target.version:
         return (
-            f"{database.name} has format {version}, this release needs {target.version}: "
+            f"{database.name} has format {state.version}, this release needs {target.version}: "
             "run `kindhours migrate`"
         )
     return None
@@ -122,9 +131,7 @@ def is_restoring(database: Db) -> bool:
 
 def describe_pending(database: Db, target: Format) -> list[str]:
     """Describe the pending migrations. Raises Unfit if migration is impossible."""
-    version, towards, restoring = _read_state(database)
-    if blocker := _find_blocker(database, towards, restoring, target):
-        raise Unfit(blocker)
+    version = _require_migratable(database, target)
     return [_describe(step) for step in _pending_migrations(version, target)]
 
 
@@ -140,9 +147,7 @@ def migrate(
     ``tell`` is called before each migration. Raises Unfit if the data is from a newer release or an
     earlier release is still running.
     """
-    version, towards, restoring = _read_state(database)
-    if blocker := _find_blocker(database, towards, restoring, target):
-        raise Unfit(blocker)
+    version = _require_migratable(database, target)
     if 0 < version < target.version:
         with leases.held(database, COLLECTION, new_id(), _LEASE_SECONDS):
             _run_migrations(database, target, tell, progress)
@@ -152,8 +157,16 @@ def migrate(
     return sync_indexes(database, target.indexes)
 
 
+def _require_migratable(database: Db, target: Format) -> int:
+    """Return the database's version. Raises Unfit if migration is impossible."""
+    state = _read_state(database)
+    if blocker := _find_blocker(database, state, target):
+        raise Unfit(blocker)
+    return state.version
+
+
 def _run_migrations(database: Db, target: Format, tell: Report, progress: Progress) -> None:
-    version, _, _ = _read_state(database)  # another process may have migrated meanwhile
+    version = _read_state(database).version  # another process may have migrated meanwhile
     if pending := _pending_migrations(version, target):
         _write_state(database, version, target.version)
         _wait_for_workers(database, version, tell)
@@ -188,14 +201,13 @@ def _wait_for_workers(database: Db, version: int, tell: Report) -> None:
         time.sleep(0.5)
 
 
-def _read_state(database: Db) -> tuple[int, int, bool]:
-    """Return (version, target version, restore in progress). An empty database has version 0."""
+def _read_state(database: Db) -> _State:
     records = {row["_id"]: row for row in database[COLLECTION].find()}
-    restoring = "restore" in records
+    has_restore = "restore" in records
     if record := records.get(_ID):
-        return record["version"], record["towards"], restoring
-    first = FIRST if database.list_collection_names() else 0
-    return first, first, restoring
+        return _State(record["version"], record["towards"], is_restoring=has_restore)
+    version = FIRST if database.list_collection_names() else 0
+    return _State(version, towards=version, is_restoring=has_restore)
 
 
 def _write_state(database: Db, version: int, towards: int) -> None:
@@ -203,14 +215,15 @@ def _write_state(database: Db, version: int, towards: int) -> None:
     database[COLLECTION].update_one({"_id": _ID}, {"$set": changes}, upsert=True)
 
 
-def _find_blocker(database: Db, towards: int, restoring: bool, target: Format) -> str | None:
+def _find_blocker(database: Db, state: _State, target: Format) -> str | None:
     """Return why migration is impossible, or None."""
-    if towards > target.version:
+    if state.towards > target.version:
         return (
-            f"{database.name} has format {towards}, made by a newer release; this one supports "
-            f"{target.version}: start the newer one, or restore the backup made before it"
+            f"{database.name} has format {state.towards}, made by a newer release; "
+            f"this one supports {target.version}: start the newer one, "
+            "or restore the backup made before it"
         )
-    if restoring:
+    if state.is_restoring:
         return f"{database.name} is partly restored: wait for `kindhours restore`, or run it again"
     return None
 

@@ -27,13 +27,13 @@ from shared.contracts.envelope import (
 from shared.contracts.hours import StarReached
 from shared.ids import id_from, new_id
 from shared.observability import traces
+from shared.storage.faults import DUPLICATE
 from shared.storage.mongo import Db, Document, without_snapshots
 
 FIELD: Final = "outbox"
 HISTORY = "outbox_history"
 UNDATED = {StarReached.type}
 """Event types whose ids derive from their content and so carry no timestamp."""
-_DUPLICATE = 11000
 
 
 class OutboxEntry(TypedDict):
@@ -172,7 +172,7 @@ def archive_messages(database: Db, published: Sequence[Message]) -> None:
     try:
         database[HISTORY].insert_many([dict(message) for message in published], ordered=False)
     except BulkWriteError as failure:
-        if any(error["code"] != _DUPLICATE for error in failure.details["writeErrors"]):
+        if any(error["code"] != DUPLICATE for error in failure.details["writeErrors"]):
             raise
 
 

@@ -107,7 +107,8 @@ class Keyset:
 
     def split(self, rows: list[Row], limit: int) -> Page[Row]:
         """Make a page of sorted rows. A row beyond ``limit`` shows that another page follows."""
-        return rows[:limit], self.cursor_at(rows[limit - 1]) if len(rows) > limit else None
+        next_cursor = self.cursor_at(rows[limit - 1]) if len(rows) > limit else None
+        return rows[:limit], next_cursor
 
     def cursor_at(self, row: Mapping[str, Any]) -> str:
         return encode([row.get(field) for field in self.fields])
@@ -172,9 +173,14 @@ def encode(values: list[Any]) -> str:
 
 def page_by_position(items: Sequence[Item], cursor: str | None, limit: int) -> Page[Item]:
     """Cut a page out of a list that is sorted in memory. Raises CursorInvalid."""
-    start = checked(int, lambda position: position >= 0)(decode(cursor, 1)[0]) if cursor else 0
+    start = 0
+    if cursor:
+        [start] = decode(cursor, length=1)
+        if not isinstance(start, int) or start < 0:
+            raise CursorInvalid(field="cursor")
     end = start + limit
-    return [*items[start:end]], encode([end]) if end < len(items) else None
+    next_cursor = encode([end]) if end < len(items) else None
+    return [*items[start:end]], next_cursor
 
 
 def decode(cursor: str, length: int | None = None) -> list[Any]:

@@ -9,6 +9,7 @@ command   id of the revoking command, if any; a revoked token may still retry th
 
 from collections.abc import Iterable
 from datetime import datetime
+from typing import NamedTuple
 
 from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
@@ -24,6 +25,11 @@ INDEXES = [
     IndexModel([("until", ASCENDING)], name="until"),
     ExpiryIndex("gone_at", name="gone"),
 ]
+
+
+class Revocation(NamedTuple):
+    before: float  # in Unix seconds
+    command: str
 
 
 def save_revocations(
@@ -51,12 +57,12 @@ def redate_future(database: Db, now: datetime) -> None:
     )
 
 
-def load_active(database: Db, now: datetime) -> dict[str, tuple[float, str]]:
-    """Return active revocations as {volunteer or session id: (Unix cut-off time, command id)}."""
+def load_active(database: Db, now: datetime) -> dict[str, Revocation]:
+    """Return the active revocations by volunteer or session id."""
     # The same query at any time, so that it can be cached. Expired ones are soon deleted.
     rows = database[COLLECTION].find({"until": {"$type": "date"}}, ["before", "until", "command"])
     return {
-        revocation["_id"]: (revocation["before"].timestamp(), revocation["command"])
-        for revocation in rows
-        if revocation["until"] > now
+        row["_id"]: Revocation(row["before"].timestamp(), row["command"])
+        for row in rows
+        if row["until"] > now
     }

@@ -125,15 +125,11 @@ def authenticate_token(token: str, kernel: Any, environ: Mapping[str, Any]) -> I
     """Return the token's identity. Raises NotSignedIn if it is invalid, expired or revoked."""
     identity = verify(token, kernel.settings.token_public_key, kernel.clock())
     # A revoked token may only retry the API command that revoked it: never a read or a page.
-    is_api_command = environ.get("REQUEST_METHOD") in _WRITE_METHODS and environ[
-        "PATH_INFO"
-    ].startswith("/api/")
-    key = environ.get(KEY) if is_api_command else None
-    command = (
-        idempotency.derive_command_id(identity.volunteer_id, environ["PATH_INFO"], key)
-        if key
-        else ""
-    )
+    path = environ.get("PATH_INFO", "")
+    is_api_command = environ.get("REQUEST_METHOD") in _WRITE_METHODS and path.startswith("/api/")
+    command = ""
+    if is_api_command and (key := environ.get(KEY)):
+        command = idempotency.derive_command_id(identity.volunteer_id, path, key)
     if kernel.revocations.is_revoked(identity, command):
         raise NotSignedIn
     if baseline := kernel.settings.baseline:

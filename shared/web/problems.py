@@ -35,6 +35,11 @@ STATUS: tuple[tuple[type[refusal.Refusal], int], ...] = (
 )
 
 
+def status_of(error: refusal.Refusal) -> int:
+    """Return the HTTP status of a refusal, for the API and for pages."""
+    return next((code for kind, code in STATUS if isinstance(error, kind)), 409)
+
+
 def language() -> str:
     """Return "zh" or "en" from the page choice, Accept-Language or the profile, in that order."""
     if chosen := g.get("language_chosen"):
@@ -85,7 +90,7 @@ def problem(
 
 def on_refusal(error: refusal.Refusal) -> Response:
     """Convert a domain error, with the status of its base class."""
-    status = next((code for kind, code in STATUS if isinstance(error, kind)), 409)
+    status = status_of(error)
     detail = error.text(language())
     errors = [{"field": error.field, "message": detail}] if error.field else None
     wait: int | None = None
@@ -111,9 +116,8 @@ def on_http(error: HTTPException) -> Response:
         detail = NO_SUCH_URL[language()]
     if status == 413:
         megabytes = (request.max_content_length or MAX_BODY_BYTES) // 1_000_000
-        detail += {"zh": f"最多 {megabytes} MB。", "en": f" The limit is {megabytes} MB."}[
-            language()
-        ]
+        limits = {"zh": f"最多 {megabytes} MB。", "en": f" The limit is {megabytes} MB."}
+        detail += limits[language()]
     if errors:
         detail = summarise(errors)
     return problem(status, slug, detail, errors or None)

@@ -18,18 +18,20 @@ class RevocationCache:
     def __init__(self, database: Db, clock: Clock) -> None:
         self._database = database
         self._clock = clock
-        self._revoked: dict[str, tuple[float, str]] = {}
+        self._revoked: dict[str, revocations.Revocation] = {}
         self._checked_at = float("-inf")
 
     def is_revoked(self, identity: Identity, command: str = "") -> bool:
         """Return whether the token is revoked. A retry of the revoking ``command`` is exempt."""
         if time.monotonic() - self._checked_at >= RELOAD_SECONDS:
             self._reload()
-        entries = (self._revoked.get(key) for key in (identity.volunteer_id, identity.session_id))
-        applicable = [entry for entry in entries if entry and identity.since < entry[0]]
-        return bool(applicable) and not (
-            command and all(command == entry[1] for entry in applicable)
-        )
+        commands = set()
+        for subject_id in (identity.volunteer_id, identity.session_id):
+            revocation = self._revoked.get(subject_id)
+            if revocation and identity.since < revocation.before:
+                commands.add(revocation.command)
+        is_retry = bool(command) and commands == {command}
+        return bool(commands) and not is_retry
 
     def _reload(self) -> None:
         """Reload the revocations. On a database error, keep the cached ones."""

@@ -93,7 +93,7 @@ def test_an_interrupted_migration_resumes(database: Db) -> None:
 
 def test_an_earlier_release_refuses_the_data_of_a_newer_one(database: Db) -> None:
     migrate(database, THIRD)
-    for refuse in (migrate, plan):
+    for refuse in (migrate, describe_pending):
         with pytest.raises(
             Unfit, match="has format 3, made by a newer release; this one supports 2"
         ):
