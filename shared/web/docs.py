@@ -67,6 +67,7 @@ document.addEventListener("click", event => {
 _STYLE = """
 .swagger-ui .response-col_links { display: none; }
 .swagger-ui .info a { font-size: inherit; overflow-wrap: anywhere; text-decoration: underline; }
+.swagger-ui .operation-filter-input { max-width: none !important; }
 @media (max-width: 640px) {
   .swagger-ui .wrapper { padding: 0 12px; }
   .swagger-ui .opblock-tag { flex-wrap: wrap; }
