@@ -56,8 +56,9 @@ def test_the_second_organiser_changes_nothing_and_learns_who_decided(
     early, late = open_forms(colleague(service)), open_forms(organiser_browser(service))
     assert early[first].submit().location == "/office"
     page = late[second].submit().follow()
-    time = f"{service.clock().astimezone(ZoneInfo('Asia/Shanghai')):%Y-%m-%d %H:%M}"
-    assert f"周敏已于 {time} 处理，结果：{outcome}" in page.html.select_one(".alert-warning").text
+    now = service.clock().astimezone(ZoneInfo("Asia/Shanghai"))
+    time = f"{now.year}年{now.month}月{now.day}日 {now:%H:%M}"
+    assert f"周敏已于{time} 处理，结果：{outcome}" in page.html.select_one(".alert-warning").text
     assert [row["status"] for row in service.sign_ups()] == [status]
     assert organiser_browser(service).get(TASKS).text == ""
 

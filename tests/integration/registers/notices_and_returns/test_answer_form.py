@@ -146,7 +146,7 @@ def test_village_confirms_a_rate_above_100_percent_and_the_sender_sees_a_remark(
     form = open_form(county, "Hill")
     form["figures.proposals"], form["figures.job_posts"] = "9", whole
     refused = form.submit(status=422)
-    refused.mustcontain("解决率 would be above 100%")
+    refused.mustcontain("“解决率” would be above 100%")
     assert county.figure("proposals") is None
 
     form = answer_form(refused)
