@@ -17,6 +17,7 @@ from shared.imports.columns import Column, has_text
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading, Layout
 from shared.imports.mapping import FieldMap
+from shared.imports.masking import mask_ids
 from shared.imports.questions import Question, ask_to_choose
 from shared.imports.reading.lines import BY_CHOICE, TOTAL_ROW, UNUSED_ONLY
 from shared.imports.reading.meanings import read_caption
@@ -28,6 +29,7 @@ from shared.spreadsheets import Line
 # Line number -> heading -> (the line that a merged value comes from, its text).
 _Merged = dict[int, dict[str, tuple[int, str]]]
 _DITTO = frozenset(("同上", "同前", "同上。", "ditto", "Ditto", "''", "’’", *'〃″々"”“＂〞〝'))
+_AS_LEFT = "同左"
 _KEEP = {KEEP: ("一条记录，要导入", "A record to import")}
 _TOTAL_HEADING = re.compile("[合总小累共]|total|sum", re.I)
 
@@ -138,6 +140,8 @@ class RowBuilder:
             return row
         if self._blanks or not _DITTO.isdisjoint(line.cells):
             self._repeat_cells_above(row, previous)
+        if _AS_LEFT in line.cells:
+            self._repeat_cells_on_left(row)
         if self._identity and previous:
             self._continue_person(row, previous)
         if line.number in layout.doubtful:
@@ -156,6 +160,14 @@ class RowBuilder:
                     row.inherit(name, previous.origin_of(name), previous.cells[name])
             elif text in _DITTO and name in self._field_map.used:
                 row.doubt(NothingAbove(), (name,))
+
+    def _repeat_cells_on_left(self, row: Row) -> None:
+        """Replace 同左 (as on the left). An ID number is not copied, nor is a remark changed."""
+        for left, heading in pairwise(self._layout.headings):
+            text = row.cells[left.name]
+            is_wanted = row.cells[heading.name] == _AS_LEFT and heading.name in self._layout.fields
+            if is_wanted and text and mask_ids(text) == text:
+                row.cells[heading.name] = text
 
     def _continue_person(self, row: Row, previous: Row) -> None:
         """Copy the person from the row above, where a list names her only in her first row::

@@ -49,6 +49,7 @@ class Concern(TypedDict):
     names: list[str]
     table: int
     page: int
+    first_row: NotRequired[int]
 
 
 class FilterValue(TypedDict):

@@ -89,7 +89,7 @@ class ReviewRecorder:
             return
         self._last_doubted[subject] = row.key
         concern = self._concerns.setdefault(
-            subject, Concern(rows=0, names=[], table=table, page=page)
+            subject, Concern(rows=0, names=[], table=table, page=page, first_row=row.number)
         )
         concern["rows"] += 1
         names = concern["names"]

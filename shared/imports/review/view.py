@@ -167,6 +167,17 @@ class ReviewView:
         tables = (index for index, text in enumerate(self._review.statuses) if WRONG in text)
         return self.query(table=next(tables, self.position.table), page=1, show="wrong")
 
+    def correction_query(self) -> str:
+        """Return the query that opens the first row of a card about a remark or status, or ""."""
+        if not (self.card and self.card.column):
+            return ""
+        concern = self._review.concerns.get(self.card.subjects[0])
+        if not (concern and "first_row" in concern):
+            return ""
+        return self.query(
+            table=concern["table"], page=concern["page"], show="", edit=concern["first_row"]
+        )
+
     def link_card(self, index: int) -> CardLink:
         """Link a card. The first follows the last."""
         index %= len(self.cards)

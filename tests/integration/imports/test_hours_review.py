@@ -225,3 +225,11 @@ def test_the_choices_kept_for_an_approver_quote_no_note_about_a_person(hours, br
     assert "化疗" in press(upload(browser, rows), "导入", "#questions").html.find(id="choices").text
     [edits] = [job["edits"] for job in hours.store.database["imports"].find() if job.get("edits")]
     assert "化疗" not in str(edits)
+
+
+def test_the_card_about_a_remark_leads_to_the_hours_of_its_row(browser):
+    page = upload(browser, "姓名,手机号,日期,时长,备注\n李梅,13800000002,2019-03,4,每天")
+    page = press(page, "先修改这一行")
+    [field] = page.html.select('#row-2 input[value="4"]:not([type=hidden])')
+    page = press(save(page, **{field["name"]: "12"}), "导入", "#questions")
+    assert "12 小时" in page.html.select_one("#row-2 .result").text

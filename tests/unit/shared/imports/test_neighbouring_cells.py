@@ -96,3 +96,14 @@ def test_a_chosen_name_gets_only_the_times_of_its_block(name, minutes):
     chosen = Choices({"姓名": "", "姓名 (2)": "", name: "name"})
     table, _ = first_round(HOURS, SIDE_BY_SIDE, chosen)
     assert list_amounts(table) == [("2021-08-02", minutes)]
+
+
+def test_as_on_the_left_repeats_that_cell():
+    found, _ = first_round(PEOPLE, f"姓名,户主电话,手机号,备注|王兰,{HIS},同左,同左")
+    assert [*found.rows[0].cells.values()] == ["王兰", HIS, HIS, "同左"]
+
+
+def test_a_row_of_another_year_is_named_by_its_columns():
+    table = "2020年服务时长|姓名,日期,时长,,姓名,日期,时长|王兰,2020-03-05,2,,李梅,2019-03-05,2"
+    texts = [question.zh for question in first_round(HOURS, table)[0].proposals]
+    assert any("如E–G 列第 3 行" in text for text in texts), texts
