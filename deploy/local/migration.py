@@ -25,7 +25,8 @@ def migrate(
     """Run the migration in a fork of ``template``, to keep the supervisor small, and wait for it.
 
     ``backing_up`` is the data folder, if outdated data is to be backed up first.
-    ``before_migrating`` is called after that backup, while the data is still unchanged.
+    ``before_migrating`` is called after that backup, while the data is still unchanged, and
+    may raise to cancel the upgrade.
     Raises StartFailed, with a one-line reason if the data is incompatible with this release.
     """
     command = [sys.executable, "-m", "deploy.cli", "migrate"]
@@ -36,8 +37,12 @@ def migrate(
         environment |= {name: os.environ[name] for name in SECRET_NAMES if name in os.environ}
     process = Task("migrate", command, log, environment, ROOT, template=template, scratch=scratch)
     code = process.run()
-    if code == upgrade_backup.BACKED_UP:
-        before_migrating()
+    if backing_up and code == upgrade_backup.BACKED_UP:
+        try:
+            before_migrating()
+        except BaseException:  # also Ctrl-C
+            upgrade_backup.cancel_pending(backing_up / upgrade_backup.FOLDER)
+            raise
         migrate(servers, template, log, scratch)
     elif code == REFUSED:
         raise StartFailed(process.last_lines(1).removeprefix("Error: "))

@@ -12,7 +12,7 @@ from typing import TypedDict
 FOLDER = "upgrades"
 BACKED_UP = 75
 """The exit code of ``migrate --stop-after-backup`` if it wrote a backup, and so did not migrate."""
-_PENDING = "pending.json"
+PENDING = "pending.json"
 
 
 class PendingUpgrade(TypedDict):
@@ -23,7 +23,7 @@ class PendingUpgrade(TypedDict):
 def read_pending(folder: Path) -> PendingUpgrade | None:
     """Return the upgrade that is under way in this folder of backups, if any."""
     try:
-        pending: PendingUpgrade = json.loads((folder / _PENDING).read_text())
+        pending: PendingUpgrade = json.loads((folder / PENDING).read_text())
     except OSError:
         return None
     return pending
@@ -31,10 +31,20 @@ def read_pending(folder: Path) -> PendingUpgrade | None:
 
 def write_pending(folder: Path, backup: Path, formats: Mapping[str, int]) -> None:
     pending = PendingUpgrade(backup=str(backup), formats=dict(formats))
-    partial = folder / f"{_PENDING}.part"
+    partial = folder / f"{PENDING}.part"
     partial.write_text(json.dumps(pending))
-    partial.replace(folder / _PENDING)
+    partial.replace(folder / PENDING)
 
 
 def clear_pending(folder: Path) -> None:
-    (folder / _PENDING).unlink()
+    (folder / PENDING).unlink()
+
+
+def cancel_pending(folder: Path) -> None:
+    """Forget an upgrade whose migration has not begun, and delete its backup.
+
+    The earlier release would otherwise find it, and report that it had migrated the data.
+    """
+    if pending := read_pending(folder):
+        clear_pending(folder)
+        Path(pending["backup"]).unlink(missing_ok=True)

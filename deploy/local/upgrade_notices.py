@@ -10,7 +10,8 @@ from deploy.local.release_history import EarlierRelease, parse_series
 from deploy.local.service_environment import ROOT
 from shared.version import VERSION
 
-_SERVER_FOLDERS = ("mongo", "rabbitmq")
+# A failed upgrade is still pending, which the earlier release would report as its own migration.
+_SET_ASIDE = ("mongo", "rabbitmq", f"{upgrade_backup.FOLDER}/{upgrade_backup.PENDING}")
 
 
 def describe_preparations(data_folder: Path) -> list[str]:
@@ -40,32 +41,33 @@ def take_result(data_folder: Path) -> list[str]:
     pending = upgrade_backup.read_pending(folder)
     if pending is None:
         return []
+    upgrade_backup.clear_pending(folder)
     earlier = release_history.recognise(pending["formats"])
     lines = [
         f"Your data was migrated to Kindhours {VERSION}. It was backed up first:",
         f"  {pending['backup']}",
         *release_history.list_actions(earlier.name, before_migration=False),
-        *describe_way_back(data_folder),
+        *_describe_restoring(data_folder, Path(pending["backup"]), earlier),
         "Check the result with `kindhours verify`. Delete the backup once you no longer need it.",
     ]
     saved = folder / Path(pending["backup"]).with_suffix(".txt").name
     with suppress(OSError):  # a full disk must not hide the advice
         saved.write_bytes(os.fsencode("\n".join(lines) + "\n"))
         lines.append(f"This text is saved in {saved}")
-    upgrade_backup.clear_pending(folder)
     return [*lines, ""]
 
 
 def describe_way_back(data_folder: Path) -> list[str]:
-    """Return how to undo the pending upgrade, or nothing if there is none.
-
-    The backup is restored into the same data folder, so that later starts need no new setting.
-    """
+    """Return how to undo the pending upgrade, or nothing if there is none."""
     pending = upgrade_backup.read_pending(data_folder / upgrade_backup.FOLDER)
     if pending is None:
         return []
     earlier = release_history.recognise(pending["formats"])
-    backup = Path(pending["backup"])
+    return _describe_restoring(data_folder, Path(pending["backup"]), earlier)
+
+
+def _describe_restoring(data_folder: Path, backup: Path, earlier: EarlierRelease) -> list[str]:
+    """Return the way back. It reuses the data folder, so that later starts need no new setting."""
     commands = _list_reinstalling_commands(earlier)
     if earlier.name == "0.1":
         commands.append("# 0.1 cannot restore a backup: put back your own copy of the data folder")
@@ -103,11 +105,11 @@ def _list_reinstalling_commands(earlier: EarlierRelease) -> list[str]:
 def _build_restoring_command(data_folder: Path, backup: Path, earlier: EarlierRelease) -> str:
     """Return one shell command that sets the migrated data aside and restores the backup."""
     set_aside = str(backup.with_suffix(".migrated"))
-    servers = [str(data_folder / name) for name in _SERVER_FOLDERS if (data_folder / name).exists()]
+    migrated = [str(data_folder / name) for name in _SET_ASIDE if (data_folder / name).exists()]
     restore = ["./kindhours" if _is_checkout() else "kindhours", "restore"]
     if parse_series(earlier.name) >= (0, 5):  # earlier releases lack the option
         restore.append("--live")
     if os.environ.get("KINDHOURS_DATA"):  # the command may be typed in a shell that lacks it
         restore = ["env", f"KINDHOURS_DATA={data_folder}", *restore]
-    steps = (["mkdir", set_aside], ["mv", *servers, set_aside], [*restore, str(backup)])
+    steps = (["mkdir", set_aside], ["mv", *migrated, set_aside], [*restore, str(backup)])
     return " && ".join(shlex.join(step) for step in steps)

@@ -88,6 +88,7 @@ def test_the_result_omits_earlier_actions_appears_once_and_is_saved(clone):
     data = begin_upgrade(clone / "var", formats_of("0.6"))
     text = "\n".join(upgrade_notices.take_result(data))
     assert "successors" not in text
+    assert upgrade_backup.PENDING not in text
     assert "Going back to Kindhours 0.6" in (data / "upgrades/before.txt").read_text()
     assert upgrade_notices.take_result(data) == []
 
@@ -101,9 +102,17 @@ def test_the_way_back_reuses_the_data_folder_and_can_be_upgraded_again(clone, mo
     printed = subprocess.check_output(["sh", "-ec", "\n".join(commands)], cwd=clone, text=True)
     assert f"{data}\nrestore\n--live\n{data}/upgrades/before.kindhours\n" in printed
     assert (data / "upgrades/before.migrated/mongo").is_dir()
+    assert upgrade_backup.read_pending(data / "upgrades") is None
     assert not (clone / "CHANGELOG.md").exists()
     git(clone, "pull")
     assert (clone / "CHANGELOG.md").exists()
+
+
+def test_a_cancelled_upgrade_leaves_nothing_for_the_earlier_release_to_report(tmp_path):
+    backups = begin_upgrade(tmp_path, formats_of("0.6")) / upgrade_backup.FOLDER
+    (backups / "before.kindhours").touch()
+    upgrade_backup.cancel_pending(backups)
+    assert list(backups.iterdir()) == []
 
 
 @pytest.mark.parametrize(("release", "has_option"), [("0.5", True), ("0.4", False)])
