@@ -43,7 +43,7 @@ class OwnExport:
     is_whole: bool = False
     """True if an office's sheet could have these headings too, so that no other may be present."""
     caption: str = ""
-    """Text that its title or sheet name must have, if even all its headings are usual."""
+    """A pattern that its title or sheet name must have, if even all its headings are usual."""
 
 
 ACTIVITY_REGISTER = OwnExport(
@@ -51,8 +51,25 @@ ACTIVITY_REGISTER = OwnExport(
     importer="activities",
     fields={"单位": "organisation", "Day": "date", "Activity": "title"},
 )
+HOURS_BY_PERSON = OwnExport(
+    ("序号|姓名|服务次数", "No.|Name|Times served"),
+    caption="巾帼志愿服务时长统计表.*单位：次、小时|Volunteer hours by person",
+)
 _EXPORTS = (
     ACTIVITY_REGISTER,
+    HOURS_BY_PERSON,
+    OwnExport(
+        ("培训名称|单位|参训人次", "Day|Course|Learners"),
+        caption="年培训台账|Courses",
+        refused_by=frozenset(("activities", "trainings")),
+        cause=(
+            "培训台账，只有各期课程的汇总，没有课次和学员，不能导入。迁移数据请用“数据迁出”的文件",
+            (
+                "the courses register, which lists neither lessons nor learners, and so cannot be "
+                "imported. To move records, use the files from Move out"
+            ),
+        ),
+    ),
     OwnExport(
         ("队伍名称|单位|负责人|成立日期", ""),
         importer="teams",
@@ -171,7 +188,7 @@ def find_own_export(layout: Layout) -> OwnExport | None:
     for export in _EXPORTS:
         wanted = [set(text.split("|")) for text in export.headings]
         has_headings = names in wanted if export.is_whole else any(map(names.issuperset, wanted))
-        if has_headings and export.caption in captions:
+        if has_headings and re.search(export.caption, captions, re.S):
             return export
     return None
 

@@ -70,6 +70,13 @@
   frame.addEventListener("scroll", markHiddenColumns);
   if (window.ResizeObserver) { new ResizeObserver(markHiddenColumns).observe(frame.firstElementChild); }
 
+  /* On a phone, the results would cover names that stand behind other columns. */
+  var namesHeading = frame.querySelector("thead .pinned");
+  var resultsHeading = frame.querySelector("thead .status");
+  if (namesHeading && namesHeading.getBoundingClientRect().right > resultsHeading.getBoundingClientRect().left) {
+    frame.scrollLeft = namesHeading.offsetLeft;
+  }
+
   /* The names are pinned beside the row numbers, which are wider in a long sheet. */
   var corner = frame.querySelector("thead th");
   frame.style.setProperty("--numbers", corner.getBoundingClientRect().width + "px");

@@ -54,7 +54,7 @@ ACTIVITIES = (
     "义诊 青禾村 2 0 {}; 敬老 青禾村 12 80 {'口罩N95': 50, '大米': 20}; "
     "普法 青禾村 1 0 {}; 清扫 东镇 7 0 {}"
 )
-MISSING = "Required columns are missing"
+NO_LEARNERS = "lists neither lessons nor learners"
 
 
 def register(name: str, kind: str, elsewhere: str, at_home: str = KNOWN) -> Case:
@@ -85,15 +85,15 @@ CASES = (
     Case("hours", RECORDS + "#6", CSV, "hours", KNOWN, "95 minutes"),
     refused("hours", RECORDS + "#3", CSV, "hours", "Import them as training"),
     refused("hours", RECORDS + "#3", CSV, "honours", "Import them as training"),
-    Case("hours", BY_PERSON, EXCEL, "hours", None, "545 minutes"),
-    Case("hours", BY_PERSON + "&by_unit=true", EXCEL, "hours", None, "545 minutes"),
+    Case("hours", BY_PERSON, EXCEL, "hours", "count them twice", "545 minutes"),
+    Case("hours", BY_PERSON + "&by_unit=true", EXCEL, "hours", "count them twice", "545 minutes"),
     Case("activities", ROSTER, TABLES, "volunteers", KNOWN, "李梅 东镇 active; 王芳 东镇 active"),
     refused("activities", ROSTER, TABLES, "hours", "own export of a roster"),
     Case("activities", SERIES_ROTA, TABLES, "volunteers", KNOWN, None),
     Case("activities", "/organise/{course}/learners.xlsx", EXCEL, "volunteers", KNOWN, None),
     refused("activities", "/organise/{course}/lessons.xlsx", EXCEL, "hours", "hours"),
     register("activities", "activities", ACTIVITIES),
-    register("courses", "activities", MISSING, at_home=MISSING),
+    register("courses", "activities", NO_LEARNERS, at_home=NO_LEARNERS),
     register("teams", "teams", "助老队 青禾村 2020-05-01"),
     register("places", "places", "暖心屋 青禾村 city 李梅"),
     register("honours", "honours", HONOURS),

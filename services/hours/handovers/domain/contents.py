@@ -145,7 +145,7 @@ CONTENTS = {
         "活动场次", "Number of activities", f"{_PERIOD}(?:开展)?活动(?:场次|场数|数)|activities"
     ),
     "office": Content("填报单位", "Reporting office", LABELS["office"]),
-    "month": Content("统计月份", "Month", LABELS["month"]),
+    "month": Content("统计月份", "Month", f"{LABELS['month']}|{_WHAT}(?:月份|年月)"),
     "filled_on": Content("填报日期", "Date of filling", LABELS["filled_on"]),
     "author": Content("填表人", "Prepared by", LABELS["author"]),
 }

@@ -256,6 +256,11 @@ class History:
                 rows.append(NewRow(stored, is_identical, is_shared))
         return rows
 
+    def has_hours_in(self, period: str) -> bool:
+        """Check for recorded service or approved amounts within a period."""
+        is_imported = any(row.period.startswith(period) for row in self._approved)
+        return is_imported or self.recorded.overlaps(period)
+
     def _drop_imported_in_other_form(
         self, new: list[_Candidate], amounts: Sequence[Amount], row: ParsedRow, seen: Counter[str]
     ) -> list[_Candidate]:

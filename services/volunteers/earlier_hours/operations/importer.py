@@ -80,6 +80,14 @@ class TooManyRowsForVolunteer(Invalid):
     en = "A file can hold {limit:,} entries per volunteer. Split it by year."
 
 
+class TotalAlreadyCounted(Invalid):
+    zh = "这是本系统导出的时长统计表，此人这段时间的时长已在系统中，导入会重复计算。"
+    en = (
+        "This is Kindhours' own export of hours by person, and this volunteer already has hours "
+        "in its period. Importing the row would count them twice."
+    )
+
+
 class HoursImporter(Importer):
     """The earlier-hours implementation of shared.imports.importer.Importer, created per job."""
 
@@ -196,6 +204,9 @@ class HoursImporter(Importer):
         # An exported row goes through the history too, which counts identical amounts.
         new = history.select_new(amounts, row, person.named_id, source)
         new = [] if is_exported else new
+        periods = (item.stored["date"] or "" for item in new)
+        if plan_of(row).is_hours_by_person and any(map(history.has_hours_in, periods)):
+            raise TotalAlreadyCounted(field="name")
         if not _has_all(new, amounts):
             self._dependencies.note_left_out(person, self._imports.confirmed_ids)
         return new

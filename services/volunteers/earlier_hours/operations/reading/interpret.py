@@ -53,6 +53,7 @@ from shared.ids import id_from
 from shared.imports.layout import Layout, Statement
 from shared.imports.reading.defaults import list_free
 from shared.imports.reading.meanings import ColumnsMissing
+from shared.imports.reading.own_exports import HOURS_BY_PERSON, find_own_export
 from shared.imports.reading.proposals import propose_name
 from shared.storage.names import normalise_name
 
@@ -104,6 +105,7 @@ def interpret(layouts: Sequence[Layout]) -> None:
     workbook = Workbook(tables)
     for layout in tables:
         plan = TableInterpretation(caption=_hash_captions(layout), workbook=workbook)
+        plan.is_hours_by_person = find_own_export(layout) is HOURS_BY_PERSON
         layout.findings = plan
         if not layout.is_verbatim:  # an export of Kindhours is read as it stands
             _interpret_table(layout, plan, is_alone=len(tables) == 1)

@@ -91,6 +91,8 @@ class TableInterpretation:
     """True if the activities' names are in a column that releases up to 0.3 ignored."""
     is_per_person: bool = False
     """True if the heading says that each of the people in a row served its hours."""
+    is_hours_by_person: bool = False
+    """True for Kindhours' own table of that name, whose totals the ledger may have already."""
     workbook: FileAmounts | None = None
     bank: Bank | None = None
     """Set if the table states spending or balances."""
