@@ -4,7 +4,7 @@ from services.volunteers.accounts.store.generation_checks import confirm_generat
 from services.volunteers.api_keys.operations import revoke_void_keys
 from services.volunteers.claims.operations.pairs import publish_pairs, review_pairs
 from services.volunteers.context import Context
-from services.volunteers.earlier_hours.operations.decisions import import_hours
+from services.volunteers.earlier_hours.operations.crediting import import_hours
 from services.volunteers.import_export.operations.jobs import run_imports
 from services.volunteers.import_undo.operations.people import bring_back_served
 from services.volunteers.people.operations import forget_past_states, renew_identity_keys

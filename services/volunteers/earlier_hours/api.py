@@ -8,7 +8,11 @@ from marshmallow import Schema, fields, validate
 
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours.domain import HoursImport, Status
-from services.volunteers.earlier_hours.operations import decisions
+from services.volunteers.earlier_hours.operations import (
+    approval_conditions,
+    decisions,
+    reversal_impact,
+)
 from services.volunteers.earlier_hours.operations.importer import HoursImporter
 from services.volunteers.earlier_hours.schemas import (
     HoursImportReason,
@@ -129,7 +133,10 @@ def blueprint(context: Context) -> Blueprint:
     def get_approval(import_id: str) -> dict[str, Any]:
         """Get the status of a submitted import, by the id of its job."""
         record = decisions.get_import(import_id, current(), context=context)
-        return {**record, "unmet_conditions": decisions.import_conditions(record, context)}
+        return {
+            **record,
+            "unmet_conditions": approval_conditions.import_conditions(record, context),
+        }
 
     @routes.get("/<import_id>/rows")
     @allow("coordinator")
@@ -180,7 +187,7 @@ def blueprint(context: Context) -> Blueprint:
             decisions.reverse_import(import_id, "", current(), consent, context=context)
 
         impact = preview(run)
-        decisions.log_names_read(impact, current(), context)
+        reversal_impact.log_names_read(impact, current(), context)
         return serialise_impact(impact)
 
     return routes

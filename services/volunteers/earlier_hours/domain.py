@@ -386,3 +386,7 @@ class Periods:
         around = enclosing_periods(period)[: None if counts_equal else -1]
         is_within = any(self._flags.get(key, 0) & _OWN for key in around)
         return is_within or bool(self._flags.get(period, 0) & _ENCLOSING)
+
+
+def count_minutes(group: VolunteerRows) -> int:
+    return sum(row["minutes"] for row in group["rows"])

@@ -12,7 +12,11 @@ from flask import Response, request
 
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours.domain import HoursImport, can_reverse
-from services.volunteers.earlier_hours.operations import decisions
+from services.volunteers.earlier_hours.operations import (
+    approval_conditions,
+    decisions,
+    reversal_impact,
+)
 from services.volunteers.earlier_hours.operations.columns import MAX_SOURCE_LENGTH
 from services.volunteers.earlier_hours.operations.totals import (
     forecast_totals,
@@ -151,7 +155,7 @@ def pages(context: Context) -> Pages:
 def _describe_approval(record: HoursImport, context: Context) -> Document:
     """Return the template's values on approving now, with a ``forecast`` unless it is blocked."""
     offer = decisions.offer_approval(record, current(), context)
-    conditions = decisions.import_conditions(record, context)
+    conditions = approval_conditions.import_conditions(record, context)
     forecast = None
     if record["status"] == "pending" and not is_blocked(conditions):
         forecast = forecast_totals(record, current(), context, is_alone=offer.is_alone)
@@ -175,7 +179,7 @@ def _confirm_reversal(record: HoursImport, context: Context) -> Response:
         return done(href, "已开始冲销。", "The reversal has started.")
 
     def summarise(impact: Impact) -> Summary:
-        decisions.log_names_read(impact, current(), context)
+        reversal_impact.log_names_read(impact, current(), context)
         summary = describe_impact(impact, context.today)
         return summary._replace(sentences=[*summary.sentences, *_describe_carried(record)])
 

@@ -9,7 +9,7 @@ import pytest
 from deploy.verify import imported, ledger
 from deploy.verify.chain import check_hash_chains
 from deploy.verify.readers import Databases
-from services.volunteers.earlier_hours.operations import decisions
+from services.volunteers.earlier_hours.operations import crediting
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
@@ -102,7 +102,7 @@ def services(volunteers, service, bearer, clock):
         VolunteerRegistered, *(person_data(person["_id"], f"/{TOWN}/") for person in people)
     )
     work = partial(
-        decisions.import_hours, context=make_context(volunteers.store, clock, VOLUNTEER_SETTINGS)
+        crediting.import_hours, context=make_context(volunteers.store, clock, VOLUNTEER_SETTINGS)
     )
     return Services(replace(volunteers, name="hours", work=work), service, bearer, people)
 

@@ -8,7 +8,7 @@ from services.activities.import_export.operations.importer import import_activit
 from services.hours.import_export.cases import import_records
 from services.registers.import_export.cases.jobs import run_imports as run_register_imports
 from services.registers.settings import RegistersSettings
-from services.volunteers.earlier_hours.operations.decisions import import_hours
+from services.volunteers.earlier_hours.operations.crediting import import_hours
 from services.volunteers.import_export.operations.jobs import run_imports
 from services.volunteers.organisations.operations import new_node
 from services.volunteers.registration.operations.register import register_entered

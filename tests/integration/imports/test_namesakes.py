@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 from webtest import Upload
 
-from services.volunteers.earlier_hours.operations.decisions import import_hours
+from services.volunteers.earlier_hours.operations.crediting import import_hours
 from services.volunteers.profiles.operations import change_details
 from shared.security.auth import Grant, Identity
 from shared.spreadsheets import write_csv

@@ -32,7 +32,7 @@ from services.hours.profile_merges import operations as merges_operations
 from services.hours.store.format import STEPS
 from services.hours.store.inventory import INVENTORY as HOURS_INVENTORY
 from services.hours.time_credits.views import wallet_statement
-from services.volunteers.earlier_hours.operations.decisions import import_hours
+from services.volunteers.earlier_hours.operations.crediting import import_hours
 from shared.privacy.download import collect
 from shared.security.auth import Grant, Identity
 from tests.integration.activities.courses.builders import FIRST_AID_TERMS, LEARNER_ROLE

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours.domain import HoursImport, Summary, VolunteerRows
-from services.volunteers.earlier_hours.operations.decisions import forecast_approval
+from services.volunteers.earlier_hours.operations.crediting import forecast_approval
 from services.volunteers.earlier_hours.operations.preview import Preview
 from shared.security.auth import Identity
 

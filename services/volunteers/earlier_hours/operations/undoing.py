@@ -54,7 +54,7 @@ class ImportedHours(Reverser):
             at=undoing.at,
             reason=undoing.reason,
         )
-        # "reversing" only starts the reversal. The background job in decisions.py carries it out.
+        # "reversing" only starts the reversal. The background job in crediting.py carries it out.
         status: Status = "reversing" if is_credited else "rejected"
         self._repository.decide(key, status, decision, undoing.session)
         self._repository.delete_pending(key, undoing.session)

@@ -1,0 +1,54 @@
+"""Work out which hours the reversal of an import would take back, to be confirmed first."""
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.context import Context
+from shared.impacts.domain import MAX_NAMED, Impact, SeatImpact, order_seats
+from shared.people.namesakes import Namesakes
+from shared.security.auth import Identity
+
+
+def measure_reversal(import_id: str, context: Context, session: ClientSession) -> Impact:
+    """Return the rows that would stop counting.
+
+    The ledger counts a row once for merged profiles. If both had it, it is listed once, or not at
+    all while another import has it too.
+    """
+    repository = context.store.earlier_hours
+    groups = repository.with_status(import_id, "approved", [], 0, session)
+    holders = repository.kept_profiles([group["volunteer_id"] for group in groups], session)
+    merged = {
+        holder["_id"]: [holder["_id"], *holder["merged_ids"]]
+        for holder in holders.values()
+        if holder.get("merged_ids")
+    }
+    staying = {
+        (holder_id, row.key)
+        for holder_id, rows in repository.stored_rows(merged, import_id, session).items()
+        for row in rows
+        if row.is_approved
+    }
+    # The confirmation is shared with cancelled shifts. Each row stands in for a shift without a
+    # day, with its key as the shift's id.
+    unordered = []
+    for group in groups:
+        holder_id = holders[group["volunteer_id"]]["_id"]
+        unordered += [
+            SeatImpact(None, row["key"], holder_id, "voided", row["minutes"])
+            for row in group["rows"]
+            if (holder_id, row["key"]) not in staying
+        ]
+        if "bank" in group and not group["rows"]:
+            unordered.append(SeatImpact(None, group["bank"]["key"], holder_id, "voided"))
+    seats = order_seats(unordered)
+    most_affected = [volunteer_id for volunteer_id, _ in Impact(seats).people[:MAX_NAMED]]
+    people = context.store.people.find_many(most_affected, "number", "name")
+    namesakes = Namesakes(people)
+    names = {person["_id"]: namesakes.label(person) for person in people}
+    notified = frozenset(holders[group["volunteer_id"]]["_id"] for group in groups if group["rows"])
+    return Impact(seats, names, also_notified=notified)
+
+
+def log_names_read(impact: Impact, by: Identity, context: Context) -> None:
+    """Note in the named volunteers' access logs that the caller sees their imported hours."""
+    context.store.accesses.record(by.volunteer_id, [*impact.names], "hours", context.clock())
