@@ -30,6 +30,7 @@ from services.volunteers.earlier_hours.domain import (
     Summary,
     check_possible,
 )
+from services.volunteers.earlier_hours.operations.amount_keys import build_first_row
 from services.volunteers.earlier_hours.operations.carrying import (
     Balances,
     account_of,
@@ -42,12 +43,8 @@ from services.volunteers.earlier_hours.operations.dependencies import (
     Dependencies,
     is_brought_forward,
 )
-from services.volunteers.earlier_hours.operations.history import (
-    EarlierImports,
-    History,
-    NewRow,
-    build_first_row,
-)
+from services.volunteers.earlier_hours.operations.earlier_imports import EarlierImports
+from services.volunteers.earlier_hours.operations.history import History, NewRow
 from services.volunteers.earlier_hours.operations.people import MatchedPerson, PersonFinder
 from services.volunteers.earlier_hours.operations.preview import Preview
 from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts

@@ -7,9 +7,9 @@ rejected or still waits, and the summary of 100 hours then adds none.
 from collections.abc import Sequence
 
 from services.volunteers.earlier_hours.domain import Amount, EarlierRow, VolunteerRows
+from services.volunteers.earlier_hours.operations.amount_keys import build_first_row
 from services.volunteers.earlier_hours.operations.bank_books import Book
 from services.volunteers.earlier_hours.operations.carrying import subtract_from_total
-from services.volunteers.earlier_hours.operations.history import build_first_row
 from services.volunteers.earlier_hours.store import EarlierGroup
 
 

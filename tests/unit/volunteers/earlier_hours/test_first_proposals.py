@@ -3,7 +3,7 @@
 import pytest
 
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
-from services.volunteers.earlier_hours.operations.history import _former_titles
+from services.volunteers.earlier_hours.operations.former_readings import list_former_titles
 from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
 from services.volunteers.earlier_hours.operations.reading.interpret import interpret
 from shared.imports.choices import Choices
@@ -100,7 +100,7 @@ def test_a_word_in_place_of_a_time_is_not_called_a_date():
 
 def test_hours_that_were_stored_under_their_weekday_are_recognised():
     row = review(GRID)[1][0]
-    assert "周四" in map(str.strip, _former_titles(read_amounts(row)[0], row))
+    assert "周四" in map(str.strip, list_former_titles(read_amounts(row)[0], row))
 
 
 def test_full_dates_beside_times_need_no_year_from_the_title():
