@@ -19,6 +19,9 @@ _VERSION_BYTES = 4
 class BaseImporter(Importer):
     """An importer whose ``keys`` encrypt uploads that may hold ID numbers."""
 
+    upload_label = "{}/upload"
+    """Binds an encrypted file to its job's id. Stored files cannot be read under another label."""
+
     def __init__(self, keys: KeyRing | None) -> None:
         self._keys = keys
 
@@ -27,14 +30,14 @@ class BaseImporter(Importer):
         if self._keys is None:
             return data
         version = self._keys.version.to_bytes(_VERSION_BYTES)
-        return version + self._keys.encrypt(data, f"{job_id}/upload")
+        return version + self._keys.encrypt(data, self.upload_label.format(job_id))
 
     def unseal(self, data: bytes, job_id: str) -> bytes:
         """Decrypt a file that ``seal`` returned."""
         if self._keys is None:
             return data
         version = int.from_bytes(data[:_VERSION_BYTES])
-        return self._keys.decrypt(data[_VERSION_BYTES:], version, f"{job_id}/upload")
+        return self._keys.decrypt(data[_VERSION_BYTES:], version, self.upload_label.format(job_id))
 
 
 def uploader_of(job: Document) -> Identity:

@@ -55,12 +55,12 @@ from services.volunteers.earlier_hours.operations.undoing import ImportedHours
 from services.volunteers.earlier_hours.store import GroupDetails
 from services.volunteers.import_undo.operations.recording import Recorder
 from services.volunteers.import_undo.operations.reversers import build_reversers
+from services.volunteers.registration.operations.importer import OfficeImporter
 from services.volunteers.registration.operations.newcomers import add_newcomer
 from shared.conditions import lifetime_conditions, require
-from shared.imports.importer import Entry, Importer, ParsedRow, failures
+from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.jobs import record_outdated, submitters
 from shared.imports.layout import Layout
-from shared.imports.organisations import KnownPlaces
 from shared.imports.undo.reverser import Reverser
 from shared.parsing.identity_numbers import redact
 from shared.refusal import Invalid, Refusal
@@ -85,18 +85,18 @@ class TotalAlreadyCounted(Invalid):
     )
 
 
-class HoursImporter(Importer):
+class HoursImporter(OfficeImporter):
     """The earlier-hours implementation of shared.imports.importer.Importer, created per job."""
 
     name = "hours"
+    upload_label = "file/{}"
     columns = COLUMNS
     people_from = ("volunteers", "hours")
     max_rows = 100_000
     write_order = "volunteer_id"  # one write per volunteer instead of one per row
 
     def __init__(self, context: Context) -> None:
-        self._context = context
-        self._store = context.store
+        super().__init__(context)
         self._finder: PersonFinder | None = None
         self._batch: Sequence[ParsedRow] = ()
         self._histories: dict[str, History] = {}
@@ -116,9 +116,6 @@ class HoursImporter(Importer):
     def look_up(self, rows: Sequence[ParsedRow]) -> None:
         """Note the next batch of rows, whose volunteers are then found in one query."""
         self._batch = rows  # loaded with its first entry, which brings the job's scope
-
-    def known_places(self, job: Document) -> KnownPlaces:
-        return self._store.import_lookups.organisation_names(job["organisation_id"])
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry | None:
         """Build the amounts of a row that are not imported yet, or None to skip the row."""
@@ -365,13 +362,6 @@ class HoursImporter(Importer):
                 ids[key] = None
                 record_outdated(self._store.database, job["_id"], person["name"], session)
         return ids
-
-    def seal(self, data: bytes, job_id: str) -> bytes:
-        """Encrypt the uploaded file, which may contain ID numbers."""
-        return self._store.vault.encrypt_file(data, job_id)
-
-    def unseal(self, data: bytes, job_id: str) -> bytes:
-        return self._store.vault.decrypt_file(data, job_id)
 
     def _load_batch(self, job: Document) -> PersonFinder:
         """Match the current batch's people and load the hours that they already have."""

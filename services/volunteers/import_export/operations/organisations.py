@@ -30,17 +30,16 @@ from services.volunteers.organisations.store.tree import is_district
 from services.volunteers.records.domain.stated_dates import check_stated
 from services.volunteers.records.domain.types import Organisation
 from services.volunteers.registration.operations.columns import FOUNDED_ON
+from services.volunteers.registration.operations.importer import OfficeImporter
 from shared.ids import new_id
-from shared.imports.base import BaseImporter
 from shared.imports.columns import Column, normalise_code, parse_code, text_up_to
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.jobs import record_outdated
 from shared.imports.layout import Layout
-from shared.imports.organisations import ORGANISATION, KnownPlaces
+from shared.imports.organisations import ORGANISATION
 from shared.imports.place_names import level_of, place_in_title, place_of
 from shared.imports.undo.reverser import Reverser
 from shared.refusal import Conflict, Forbidden, Invalid, Refusal
-from shared.security.keyring import KeyRing
 from shared.storage.mongo import Document
 
 COLUMNS = (
@@ -117,7 +116,7 @@ class SimilarNameExists(Invalid):
     en = "This may be the existing organisation “{name}”."
 
 
-class OrganisationImporter(BaseImporter):
+class OrganisationImporter(OfficeImporter):
     """Validates and saves the organisations of one uploaded spreadsheet."""
 
     name = "organisations"
@@ -125,9 +124,7 @@ class OrganisationImporter(BaseImporter):
     write_order = "path"  # parents first
 
     def __init__(self, context: Context) -> None:
-        super().__init__(KeyRing("IDENTITY_KEYS", context.settings.identity_keys))
-        self._context = context
-        self._store = context.store
+        super().__init__(context)
         self._clock = context.clock
         self._seen: set[str] = set()
         self._new_ids: set[str] = set()
@@ -163,9 +160,6 @@ class OrganisationImporter(BaseImporter):
         """Collect the rows, since a parent may follow its children. Each row stands alone."""
         if row.values["name"]:
             self._unplanned.append(row)
-
-    def known_places(self, job: Document) -> KnownPlaces:
-        return self._store.import_lookups.organisation_names(job["organisation_id"])
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         """Return a row's organisation. The first call plans them all."""

@@ -32,15 +32,14 @@ from services.volunteers.people.operations import get_holder
 from services.volunteers.records.domain.stated_dates import check_stated
 from services.volunteers.records.domain.types import Team, Volunteer
 from services.volunteers.registration.operations.columns import FOUNDED_ON
+from services.volunteers.registration.operations.importer import OfficeImporter
 from services.volunteers.store import Store
 from services.volunteers.teams import domain as teams_domain
-from shared.imports.base import BaseImporter
 from shared.imports.columns import CellUnreadable, Column, text_up_to
 from shared.imports.importer import Entry, ParsedRow
-from shared.imports.organisations import ORGANISATION, SELECTED, VILLAGE_HEADINGS, KnownPlaces
+from shared.imports.organisations import ORGANISATION, SELECTED, VILLAGE_HEADINGS
 from shared.imports.undo.reverser import Reverser
 from shared.refusal import Invalid, Refusal
-from shared.security.keyring import KeyRing
 from shared.storage.mongo import Document
 
 MAX_PEOPLE_IN_CELL = 200
@@ -139,16 +138,14 @@ class _TeamRow(NamedTuple):
     founded_on: str = ""
 
 
-class TeamImporter(BaseImporter):
+class TeamImporter(OfficeImporter):
     """Validates and saves the teams of one uploaded spreadsheet."""
 
     name = "teams"
     columns = COLUMNS
 
     def __init__(self, context: Context) -> None:
-        super().__init__(KeyRing("IDENTITY_KEYS", context.settings.identity_keys))
-        self._context = context
-        self._store = context.store
+        super().__init__(context)
         self._members = Members(context)
         self._places: Places | None = None
         self._planned: dict[str, dict[str, Team]] = defaultdict(dict)  # by name and organisation
@@ -159,9 +156,6 @@ class TeamImporter(BaseImporter):
     def group_of(self, row: ParsedRow) -> None:
         """Note the file's people for the question about new ones. Each row stands alone."""
         self._members.texts += (*(row.values["leaders"] or ()), *(row.values["members"] or ()))
-
-    def known_places(self, job: Document) -> KnownPlaces:
-        return self._store.import_lookups.organisation_names(job["organisation_id"])
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         """Resolve a row's people and check the limits, counting the earlier rows."""

@@ -54,6 +54,7 @@ from services.volunteers.people.domain.documents import (
 from services.volunteers.records.domain import formats
 from services.volunteers.records.domain.types import Organisation, Volunteer
 from services.volunteers.registration.operations.columns import COLUMNS
+from services.volunteers.registration.operations.importer import OfficeImporter
 from services.volunteers.registration.operations.listed import (
     DeletedOnRequest,
     FormerRows,
@@ -65,11 +66,10 @@ from services.volunteers.registration.operations.listed import (
 )
 from services.volunteers.teams import domain as teams_domain
 from shared.imports.columns import OWN_SOURCE
-from shared.imports.importer import Entry, Importer, ParsedRow, failures
+from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.jobs import is_from_page
 from shared.imports.layout import Layout
 from shared.imports.masking import mask_numbers
-from shared.imports.organisations import KnownPlaces
 from shared.imports.reading.remarks import join_remarks
 from shared.imports.undo.reverser import Reverser
 from shared.parsing.phones import mask_phone
@@ -86,15 +86,15 @@ _UNCHANGED = "unchanged|"
 _ADDITION = "addition|"
 
 
-class VolunteerImporter(Importer):
+class VolunteerImporter(OfficeImporter):
     """Validates and saves the volunteers of one uploaded spreadsheet."""
 
     name = "volunteers"
+    upload_label = "file/{}"
     columns = COLUMNS
 
     def __init__(self, context: Context) -> None:
-        self._context = context
-        self._store = context.store
+        super().__init__(context)
         self._former = FormerRows(context)
         self._phone_limit = PhoneLimit(context, self.known)
         self._id_holders = IdHolders(context)
@@ -122,9 +122,6 @@ class VolunteerImporter(Importer):
     def look_up(self, rows: Sequence[ParsedRow]) -> None:
         self._phone_limit.load(rows)
         self._batch = rows
-
-    def known_places(self, job: Document) -> KnownPlaces:
-        return self._store.import_lookups.organisation_names(job["organisation_id"])
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         """Build a volunteer, or an addition to one. Raises registration errors and questions."""
@@ -217,14 +214,6 @@ class VolunteerImporter(Importer):
         recorder = Recorder(job, self._context, session)
         ListWriter(job, self._context, session, recorder).save_people(records)
         recorder.save()
-
-    def seal(self, data: bytes, job_id: str) -> bytes:
-        """Encrypt the uploaded file, which contains ID numbers."""
-        return self._store.vault.encrypt_file(data, job_id)
-
-    def unseal(self, data: bytes, job_id: str) -> bytes:
-        """Decrypt the uploaded file."""
-        return self._store.vault.decrypt_file(data, job_id)
 
     def _load_once(self, job: Document) -> None:
         """Load the places, teams and known people, once for the whole file."""

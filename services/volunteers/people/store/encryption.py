@@ -16,13 +16,13 @@ class Vault:
     """Encryption and blind indexing for ID numbers, using versioned 32-byte keys."""
 
     def __init__(self, keys: Mapping[int, bytes], index_keys: Mapping[int, bytes]) -> None:
-        self._keys = KeyRing("IDENTITY_KEYS", keys)
+        self.keys = KeyRing("IDENTITY_KEYS", keys)
         self._index_keys = KeyRing("BLIND_INDEX_KEYS", index_keys)
-        self.version = self._keys.version
+        self.version = self.keys.version
 
     def seal(self, document: IdentityDocument, person_id: str) -> EncryptedIdentity:
         """Encrypt a document and return the value for the volunteer's ``identity`` field."""
-        cipher = self._keys.encrypt(document.number.encode(), _label(person_id, self.version))
+        cipher = self.keys.encrypt(document.number.encode(), _label(person_id, self.version))
         return {
             "kind": document.kind,
             "country": document.country,
@@ -37,7 +37,7 @@ class Vault:
         Raises KeyMissing, and cryptography's InvalidTag if the record was tampered with.
         """
         version = sealed["key_version"]
-        number = self._keys.decrypt(sealed["cipher"], version, _label(person_id, version))
+        number = self.keys.decrypt(sealed["cipher"], version, _label(person_id, version))
         return IdentityDocument(sealed["kind"], sealed["country"], number.decode())
 
     def indexes(self, document: IdentityDocument) -> list[str]:
@@ -53,12 +53,12 @@ class Vault:
 
     def encrypt_file(self, data: bytes, name: str) -> bytes:
         """Encrypt a file, bound to its name. The layout is key version, nonce, ciphertext."""
-        return self.version.to_bytes(4, "big") + self._keys.encrypt(data, f"file/{name}")
+        return self.version.to_bytes(4, "big") + self.keys.encrypt(data, f"file/{name}")
 
     def decrypt_file(self, encrypted: bytes, name: str) -> bytes:
         """Decrypt a file. Raises KeyMissing, and InvalidTag if it was tampered with."""
         version = int.from_bytes(encrypted[:4], "big")
-        return self._keys.decrypt(encrypted[4:], version, f"file/{name}")
+        return self.keys.decrypt(encrypted[4:], version, f"file/{name}")
 
     def index_versions(self) -> set[str]:
         """Return the active index key versions as they appear in index prefixes."""
