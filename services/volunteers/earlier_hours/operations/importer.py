@@ -1,19 +1,12 @@
-"""Read a spreadsheet of earlier hours, preview its totals, and submit its new rows for approval.
+"""Turn each row of a spreadsheet of earlier hours into the amounts that are not imported yet.
 
 Nothing counts twice: see history.py. Nor does a row that this installation exported, which is
 recognised by the ledger entry in its "Record ID" column.
 
-An entry's record has ``volunteer_id``, ``rows`` (its new amounts) and ``caption`` (a hash of the
-table's title). It has ``person`` if a profile is to be created. A time bank's record has ``bank``,
-which is None unless the row brings a balance, and a summary's has ``total``. For ``compared_with``,
-see dependencies.py.
-
-A person's ``named_id`` is the profile that the row names, and her ``volunteer_id`` the one that was
-kept after any merges. Rows are stored under the first, and compared under the second. Warnings are
-keys of the texts in preview.py.
+Rows are stored under the profile that they name, and compared under the one that was kept after any
+merges.
 """
 
-from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from functools import cached_property
@@ -22,11 +15,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours.domain import (
-    DAY,
-    PLAUSIBLE_HOURS,
     Amount,
-    EarlierRow,
-    HoursImport,
     Summary,
     check_possible,
 )
@@ -34,14 +23,12 @@ from services.volunteers.earlier_hours.operations.amount_keys import build_first
 from services.volunteers.earlier_hours.operations.carrying import (
     Balances,
     account_of,
-    describe_figures,
     is_total,
     leave_out_restated,
 )
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.dependencies import (
     Dependencies,
-    is_brought_forward,
 )
 from services.volunteers.earlier_hours.operations.earlier_imports import EarlierImports
 from services.volunteers.earlier_hours.operations.history import History, NewRow
@@ -51,25 +38,20 @@ from services.volunteers.earlier_hours.operations.reading.amounts import read_am
 from services.volunteers.earlier_hours.operations.reading.bank_model import Account
 from services.volunteers.earlier_hours.operations.reading.interpret import interpret
 from services.volunteers.earlier_hours.operations.reading.plan import plan_of
+from services.volunteers.earlier_hours.operations.row_previews import add_to_preview, describe_row
+from services.volunteers.earlier_hours.operations.submitting import join_entries, submit_records
 from services.volunteers.earlier_hours.operations.undoing import ImportedHours
-from services.volunteers.earlier_hours.store import GroupDetails
-from services.volunteers.import_undo.operations.recording import Recorder
 from services.volunteers.import_undo.operations.reversers import build_reversers
 from services.volunteers.registration.operations.importer import OfficeImporter
-from services.volunteers.registration.operations.newcomers import add_newcomer
 from shared.conditions import lifetime_conditions, require
 from shared.imports.importer import Entry, ParsedRow, failures
-from shared.imports.jobs import record_outdated, submitters
+from shared.imports.jobs import submitters
 from shared.imports.layout import Layout
 from shared.imports.undo.reverser import Reverser
-from shared.parsing.identity_numbers import redact
 from shared.refusal import Invalid, Refusal
 from shared.storage.mongo import Document
 
 MAX_ROWS_PER_VOLUNTEER = 4_000  # they share one document and one event
-
-_MAX_DESCRIBED = 4
-_MAX_COMBINED = 10  # amounts in a staged record, so that a batch of them fits in a transaction
 
 
 class TooManyRowsForVolunteer(Invalid):
@@ -104,7 +86,8 @@ class HoursImporter(OfficeImporter):
         self._repeated: set[str] = set()
         self._preview = Preview()
         self._dependencies = Dependencies()
-        self._last: tuple[str, Sequence[Amount]] = "", ()
+        self._last_person = ""
+        self._last_amounts: Sequence[Amount] = ()
 
     @cached_property
     def _today(self) -> date:
@@ -127,7 +110,8 @@ class HoursImporter(OfficeImporter):
         if not (amounts or account) or not (person := finder.require(row)):
             return None
         if row.values.get("wallet") and row.values["reference"] in self._ledger_owners:
-            self._last = person.label, ()
+            self._last_person = person.label
+            self._last_amounts = ()
             return self._build_repeated(row)  # this installation's own balance
         if account:
             return self._build_bank_entry(account, amounts, row, person, job)
@@ -193,7 +177,8 @@ class HoursImporter(OfficeImporter):
                 check_possible(amount, person.birth_date, self._today)
                 if person.death:
                     require(lifetime_conditions(person.death, amount.period, amount.date_column))
-        self._last = person.label, amounts
+        self._last_person = person.label
+        self._last_amounts = amounts
         source = row.values["source"] or job["source"]
         # An exported row goes through the history too, which counts identical amounts.
         new = history.select_new(amounts, row, person.named_id, source)
@@ -213,7 +198,7 @@ class HoursImporter(OfficeImporter):
     def _build_entry(
         self, new: Sequence[NewRow], row: ParsedRow, person: MatchedPerson, job: Document
     ) -> Entry:
-        warnings = self._add_to_preview(new, person)
+        warnings = add_to_preview(self._preview, new, person, self._histories[person.volunteer_id])
         if person.volunteer_id in submitters(job):
             warnings.add("own")
         if person.planned:
@@ -231,53 +216,6 @@ class HoursImporter(OfficeImporter):
         if row.values["name"] or row.values["number"]:
             yield from failures(lambda: self._load_batch(job).require(row))
 
-    def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
-        """Name the volunteer and the row's amounts, or their sums by year if there are many.
-
-        Call it right after ``entry`` for the same row, which leaves the details in ``_last``.
-        """
-        person, amounts = self._last
-        parts = [(item.period, redact(item.title), item.minutes) for item in amounts]
-        if new := entry.record.get("rows"):
-            parts = [(item["date"] or "", item["title"] or "", item["minutes"]) for item in new]
-        if len(parts) > _MAX_DESCRIBED:
-            years: Counter[str] = Counter()
-            for period, _, minutes in parts:
-                years[period[:4]] += minutes
-            parts = [(year, "", minutes) for year, minutes in sorted(years.items())]
-        account = account_of(rows[0])
-        zh_figures, en_figures = describe_figures(rows[0], account) if account else ([], [])
-        zh, en = (
-            " · ".join([person, *(_describe(*part, undated, unit) for part in parts), *figures])
-            for undated, unit, figures in (
-                ("未注明日期", "小时", zh_figures),
-                ("no date", "h", en_figures),
-            )
-        )
-        return zh, en
-
-    def _add_to_preview(self, new: Sequence[NewRow], person: MatchedPerson) -> set[str]:
-        """Count a row's new amounts, and return the kinds of warning that they raise."""
-        history = self._histories[person.volunteer_id]
-        # A *shared* amount is listed under two merged profiles. It is stored for both, but counts
-        # once.
-        counted = [item for item in new if not item.is_shared]
-        warnings = {kind for item in counted for kind in _overlap_warnings(item, history)}
-        if len(counted) < len(new):
-            warnings.add("merged")
-        for item, *_ in counted:
-            period = item["date"] or ""
-            history.minutes[period] += item["minutes"]
-            if not is_brought_forward(item):
-                history.listed.add(period)
-            if history.minutes[period] > PLAUSIBLE_HOURS[len(period)] * 60:
-                warnings.add("implausible")
-            # Warn if the period contains the day of death, or if either is unknown.
-            if person.death and (person.death["died_on"] or period).startswith(period):
-                warnings.add("deceased")
-            self._preview.add(person.volunteer_id, item)
-        return warnings
-
     def _is_exported(self, row: ParsedRow, person: MatchedPerson) -> bool:
         """Check the row's record ID. An undone merge may have taken its entry to somebody else."""
         owner_id = self._ledger_owners.get(row.values["reference"])
@@ -290,78 +228,20 @@ class HoursImporter(OfficeImporter):
     def summary(self) -> Summary:
         return {**self._preview.summary(), "depends_on": self._dependencies.list_needed()}
 
+    def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
+        """Describe the row for which ``entry`` was called last."""
+        return describe_row(
+            rows[0], self._last_person, self._last_amounts, entry.record.get("rows")
+        )
+
     def combine(self, entries: Iterable[Entry]) -> Iterator[Entry]:
-        """Join a volunteer's consecutive rows, which are stored in one document anyway."""
-        held: Entry | None = None
-        for entry in entries:
-            if held and _can_join(held.record, entry.record):
-                record = held.record | {"rows": held.record["rows"] + entry.record["rows"]}
-                held = Entry([], record, held.rows + entry.rows)
-                continue
-            if held:
-                yield held
-            held = entry
-        if held:
-            yield held
+        return join_entries(entries)
+
+    def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
+        submit_records(records, job, self._context, session)
 
     def reversers(self) -> Sequence[Reverser]:
         return [ImportedHours(self._context), *build_reversers(self._context)]
-
-    def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
-        """Add the rows to the import, which awaits approval, and store its new people."""
-        rows: dict[str, list[EarlierRow]] = {}
-        captions: dict[str, set[str]] = {}
-        details: dict[str, GroupDetails] = {}
-        records = [record for record in records if record["rows"] or record.get("bank")]
-        recorder = Recorder(job, self._context, session)
-        ids = self._add_people(records, job, session, recorder)
-        recorder.note_hours()
-        recorder.save()
-        for record in records:
-            if key := ids.get(record["volunteer_id"], record["volunteer_id"]):
-                rows.setdefault(key, []).extend(record["rows"])
-                captions.setdefault(key, set()).add(record.get("caption", ""))
-                _add_details(details.setdefault(key, {}), record)
-        if rows:
-            submitted = self._build_import(job)
-            self._store.earlier_hours.submit(submitted, rows, captions, details, session)
-
-    def _build_import(self, job: Document) -> HoursImport:
-        record: HoursImport = {
-            "_id": job["_id"],
-            "organisation_id": job["organisation_id"],
-            "organisation_path": job["organisation_path"],
-            "source": job["source"],
-            "file_name": redact(job["file_name"]),
-            "submitters": submitters(job),
-            "submitted_at": self._context.clock(),
-            "summary": job["summary"].copy(),
-            "status": "pending",
-            "decisions": [],
-            "credited_people": 0,
-            "credited_minutes": 0,
-            "repeated_minutes": 0,
-        }
-        if "depends_on" in record["summary"]:  # not if release 0.6 checked the rows
-            record["depends_on"] = record["summary"].pop("depends_on")
-        return record
-
-    def _add_people(
-        self, records: Sequence[Document], job: Document, session: ClientSession, recorder: Recorder
-    ) -> dict[str, str | None]:
-        """Map the planned ids to the stored, or to None if the organisation has closed since."""
-        ids: dict[str, str | None] = {}
-        for key, person in {
-            row["volunteer_id"]: row["person"] for row in records if "person" in row
-        }.items():
-            try:
-                stored_id = add_newcomer(person, self._context, session)
-                recorder.note_newcomer(key, stored_id)
-                ids[key] = stored_id
-            except Refusal:
-                ids[key] = None
-                record_outdated(self._store.database, job["_id"], person["name"], session)
-        return ids
 
     def _load_batch(self, job: Document) -> PersonFinder:
         """Match the current batch's people and load the hours that they already have."""
@@ -391,42 +271,3 @@ class HoursImporter(OfficeImporter):
 def _has_all(new: Sequence[NewRow], amounts: Sequence[Amount]) -> bool:
     """Check that nothing of the amounts was left out as imported before."""
     return sum(row.stored["minutes"] for row in new) == sum(amount.minutes for amount in amounts)
-
-
-def _add_details(details: GroupDetails, record: Document) -> None:
-    """Copy what a staged record says about its volunteer's group."""
-    if "compared_with" in record:
-        details["compared_with"] = record["compared_with"]
-    if "bank" in record:
-        details["is_banked"] = True
-    if record.get("bank"):
-        details["bank"] = record["bank"]
-    if "total" in record:
-        details["total"] = record["total"]
-
-
-def _can_join(first: Document, second: Document) -> bool:
-    """Check for two records of a known volunteer that differ only in their amounts."""
-    if "person" in first or len(first["rows"]) + len(second["rows"]) > _MAX_COMBINED:
-        return False
-    return first | {"rows": None} == second | {"rows": None}
-
-
-def _describe(period: str, title: str, minutes: int, undated: str, unit: str) -> str:
-    return " ".join(filter(None, (period or undated, title, f"{round(minutes / 60, 2):g}", unit)))
-
-
-def _overlap_warnings(new: NewRow, history: History) -> Iterator[str]:
-    row = new.stored
-    period = row["date"] or ""
-    if history.recorded.overlaps(period):
-        yield "overlaps_recorded"
-    if history.imported.overlaps(period):
-        yield "overlaps_imported"
-    # Two rows for one day or with activities are normal. An amount for a longer period without an
-    # activity may be a total, so even an equal period counts as an overlap.
-    is_total = len(period) != DAY and not row["title"]
-    if new.is_identical:
-        yield "identical"
-    elif not is_brought_forward(row) and history.listed.overlaps(period, counts_equal=is_total):
-        yield "overlaps_file"
