@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator, Mapping
 from itertools import chain
 
 from shared.ids import new_id
-from shared.imports import jobs
+from shared.imports import jobs, uploads
 from shared.imports.choices import SKIP, Choices
 from shared.imports.extracted_table import ExtractedTable
 from shared.imports.importer import Entry, Importer
@@ -44,8 +44,8 @@ def check_file(
     The entries are not written here, but the progress and the review are. If the file is to be
     imported, its choices may also be remembered for later files of the same layout.
     """
-    upload = jobs.unseal_upload(importer, job)
-    table = jobs.extract(importer, upload, jobs.is_from_page(job), importer.known_places(job))
+    upload = uploads.unseal_upload(importer, job)
+    table = uploads.extract(importer, upload, jobs.is_from_page(job), importer.known_places(job))
     choices = read_rules(upload.mapping, importer.columns)[1]
     is_preview = job["dry_run"] and job.get("preview")
     recorder = ReviewRecorder(table, importer.columns) if is_preview else None

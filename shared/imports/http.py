@@ -14,7 +14,7 @@ from marshmallow import Schema, ValidationError, fields, validate
 from webargs.flaskparser import FlaskParser
 from werkzeug.datastructures import CombinedMultiDict, FileStorage
 
-from shared.imports import jobs, sheets
+from shared.imports import jobs, sheets, uploads
 from shared.imports.choices import Choices
 from shared.imports.importer import Importer
 from shared.imports.masking import mask_ids
@@ -241,7 +241,7 @@ def blueprint(
         mapping = args.pop("mapping")
         use_remembered = args.pop("remembered")
         args["dry_run"] = args["dry_run"] or args["preview"]
-        return jobs.start(
+        return uploads.start(
             importer,
             (upload.filename or "table", upload.read()),
             mapping.read() if mapping else None,

@@ -1,16 +1,12 @@
 """Import jobs: uploaded files queued in MongoDB for a worker to validate and import.
 
-An upload on a page starts as a *preview*: a dry run whose file is kept for a day. The uploader
-corrects it with *choices* (choices.py), each set of which makes a new job that replaces the last.
-Confirming it queues the same job again, now to be written. To *seal* is to encrypt for storage.
-
 A job's document:
 
     _id, name, state   state: waiting | writing | done | refused (invalid rows, nothing imported)
                        | failed
     by                 the uploader's id; {organisation_id, organisation_path}: its scope
     file, mapping      bytes, encrypted if personal; removed after validation. The file is
-                       compressed, and followed by its parsed sheets: see ``_pack_file``
+                       compressed, and followed by its parsed sheets
     dry_run, accept_valid   bool
     done, total        rows validated, rows in the file
     written            rows imported so far
@@ -49,33 +45,19 @@ A job's document:
     undo, undo_until, undone_at, undo_left   see shared.imports.undo.state
 """
 
-import zlib
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from datetime import datetime, timedelta
-from functools import partial
-from types import MappingProxyType
-from typing import Any, NamedTuple
+from typing import Any
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from shared.context import request_id
-from shared.ids import command_id
-from shared.imports.choices import BadMapping
-from shared.imports.extracted_table import ExtractedTable
-from shared.imports.extraction import extract_table
 from shared.imports.importer import Importer
-from shared.imports.mapping import add_choices, read_rules
-from shared.imports.organisations import KnownPlaces
-from shared.imports.questions import FileAmbiguous
-from shared.imports.reading.meanings import ColumnsMissing
 from shared.imports.store import changes as changes_store
-from shared.imports.store import remembered, reviews, same_file
-from shared.memory import release_free_memory
+from shared.imports.store import remembered, reviews
 from shared.refusal import Conflict, Forbidden, NotFound
 from shared.security.auth import Identity
-from shared.spreadsheets.sheets import MAX_BYTES
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
@@ -99,15 +81,6 @@ INDEXES: Indexes = {
     reviews.COLLECTION: reviews.INDEXES,
     remembered.COLLECTION: remembered.INDEXES,
 }
-
-
-class Upload(NamedTuple):
-    """A file's name and bytes, its mapping file, and the wording of the answers in that."""
-
-    file: tuple[str, bytes]
-    mapping: bytes | None
-    labels: Mapping[str, list[str]] = MappingProxyType({})
-    packed_sheets: bytes = b""
 
 
 class ColumnsNotChosen(Conflict):
@@ -143,65 +116,6 @@ class OnlyUploader(Forbidden):
     en = "This file is confidential. Only the person who uploaded it can open it."
 
 
-def start(
-    importer: Importer,
-    file: tuple[str, bytes],
-    mapping: bytes | None,
-    facts: Document,
-    *,
-    database: Db,
-    now: datetime,
-    use_remembered: bool = False,
-) -> Document:
-    """Queue a file (name and bytes). ``facts`` holds by, dry_run, accept_valid and the scope.
-
-    A retried command returns the original job. An unreadable file is rejected immediately with
-    NotATable, TableTooLarge, BadMapping, ColumnsMissing or FileAmbiguous. On a page,
-    the last two are left to the review.
-
-    On a page, a file identical to an earlier import reuses that import's choices, unless
-    ``mapping`` is given. Otherwise ``use_remembered`` applies those of earlier files with the same
-    layout.
-    """
-    upload = Upload(file, mapping)
-    on_page = is_from_page(facts)
-    find = partial(same_file.find_imports, importer, file[1], database[COLLECTION])
-    same = ("organisation_id", "by") if importer.confidential else ("organisation_id",)
-    # Match this organisation's imports that were not undone, and if confidential only one's own.
-    standing = {"name": importer.name, "undone_at": None} | {key: facts.get(key) for key in same}
-    if on_page and (earlier := next(find(**standing), None)):
-        facts = {**facts, "imported_at": earlier.at}
-        if earlier.mapping and not mapping:
-            with suppress(BadMapping):  # they were made for an earlier release's columns
-                read_rules(earlier.mapping, importer.columns)
-                upload = Upload(file, earlier.mapping, earlier.labels)
-                facts = {**facts, "repeats_choices": True}
-    if names := importer.people_from:
-        facts = {**facts, "same_file_jobs": [item.job_id for item in find(name={"$in": names})]}
-    table = extract(importer, upload, on_page)
-    if use_remembered and not any(layout.is_mapped for layout in table.layouts):
-        key = remembered.layout_id(importer, table.layouts, facts)
-        facts = {**facts, "layout": key}
-        recalled = remembered.recall(database, importer, key)
-        if recalled.to_json() and not facts.get("repeats_choices"):
-            # The uploaded mapping's choices win over the remembered ones.
-            choices = recalled | read_rules(mapping, importer.columns)[1]
-            with suppress(BadMapping):  # they were made for an earlier release's columns
-                candidate = Upload(file, add_choices(None, choices), {}, table.packed_sheets)
-                table = extract(importer, candidate, on_page)
-                upload = candidate
-                facts |= {"remembered": True}
-    is_question = isinstance(table.problem, ColumnsMissing | FileAmbiguous)
-    # Remembered choices may be the cause of any problem, and the review can take them back.
-    if table.problem and not (on_page and (is_question or facts.get("remembered"))):
-        raise table.problem
-    job = build_job(importer, upload, table, facts, now)
-    del table
-    release_free_memory()  # before the worker builds the same rows
-    database[COLLECTION].update_one({"_id": job["_id"]}, {"$setOnInsert": job}, upsert=True)
-    return get(database, importer.name, job["_id"])
-
-
 def find_sequel(database: Db, name: str, job: Document, now: datetime) -> Document | None:
     """Return the pending preview in which the importer ``name`` reads this job's file too."""
     query = {"name": name, "follows": job["_id"], "kept_until": {"$gt": now}}
@@ -220,76 +134,6 @@ def is_strict(job: Mapping[str, Any]) -> bool:
 def has_nothing_new(job: Document) -> bool:
     """Return whether a checked preview leaves nothing to import, correct or answer."""
     return not any(map(job.get, _OPEN_WORK))
-
-
-def extract(
-    importer: Importer, upload: Upload, on_page: bool, places: KnownPlaces | None = None
-) -> ExtractedTable:
-    """Read an upload for a review: the caller decides what its ``problem`` means."""
-    return extract_table(
-        importer.columns,
-        upload.mapping,
-        upload.file,
-        importer.max_rows,
-        quotes_cells=not importer.confidential,
-        importer_name=importer.name,
-        interpret=importer.interpret,
-        for_review=True,
-        on_page=on_page,
-        places=places,
-        packed_sheets=upload.packed_sheets,
-    )
-
-
-def build_job(
-    importer: Importer, upload: Upload, table: ExtractedTable, facts: Document, now: datetime
-) -> Document:
-    job_id = command_id()
-    return {
-        **facts,
-        **({"unmapped": True} if table.problem else {}),
-        "_id": job_id,
-        "name": importer.name,
-        "state": "waiting",
-        "file_name": upload.file[0][:200],
-        "file": importer.seal(_pack_file(upload.file[1], table.packed_sheets), job_id),
-        "mapping": upload.mapping and importer.seal(upload.mapping, job_id),
-        "labels": importer.seal(reviews.pack(upload.labels), job_id) if upload.labels else None,
-        **dict.fromkeys(
-            ("done", "written", "accepted", "repeated", "refused", "skipped", "tries"), 0
-        ),
-        "total": len(table.rows),
-        "problems": [],
-        "ignored": table.ignored,
-        "left_out": table.left_out,
-        "unused_text": table.describe_unused_text(),
-        "request_id": request_id.get(),
-        "created_at": now,
-        "finished_at": None,
-    }
-
-
-def _pack_file(data: bytes, packed_sheets: bytes) -> bytes:
-    """Compress a file, and append its sheets if the job's document has room for them.
-
-    In one field, the two are encrypted, rotated and deleted together.
-    """
-    compressed = zlib.compress(data)
-    has_room = len(compressed) + len(packed_sheets) <= MAX_BYTES
-    return compressed + packed_sheets if has_room else compressed
-
-
-def unseal_upload(importer: Importer, job: Document) -> Upload:
-    """Return the files in a job's complete document."""
-    job_id = job["_id"]
-    decompressor = zlib.decompressobj()
-    data = decompressor.decompress(importer.unseal(job["file"], job_id))
-    return Upload(
-        (job["file_name"], data),
-        job["mapping"] and importer.unseal(job["mapping"], job_id),
-        reviews.unpack(importer.unseal(job["labels"], job_id)) if job.get("labels") else {},
-        packed_sheets=decompressor.unused_data,
-    )
 
 
 def why_closed(job: Document) -> Conflict:

@@ -6,7 +6,8 @@ from typing import Any
 
 from shared.context import Context
 from shared.imports.importer import Importer
-from shared.imports.pages import MOVE_IN, ImportPageConfig, pages
+from shared.imports.page_config import ImportPageConfig
+from shared.imports.pages import MOVE_IN, pages
 from shared.imports.web import scope_in_replicas
 from shared.pages import Bilingual, Pages
 from shared.web import current

@@ -4,7 +4,7 @@ from functools import partial
 
 from services.activities.context import Context
 from services.activities.import_export.operations.importer import ImportActivities, active_path
-from shared.imports.pages import ImportPageConfig
+from shared.imports.page_config import ImportPageConfig
 from shared.imports.pages import pages as import_pages
 from shared.pages import Bilingual, Pages
 from shared.web import current

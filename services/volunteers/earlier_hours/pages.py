@@ -39,7 +39,7 @@ from shared.conditions import is_blocked
 from shared.impacts.domain import Consent, Impact
 from shared.impacts.pages import Confirmable, Summary, describe_impact, serve_confirmation
 from shared.imports.jobs import list_edits
-from shared.imports.pages import Begin
+from shared.imports.page_config import Begin
 from shared.imports.undo.state import can_undo
 from shared.imports.web import file_response
 from shared.pages import Bilingual, Form, Pages, done, fragment, show, t

@@ -16,7 +16,7 @@ from typing import cast
 from pymongo.client_session import ClientSession
 
 from shared.ids import command_id
-from shared.imports import jobs
+from shared.imports import jobs, uploads
 from shared.imports.choices import Choices, Path
 from shared.imports.importer import Importer
 from shared.imports.layout import Layout
@@ -141,7 +141,7 @@ class Review:
         # only those remembered for files with these headings (the "layout") are dropped.
         starts_afresh = forget and self.job.get("repeats_choices")
         if starts_afresh:
-            upload = jobs.Upload(upload.file, None)
+            upload = uploads.Upload(upload.file, None)
         key = self.job.get("layout") if forget and not starts_afresh else None
         if key:
             recalled = remembered.recall(self.database, self.importer, key)
@@ -186,7 +186,7 @@ class Review:
         file = uploaded.file
         made = read_rules(uploaded.mapping, self.importer.columns)[1]
         mapping = add_choices(None, Choices(cells=made.cells, counted=made.counted))
-        table = jobs.extract(to, jobs.Upload(file, mapping), False)
+        table = uploads.extract(to, uploads.Upload(file, mapping), False)
         unused = set(job["ignored"])
         if not any(has_content(item) for item in table.layouts if unused & item.fields.keys()):
             return
@@ -199,21 +199,21 @@ class Review:
         key = {"name": to.name, "follows": job["_id"]}
         facts = {**facts, **key, **{name: job[name] for name in shared}, "accept_valid": False}
         facts |= {"same_file_jobs": [job["_id"]], "earlier_by": jobs.submitters(job)}
-        upload = jobs.Upload(file, add_choices(mapping, settled))
-        sequel = jobs.build_job(to, upload, table, facts, self.now)
+        upload = uploads.Upload(file, add_choices(mapping, settled))
+        sequel = uploads.build_job(to, upload, table, facts, self.now)
         # Nothing has been checked yet. "done" keeps workers away, and ``unmapped`` prevents a
         # confirmation. Opening the page queues the check, because the job has no review.
         sequel.update(state="done", unmapped=True, kept_until=self.now + jobs.PREVIEW_LIFETIME)
         self.database[jobs.COLLECTION].update_one(key, {"$setOnInsert": sequel}, upsert=True)
 
-    def _replace(self, job: Document, upload: jobs.Upload, by: str) -> Document:
+    def _replace(self, job: Document, upload: uploads.Upload, by: str) -> Document:
         """Move the file to a preview with a new id, so that nobody confirms unseen results."""
         # These results belong to the old preview. ``build_job`` resets the id, state and counts.
         own_fields = ("unmapped", "kept_until", "summary", "review", "edits", "outdated")
         facts = {name: value for name, value in job.items() if name not in own_fields}
         facts |= {"by": by, "earlier_by": [*dict.fromkeys([*job.get("earlier_by", ()), job["by"]])]}
-        table = jobs.extract(self.importer, upload, jobs.is_from_page(job))
-        replacement = jobs.build_job(self.importer, upload, table, facts, self.now)
+        table = uploads.extract(self.importer, upload, jobs.is_from_page(job))
+        replacement = uploads.build_job(self.importer, upload, table, facts, self.now)
         del table
         release_free_memory()
         rows = self.database[jobs.COLLECTION]
@@ -234,12 +234,12 @@ class Review:
         reviews.delete(self.database, job["_id"])
         return self._get(new_id)
 
-    def _upload(self) -> jobs.Upload:
+    def _upload(self) -> uploads.Upload:
         """Return the files while the preview awaits confirmation. Raises as ``why_closed``."""
         is_open = {"_id": self.job["_id"], "kept_until": {"$gt": self.now}}
         if not (stored := self.database[jobs.COLLECTION].find_one(is_open)):
             raise jobs.why_closed(self._get(self.job["_id"]))
-        return jobs.unseal_upload(self.importer, stored)
+        return uploads.unseal_upload(self.importer, stored)
 
     def _get(self, job_id: str) -> Document:
         return jobs.get(self.database, self.importer.name, job_id)

@@ -9,10 +9,11 @@ services still owe. In a preview's counts, ``undone`` is what would be reverted.
 """
 
 from datetime import datetime
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from flask import Response, make_response, redirect, request
 
+from shared.imports.page_config import MAX_SHORT_ROWS, ImportPageConfig
 from shared.imports.undo import requests, views
 from shared.imports.undo.schemas import ImportUndoDecision, ImportUndoQuery
 from shared.imports.undo.state import RUNNING, find_obstacle, has_imported, is_undoing
@@ -26,11 +27,6 @@ from shared.refusal import Conflict
 from shared.storage.mongo import Document
 from shared.web import allow, current
 
-if TYPE_CHECKING:
-    from shared.imports.pages import ImportPageConfig
-
-_MAX_SHORT_ROWS = 1_000
-
 
 class UndoOffer(NamedTuple):
     """The undo of a finished import, for imports/undo_offer.html."""
@@ -43,7 +39,7 @@ def offer_undo(job: Document, now: datetime) -> UndoOffer | None:
     return UndoOffer(is_undoing(job), find_obstacle(job, now)) if has_imported(job) else None
 
 
-def add_pages(routes: Pages, config: "ImportPageConfig") -> None:
+def add_pages(routes: Pages, config: ImportPageConfig) -> None:
     """Add the page to an importer's pages."""
 
     @routes.post("/<string:job_id>/undo/preview")
@@ -54,7 +50,7 @@ def add_pages(routes: Pages, config: "ImportPageConfig") -> None:
             requests.start_preview(job_id, current(), database=config.database, now=config.clock())
         except Conflict as error:
             return done(config.url_of(job), error.text("zh"), error.text("en"), is_refusal=True)
-        if job["total"] <= _MAX_SHORT_ROWS:  # begin in this request, without waiting for a worker
+        if job["total"] <= MAX_SHORT_ROWS:  # begin in this request, without waiting for a worker
             advance(config.new_importer(), job_id, config.database, config.clock, only_preview=True)
         return make_response(redirect(f"{config.url_of(job)}/undo", 303))
 
@@ -68,7 +64,7 @@ def add_pages(routes: Pages, config: "ImportPageConfig") -> None:
         return _show(config, config.job(job_id), form)
 
 
-def _confirm(config: "ImportPageConfig", job_id: str, form: Form) -> Document:
+def _confirm(config: ImportPageConfig, job_id: str, form: Form) -> Document:
     body = form.load(ImportUndoDecision())
     return requests.start_undo(
         job_id,
@@ -81,7 +77,7 @@ def _confirm(config: "ImportPageConfig", job_id: str, form: Form) -> Document:
     )
 
 
-def _show(config: "ImportPageConfig", job: Document, form: Form) -> Response:
+def _show(config: ImportPageConfig, job: Document, form: Form) -> Response:
     undo = job.get("undo")
     if undo and undo["state"] == "previewed" and undo["by"] != current().volunteer_id:
         undo = None  # what can be undone depends on who does it

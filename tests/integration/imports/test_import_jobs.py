@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 from pymongo.errors import AutoReconnect
 
-from shared.imports import jobs, processing
+from shared.imports import jobs, processing, uploads
 from shared.refusal import Conflict, Invalid
 from shared.storage.mongo import Busy, Db, Document
 from tests.integration.imports.fruit import FruitImporter, outcome
@@ -25,7 +25,7 @@ def run_import(database: Db, fruit: FruitImporter, clock: Any) -> Callable[..., 
     """Return a function that imports a CSV text and returns the finished job."""
 
     def run(text: str, mapping: str | None = None, **options: bool) -> Document:
-        job = jobs.start(
+        job = uploads.start(
             fruit,
             ("fruit.csv", text.encode()),
             mapping.encode() if mapping else None,
@@ -96,7 +96,7 @@ def test_file_is_stored_encrypted_and_deleted_afterwards(
     run_import: Callable[..., Document], fruit: FruitImporter, database: Db, clock: Any
 ) -> None:
     options = {"dry_run": False, "accept_valid": False}
-    jobs.start(fruit, ("a.csv", VALID.encode()), None, options, database=database, now=clock())
+    uploads.start(fruit, ("a.csv", VALID.encode()), None, options, database=database, now=clock())
     stored = database[jobs.COLLECTION].find_one({})
     assert stored is not None
     assert b"A-0001" not in stored["file"]
@@ -116,7 +116,7 @@ def test_job_fails_after_the_maximum_attempts(
     database: Db, fruit: FruitImporter, clock: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     options = {"dry_run": False, "accept_valid": False}
-    job = jobs.start(
+    job = uploads.start(
         fruit, ("a.csv", VALID.encode()), None, options, database=database, now=clock()
     )
 
@@ -136,7 +136,7 @@ def test_database_outage_does_not_count_as_an_attempt(
     database: Db, fruit: FruitImporter, clock: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     options = {"dry_run": False, "accept_valid": False}
-    jobs.start(fruit, ("a.csv", VALID.encode()), None, options, database=database, now=clock())
+    uploads.start(fruit, ("a.csv", VALID.encode()), None, options, database=database, now=clock())
     errors = [Busy(), AutoReconnect("away")] * processing.MAX_ATTEMPTS
 
     def fail(keys: Sequence[str]) -> set[str]:
@@ -156,5 +156,5 @@ def test_unreadable_file_is_refused_without_creating_a_job(
 ) -> None:
     for text, mapping in (("", None), ("x\n1\n", None), (VALID, b"[fields]\nweight = 'x'")):
         with pytest.raises((Invalid, Conflict)):
-            jobs.start(fruit, ("a", text.encode()), mapping, {}, database=database, now=clock())
+            uploads.start(fruit, ("a", text.encode()), mapping, {}, database=database, now=clock())
     assert database[jobs.COLLECTION].count_documents({}) == 0

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from shared.imports import jobs, processing
+from shared.imports import jobs, processing, uploads
 from shared.imports.choices import Choices
 from shared.imports.store import remembered
 from shared.refusal import NotFound
@@ -31,7 +31,7 @@ class Previews:
     def preview(self, text: str, path: str = "/a/") -> Document:
         options = {"dry_run": True, "accept_valid": False, "preview": True}
         file = ("fruit.csv", text.encode())
-        job = jobs.start(
+        job = uploads.start(
             self.fruit,
             file,
             None,
@@ -121,7 +121,7 @@ def test_unfinished_preview_cannot_be_confirmed(
 ) -> None:
     options = {"dry_run": True, "accept_valid": False, "preview": True}
     file = ("fruit.csv", VALID.encode())
-    job = jobs.start(fruit, file, None, options, database=database, now=previews.clock())
+    job = uploads.start(fruit, file, None, options, database=database, now=previews.clock())
     with pytest.raises(jobs.StillExamined):
         previews.decide(job)
     assert outcome(previews.work(job["_id"])) == ("done", 2, 0, 0)

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from shared.imports import jobs, processing
+from shared.imports import jobs, processing, uploads
 from shared.storage import mongo
 from shared.storage.mongo import Db, Document
 from tests.integration.imports.fruit import FruitImporter, SpoiledFruit, WorkerKilled, outcome
@@ -23,7 +23,7 @@ def queued_job(database: Db, fruit: FruitImporter, clock: Any) -> Document:
     """A queued job of five rows."""
     text = "code,count\n" + "".join(f"F{n},{n}\n" for n in range(5))
     options = {"dry_run": False, "accept_valid": False}
-    return jobs.start(
+    return uploads.start(
         fruit, ("a.csv", text.encode()), None, options, database=database, now=clock()
     )
 
