@@ -19,7 +19,7 @@ from shared.imports.layout import Heading, Layout
 from shared.imports.masking import mask_ids, mask_numbers
 from shared.imports.organisations import KnownPlaces
 from shared.imports.questions import Tick, Words, ask_to_choose
-from shared.imports.reading.meanings import units_in_heading
+from shared.imports.reading.column_units import units_in_heading
 from shared.imports.reading.naming import name_row, name_some
 from shared.imports.reading.notes import offer_mentioned_rows, offer_rows
 from shared.imports.reading.proposals import offer_column

@@ -20,7 +20,7 @@ from shared.imports.mapping import FieldMap
 from shared.imports.masking import mask_ids
 from shared.imports.questions import Question, ask_to_choose
 from shared.imports.reading.lines import BY_CHOICE, TOTAL_ROW, UNUSED_ONLY
-from shared.imports.reading.meanings import read_caption
+from shared.imports.reading.statements import read_caption
 from shared.imports.rows import HOME, Row
 from shared.parsing.numbers import HOURS, MINUTES
 from shared.refusal import Invalid

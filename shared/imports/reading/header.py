@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading
-from shared.imports.reading.lines import is_total
+from shared.imports.reading.line_texts import is_total
 from shared.imports.units import is_unit
 from shared.parsing.date_forms import LONE_YEAR, QUARTER
 from shared.spreadsheets import Merge, Sheet

@@ -16,6 +16,15 @@ from shared.imports.captions import numbering_style, stated_year, without_number
 from shared.imports.choices import HEADER, KEEP, SECTION, SKIP
 from shared.imports.columns import Column, has_text
 from shared.imports.layout import Layout, Reason
+from shared.imports.reading.line_texts import (
+    PLAIN_TOTAL,
+    TOTAL_CELL,
+    TOTAL_ENDING,
+    TOTAL_WORD,
+    is_form_line,
+    is_signature,
+    is_total,
+)
 from shared.imports.reading.name_lists import names_nobody
 from shared.parsing.date_forms import FULL_DATE, MONTH_AND_DAY
 from shared.people.names import is_full_name
@@ -34,22 +43,6 @@ _EXAMPLE = ("示例行", "example row")
 _REPEATED_HEADER = ("重复的表头", "repeated header")
 _PLACEHOLDERS = ("只有占位符", "only placeholders")
 
-# A quick test, as every cell is checked.
-_TOTAL_WORD = re.compile("[计总共均最]|total|sum|average", re.I)
-# A certain label of a total: 合计, "总计：35", 平均 (average), but not 会计 (accountant).
-_PLAIN_TOTAL = re.compile(
-    r"([合总小共]\s*计|总人?数|总时长|(sub|grand )?totals?\b|sum\b)\s*([:：\d(（].*)?"
-    r"|([平人]均|最[高低])(值|数|时长)?[:：]?|average",
-    re.I,
-)
-# Less certain labels: "累计：120" (cumulative), 共12人 (12 people in all).
-_TOTAL_OPENING = re.compile(r"(累计|汇总)\s*([:：\d(（].*)?|共\s*\d+\s*[人户名条场].{0,20}")
-# The word for total, alone or with its scope: 小计, 3月合计 (total for March), but not 王芳合计.
-_TOTAL_CELL = re.compile(r"(\d{4}年度?|\d\d?月|个人|本[页月年]|全年)?\s*[合总小]\s*计[:：]?")
-# Anything short that ends in such a word: 王芳合计, 红星村小计, 全年累计.
-_TOTAL_ENDING = re.compile(
-    r"(.{1,12}[合总小]\s*计|(\d{4}年度?|[个本]人|本[页月年]|全年|以上)?([累共]计|汇总))[:：]?"
-)
 # The text that a total row may have where a name belongs: 12人 (12 people), 红星村 (a village).
 _COUNT_OR_GROUP = re.compile(
     r"共?[\d.]{1,5}\s*[人户名条场次个项]{0,2}|.*(?:[村镇乡队组]|社区|街道)"
@@ -60,60 +53,14 @@ _DAY = re.compile(f"{FULL_DATE}|{MONTH_AND_DAY}日")
 _NAME = re.compile(r"[\u4e00-\u9fff]\s*[\u4e00-\u9fff]{1,2}")
 # A short numbered item, which may be a name or a note: "1. 王芳", "2、自带水".
 _NUMBERED = re.compile(r"\d{1,2}[.、．]\s*(\D{2,4})")
-# A signature or the start of a note: 填表人：王芳, 单位（盖章）, 负责人签名, "注：…".
-# 万人签名 (a signature campaign) does not match.
-_SIGNATURE = re.compile(
-    r"(?:[填制]表人|审[核批]人?|经办人|负责人|填报人|联系人|主席|领导|prepared by|checked by)"
-    r"[^:：]{0,6}[:：]|.{0,20}(?:签字|盖章|公章)[)）]?[:：]?$"
-    r"|.{0,20}签名[)）:：]+$|(?:.{0,18}(?:(?<![万千百])人|[员长席导位]))?签名$"
-    r"|(?:注|备注|说明|填表说明|notes?)\s*[:：\d]|以下空白$",
-    re.I,
-)
-# A label of a form: "填报单位：青山镇" (reporting office), or any text that ends in a colon.
-_BLANK_OF_FORM = re.compile(
-    r"[^:：\d]{0,8}(?:单位|日期|时间|电话|年度|date)\S{0,4}[:：]|.*[:：]$", re.I
-)
-# A quick test, as every line is checked. Each form of the two patterns above contains one of these.
-_FORM_WORD = re.compile("[:：签章注]|说明|空白|note", re.I)
 # Prose: it has a full stop, a label with a colon, a list number, or more than 30 characters.
 _SENTENCE = re.compile(r".*[。；]|[^:：\d]{1,20}[:：]|\d{1,2}[.、．]\s*\D|.{31}", re.S)
 # The date under a list, filled in or not: 2026年3月1日, 二〇二六年三月, "年 月 日".
 _DATE = re.compile(r"[\d〇零一二三四五六七八九]{4}\s*[-/.年].{1,8}|[年月日\s]{3,}")
 # The office that issued the list: 青山镇妇联, 青山镇人民政府.
 _ISSUER = re.compile(r"妇联$|联合会$|委员会$|政府$|办公室$|办事处$|制$")
-# The mark of a template's example row: 例, （示例）, "e.g.", but not 例会 (regular meeting).
-_EXAMPLE_MARK = re.compile(r"[(（]?(?:例如?|[示样范举]例|example|e\.g\.)[)）:：]?", re.I)
-_PHONE_OR_ID = re.compile(r"(?:\d[ -]?){11}")
-
-
-def is_total(text: str) -> bool:
-    """Check whether a cell could be the label of a total.
-
-    >>> is_total("合计"), is_total("红星村小计"), is_total("会计")
-    (True, True, False)
-    """
-    forms = _PLAIN_TOTAL, _TOTAL_OPENING, _TOTAL_ENDING
-    return bool(_TOTAL_WORD.search(text)) and any(form.fullmatch(text) for form in forms)
-
-
-def is_signature(text: str) -> bool:
-    return bool(_SIGNATURE.match(text))
-
-
-def is_form_line(texts: Sequence[str]) -> bool:
-    """Check for a line such as 填表人：王芳, 日期：2026年12月1日."""
-    if not _FORM_WORD.search(" ".join(texts)):
-        return False
-    labels = [text for text in texts if is_signature(text) or _BLANK_OF_FORM.match(text)]
-    if not labels:
-        return False
-    starts_with_label = labels[0] == texts[0]
-    if not starts_with_label and any(map(_PHONE_OR_ID.search, texts)):
-        return False  # a person's record with a remark
-    # A label that ends in a colon may have its value in the next cell.
-    value_cells = sum(label.endswith((":", "：")) for label in labels)
-    spare_cells = 1 if starts_with_label else 0
-    return len(texts) <= len(labels) + value_cells + spare_cells
+# The label of a template's example row: 例, （示例）, "e.g.", but not 例会 (regular meeting).
+_EXAMPLE_LABEL = re.compile(r"[(（]?(?:例如?|[示样范举]例|example|e\.g\.)[)）:：]?", re.I)
 
 
 def list_note_lines(layout: Layout) -> list[Line]:
@@ -164,6 +111,7 @@ class LineSorter:
         self._layout = layout
         # The functions that recognise a field's value in a section title.
         self._readers = [column.stated_in for column in columns if column.stated_in]
+        # A column that may replace a required one counts as required too.
         required = {
             name for column in columns if column.required for name in (column.name, *column.unless)
         }
@@ -172,15 +120,14 @@ class LineSorter:
 
         # Positions of columns. The subjects say whom or what a record is about.
         self._used = {item.position for item in layout.headings if layout.fields.get(item.name)}
-        # The keys are the required columns, and those that may replace one (``unless``).
-        self._keys = _find_positions(layout, required)
+        self._required = _find_positions(layout, required)
         self._subjects = _find_positions(layout, required - amounts)
         self._names = _find_positions(layout, people)
 
         self._titles = {item.position: set(item.parts) for item in layout.headings}
         self._width = sum(bool(item.parts) for item in layout.headings)
-        self._across = _find_lines_merged_across(layout, self._width)
-        self._joined = _find_lines_merged_upward(layout)
+        self._merged_across = _find_lines_merged_across(layout, self._width)
+        self._merged_upward = _find_lines_merged_upward(layout)
 
     def run(self) -> None:
         layout = self._layout
@@ -192,11 +139,11 @@ class LineSorter:
                 time.sleep(0)  # yield to a worker's other green threads
             filled = {at: text for at, text in enumerate(line.cells) if text and has_text(text)}
             choice = self._choice(line)
-            if reason := self._reason(line, filled, choice):
+            if reason := self._find_reason_to_skip(line, filled, choice):
                 layout.skipped[line.number] = reason
                 if reason == _SECTION:
                     layout.sections[line.number] = " ".join(filled.values())
-            elif choice == KEEP or layout.is_verbatim or self._is_solid(line, filled):
+            elif choice == KEEP or layout.is_verbatim or self._is_full_record(line, filled):
                 layout.data += [*tail, line]
                 tail.clear()
             else:
@@ -207,7 +154,9 @@ class LineSorter:
         rows = self._layout.choices.rows
         return rows.get(self._layout.reference(line.number)) if rows else None
 
-    def _reason(self, line: Line, filled: dict[int, str], choice: str | None) -> Reason | None:
+    def _find_reason_to_skip(
+        self, line: Line, filled: dict[int, str], choice: str | None
+    ) -> Reason | None:
         """Return why a line is no record, or None. ``filled`` has its texts by position.
 
         The first rule that applies wins, starting with the uploader's ``choice`` for the line.
@@ -227,13 +176,13 @@ class LineSorter:
             return TOTAL_ROW
         if self._repeats_header(filled):
             return _REPEATED_HEADER
-        if min(filled) not in self._keys and _EXAMPLE_MARK.fullmatch(texts[0]):
+        if min(filled) not in self._required and _EXAMPLE_LABEL.fullmatch(texts[0]):
             return _EXAMPLE
-        if len(texts) == 1 and line.number not in self._joined:
-            return self._lone(line, filled)
+        if len(texts) == 1 and line.number not in self._merged_upward:
+            return self._classify_lone_cell(line, filled)
         if len(texts) == 2 and self._is_labelled_note(line, filled):
             return NOTE_ROW
-        is_note = len(texts) <= 6 and line.number not in self._joined and is_form_line(texts)
+        is_note = len(texts) <= 6 and line.number not in self._merged_upward and is_form_line(texts)
         is_subject_first = min(filled) in self._subjects and not (
             is_form_line(texts[:1]) or _ISSUER.search(texts[0])
         )
@@ -242,16 +191,16 @@ class LineSorter:
     def _is_labelled_note(self, line: Line, filled: dict[int, str]) -> bool:
         """Check for a label and its text where a name belongs. A doubtful line is recorded."""
         (first, label), (second, text) = filled.items()
-        is_prose = line.number in self._across or text.endswith("。")
-        if not is_prose or label.isdecimal() or line.number in self._joined:
+        is_prose = line.number in self._merged_across or text.endswith("。")
+        if not is_prose or label.isdecimal() or line.number in self._merged_upward:
             return False
-        if first in self._names and line.number in self._across and not is_full_name(label):
+        if first in self._names and line.number in self._merged_across and not is_full_name(label):
             self._layout.doubtful.add(line.number)
-        return first not in self._keys and second in self._names and names_nobody(text)
+        return first not in self._required and second in self._names and names_nobody(text)
 
     def _is_total_row(self, line: Line, filled: dict[int, str]) -> bool:
         """Tell a total from a record with such a word. An unclear line is recorded as such."""
-        if not _TOTAL_WORD.search(" ".join(filled.values())):
+        if not TOTAL_WORD.search(" ".join(filled.values())):
             return False
         labels = {at: text for at, text in filled.items() if is_total(text)}
         if not labels:
@@ -260,9 +209,9 @@ class LineSorter:
         # 合计 | | 35: a certain label in the first filled cell, or in the first that is imported.
         first_used = min(self._used.intersection(filled), default=-1)
         leading = [labels[at] for at in (min(filled), first_used) if at in labels]
-        if any(map(_PLAIN_TOTAL.fullmatch, leading)):
+        if any(map(PLAIN_TOTAL.fullmatch, leading)):
             return True
-        is_plain = any(map(_TOTAL_CELL.fullmatch, labels.values()))
+        is_plain = any(map(TOTAL_CELL.fullmatch, labels.values()))
         subjects = {
             (at, text)
             for at, text in filled.items()
@@ -284,10 +233,10 @@ class LineSorter:
     ) -> bool:
         """Check whether a line with a subject and a word for total is worth a question."""
         relevant = [text for at, text in labels.items() if at in self._used or at == min(filled)]
-        if any(map(_TOTAL_CELL.fullmatch, relevant)):
+        if any(map(TOTAL_CELL.fullmatch, relevant)):
             return True
         is_dated = any(map(_DAY.search, filled.values()))  # a day suggests a single record
-        return has_details and not is_dated and any(map(_TOTAL_ENDING.fullmatch, relevant))
+        return has_details and not is_dated and any(map(TOTAL_ENDING.fullmatch, relevant))
 
     @cached_property
     def _subjects_of_details(self) -> set[tuple[int, str]]:
@@ -306,31 +255,31 @@ class LineSorter:
             len(filled) > 3 and all(text == str(at + 1) for at, text in filled.items())
         )
 
-    def _lone(self, line: Line, filled: dict[int, str]) -> Reason | None:
+    def _classify_lone_cell(self, line: Line, filled: dict[int, str]) -> Reason | None:
         """Classify a line with one cell. A doubtful one is recorded as such."""
         [(position, text)] = filled.items()
         if is_signature(text):  # but 主席： may head the chairs
             is_label = text.endswith((":", "：")) and any(read(text) for read in self._readers)
             return _SECTION if is_label else NOTE_ROW
-        if line.number in self._across or numbering_style(text):
+        if line.number in self._merged_across or numbering_style(text):
             return _SECTION
         if self._width > 1 and len(text) <= 10 and stated_year(text):
             return _SECTION
         # A text such as 青禾村 may head a section. In a required column it may be a record too.
         if self._width > 1 and any(read(without_numbering(text)) for read in self._readers):
-            if position not in self._keys:
+            if position not in self._required:
                 return _SECTION if position not in self._used or position == 0 else None
             self._layout.doubtful.add(line.number)
         return NOTE_ROW if is_form_line([text]) else None
 
-    def _is_solid(self, line: Line, filled: dict[int, str]) -> bool:
+    def _is_full_record(self, line: Line, filled: dict[int, str]) -> bool:
         """Check for a line that is a record wherever it stands."""
-        if line.number in self._joined:
+        if line.number in self._merged_upward:
             return True
         if len(filled) == 2 and _ISSUER.search(filled[min(filled)]):
             return not (_DATE.fullmatch(filled[max(filled)]) and self._follows_gap(line))
-        keys = self._keys or self._used  # a custom register need not require any column
-        return len(filled) > 1 and not (keys.isdisjoint(filled) and self._follows_gap(line))
+        required = self._required or self._used  # a custom register need not require any column
+        return len(filled) > 1 and not (required.isdisjoint(filled) and self._follows_gap(line))
 
     def _follows_gap(self, line: Line) -> bool:
         """Check for a line that is not a record between the last record and this line."""
@@ -381,6 +330,6 @@ class LineSorter:
             return not (is_name or any(map(_NUMBERED.fullmatch, above)))
         if _SENTENCE.match(text) or _DATE.fullmatch(text):
             return True
-        if position not in self._keys:
+        if position not in self._required:
             return position not in self._used or self._follows_gap(line)
         return bool(_ISSUER.search(text)) and not any(map(_ISSUER.search, above))

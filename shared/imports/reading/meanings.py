@@ -1,43 +1,28 @@
-"""Decide where each field of an import comes from, and ask where that is not clear.
+"""Decide which column of a sheet holds each field of an import, and ask where that is not clear.
 
-A field comes from a column of the sheet (a ``Heading``), or from a *caption*: the sheet's name, a
-title above the header, or a section title between the rows. The title 2025年志愿服务时长 gives all
-rows the year 2025. Such a value is a ``Statement``. A ``Column`` is the definition of a field.
-
-``propose_fields`` and ``propose_statements`` collect the candidates. After the importer has
-corrected them, ``settle_fields`` leaves one for each field, and ``settle_units`` finds the units.
+``propose_fields`` collects the candidates from the headings. After the importer has corrected them,
+``settle_fields`` leaves one for each field, or reports the required fields that have none.
 """
 
 import re
 from collections.abc import Sequence
 from contextlib import suppress
 
-from shared.imports.captions import (
-    SECTION_TITLE,
-    SHEET_NAME,
-    TITLE,
-    is_bare_month,
-    without_numbering,
-)
-from shared.imports.choices import BadMapping, Choices
+from shared.imports.choices import Choices
 from shared.imports.columns import Column, has_text
 from shared.imports.headings import HeadingIndex, is_serial_heading
-from shared.imports.layout import Heading, Layout, Statement
-from shared.imports.questions import Option, Question, answer, ask_to_choose
+from shared.imports.layout import Heading, Layout
+from shared.imports.questions import Option, Question
 from shared.imports.reading.name_lists import split_phone
 from shared.imports.reading.other_people import says_anothers
+from shared.imports.reading.statements import ask_about_month, choose_statement, drop_declined
 from shared.imports.surveys import WENJUANXING_CHANNEL, WENJUANXING_MARK, AnswersAreNumbers
-from shared.imports.units import size_of, split_unit, stated_units, unit_captions, unit_options
 from shared.people.names import is_full_name
 from shared.refusal import Invalid
 
-_CAPTION_ORDER = (SHEET_NAME, TITLE, SECTION_TITLE)
 _SAMPLE_SIZE = 50
 # A mobile number, perhaps masked: "138 0013 8000", "138****8000", but not "0571-88886666".
 _MOBILE = re.compile(r"(?:\+?86)?[ -]?1(?:[ -]?[\d*]){10}")
-# The answers to what a month under the title means: the rows' period, or when the list was made.
-_PERIOD = "period"
-_MADE = "made"
 
 
 class ColumnsMissing(Invalid):
@@ -64,84 +49,9 @@ def propose_fields(layout: Layout, index: HeadingIndex) -> None:
             layout.fields[heading.name] = match.field
 
 
-def propose_statements(layout: Layout, columns: Sequence[Column]) -> None:
-    """Read the captions for fields that have no column, and those that the user assigned."""
-    chosen = layout.choices.headings
-    present = {*layout.fields.values(), *layout.choices.constants}
-    months = _find_bare_months(layout)
-    titles = [text for text in layout.titles if months.get(text) != _MADE]
-    unconfirmed = {text for text, meaning in months.items() if meaning not in (_PERIOD, _MADE)}
-    # The field to which the user assigned the title comes first.
-    for column in sorted(columns, key=lambda item: item.name != chosen.get(TITLE)):
-        captions = [name for name in _CAPTION_ORDER if chosen.get(name) == column.name]
-        is_chosen = bool(captions)
-        if not is_chosen and column.stated_in and column.name not in present:
-            captions = _list_free_captions(layout, column)
-
-        stating_titles = [text for text in titles if read_caption(column, text, False)]
-        is_confirmed_period = {months.get(text) for text in stating_titles} == {_PERIOD}
-        if is_confirmed_period and TITLE in captions:
-            layout.covered.add(column.name)  # the user has answered, so propose nothing more
-        if SECTION_TITLE in captions and any(
-            read_caption(column, text, is_chosen) for text in layout.sections.values()
-        ):
-            layout.section_fields.add(column.name)
-
-        texts = {SHEET_NAME: [layout.sheet_name], TITLE: stating_titles or titles}
-        if is_chosen:  # a chosen title may count whole, so take only one of its lines
-            texts[TITLE] = texts[TITLE][:1]
-        statements = [
-            Statement(caption, value, text if caption == TITLE and text in unconfirmed else "")
-            for caption in captions
-            for text in texts.get(caption, [])
-            if (value := read_caption(column, text, is_chosen))
-        ]
-        if statements:
-            layout.stated[column.name] = statements
-    _drop_declined(layout)
-
-
-def _list_free_captions(layout: Layout, column: Column) -> list[str]:
-    """List the captions that may state a field: those for which the user chose no meaning."""
-    chosen = layout.choices.headings
-    captions = [name for name in _CAPTION_ORDER if name not in chosen]
-    if layout.is_on_page and chosen.get(TITLE) and column.name in ("date", "year", "month"):
-        captions.append(TITLE)  # a title dates the rows, whatever else it states
-    return captions
-
-
-def _drop_declined(layout: Layout) -> None:
-    """Remove the statements whose proposals the user declined."""
-    # A key is "<caption> <field>". Assigning a caption to the field overrides an earlier no.
-    declined = {key for key, value in layout.choices.confirmed.items() if not value}
-    declined -= {f"{caption} {name}" for caption, name in layout.choices.headings.items()}
-    layout.section_fields -= {key.removeprefix(f"{SECTION_TITLE} ") for key in declined}
-    if not declined:
-        return
-    for name in list(layout.stated):
-        statements = layout.stated.pop(name)
-        remaining = [item for item in statements if f"{item.caption} {name}" not in declined]
-        if remaining:
-            layout.stated[name] = remaining
-
-
-def _find_bare_months(layout: Layout) -> dict[str, str]:
-    """Return the months that stand alone beside a title, each with the user's answer or ""."""
-    months = [*filter(is_bare_month, layout.titles)]
-    if len(months) == len(layout.titles):
-        return {}
-    return {text: layout.answers.get(f"meaning of {text}", "") for text in months}
-
-
-def read_caption(column: Column, text: str, is_chosen: bool) -> str:
-    """Return what a caption states. One that the user assigned to the field may count whole."""
-    text = without_numbering(text)
-    return (column.stated_in and column.stated_in(text)) or (text if is_chosen else "")
-
-
 def settle_fields(layout: Layout, columns: Sequence[Column], index: HeadingIndex) -> None:
     """Leave each field one column and one statement, or ask. Sets ``problem`` if any is missing."""
-    _drop_declined(layout)
+    drop_declined(layout)
     for column in columns:
         _settle_field(layout, column, index)
     present = {*layout.fields.values(), *layout.stated, *layout.section_fields}
@@ -173,9 +83,9 @@ def _settle_field(layout: Layout, column: Column, index: HeadingIndex) -> None:
     # A month under the title needs no question if another caption states the same value.
     unclear_months = [item.unconfirmed for item in statements if item.text not in certain]
     if unclear_months:
-        layout.ask(_ask_about_month(unclear_months[0]))
+        layout.ask(ask_about_month(unclear_months[0]))
     elif len(certain) > 1:
-        _choose_statement(layout, column)
+        choose_statement(layout, column)
 
 
 def _report_missing(layout: Layout, missing: list[Column]) -> None:
@@ -191,25 +101,6 @@ def _report_missing(layout: Layout, missing: list[Column]) -> None:
         _ask_for_missing(layout, column) for column in needed if not (earlier and column.unit)
     ]
     layout.problem = ColumnsMissing(field="file", zh=zh, en=en).asking(*questions, *earlier)
-
-
-def settle_units(layout: Layout, columns: Sequence[Column]) -> None:
-    """Take each amount's unit from the user, its heading, or the captions and notes, in that order.
-
-    Raises BadMapping.
-    """
-    captions = unit_captions([layout.sheet_name, *layout.titles, *layout.notes])
-    for column in (column for column in columns if column.unit):
-        for heading in layout.headings_of(column.name):
-            if chosen := layout.choices.units.get(heading.name):
-                layout.units[heading.name] = _check_chosen_unit(chosen, heading, column)
-                continue
-            if not (units := units_in_heading(heading, column)) and not layout.is_verbatim:
-                units = stated_units(captions, column.unit, f"{heading.name} {column.zh}")
-            if len(units) == 1 and size_of(unit := min(units), column.unit):
-                layout.units[heading.name] = unit
-            elif units and any(map(has_text, layout.texts(heading))):
-                layout.ask(_ask_for_unit(heading, column, sorted(units)))
 
 
 def _title(heading: Heading) -> str:
@@ -298,36 +189,6 @@ def _ask_for_column(column: Column, rivals: Sequence[Heading]) -> Question:
     )
 
 
-def _choose_statement(layout: Layout, column: Column) -> None:
-    """Ask which holds, as when a sheet was copied for a new year and kept its old title."""
-    statements = {statement.text: statement for statement in layout.stated[column.name]}
-    key = f"{column.name} of {layout.reference(layout.header[0].number)}"
-    if (text := layout.answers.get(key)) in statements:
-        layout.stated[column.name] = [statements[text]]
-        return
-    name = layout.sheet_name
-    if name:
-        zh = f"工作表“{name}”的名称和标题"
-        en = f"The name and title of sheet “{name}”"
-    else:
-        zh = "表格标题"
-        en = "The lines of the title"
-    zh += f"中的“{column.zh}”不一致：{'、'.join(statements)}。以哪个为准？"
-    en += f" disagree on “{column.en}”: {', '.join(statements)}. Which is right?"
-    layout.ask(Question(key, zh, en, [answer(key, text, text, text) for text in statements]))
-
-
-def _ask_about_month(text: str) -> Question:
-    zh = f"标题下的“{text}”是表中记录所属的时间，还是制表时间？"
-    en = f"Is “{text}” under the title the period of the rows, or when the list was made?"
-    labels = {
-        _PERIOD: ("记录所属的时间", "The rows are from then"),
-        _MADE: ("制表时间，不采用", "The list was made then: do not use it"),
-    }
-    group = "都是记录所属的时间", "All are the periods of their rows"
-    return ask_to_choose(f"meaning of {text}", zh, en, labels)._replace(group=group)
-
-
 def _ask_for_missing(layout: Layout, column: Column) -> Question:
     values = column.labels if column.same_for_all else {}
     options = [
@@ -387,38 +248,3 @@ def _refuse_option_numbers(layout: Layout, columns: Sequence[Column]) -> None:
             if answers and all(text.removeprefix("-").isdecimal() for text in answers):
                 layout.problem = AnswersAreNumbers(field="file", name=heading.name)
                 return
-
-
-def units_in_heading(heading: Heading, column: Column) -> set[str]:
-    """Return the unit in the lowest header line that has one."""
-    for part in reversed(heading.parts):
-        if units := stated_units([part], column.unit, part):
-            return units
-        subject, unit = split_unit(part)
-        if unit and (subject or size_of(unit, column.unit)):
-            return {unit}
-    return set()
-
-
-def _check_chosen_unit(unit: str, heading: Heading, column: Column) -> str:
-    words = {en: zh for zh, en in unit_options(column.unit)}
-    if size_of(word := words.get(unit, unit), column.unit):
-        return word
-    raise BadMapping(
-        field="mapping",
-        zh=f"“{heading.label}”列的单位只能是{'、'.join(words.values())}",
-        en=f"the unit of “{heading.label}” must be one of: {', '.join(words)}",
-    )
-
-
-def _ask_for_unit(heading: Heading, column: Column, stated: Sequence[str]) -> Question:
-    options = [
-        Option(zh, en, Choices(units={heading.name: zh})) for zh, en in unit_options(column.unit)
-    ]
-    return Question(
-        f"unit of {heading.name}",
-        f"“{heading.label}”列的单位写作“{'、'.join(stated)}”，无法确定或换算。其中的数字按什么计？",
-        f"The unit of “{heading.label}” is given as “{', '.join(stated)}”, which is unclear or "
-        "cannot be converted. What do its numbers count?",
-        [*options, Option("不导入此列", "Leave this column out", Choices({heading.name: ""}))],
-    )

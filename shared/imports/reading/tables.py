@@ -19,7 +19,7 @@ from shared.imports.choices import HEADER, Choices
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Layout
 from shared.imports.reading.header import Header, HeaderFinder, Parts
-from shared.imports.reading.lines import is_form_line, is_signature, is_total
+from shared.imports.reading.line_texts import is_form_line, is_signature, is_total
 from shared.parsing.date_words import YEAR_IN_TEXT
 from shared.spreadsheets import Line, Sheet
 from shared.spreadsheets.columns import column_name

@@ -37,7 +37,7 @@ from shared.imports.columns import Column, normalise_code
 from shared.imports.layout import Heading, Layout
 from shared.imports.place_names import name_key
 from shared.imports.questions import Option, Question, Tick
-from shared.imports.reading.meanings import units_in_heading
+from shared.imports.reading.column_units import units_in_heading
 from shared.imports.units import PEOPLE, is_unit, size_of, stated_units, with_unit
 from shared.parsing.amounts import is_money, is_plain_number
 from shared.parsing.numbers import YUAN, number_in

@@ -22,7 +22,7 @@ from shared.imports.headings import is_declared
 from shared.imports.layout import Heading, Layout
 from shared.imports.masking import mask_ids
 from shared.imports.questions import Tick, Words
-from shared.imports.reading.meanings import units_in_heading
+from shared.imports.reading.column_units import units_in_heading
 from shared.imports.units import size_of, stated_units, with_unit
 from shared.parsing.amounts import amount_in
 

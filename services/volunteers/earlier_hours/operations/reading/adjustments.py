@@ -23,8 +23,8 @@ from services.volunteers.earlier_hours.operations.time_cells import is_time_rang
 from shared.imports.choices import Choices
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Tick
+from shared.imports.reading.column_units import units_in_heading
 from shared.imports.reading.defaults import is_twin, list_free
-from shared.imports.reading.meanings import units_in_heading
 from shared.imports.reading.proposals import offer_column
 from shared.imports.units import looks_like_duration
 from shared.parsing.durations import read_minutes

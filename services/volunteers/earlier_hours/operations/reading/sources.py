@@ -39,12 +39,12 @@ from services.volunteers.earlier_hours.operations.reading.table import (
 )
 from services.volunteers.earlier_hours.operations.time_cells import is_clock_time, is_time_range
 from shared.imports.choices import SKIP, Choices
-from shared.imports.extraction import read_on_trial
 from shared.imports.headings import is_serial_heading, normalise_heading
 from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.masking import mask_ids
 from shared.imports.questions import Option, Question
 from shared.imports.reading.meanings import ColumnsMissing
+from shared.imports.table_reader import read_on_trial
 from shared.parsing.durations import read_minutes
 from shared.refusal import Invalid
 

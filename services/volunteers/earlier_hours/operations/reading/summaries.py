@@ -20,10 +20,10 @@ from services.volunteers.earlier_hours.operations.reading.table import (
 )
 from services.volunteers.earlier_hours.operations.reading.workbook import Service, Workbook
 from shared.imports.choices import KEEP
-from shared.imports.extraction import SheetSkipped
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Question, answer
 from shared.imports.reading.lines import TOTAL_ROW
+from shared.imports.table_reader import SheetSkipped
 from shared.parsing.durations import read_minutes
 from shared.parsing.identity_numbers import redact
 from shared.parsing.numbers import HOURS, MINUTES

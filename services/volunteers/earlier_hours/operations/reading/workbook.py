@@ -17,9 +17,9 @@ from services.volunteers.earlier_hours.operations.reading.amounts import read_ow
 from services.volunteers.earlier_hours.operations.reading.plan import TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.row_dates import read_when
 from services.volunteers.earlier_hours.operations.reading.stated_hours import total_column
-from shared.imports.extraction import read_on_trial
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Layout
+from shared.imports.table_reader import read_on_trial
 from shared.refusal import Invalid
 from shared.storage.names import normalise_name
 

@@ -18,9 +18,9 @@ from services.volunteers.earlier_hours.operations.selection.bank_model import Ba
 from services.volunteers.earlier_hours.operations.selection.plan import TableInterpretation
 from services.volunteers.earlier_hours.operations.selection.row_dates import read_when
 from services.volunteers.earlier_hours.operations.selection.workbook import DETAILS, person_key
-from shared.imports.extraction import parse_on_trial
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Layout
+from shared.imports.table_reader import parse_on_trial
 from shared.refusal import Invalid
 
 _EXPLANATION = re.compile("备注|说明|原因|摘要|事由|note|remark", re.I)
