@@ -6,7 +6,7 @@ from typing import Any
 
 from marshmallow import Schema, ValidationError, fields, validate
 
-from services.registers.custom_registers.cases.definitions import indicator_ids
+from services.registers.custom_registers.cases.indicators import indicator_ids
 from services.registers.custom_registers.cases.row_type import STATES
 from services.registers.custom_registers.domain.definitions import (
     COUNTINGS,

@@ -1,25 +1,16 @@
-"""The case type of a register's definition, which keeps the register's indicators in step.
+"""The case type of a register's definition, and who may open or change one.
 
-A register (台账) is a table whose columns an office defines. An *indicator* is a statistic that
-plans and reports can use. Each register has one for its number of rows and one for each summed
-column. A register of loans might have "loans" and "loans: amount".
-
-``counting`` is "amount" if a row counts in the year of its date, and "stock" if it counts until it
-ends. ``names_people`` marks a register with personal data, which only coordinators may open.
-
-Columns have the keys c1, c2 and so on, which ``columns_made`` counts. ``title_key`` is the column
-that names a row. ``used_keys`` lists the columns that ever had a value, plus ROW_COUNT once there
-has been a row. A background job erases the values of ``deleted_keys``. An indicator ``is_used``
-once values or targets rely on it, which fixes its unit and kind.
+Columns have the keys c1, c2 and so on, which ``columns_made`` counts. ``used_keys`` lists the
+columns that ever had a value, plus ROW_COUNT once there has been a row. A background job erases the
+values of ``deleted_keys``.
 """
 
-from collections.abc import Callable
-from contextlib import suppress
 from functools import partial
 from typing import cast
 
 from services.registers.case_forms.cases.options import ORGANISATION_FIELD, reopen_transition
 from services.registers.context import Context
+from services.registers.custom_registers.cases.indicators import update_indicators
 from services.registers.custom_registers.domain import errors
 from services.registers.custom_registers.domain.definitions import (
     MAX_REGISTERS,
@@ -28,12 +19,10 @@ from services.registers.custom_registers.domain.definitions import (
     change_columns,
     date_key,
     get_column,
-    measures_of,
     role_for,
 )
 from services.registers.custom_registers.store.registers import REGISTERS
 from services.registers.figures.cases.indicators import INDICATOR, organisations_in_view
-from services.registers.figures.domain.errors import IndicatorInUse, IndicatorNameTaken
 from shared.cases import (
     SYSTEM,
     CaseChange,
@@ -86,10 +75,6 @@ def get_own_register(register_id: str, by: Identity, context: Context) -> Regist
     return register
 
 
-def indicator_ids(register: Register) -> dict[str, str]:
-    return {key: id_from(register["_id"], key) for key in measures_of(register)}
-
-
 def _begin(change: CaseChange) -> None:
     change.record |= {"revision": 0, "columns_made": 0, "row_count": 0, "title_key": ""}
     change.record |= {"used_keys": [], "deleted_keys": []}
@@ -105,20 +90,20 @@ def _save(change: CaseChange) -> None:
         register["columns"] = before.get("columns", [])
         change_columns(register, change.values["columns"], normalise_heading)
         _check_rows_fit(register, change)
-    # Open now, but not before: the register was created or restored.
-    is_new = register["status"] == "open" != before.get("status")
-    if is_new or register["title"] != before["title"]:
+    is_created_or_restored = register["status"] == "open" and before.get("status") != "open"
+    if is_created_or_restored or register["title"] != before["title"]:
         _check_among_others(register, change)
     if before:
         _recheck_imports(register, change)
-    _update_indicators(register, change)
+    update_indicators(register, change)
 
 
 def _check_rows_fit(register: Register, change: CaseChange) -> None:
     """Refuse to turn off ``names_people`` once rows exist, or to count undated rows by year."""
     before = change.before
     key = date_key(register)
-    if ROW_COUNT in register["used_keys"] and before["names_people"] > register["names_people"]:
+    has_had_rows = ROW_COUNT in register["used_keys"]
+    if has_had_rows and before["names_people"] and not register["names_people"]:
         raise errors.RegisterStillNamesPeople(field="names_people")
     if register["counting"] == "amount":
         undated = {"register_id": register["_id"], key: {"$in": [None, ""]}}
@@ -151,61 +136,14 @@ def _recheck_imports(register: Register, change: CaseChange) -> None:
     name = IMPORT_PREFIX + register["_id"]
     if jobs.pending_names(database, [name]):
         raise errors.RegisterImportRunning
-    old, new = (
-        {(row["key"], row["kind"], row["unit"]) for row in side["columns"] if not row["is_hidden"]}
-        | {side["counting"]}
-        for side in (change.before, change.record)
-    )
-    # ``old <= new`` holds if nothing in these sets changed, except that columns were added.
-    jobs.outdate_previews(database, name, change.session, keeps_choices=old <= new)
+    has_only_additions = _list_meanings(change.before) <= _list_meanings(change.record)
+    jobs.outdate_previews(database, name, change.session, keeps_choices=has_only_additions)
 
 
-def _update_indicators(register: Register, change: CaseChange) -> None:
-    """Define, rename, retire and restore indicators to match the columns.
-
-    An indicator is retired rather than deleted, because targets and returns may refer to it.
-    """
-    cases = CaseRepository.joining(change, INDICATOR)
-    old, new = (
-        measures_of(cast(Register, side)) if side.get("status") == "open" else {}
-        for side in (change.before, change.record)
-    )
-    is_recounted = change.before.get("counting") != register["counting"]
-    for key in old | new:
-        if old.get(key) == new.get(key) and not is_recounted:
-            continue
-        indicator_id = id_from(register["_id"], key)
-        stored = cases.find_by_id(indicator_id, by=SYSTEM)
-        if key in new:
-            name, unit = new[key]
-            values = {"unit": unit, "kind": register["counting"], "column": key}
-            values |= {"register_id": register["_id"]}
-            values |= {"organisation_id": register["organisation_id"]}
-            _with_free_name(name, partial(_put_indicator, cases, indicator_id, stored, values))
-        elif stored and stored["status"] == "open":
-            cases.apply(indicator_id, "retire", by=SYSTEM)
-
-
-def _with_free_name(name: str, save: Callable[[str], None]) -> None:
-    """Save an indicator under ``name`` or, if another has that name, with a suffix."""
-    with suppress(IndicatorNameTaken):
-        return save(name)
-    return save(f"{name} (register)" if name.isascii() else f"{name}（台账）")
-
-
-def _put_indicator(
-    cases: CaseRepository, key: str, stored: Record | None, values: Record, name: str
-) -> None:
-    values = {**values, "title": name}
-    if stored is None:
-        cases.create(values, by=SYSTEM, case_id=key)
-    elif stored.get("is_used") and any(stored[part] != values[part] for part in ("unit", "kind")):
-        raise IndicatorInUse
-    elif stored["status"] == "open":
-        cases.edit(key, values, by=SYSTEM)
-    else:
-        cases.update(key, lambda change: change.record.update(values), by=SYSTEM)
-        cases.apply(key, "reopen", by=SYSTEM)
+def _list_meanings(register: Record) -> set[object]:
+    """Return what an import's choices rely on: the shown columns, and how rows count."""
+    shown = (column for column in register["columns"] if not column["is_hidden"])
+    return {register["counting"], *((item["key"], item["kind"], item["unit"]) for item in shown)}
 
 
 def _delete_column(change: CaseChange) -> None:

@@ -1,21 +1,10 @@
-"""Import a register's rows. matching.py recognises those that it has already.
+"""Decide for each line of a file whether it adds a row to a register, updates one or is known.
 
-A register is a table whose columns an office defines. Each *line* of the file is compared with the
-*stored* rows. An equal line counts as already imported. For one with the same id or name but other
-values, the user chooses to update, skip or add. Any other line is added.
-
-- A row's *owner*, or ``home``, is the organisation to which it belongs.
-- A *digest* is a hash of a row's values. ``_digests`` has those of its first and current values.
-- A "stock" register lists things that exist, such as clubs, until they end (``until``).
-- ``staged`` is what ``entry`` passes to ``write``. It includes the definition's revision, so that a
-  line is not written if the columns have changed in between.
-
-To *claim* a stored row stops a second, equal line from matching it, where equal lines are separate
-rows.
+A line that equals a stored row counts as already imported. For one with the same id or name but
+other values, the user chooses to update, skip or add. Any other line is added.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
 from functools import cache, partial
 from typing import Any
 
@@ -24,6 +13,7 @@ from pymongo.client_session import ClientSession
 from services.registers.case_forms.cases.importer import RegisterImporter
 from services.registers.context import Context
 from services.registers.custom_registers.cases.definitions import IMPORT_PREFIX, get_register
+from services.registers.custom_registers.cases.import_writing import RowWriter
 from services.registers.custom_registers.cases.matching import Line, RowMatcher
 from services.registers.custom_registers.cases.reading.columns import (
     ENDED_COLUMN,
@@ -39,8 +29,7 @@ from services.registers.custom_registers.cases.row_type import (
     get_member,
     linked_people,
 )
-from services.registers.custom_registers.cases.rows import RegisterRows
-from services.registers.custom_registers.cases.undoing import AddedRows, UpdatedRows, noting_update
+from services.registers.custom_registers.cases.undoing import AddedRows, UpdatedRows
 from services.registers.custom_registers.domain import errors
 from services.registers.custom_registers.domain.definitions import (
     MAX_ROWS,
@@ -54,19 +43,14 @@ from services.registers.custom_registers.domain.rows import (
     ending_day,
 )
 from services.registers.figures.domain.rows import organisation_id_of
-from shared.cases import SYSTEM
-from shared.cases.import_undo import NEW_CASE
-from shared.cases.indexes import HISTORY_LENGTH
 from shared.ids import new_id
 from shared.imports import jobs
-from shared.imports.base import uploader_of
 from shared.imports.choices import Choices
 from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.layout import Layout
 from shared.imports.processing import run_next
 from shared.imports.questions import Option, Question, ask_to_choose, unknown_value
 from shared.imports.rows import Place
-from shared.imports.store.changes import ChangeLog
 from shared.imports.undo.reverser import Reverser
 from shared.imports.validation import SameAgain
 from shared.people.matching import PersonNotFound, PersonUnclear
@@ -105,28 +89,27 @@ class RowImporter(RegisterImporter):
     def __init__(self, register: Register, context: Context) -> None:
         super().__init__(context)
         self.register = register
-        self._store = context.store.custom_registers
         self.name = IMPORT_PREFIX + register["_id"]
         self.confidential = register["names_people"]
         # The name of the key that encrypts the job's data. Without keys, it is stored in clear.
         self.key_name = "imports/registers" if context.store.data_keys.available else ""
         # The office's own columns that a sheet can fill: all but hidden ones and files.
-        self._own = list_imported(register)
+        self._imported_columns = list_imported(register)
         self._reader = RegisterReader(register, context.today)
         self.columns = self._reader.columns
         self._matcher = RowMatcher(register, cache(self._copies.with_successors), context)
-        # A ``Place`` is a sheet and row number: here, where an id or a set of values first stood.
-        self._places_by_id: dict[str, Place] = {}
-        self._places_by_values: dict[tuple[str, ...], Place] = {}
-        self._home_id = organisation_id_of(self._copies.successor_path(register))
-        self._room = MAX_ROWS - register["row_count"]
+        # The line on which each id, and each set of values, first stood.
+        self._first_line_by_id: dict[str, Place] = {}
+        self._first_line_by_values: dict[tuple[str, ...], Place] = {}
+        self._office_id = organisation_id_of(self._copies.successor_path(register))
+        self._rows_left = MAX_ROWS - register["row_count"]
         self._filled_keys: set[str] = set()
 
     def check_scope(self, organisation_id: str, by: Identity) -> str:
         """Return the path of an organisation for which the caller may import."""
-        home = get_member(self.register, organisation_id, "organisation_id", self._context)
-        check_can_enter(self.register, home["path"], by, "coordinator", self._context)
-        return str(home["path"])
+        owner = get_member(self.register, organisation_id, "organisation_id", self._context)
+        check_can_enter(self.register, owner["path"], by, "coordinator", self._context)
+        return str(owner["path"])
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
         self._reader.interpret(layouts)
@@ -140,19 +123,19 @@ class RowImporter(RegisterImporter):
         row = self._reader.complete(rows[0])
         stored = self._matcher.find_by_id(row.values[ID_COLUMN.name])
         if stored:
-            first_place = self._places_by_id.setdefault(stored["_id"], row.place)
-            if first_place != row.place:
-                raise errors.RegisterRowIdTwice(field=ID_COLUMN.name, row=first_place)
+            first_line = self._first_line_by_id.setdefault(stored["_id"], row.place)
+            if first_line != row.place:
+                raise errors.RegisterRowIdTwice(field=ID_COLUMN.name, row=first_line)
             # Importing an older export must not bring back values that have been erased.
             erased = [key for key in stored.get("_erased", ()) if not stored.get(key)]
             row = row._replace(values={**row.values, **dict.fromkeys(erased)})
         if not (values := self._resolve_all(row, job)):
             return None
         self._filled_keys.update(key for key, value in values.items() if value)
-        home = self._find_owner(row, job)
-        line = self._read_line(values, home["_id"], row)
+        owner = self._find_owner(row, job)
+        line = self._read_line(values, owner["_id"], row)
         staged = {"row": line.row, "revision": self.register["revision"], "line": row.reference}
-        staged["owner"] = home["name"]
+        staged["owner"] = owner["name"]
         # Ignore the id if its row lies outside the organisation that the upload is for.
         if stored and self._copies.successor_path(stored).startswith(job["organisation_path"]):
             return self._compare_identified(line, stored, staged, row, job)
@@ -160,7 +143,9 @@ class RowImporter(RegisterImporter):
 
     def summary(self) -> Mapping[str, Any]:
         """Name the register's columns for which no row has a value."""
-        names = [item["name"] for item in self._own if item["key"] not in self._filled_keys]
+        names = [
+            item["name"] for item in self._imported_columns if item["key"] not in self._filled_keys
+        ]
         return {"empty_columns": names} if names and self._filled_keys else {}
 
     def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:
@@ -195,7 +180,9 @@ class RowImporter(RegisterImporter):
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
         values = self._reader.complete(rows[0]).values
         texts = [
-            values[item["key"]][:40] + item["unit"] for item in self._own if values[item["key"]]
+            values[item["key"]][:40] + item["unit"]
+            for item in self._imported_columns
+            if values[item["key"]]
         ]
         text = " · ".join([*texts[:8], entry.record["owner"]])
         return (f"更新：{text}", f"Update: {text}") if "updates" in entry.record else (text, text)
@@ -204,62 +191,7 @@ class RowImporter(RegisterImporter):
         return [UpdatedRows(self.register, self._context), AddedRows(self.register, self._context)]
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
-        """Add or update the staged rows, and report as outdated those that no longer fit.
-
-        In a record, ``row`` has the values and ``line`` the place in the file. ``updates`` is the
-        id of a stored row to edit. ``moves`` changes that row's owner, and ``reopens`` lets an
-        ended row take a new end date.
-        """
-        register = self._store.get(self.register["_id"], session)
-        added = list[Document]()
-        homes = self._copies.organisations({item["row"]["organisation_id"] for item in records})
-        common = {"register_id": register["_id"], "by": job["by"], HISTORY_LENGTH: 0}
-        common["at"] = self._context.clock()
-        log = ChangeLog(job, self._context.store.database, session)
-        rows = RegisterRows(self.register, self._context, session)
-        for record in records:
-            row = record["row"]
-            is_written = record["revision"] == register["revision"]
-            if is_written and "updates" in record:
-                with noting_update(log, rows, record["updates"]):
-                    is_written = self._update(record, job, session)
-            elif is_written := is_written and register["row_count"] + len(added) < MAX_ROWS:
-                path = homes[row["organisation_id"]]["path"]
-                added.append({**row, **common, "organisation_path": path})
-            if not is_written:
-                database = self._context.store.database
-                jobs.record_outdated(database, job["_id"], f"#{record['line']}", session)
-        if added:
-            self._store.insert_rows(register, added, session)
-        for row in added:
-            log.add(AddedRows.kind, row["_id"], NEW_CASE)
-        log.save()
-
-    def _update(self, record: Document, job: Document, session: ClientSession) -> bool:
-        """Edit a stored row. If that is refused, give it back its end date and return False."""
-        rows = RegisterRows(self.register, self._context, session)
-        row = record["row"]
-        values = {item["key"]: row[item["key"]] for item in self._own if item["key"] in row}
-        row_id = record["updates"]
-        by = uploader_of(job)
-        if record.get("moves"):
-            values["organisation_id"] = row["organisation_id"]
-        earlier_end = None
-        try:
-            if record.get("reopens"):
-                stored = rows.list_stored([row_id], by=SYSTEM)
-                rows.apply(row_id, "reopen", {}, by=by)
-                earlier_end = stored[row_id].get("until")
-            rows.edit(row_id, values, by=by)
-            if row.get("until"):
-                rows.apply(row_id, "end", {"day": row["until"]}, by=by)
-        except Refusal:
-            # The batch's transaction goes on, so it would commit the reopening.
-            if earlier_end:
-                with suppress(Refusal):
-                    rows.apply(row_id, "end", {"day": earlier_end}, by=by)
-            return False
-        return True
+        RowWriter(self.register, job, self._context, session).write(records)
 
     def _compare_identified(
         self, line: Line, stored: Document, staged: Document, row: ParsedRow, job: Document
@@ -270,7 +202,7 @@ class RowImporter(RegisterImporter):
         # A row voided since the export counts as imported, so that it does not come back.
         if stored["status"] == "void" or (is_equal and has_same_end):
             return self._repeat(stored, staged)
-        return self._decide(line, [stored], staged, row, job)
+        return self._add_or_update(line, [stored], staged, row, job)
 
     def _compare(self, line: Line, staged: Document, row: ParsedRow, job: Document) -> Entry | None:
         """Compare a line with the rows of its name. Raises RegisterRowMayExist, RegisterFull."""
@@ -283,7 +215,7 @@ class RowImporter(RegisterImporter):
             if is_same and (stored["status"] != "open" or "until" not in line.row):
                 return self._repeat(stored, staged)
         similar = [stored for stored in similar if stored["status"] == "open"]
-        return self._decide(line, similar, staged, row, job)
+        return self._add_or_update(line, similar, staged, row, job)
 
     def _is_left_out_as_copy(self, line: Line, row: ParsedRow) -> bool:
         """Check whether to skip a line that equals an earlier one, in a "stock" register.
@@ -297,19 +229,19 @@ class RowImporter(RegisterImporter):
             self._matcher.count_equal_lines()
             return False
         key = line.row["organisation_id"], line.digests[0], line.row.get("until", "")
-        first_place = self._places_by_values.setdefault(key, row.place)
-        if first_place != row.place and choice != "skip":
-            raise SameAgain(row=first_place).asking(_EQUAL_LINES)
-        return first_place != row.place
+        first_line = self._first_line_by_values.setdefault(key, row.place)
+        if first_line != row.place and choice != "skip":
+            raise SameAgain(row=first_line).asking(_EQUAL_LINES)
+        return first_line != row.place
 
     def _repeat(self, stored: Document, staged: Document) -> Entry:
         """Return an entry that reports the line as already imported."""
         key = f"row {stored['_id']}"
-        self._matcher.claim(stored)
+        self._matcher.reserve(stored)
         self._already_imported.add(key)
         return Entry([key], staged)
 
-    def _decide(
+    def _add_or_update(
         self, line: Line, similar: list[Document], staged: Document, row: ParsedRow, job: Document
     ) -> Entry | None:
         """Add the line or, if it resembles rows that it does not equal, do as the user answers."""
@@ -322,7 +254,7 @@ class RowImporter(RegisterImporter):
                 # A blank cell keeps the stored date, which the end must not precede either.
                 updated = {**stored, **line.values}
                 ending_day(self.register, updated, until, self._context.today, ENDED_COLUMN.name)
-            self._matcher.claim(stored)
+            self._matcher.reserve(stored)
             update = {
                 "updates": stored["_id"],
                 "moves": not self._matcher.is_at_home(line, stored),
@@ -331,14 +263,14 @@ class RowImporter(RegisterImporter):
             return Entry([f"row {stored['_id']}"], staged | update)
         # This also refuses "update" if several rows resemble the line.
         if choice != "add":
-            field = self.register["title_key"] or self._own[0]["key"]
+            field = self.register["title_key"] or self._imported_columns[0]["key"]
             raise errors.RegisterRowMayExist(field=field).asking(_SAME_NAME)
         entry = Entry(self._matcher.build_keys(line), staged)
         # Known lines take no room. That costs a query, so check only if the limit is in reach.
         may_overflow = self.register["row_count"] + job["total"] > MAX_ROWS
         if not (may_overflow and self.known(entry.keys)):
-            self._room -= 1
-            if self._room < 0:
+            self._rows_left -= 1
+            if self._rows_left < 0:
                 raise errors.RegisterFull(limit=f"{MAX_ROWS:,}")
         return entry
 
@@ -347,7 +279,7 @@ class RowImporter(RegisterImporter):
         values = dict[str, str]()
         refusals = list[Refusal]()
         questions = list[Question]()
-        for column in (column for column in self._own if row.values[column["key"]]):
+        for column in (column for column in self._imported_columns if row.values[column["key"]]):
             key = column["key"]
             try:
                 values[key] = self._resolve(column, row, job)
@@ -365,7 +297,7 @@ class RowImporter(RegisterImporter):
         key = column["key"]
         text = str(row.values[column["key"]])
         if column["kind"] == "organisation":
-            return str(self._names_within(self._home_id).find(text, key)["_id"])
+            return str(self._names_within(self._office_id).find(text, key)["_id"])
         try:
             is_person = column["kind"] == "volunteer"
             return self._find_volunteer_id(text, key, job) if is_person else text

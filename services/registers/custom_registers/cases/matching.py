@@ -4,9 +4,7 @@ A line from an export names its row by id. Any other is recognised by its organi
 Where rows count by year, equal lines are separate rows, as two gifts of 200元 on one day are: the
 first line is the first such stored row, the second line the second, and a third is new.
 
-A stored row is *claimed* once a line has matched it. A *digest* is a hash of a row's values;
-``_digests`` has those of its first and its current values. An organisation's *successors* are those
-that it was merged into.
+``_digests`` has the hashes of a row's first and current values.
 
 A row stores its values under column keys such as "c1". Its ``title`` is its name, copied from the
 column ``title_key``. ``_people`` lists the volunteers whom it has linked.
@@ -51,7 +49,7 @@ class RowMatcher:
         # the date or the first column. ``_untitled`` is loaded on first use.
         self._by_title: dict[tuple[str, str], list[Document]] = {}
         self._untitled: dict[tuple[str, str], list[Document]] | None = None
-        self._claimed_ids: set[str] = set()
+        self._reserved_ids: set[str] = set()
         self._occurrences: Counter[tuple[str, str]] = Counter()
         self._counts_by_year = register["counting"] == "amount"
         self._counts_equal_lines = self._counts_by_year
@@ -72,10 +70,10 @@ class RowMatcher:
         """Treat equal lines as separate rows, as the user may choose for a list of what exists."""
         self._counts_equal_lines = True
 
-    def claim(self, stored: Document) -> None:
+    def reserve(self, stored: Document) -> None:
         """Note that a line stands for this row, so that an equal line is another one."""
         if self._counts_equal_lines:
-            self._claimed_ids.add(stored["_id"])
+            self._reserved_ids.add(stored["_id"])
 
     def is_equal(self, line: Line, stored: Document) -> bool:
         """Return whether the row has all of the line's values. An empty cell erases nothing."""
@@ -86,7 +84,7 @@ class RowMatcher:
         return line.row["organisation_id"] in self._with_successors(stored["organisation_id"])
 
     def list_similar(self, line: Line) -> list[Document]:
-        """Return the unclaimed rows of the line's name, organisation and, by year, date."""
+        """Return the unreserved rows of the line's name, organisation and, by year, date."""
         organisation_id = line.row["organisation_id"]
         if line.profile_ids:
             linked = {"$in": [*line.profile_ids]}
@@ -100,7 +98,7 @@ class RowMatcher:
         return [
             stored
             for stored in rows
-            if stored["_id"] not in self._claimed_ids
+            if stored["_id"] not in self._reserved_ids
             and not (self._counts_by_year and stored.get(key) != line.values.get(key))
         ]
 
@@ -129,7 +127,7 @@ class RowMatcher:
         return [f"{organisation_id} {digest} {occurrence}" for digest in line.digests]
 
     def find_known(self, keys: Sequence[str]) -> set[str]:
-        """Return the keys that match an unclaimed row's first or current values.
+        """Return the keys that match an unreserved row's first or current values.
 
         That recognises a row whose name or date was edited after it was imported.
         """
@@ -138,7 +136,7 @@ class RowMatcher:
         counts = Counter(
             f"{organisation_id} {digest}"
             for stored in self._find({"_digests": {"$in": digests}})
-            if stored["_id"] not in self._claimed_ids
+            if stored["_id"] not in self._reserved_ids
             for organisation_id in self._with_successors(stored["organisation_id"])
             for digest in set(stored["_digests"])
         )

@@ -26,8 +26,8 @@ from flask import Response
 from marshmallow import Schema
 
 from services.registers.context import Context
-from services.registers.custom_registers.cases.definitions import indicator_ids
 from services.registers.custom_registers.cases.importing import RowImporter, open_importer
+from services.registers.custom_registers.cases.indicators import indicator_ids
 from services.registers.custom_registers.cases.row_type import entry_paths, linked_people
 from services.registers.custom_registers.cases.rows import RegisterRows, Selection, log_read
 from services.registers.custom_registers.domain.definitions import (

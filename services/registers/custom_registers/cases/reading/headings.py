@@ -17,6 +17,12 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from services.registers.custom_registers.cases.reading import vocabulary as words
+from services.registers.custom_registers.cases.reading.cell_kinds import (
+    holds_dates,
+    holds_prose,
+    is_amount,
+    mostly,
+)
 from services.registers.custom_registers.cases.reading.columns import (
     OWNER_COLUMN,
     list_imported,
@@ -24,15 +30,8 @@ from services.registers.custom_registers.cases.reading.columns import (
 )
 from services.registers.custom_registers.cases.reading.confirming import ASK, word_match
 from services.registers.custom_registers.cases.reading.findings import findings_of, sample_texts
-from services.registers.custom_registers.cases.reading.likeness import (
-    Certainty,
-    Likeness,
-    holds_dates,
-    holds_prose,
-    is_amount,
-    judge,
-    mostly,
-)
+from services.registers.custom_registers.cases.reading.likeness import judge
+from services.registers.custom_registers.cases.reading.name_pairs import Certainty, Likeness
 from services.registers.custom_registers.domain.definitions import (
     DATES,
     Register,

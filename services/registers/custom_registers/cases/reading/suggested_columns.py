@@ -16,7 +16,7 @@ from services.registers.custom_registers.cases.reading.amounts import (
     TEN_THOUSAND_YUAN,
     guess_money_unit,
 )
-from services.registers.custom_registers.cases.reading.likeness import (
+from services.registers.custom_registers.cases.reading.cell_kinds import (
     holds_dates,
     is_amount,
     mostly,
