@@ -12,13 +12,13 @@ _SIZE = re.compile("(?:家庭|户籍?|全家)总?(?:人口数?|人数|成员数)
 _HAMLET = re.compile("组别?|村民小组|村组|自然村|小组")
 
 
-def assign_household_marks(layout: Layout) -> None:
+def assign_household_columns(layout: Layout) -> None:
     unused = layout.headings_of("")
     serials = [heading for heading in unused if is_serial_heading(heading.name)]
     if serials and not layout.headings_of("household") and not layout.is_chosen(serials[0]):
         _assign_serial(layout, serials[0])
-    marks = {"household", "head", "member", "relation", "relative_name"}
-    lists_people = not marks.isdisjoint(layout.fields.values())
+    fields_of_people = {"household", "head", "member", "relation", "relative_name"}
+    lists_people = not fields_of_people.isdisjoint(layout.fields.values())
     for heading in unused:
         title = normalise_heading(heading.name)
         texts = layout.texts(heading)
@@ -39,13 +39,13 @@ def _assign_serial(layout: Layout, heading: Heading) -> None:
         for (row, number), (next_row, next_number) in steps
     ]
     repeats = any(first == second for (_, first), (_, second) in pairwise(numbered))
-    has_marks = layout.headings_of("relation") or layout.headings_of("head")
+    names_heads = layout.headings_of("relation") or layout.headings_of("head")
     # At least a quarter of the cells are blank or, for ``is_shared``, repeat another cell.
     is_sparse = numbered and 4 * texts.count("") >= len(texts)
     is_shared = repeats and 4 * len(set(texts)) <= 3 * len(texts)
-    if layout.merges_in(heading) or is_sparse or (is_shared if has_marks else any(spans)):
+    if layout.merges_in(heading) or is_sparse or (is_shared if names_heads else any(spans)):
         layout.assign(heading, "household")
-    elif repeats and not has_marks and all(b <= a + 1 for (_, a), (_, b) in pairwise(numbered)):
+    elif repeats and not names_heads and all(b <= a + 1 for (_, a), (_, b) in pairwise(numbered)):
         name = heading.name
         labels = {"household": ("是，同号为一户", "Yes, one household")}
         labels[""] = "不是，每行一户", "No, each row is a family"

@@ -8,7 +8,7 @@ from services.registers.families.cases.sheets.categories import (
     propose_inexact,
 )
 from services.registers.families.cases.sheets.columns import COLUMNS
-from services.registers.families.cases.sheets.household_columns import assign_household_marks
+from services.registers.families.cases.sheets.household_columns import assign_household_columns
 from services.registers.families.cases.sheets.person_columns import PersonColumns
 from services.registers.families.cases.sheets.situation_columns import assign_situation_columns
 from shared.imports.layout import Layout
@@ -27,7 +27,7 @@ def interpret(layouts: Sequence[Layout], today: date) -> None:
         assign_situation_columns(layout)
         if layout.fields != proposed:  # a line with only a newly known column is a record
             sort_again(layout, COLUMNS)
-        assign_household_marks(layout)
+        assign_household_columns(layout)
         layout.offers += offer_adults(layout) if layout.is_on_page else ()
         layout.offers += (*propose_inexact(layout, "types"), *propose_inexact(layout, "more_types"))
     if any("types" in layout.stated for layout in layouts):
