@@ -23,12 +23,13 @@ from services.registers.custom_registers.domain.definitions import Register
 from services.registers.custom_registers.domain.errors import RegisterFileGone
 from shared.cases import CaseRepository
 from shared.ids import command_id
-from shared.imports import jobs, uploads
+from shared.imports import jobs
 from shared.imports.choices import Choices
 from shared.imports.extracted_table import ExtractedTable
 from shared.imports.importer import Importer
 from shared.imports.mapping import add_choices
 from shared.imports.organisations import OrganisationNames
+from shared.imports.uploads import Upload, build_job, extract, start, unseal_upload
 from shared.json_types import JsonDict
 from shared.security.auth import Identity
 from shared.spreadsheets import NotATable
@@ -89,9 +90,7 @@ def hold_file(file: File, organisation_id: str, by: Identity, context: Context) 
         "accept_valid": False,
         "preview": True,
     }
-    job = uploads.build_job(
-        _Holder(context), uploads.Upload(file, None), ExtractedTable(), facts, now
-    )
+    job = build_job(_Holder(context), Upload(file, None), ExtractedTable(), facts, now)
     job |= {"state": "done", "unmapped": True, "kept_until": now + jobs.PREVIEW_LIFETIME}
     uploads = context.store.database[jobs.COLLECTION]
     uploads.update_one({"_id": job["_id"]}, {"$setOnInsert": job}, upsert=True)
@@ -155,7 +154,7 @@ def _start_import(
     try:
         mapping = add_choices(None, _choose_headings(importer, file, suggestion, fields))
         database = context.store.database
-        job = uploads.start(importer, file, mapping, facts, database=database, now=context.clock())
+        job = start(importer, file, mapping, facts, database=database, now=context.clock())
     except NotATable:  # no row has a value in the columns that she kept
         return None
     return str(job["_id"])
@@ -170,7 +169,7 @@ def _choose_headings(
     parts = [heading.parts for heading in suggestion.headings]
     headings = {
         heading.name: fields[heading.letter]
-        for layout in uploads.extract(importer, uploads.Upload(file, None), on_page=True).layouts
+        for layout in extract(importer, Upload(file, None), on_page=True).layouts
         if [heading.parts for heading in layout.headings] == parts
         for heading in layout.headings
         if heading.letter in fields
@@ -194,4 +193,4 @@ def _find_held(upload_id: str, by: Identity, context: Context) -> Document:
 
 
 def _unseal(held: Document, context: Context) -> File:
-    return uploads.unseal_upload(_Holder(context), held).file
+    return unseal_upload(_Holder(context), held).file

@@ -1,7 +1,7 @@
 """Judge whether a sheet's heading is a register's column of numbers, by its name and its unit.
 
-发放金额（万元） may be the column 贷款金额 in 元, because the units convert. 贴息金额 is unlikely: it
-is money too, but has another subject.
+发放金额（万元） may be the column 贷款金额 in 元, because the units convert. 贴息金额 is unlikely:
+it is money too, but has another subject.
 """
 
 import re

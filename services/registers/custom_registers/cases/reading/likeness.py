@@ -168,7 +168,7 @@ def _contradicts(column_meaning: str, heading_meaning: str, texts: Sequence[str]
 
 
 def _is_detail(pair: NamePair, column_meaning: str, heading_meaning: str) -> bool:
-    """Check whether one heading only begins like the heading_meaning, as 负责人电话 and 基地负责人 do."""
+    """Check whether one heading only begins like the other, as 负责人电话 and 基地负责人 do."""
     short, long = sorted((pair.column_name, pair.heading_name), key=len)
     if column_meaning == heading_meaning or long.endswith((short, f"{short}姓名", f"{short}名称")):
         return False

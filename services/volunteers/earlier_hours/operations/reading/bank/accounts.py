@@ -53,7 +53,7 @@ def _open_account(rows: list[BankRow], *, counts_all_tables: bool) -> None:
     """Build one person's account, and attach it to each of that person's imported rows.
 
     The account has no figures if a row is unreadable or a correction has nothing to cancel.
-    ``counts_all_tables`` makes ordinary tables of hours count as deposits, beside a list of spending.
+    With ``counts_all_tables``, ordinary tables of hours are deposits, beside a list of spending.
     """
     if not (imported := [row for row in rows if not row.layout.problem]):
         return

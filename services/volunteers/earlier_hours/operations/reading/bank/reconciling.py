@@ -64,7 +64,7 @@ def _list_selections(
     """Yield the selections and orders of rows that may make up the account.
 
     The likeliest is the person's summary rows if there are any, or else ``own``: the imported rows
-    of time bank tables (of all tables with ``counts_all_tables``). Four fallbacks follow, each only if it
+    of time bank tables (of all with ``counts_all_tables``). Four fallbacks follow, each only if it
     states a balance to check against:
 
     1. ``own``, for a summary that does not add up;
