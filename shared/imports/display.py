@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from shared.imports.jobs import has_nothing_new
-from shared.imports.rows import Place
+from shared.imports.rows import RowLocation
 from shared.imports.undo.state import is_undoing
 from shared.pages.words import Bilingual, t
 from shared.storage.mongo import Document
@@ -45,7 +45,7 @@ _NEXT_STEPS = {
     "activities": ("/organise", Bilingual("查看活动", "View activities")),
     "families": ("/desk/families", Bilingual("查看家庭", "View families")),
     "committee": ("/desk/committee", Bilingual("查看名册", "View roster")),
-    "places": ("/desk/places", Bilingual("查看阵地", "View venues")),
+    "locations": ("/desk/locations", Bilingual("查看阵地", "View venues")),
 }
 _OTHER_RECORDS = ("/office/move-in", Bilingual("迁入其他数据", "Move in other records"))
 FAMILY_IMPORT = ("/desk/families/import", Bilingual("导入家庭", "Import families"))
@@ -74,12 +74,12 @@ def suggest_import(name: str, headings: Sequence[str]) -> tuple[str, Bilingual] 
 def word_rows(rows: str, most: int | None = None) -> str:
     """Put rows as the API lists them, such as "2018年 3–5; 2019年 4", into words."""
     matches = filter(None, map(_RANGES.fullmatch, rows.split("; ")))
-    places = [Place(match[1] or "", match[2]) for match in matches]
+    locations = [RowLocation(match[1] or "", match[2]) for match in matches]
     words = (
-        t(f"{place:zh}", f"{'row' if str(place.rows).isdecimal() else 'rows'} {place}")
-        for place in places[:most]
+        t(f"{location:zh}", f"{'row' if str(location.rows).isdecimal() else 'rows'} {location}")
+        for location in locations[:most]
     )
-    return t("；", "; ").join(words) + " …" * (len(places) > (most or len(places)))
+    return t("；", "; ").join(words) + " …" * (len(locations) > (most or len(locations)))
 
 
 def find_next_step(job: Document) -> tuple[str, Bilingual]:

@@ -17,7 +17,7 @@ from shared.imports.columns import Column
 from shared.imports.layout import Heading, Layout
 from shared.imports.organisations import KnownPlaces
 from shared.imports.questions import Labels, Words, ask_to_choose
-from shared.imports.rows import ALONE, Place, Share
+from shared.imports.rows import ALONE, RowLocation, Share
 from shared.refusal import Refusal
 from shared.spreadsheets.sheets import MAX_ROWS
 from shared.storage.mongo import Document
@@ -64,11 +64,11 @@ class ParsedRow(NamedTuple):
     @property
     def reference(self) -> str:
         """The row's name in the ``rows`` of a mapping, and in the keys of questions about it."""
-        return self.place.reference
+        return self.location.reference
 
     @property
-    def place(self) -> Place:
-        return Place(self.sheet, self.number)
+    def location(self) -> RowLocation:
+        return RowLocation(self.sheet, self.number)
 
     def choose(
         self, error: Refusal, key: str, wording: Words, labels: Labels, group: Words | None = None

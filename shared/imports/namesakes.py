@@ -213,8 +213,8 @@ class Namesakes:
             zh = f"没有找到此人。{zh}"
             en = f"No one has this name. {en}"
         if is_per_row:
-            zh = f"{row.place:zh}：{zh}"
-            en = f"Row {row.place}: {en}"
+            zh = f"{row.location:zh}：{zh}"
+            en = f"Row {row.location}: {en}"
         # The page answers a whole group with each question's first option: the person, or Skip.
         group: tuple[str, str] | None = None
         if self.is_certain(row):

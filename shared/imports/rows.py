@@ -41,8 +41,8 @@ class Share(NamedTuple):
 ALONE = Share()
 
 
-class Place(NamedTuple):
-    """Rows of a sheet in a message: "与{place:zh}相同" in Chinese, and "row {place}" in English."""
+class RowLocation(NamedTuple):
+    """Rows of a sheet in a message: "与{location:zh}相同" in Chinese, and "row {location}" in English."""
 
     sheet: str
     rows: int | str
@@ -104,14 +104,14 @@ class Row:
         return self.sheet, self.number, self.share.position
 
     @property
-    def place(self) -> Place:
+    def location(self) -> RowLocation:
         """The sheet name and row number, for error messages."""
-        return Place(self.sheet, self.number)
+        return RowLocation(self.sheet, self.number)
 
     @property
     def reference(self) -> str:
         """The row's name in the ``rows`` of a mapping."""
-        return self.place.reference
+        return self.location.reference
 
     def address(self, heading: str) -> str:
         """Return the address of the cell that holds a column's text for this row."""

@@ -5,7 +5,7 @@ import re
 from shared.refusal import Invalid
 
 # The heading "time submitted", by which an export of Wenjuanxing (问卷星) is recognised.
-WENJUANXING_MARK = "提交答卷时间"
+WENJUANXING_HEADING = "提交答卷时间"
 WENJUANXING_CHANNEL = "来源"  # 微信 or 链接: how the form was opened, not our column of that name
 QUESTION_NUMBER = re.compile(r"q?\d{1,3}[、.．:)_]|\(\d{1,3}\)|第\d{1,3}题[、.:]?", re.I)
 _QUESTION_TYPE = re.compile(r"[(\[【](?:可?[单多]选|填空|必答|选答|必填|选填)题?[)\]】]")

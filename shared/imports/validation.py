@@ -24,7 +24,7 @@ from shared.imports.review.model import RowProblem, Text
 from shared.imports.review.open_questions import OpenQuestions
 from shared.imports.review.recorder import ReviewRecorder
 from shared.imports.review.sheet import error_text, masked_text
-from shared.imports.rows import Place, Row, mask_long_numbers
+from shared.imports.rows import Row, RowLocation, mask_long_numbers
 from shared.observability.logs import logger
 from shared.refusal import Conflict, Invalid, Refusal
 from shared.storage.mongo import Document
@@ -82,7 +82,7 @@ class ImportValidation:
     _groups: dict[str, Group] = field(default_factory=dict)
     _sheets: dict[str, None] = field(default_factory=dict)
     """The sheets in file order."""
-    _row_by_key: dict[str, Place] = field(default_factory=dict)
+    _row_by_key: dict[str, RowLocation] = field(default_factory=dict)
     _reported: dict[tuple[str, int, int], set[str]] = field(default_factory=dict)
     """The fields and messages of the errors in each row that awaits the importer's ``check``."""
     _done: int = 0
@@ -181,7 +181,7 @@ class ImportValidation:
             if row.key in self.refused:
                 self._report_further_problems(row, parsed)
             else:
-                self._reject_row(row, OthersWrong(row=invalid_row.place))
+                self._reject_row(row, OthersWrong(row=invalid_row.location))
             self._reported.pop(row.key, None)
 
     def _accept(self, group: Group) -> Entry | None:
@@ -191,7 +191,7 @@ class ImportValidation:
             return None
         for duplicate in filter(self._row_by_key.__contains__, entry.keys):
             raise SameAgain(row=self._row_by_key[duplicate])
-        self._row_by_key |= dict.fromkeys(entry.keys, group[0][0].place)
+        self._row_by_key |= dict.fromkeys(entry.keys, group[0][0].location)
         self.entries.append(_encode(entry) if self.importer.is_final(entry) else entry)
         return entry
 
@@ -209,8 +209,8 @@ class ImportValidation:
                 self.recorder.add_update(row)
             # Only the first row describes the record. This text is for the rows after it.
             if entry and len(group) > 1:
-                place = first.place
-                text = masked_text(f"与{place:zh}是同一记录", f"Same record as row {place}")
+                location = first.location
+                text = masked_text(f"与{location:zh}是同一记录", f"Same record as row {location}")
 
     def _report_further_problems(self, row: Row, parsed: ParsedRow) -> None:
         """Add what the importer's ``check`` finds in fields that have no error yet."""

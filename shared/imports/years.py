@@ -11,7 +11,7 @@ from shared.imports.columns import Column, Parse, blaming, normalise_code
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question, answer
-from shared.imports.rows import Place
+from shared.imports.rows import RowLocation
 from shared.parsing.date_forms import list_numbers, list_shortened_days
 from shared.parsing.dates import DayUnclear, fits_format
 from shared.parsing.periods import YearMissing, lacks_year, parse_last_period
@@ -89,7 +89,7 @@ def propose_own_years(layout: Layout, headings: Sequence[Heading]) -> None:
     if not years or key in layout.answers:
         return
     others = {
-        Place(layout.label, line.number): day[0]
+        RowLocation(layout.label, line.number): day[0]
         for heading in headings[:1]
         for line in layout.data
         if (day := _DATE.match(heading.text_in(line))) and not day[0].startswith(years)

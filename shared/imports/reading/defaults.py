@@ -120,8 +120,8 @@ def _describe_default(layout: Layout, column: Column, default: Words, row: Row) 
     who = ""
     if subjects:
         who = f" {mask_ids(row.cells[subjects[0].name])}"[:20]
-    zh = f"未填“{column.zh}”的行（如{row.place:zh}{who}），默认为：{default[0]}"
-    en = f"Default for rows without “{column.en}”, such as row {row.place}{who}: {default[1]}"
+    zh = f"未填“{column.zh}”的行（如{row.location:zh}{who}），默认为：{default[0]}"
+    en = f"Default for rows without “{column.en}”, such as row {row.location}{who}: {default[1]}"
     return zh, en
 
 

@@ -284,17 +284,17 @@ def _open_section(sections: Mapping[int, str], title: str) -> dict[int, str]:
 
 
 def _ask_about_line(row: Row) -> Question:
-    place = row.place
+    location = row.location
     text = row.beginning()[:30]
-    zh = f"{place:zh}只有“{text}”。这是什么？"
-    en = f"Row {place} has only “{text}”. What is it?"
+    zh = f"{location:zh}只有“{text}”。这是什么？"
+    en = f"Row {location} has only “{text}”. What is it?"
     uses = {SECTION: ("小标题", "A section title"), **_KEEP, SKIP: ("备注，跳过", "A note to skip")}
     return ask_to_choose(f"row {row.reference}", zh, en, uses, ("rows", row.reference))
 
 
 def _ask_about_total(row: Row) -> Question:
-    zh = f"{row.place:zh}是合计，还是一条记录？"
-    en = f"Is row {row.place} a total or a record?"
+    zh = f"{row.location:zh}是合计，还是一条记录？"
+    en = f"Is row {row.location} a total or a record?"
     uses = {SKIP: ("合计，跳过", "A total to skip"), **_KEEP}
     question = ask_to_choose(f"row {row.reference}", zh, en, uses, ("rows", row.reference))
     return question._replace(group=("这些行都是合计，跳过", "These rows are all totals: skip them"))

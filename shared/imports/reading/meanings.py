@@ -16,7 +16,7 @@ from shared.imports.questions import Option, Question
 from shared.imports.reading.name_lists import split_phone
 from shared.imports.reading.other_people import says_anothers
 from shared.imports.reading.statements import ask_about_month, choose_statement, drop_declined
-from shared.imports.surveys import WENJUANXING_CHANNEL, WENJUANXING_MARK, AnswersAreNumbers
+from shared.imports.surveys import WENJUANXING_CHANNEL, WENJUANXING_HEADING, AnswersAreNumbers
 from shared.people.names import is_full_name
 from shared.refusal import Invalid
 
@@ -44,7 +44,7 @@ def propose_fields(layout: Layout, index: HeadingIndex) -> None:
             if chosen[heading.name]:  # "" means that the column is not used
                 layout.fields[heading.name] = chosen[heading.name]
         elif (match := index.find(title)) and not (
-            title == WENJUANXING_CHANNEL and WENJUANXING_MARK in names
+            title == WENJUANXING_CHANNEL and WENJUANXING_HEADING in names
         ):
             layout.fields[heading.name] = match.field
 
@@ -61,7 +61,7 @@ def settle_fields(layout: Layout, columns: Sequence[Column], index: HeadingIndex
         for column in columns
         if column.required and present.isdisjoint({column.name, *column.unless})
     ]
-    is_survey_export = any(heading.name == WENJUANXING_MARK for heading in layout.headings)
+    is_survey_export = any(heading.name == WENJUANXING_HEADING for heading in layout.headings)
     if missing and isinstance(layout.problem, ColumnsMissing | None):  # keep any other problem
         _report_missing(layout, missing)
     elif is_survey_export:

@@ -291,8 +291,8 @@ class _NameColumn:
             options.append(Option("是一个人的姓名", "It is one person's name", kept))
         question = Question(
             f"{field} in {row.reference} ({row.share.position + 1})",
-            f"{row.place:zh}的“{text[:40]}”应如何导入？",
-            f"How should “{text[:40]}” in row {row.place} be imported?",
+            f"{row.location:zh}的“{text[:40]}”应如何导入？",
+            f"How should “{text[:40]}” in row {row.location} be imported?",
             options,
             group=("都跳过", "Skip them all")
             if is_skipped

@@ -22,7 +22,7 @@ def name_row(row: Row, columns: Sequence[Column]) -> Words:
             if has_text(text := row.cells[heading]):
                 name = mask_numbers(text)[:_MAX_LENGTH]
                 return name, name
-    return f"{row.place:zh}", f"row {row.place}"
+    return f"{row.location:zh}", f"row {row.location}"
 
 
 def name_some(rows: Sequence[Row], name: Callable[[Row], Words]) -> Words:

@@ -64,7 +64,7 @@ def list_cells(table: SheetTable, row: SheetRow, asked: Set[str] = frozenset()) 
     number = row["number"]
     prefix = f"{table['sheet']}!" * bool(table["sheet"])
     inherited = {cell["position"]: cell for cell in row.get("inherited", ())}
-    marks = _mark_cells(row, asked)
+    marks = _highlight_cells(row, asked)
     ends = {span[0]: span[1] for span in row.get("spans", ())}
     last_position = table["columns"][-1]["position"]
     is_spanned = row["result"] in ("title", "header", "unread")
@@ -117,7 +117,7 @@ def find_pinned(table: SheetTable) -> int | None:
     return next(named, None)
 
 
-def _mark_cells(row: SheetRow, asked: Set[str]) -> dict[int, str]:
+def _highlight_cells(row: SheetRow, asked: Set[str]) -> dict[int, str]:
     """Return by position the classes of the doubtful cells and, overriding those, the wrong."""
     doubts = row.get("doubts", ())
     marks = {position: "doubtful-cell" for doubt in doubts for position in doubt["positions"]}

@@ -13,7 +13,7 @@ from typing import NotRequired, TypedDict, cast
 from shared.imports.choices import SKIP, Choices
 from shared.imports.masking import mask_ids
 from shared.imports.questions import Option, Question
-from shared.imports.rows import Place, Row, format_ranges
+from shared.imports.rows import Row, RowLocation, format_ranges
 from shared.storage.mongo import Document
 
 MAX_QUESTIONS = 10_000
@@ -55,7 +55,7 @@ class OpenQuestion(TypedDict):
 class _Asked:
     question: Question
     count: int = 0
-    last: Place | None = None
+    last: RowLocation | None = None
     numbers: dict[str, list[int]] = field(default_factory=dict)
     skips: dict[str, str] = field(default_factory=dict)
 
@@ -84,9 +84,9 @@ class OpenQuestions:
                 continue  # an ID number in the wrong column, which the options would quote
             asked = self._asked.setdefault(question.key, _Asked(question))
             is_asked = True
-            if row and asked.last != row.place:
+            if row and asked.last != row.location:
                 asked.count = asked.count + 1
-                asked.last = row.place
+                asked.last = row.location
                 if question.key.startswith("value of "):
                     asked.skips[row.reference] = SKIP
                 if asked.count <= _MAX_LISTED_ROWS:

@@ -89,7 +89,7 @@ def bring_back_late(
 ) -> None:
     """Restore a record after its undo has finished, and correct the undo's counts."""
     reverser.bring_back(change, undoing)
-    mark_brought_back(change, reason, undoing)
+    record_brought_back(change, reason, undoing)
     counts = _count(undoing)
     update = {"$set": {"undo.counts": counts, "undo_left": sum(row["staying"] for row in counts)}}
     job_filter = {"_id": undoing.job["_id"]}
@@ -97,7 +97,7 @@ def bring_back_late(
     uses.publish(undoing.database, undoing.events, undoing.at, undoing.session)
 
 
-def mark_brought_back(change: RecordChange, reason: str, undoing: Undoing) -> None:
+def record_brought_back(change: RecordChange, reason: str, undoing: Undoing) -> None:
     update = {
         "$set": {"outcome": "staying", "reason": reason, "undo_id": undoing.job["undo"]["id"]}
         | {"expires_at": max(change["expires_at"], undoing.job["undo_until"])},
@@ -255,7 +255,7 @@ class _Turn:
             reason = own_reason or change.get("use")
             if reason and not (self._is_refused or change.get("is_erased")):
                 reverser.bring_back(change, undoing)
-                mark_brought_back(change, reason, undoing)
+                record_brought_back(change, reason, undoing)
 
     def _clean_up(self) -> None:
         rows = self._database[changes.COLLECTION]

@@ -261,7 +261,10 @@ class CommitteeImporter(RegisterImporter):
         labels: dict[str, Sequence[str]] = {m["_id"]: f"{name} {m['workplace']}" for m in namesakes}
         if not same:
             labels["new"] = ("同名的另一人", "A namesake")
-        wording = f"{row.place:zh}的“{name}”是哪一位？", f"Who is “{name}” in row {row.place}?"
+        wording = (
+            f"{row.location:zh}的“{name}”是哪一位？",
+            f"Who is “{name}” in row {row.location}?",
+        )
         chosen = row.choose(MemberMayExist(field="name"), key, wording, labels)
         return next((other for other in namesakes if other["_id"] == chosen), None)
 

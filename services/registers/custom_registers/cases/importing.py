@@ -50,7 +50,7 @@ from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.layout import Layout
 from shared.imports.processing import run_next
 from shared.imports.questions import Option, Question, ask_to_choose, unknown_value
-from shared.imports.rows import Place
+from shared.imports.rows import RowLocation
 from shared.imports.undo.reverser import Reverser
 from shared.imports.validation import SameAgain
 from shared.people.matching import PersonNotFound, PersonUnclear
@@ -99,8 +99,8 @@ class RowImporter(RegisterImporter):
         self.columns = self._reader.columns
         self._matcher = RowMatcher(register, cache(self._copies.with_successors), context)
         # The line on which each id, and each set of values, first stood.
-        self._first_line_by_id: dict[str, Place] = {}
-        self._first_line_by_values: dict[tuple[str, ...], Place] = {}
+        self._first_line_by_id: dict[str, RowLocation] = {}
+        self._first_line_by_values: dict[tuple[str, ...], RowLocation] = {}
         self._office_id = organisation_id_of(self._copies.successor_path(register))
         self._rows_left = MAX_ROWS - register["row_count"]
         self._filled_keys: set[str] = set()
@@ -123,8 +123,8 @@ class RowImporter(RegisterImporter):
         row = self._reader.complete(rows[0])
         stored = self._matcher.find_by_id(row.values[ID_COLUMN.name])
         if stored:
-            first_line = self._first_line_by_id.setdefault(stored["_id"], row.place)
-            if first_line != row.place:
+            first_line = self._first_line_by_id.setdefault(stored["_id"], row.location)
+            if first_line != row.location:
                 raise errors.RegisterRowIdTwice(field=ID_COLUMN.name, row=first_line)
             # Importing an older export must not bring back values that have been erased.
             erased = [key for key in stored.get("_erased", ()) if not stored.get(key)]
@@ -229,10 +229,10 @@ class RowImporter(RegisterImporter):
             self._matcher.count_equal_lines()
             return False
         key = line.row["organisation_id"], line.digests[0], line.row.get("until", "")
-        first_line = self._first_line_by_values.setdefault(key, row.place)
-        if first_line != row.place and choice != "skip":
+        first_line = self._first_line_by_values.setdefault(key, row.location)
+        if first_line != row.location and choice != "skip":
             raise SameAgain(row=first_line).asking(_EQUAL_LINES)
-        return first_line != row.place
+        return first_line != row.location
 
     def _repeat(self, stored: Document, staged: Document) -> Entry:
         """Return an entry that reports the line as already imported."""
@@ -315,8 +315,8 @@ class RowImporter(RegisterImporter):
                 if column["name"] in OWNER_COLUMN.also and (text := row.values[column["key"]]):
                     return self._names_within(job["organisation_id"]).find(text, column["key"])
         owner = self._find_organisation(row, job)
-        # ``place_key`` is the register's column of villages, if the reader chose it for this.
-        village = row.values.get(findings_of(row).place_key)
+        # ``village_key`` is the register's column of villages, if the reader chose it for this.
+        village = row.values.get(findings_of(row).village_key)
         named = self._names_within(job["organisation_id"]).matches(village) if village else []
         named = [node for node in named if node["path"].startswith(owner["path"])]
         return named[0] if len(named) == 1 and named[0]["status"] == "active" else owner

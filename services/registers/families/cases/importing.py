@@ -44,7 +44,7 @@ from services.registers.families.cases.filing import (
     filed_above,
 )
 from services.registers.families.cases.policy import is_local_coordinator
-from services.registers.families.cases.sheets.adults import mark_adults
+from services.registers.families.cases.sheets.adults import flag_adults
 from services.registers.families.cases.sheets.columns import COLUMNS
 from services.registers.families.cases.sheets.households import Households
 from services.registers.families.cases.sheets.interpret import interpret
@@ -76,7 +76,7 @@ from shared.imports.layout import Layout
 from shared.imports.masking import mask_ids
 from shared.imports.organisations import name_key
 from shared.imports.questions import Option, Question
-from shared.imports.rows import Place
+from shared.imports.rows import RowLocation
 from shared.imports.store.changes import ChangeLog
 from shared.imports.undo.reverser import Reverser
 from shared.refusal import Conflict, Invalid, Refusal
@@ -125,7 +125,7 @@ class FamilyImporter(RegisterImporter):
         self._households = Households()
         self._filing: Filing | None = None
         # This file's families so far, with their rows, by (organisation id, name or ID number).
-        self._earlier_families: dict[tuple[str, str], list[tuple[Place, Document]]] = {}
+        self._earlier_families: dict[tuple[str, str], list[tuple[RowLocation, Document]]] = {}
         self._description = ("", "")
         self._former_reading: Document = {}
         """The present family's values as release 0.4 stored them, where they may differ."""
@@ -158,7 +158,7 @@ class FamilyImporter(RegisterImporter):
             {n: family[n] for n in ("guardian", "age_group", "members")}
         )
         drop_parent_as_carer(family, rows)
-        mark_adults(family, rows)
+        flag_adults(family, rows)
         _check_has_child(family, rows[0], today)
         is_unclear = is_strict(job) and _is_head_taken_for_child(family, rows[0])
         if is_unclear and not self._was_entered(family, job["by"]):
@@ -318,7 +318,7 @@ class FamilyImporter(RegisterImporter):
                     error = FamilyListedTwice(field="name", row=place)
                     raise error.asking(_ask_about_repeat(rows, place))
         for key in keys:
-            self._earlier_families.setdefault(key, []).append((rows[0].place, family))
+            self._earlier_families.setdefault(key, []).append((rows[0].location, family))
 
 
 def _check_has_child(family: Document, row: ParsedRow, today: date) -> None:
@@ -385,8 +385,8 @@ def _create_closed(change: CaseChange) -> None:
 _CLOSED_FAMILIES = replace(FAMILIES, on_create=_create_closed)
 
 
-def _ask_about_repeat(rows: Sequence[ParsedRow], earlier: Place) -> Question:
-    place = rows[0].place
+def _ask_about_repeat(rows: Sequence[ParsedRow], earlier: RowLocation) -> Question:
+    place = rows[0].location
     skipped = {row.reference: SKIP for row in rows}
     return Question(
         f"repeat in {rows[0].reference}",

@@ -226,8 +226,8 @@ class VenueImporter(RegisterImporter):
             ]
             title = venue["title"]
             known = similar[0]["address"]
-            zh = f"“{title}”已登记在“{known}”。{row.place:zh}是另一处吗？"
-            en = f"“{title}” is listed at “{known}”. Is row {row.place} another venue?"
+            zh = f"“{title}”已登记在“{known}”。{row.location:zh}是另一处吗？"
+            en = f"“{title}” is listed at “{known}”. Is row {row.location} another venue?"
             raise VenueMayExist(field="address").asking(Question(key, zh, en, options))
         return False
 

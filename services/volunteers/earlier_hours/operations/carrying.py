@@ -31,7 +31,7 @@ from services.volunteers.earlier_hours.operations.reading.bank_figures import (
     read_figures,
 )
 from services.volunteers.earlier_hours.operations.reading.bank_model import Account, RowKey
-from services.volunteers.earlier_hours.operations.reading.plan import plan_of
+from services.volunteers.earlier_hours.operations.reading.findings import findings_of
 from services.volunteers.earlier_hours.store import EarlierGroup, EarlierHours
 from shared.ids import id_from
 from shared.imports.columns import CellUnreadable
@@ -69,7 +69,7 @@ class Outcome(NamedTuple):
 def account_of(row: ParsedRow) -> Account | None:
     """Return the account that the row belongs to, or the one that it is in a file of Move out."""
     if not ((wallet := row.values.get("wallet")) and wallet.minutes):
-        return plan_of(row).accounts.get(_key_of(row))
+        return findings_of(row).accounts.get(_key_of(row))
     figures: BankAccount = {
         "key": id_from("wallet", row.values["reference"] or "", str(wallet.minutes)),
         "served_minutes": 0,
@@ -243,15 +243,19 @@ def leave_out_restated(
 def describe_figures(row: ParsedRow, account: Account) -> tuple[list[str], list[str]]:
     """Word what a row spent or received and, in an account's last row, its three figures."""
     parts: list[tuple[str, str, int]] = []
-    plan = plan_of(row)
-    if (bank := plan.bank) and len(account.rows) > 1:
+    findings = findings_of(row)
+    if (bank := findings.bank) and len(account.rows) > 1:
         own = read_figures(row, bank)
         changes = (
             ("支出", "spent", max(own.spent, 0)),
             ("退回", "refunded", max(-own.spent, 0)),
             ("其他收入", "received", own.received),
             ("冲减前面的存入", "taken from earlier deposits", own.cancelled),
-            ("已减去后面冲减的", "after a later correction of", plan.corrected.get(row.number, 0)),
+            (
+                "已减去后面冲减的",
+                "after a later correction of",
+                findings.corrected.get(row.number, 0),
+            ),
         )
         parts += [change for change in changes if change[2]]
     if account.figures and _key_of(row) == account.last_row:

@@ -7,7 +7,7 @@ from services.volunteers.earlier_hours.domain import (
     YEAR,
 )
 from services.volunteers.earlier_hours.operations.date_cells import BALANCE
-from services.volunteers.earlier_hours.operations.reading.plan import plan_of
+from services.volunteers.earlier_hours.operations.reading.findings import findings_of
 from services.volunteers.earlier_hours.store import EarlierHours, StoredRow
 from shared.imports.importer import ParsedRow
 from shared.imports.jobs import is_strict
@@ -48,7 +48,7 @@ class EarlierImports:
         For example, 10 hours in 2019 from 上半年.xlsx (first half-year) are not the 10 hours in
         下半年.xlsx (second half-year).
         """
-        caption = plan_of(row).caption
+        caption = findings_of(row).caption
         stored_name, _ = self._name_of(stored.import_id)
         stored_periods = set(_PERIOD_IN_NAME.findall(stored_name))
         own_periods = set(_PERIOD_IN_NAME.findall(self._job["file_name"]))
@@ -67,7 +67,7 @@ class EarlierImports:
 
     def _repeats_undated(self, stored: StoredRow, row: ParsedRow) -> bool:
         """Check that this file has every undated amount of the earlier import, except balances."""
-        workbook = plan_of(row).workbook
+        workbook = findings_of(row).workbook
         if workbook and stored.import_id not in self._contained:
             undated = self._repository.undated_rows(stored.import_id)
             contents = Counter(minutes for title, minutes in undated if not BALANCE.search(title))
@@ -82,7 +82,7 @@ class EarlierImports:
 
     def is_named_alike(self, stored: StoredRow, row: ParsedRow) -> bool:
         is_same_name: bool = self._name_of(stored.import_id)[0] == self._job["file_name"]
-        return is_same_name or plan_of(row).caption in filter(None, stored.captions)
+        return is_same_name or findings_of(row).caption in filter(None, stored.captions)
 
     def is_confirmed_same(self, stored: StoredRow, row: ParsedRow) -> bool:
         """Return the user's answer for an import and a sheet. Raises MayBeImported to ask."""

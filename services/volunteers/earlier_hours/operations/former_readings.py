@@ -11,7 +11,7 @@ from services.volunteers.earlier_hours.domain import (
     Amount,
 )
 from services.volunteers.earlier_hours.operations.headings import WEEKDAY, read_heading
-from services.volunteers.earlier_hours.operations.reading.plan import plan_of
+from services.volunteers.earlier_hours.operations.reading.findings import findings_of
 from shared.imports.importer import ParsedRow
 
 
@@ -20,12 +20,12 @@ def list_former_titles(amount: Amount, row: ParsedRow) -> Iterator[str]:
 
     Release 0.3 ignored some activities, and 0.4 added weekdays or a sole column's heading.
     """
-    plan = plan_of(row)
+    findings = findings_of(row)
     own = row.values["title"] or ""
     rest = amount.title.removeprefix(own)
-    if plan.has_new_titles or (row.values["reference"] and "title" in row.captioned):
+    if findings.has_new_titles or (row.values["reference"] and "title" in row.captioned):
         yield rest
-    if len(plan.slots) == 1:
+    if len(findings.slots) == 1:
         for part in row.parts:
             yield f"{own} {read_heading(part.heading.parts).title} {rest}"
     for day in {day for part in row.parts for day in WEEKDAY.findall(part.heading.label)}:
@@ -42,7 +42,7 @@ def list_former_amounts(amounts: Sequence[Amount], row: ParsedRow) -> Iterator[A
     titles = [own_title]
     if "title" in row.inherited:
         titles += ["", "同上"]  # the cell itself is blank, or says "as above"
-    if plan_of(row).has_new_titles:
+    if findings_of(row).has_new_titles:
         titles.append("")
     minutes_found = _list_former_minutes(amounts, row)
     for period in _list_former_periods(row):
@@ -60,7 +60,7 @@ def _list_former_periods(row: ParsedRow) -> list[str]:
         values[name] for name in ("date", "year") if values[name] and name not in row.captioned
     ]
     period = dates[0].period if dates else ""
-    if plan_of(row).has_new_dates or "date" in row.inherited or "year" in row.inherited:
+    if findings_of(row).has_new_dates or "date" in row.inherited or "year" in row.inherited:
         return list(dict.fromkeys([period, period[:YEAR], ""]))
     return [period]
 

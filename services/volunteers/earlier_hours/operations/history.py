@@ -22,7 +22,7 @@ from services.volunteers.earlier_hours.operations.earlier_imports import (
     MayBeImported,
 )
 from services.volunteers.earlier_hours.operations.former_readings import list_former_titles
-from services.volunteers.earlier_hours.operations.reading.plan import plan_of
+from services.volunteers.earlier_hours.operations.reading.findings import findings_of
 from services.volunteers.earlier_hours.operations.reading.stated_hours import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.operations.restatements import Restatements
 from services.volunteers.earlier_hours.store import StoredRow
@@ -199,7 +199,7 @@ class History:
         self, content: str, row: ParsedRow
     ) -> tuple[list[StoredRow], list[StoredRow]]:
         """Divide the stored amounts with one content into those of this file and the others."""
-        key = content, plan_of(row).caption
+        key = content, findings_of(row).caption
         if key not in self._splits:
             own: dict[str, StoredRow] = {}
             others: dict[str, StoredRow] = {}
@@ -211,7 +211,7 @@ class History:
 
     def _net_balance(self, amount: Amount, row: ParsedRow) -> int:
         """Return the part of a balance brought forward that is to be imported. May ask."""
-        workbook = plan_of(row).workbook
+        workbook = findings_of(row).workbook
         first = workbook.first_period(row) if workbook and self._approved else ""
         # "9999" sorts after every period, so without a first period all approved hours count.
         earlier = sum(item.minutes for item in self._approved if item.period < (first or "9999"))

@@ -36,8 +36,8 @@ from services.volunteers.earlier_hours.operations.people import MatchedPerson, P
 from services.volunteers.earlier_hours.operations.preview import Preview
 from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
 from services.volunteers.earlier_hours.operations.reading.bank_model import Account
+from services.volunteers.earlier_hours.operations.reading.findings import findings_of
 from services.volunteers.earlier_hours.operations.reading.interpret import interpret
-from services.volunteers.earlier_hours.operations.reading.plan import plan_of
 from services.volunteers.earlier_hours.operations.row_previews import add_to_preview, describe_row
 from services.volunteers.earlier_hours.operations.submitting import join_entries, submit_records
 from services.volunteers.earlier_hours.operations.undoing import ImportedHours
@@ -184,7 +184,7 @@ class HoursImporter(OfficeImporter):
         new = history.select_new(amounts, row, person.named_id, source)
         new = [] if is_exported else new
         periods = (item.stored["date"] or "" for item in new)
-        if plan_of(row).is_hours_by_person and any(map(history.has_hours_in, periods)):
+        if findings_of(row).is_hours_by_person and any(map(history.has_hours_in, periods)):
             raise TotalAlreadyCounted(field="name")
         if not _has_all(new, amounts):
             self._dependencies.note_left_out(person, self._imports.confirmed_ids)
@@ -201,15 +201,15 @@ class HoursImporter(OfficeImporter):
         warnings = add_to_preview(self._preview, new, person, self._histories[person.volunteer_id])
         if person.volunteer_id in submitters(job):
             warnings.add("own")
-        if person.planned:
+        if person.new_profile:
             warnings.add("added")
         for kind in warnings:
             self._preview.warn(kind, row)
         stored = [item.stored for item in new]
-        caption = plan_of(row).caption
+        caption = findings_of(row).caption
         record: Document = {"volunteer_id": person.named_id, "rows": stored, "caption": caption}
         record["compared_with"] = self._dependencies.list_compared(person.volunteer_id)
-        return Entry([], record | ({"person": person.planned} if person.planned else {}))
+        return Entry([], record | ({"person": person.new_profile} if person.new_profile else {}))
 
     def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:
         """Yield the problem of a refused row's person, so that it shows beside the others."""

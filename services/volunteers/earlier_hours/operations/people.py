@@ -83,7 +83,7 @@ class MatchedPerson(NamedTuple):
     named_id: str
     """The one of ``record_ids`` that the row names. Undoing a merge returns the hours to it."""
     was_ever_merged: bool
-    planned: Volunteer | None = None
+    new_profile: Volunteer | None = None
     """The profile to insert, for somebody whom the import adds."""
 
 
@@ -207,7 +207,7 @@ class PersonFinder:
             return people[0]
         if not is_unknown:
             return None
-        new = self._unknown.plan(row, readings)
+        new = self._unknown.prepare(row, readings)
         return MatchedPerson(
             volunteer_id=new["_id"],
             birth_date=new["birth_date"],
@@ -216,7 +216,7 @@ class PersonFinder:
             death=None,
             named_id=new["_id"],
             was_ever_merged=False,
-            planned=new,
+            new_profile=new,
         )
 
     def _find(self, batch: set[NamedPerson]) -> list[MatchedPerson]:

@@ -19,7 +19,7 @@ from services.volunteers.earlier_hours.domain import (
     Summary,
     wallet_change,
 )
-from services.volunteers.earlier_hours.operations.reading.plan import Note, plan_of
+from services.volunteers.earlier_hours.operations.reading.findings import Note, findings_of
 from shared.imports.importer import ParsedRow
 from shared.imports.rows import format_ranges
 
@@ -220,10 +220,10 @@ class Preview:
 
     def add_notes(self, row: ParsedRow) -> None:
         """Warn of what the interpretation found in a row, and once in its table."""
-        plan = plan_of(row)
-        if kind := plan.row_notes.get(row.number):
+        findings = findings_of(row)
+        if kind := findings.row_notes.get(row.number):
             self.warn(kind, row)
-        for note in plan.notes:
+        for note in findings.notes:
             if (row.sheet, note) not in self._noted:
                 self._noted.add((row.sheet, note))
                 self._subjects[note.kind][note.subject] = None

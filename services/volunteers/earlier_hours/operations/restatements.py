@@ -19,7 +19,7 @@ from services.volunteers.earlier_hours.operations.amount_keys import clean_title
 from services.volunteers.earlier_hours.operations.date_cells import BALANCE
 from services.volunteers.earlier_hours.operations.earlier_imports import EarlierImports
 from services.volunteers.earlier_hours.operations.former_readings import list_former_amounts
-from services.volunteers.earlier_hours.operations.reading.plan import plan_of
+from services.volunteers.earlier_hours.operations.reading.findings import findings_of
 from services.volunteers.earlier_hours.operations.reading.stated_hours import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.store import StoredRow
 from shared.imports.columns import normalise_code
@@ -28,7 +28,7 @@ from shared.storage.names import normalise_name
 
 
 def _listed_amounts(row: ParsedRow) -> list[Amount]:
-    return workbook.amounts_of(row) if (workbook := plan_of(row).workbook) else []
+    return workbook.amounts_of(row) if (workbook := findings_of(row).workbook) else []
 
 
 def _is_sum(minutes: int, parts: Sequence[Amount | StoredRow]) -> bool:

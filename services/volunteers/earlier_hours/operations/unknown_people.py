@@ -1,6 +1,6 @@
 """Offer to add the unregistered people in a file of hours, so that no list must come first.
 
-A *newcomer* is such a person. To *plan* one is to build her profile, which is stored only when the
+A *newcomer* is such a person. Her profile is built in the preview, and stored only when the
 import is written. Rows with the same details share one profile.
 
 ``documents`` are the possible readings of the row's one ID number. ``listed.key()`` identifies a
@@ -88,7 +88,7 @@ class UnknownPeople:
             return self._newcomers.find_stored(self._read(row, documents))
         return None
 
-    def plan(self, row: ParsedRow, documents: Sequence[IdentityDocument]) -> Volunteer:
+    def prepare(self, row: ParsedRow, documents: Sequence[IdentityDocument]) -> Volunteer:
         """Return the row's new profile. Raises Invalid, with a question if there is one."""
         listed = self._read(row, documents)
         if row.values["phone"] and not listed.phones:  # namesakes must not become one person
@@ -148,8 +148,8 @@ class UnknownPeople:
             if _are_distinct(listed, other):
                 continue
             key = f"same newcomer: {import_key(listed.key() + other.key())}"
-            zh = f"这位{listed.name}与{other_row.place:zh}的是同一人吗？"
-            en = f"Is this {listed.name} the one in row {other_row.place}?"
+            zh = f"这位{listed.name}与{other_row.location:zh}的是同一人吗？"
+            en = f"Is this {listed.name} the one in row {other_row.location}?"
             labels = {_SAME: ("是同一人", "The same person"), NEW: ("是另一个人", "Someone else")}
             if row.choose(NewcomerUnclear(field="name"), key, (zh, en), labels) == _SAME:
                 return self._by_key[other.key()]

@@ -18,7 +18,7 @@ from services.volunteers.records.domain.types import Organisation, Volunteer, Vo
 from services.volunteers.registration.operations.listed import NEW, ListedPerson, import_key
 from shared.imports.importer import ParsedRow
 from shared.imports.organisations import SELECTED, OrganisationNames
-from shared.imports.rows import Place
+from shared.imports.rows import RowLocation
 from shared.parsing.phones import mask_phone
 from shared.people.matching import MAX_CANDIDATES, is_estimated_birth
 from shared.refusal import Invalid
@@ -93,7 +93,7 @@ class KnownPeople:
             for person in self._by_id.values()
             if "imported" in person
         }
-        self._rows: dict[str, Place] = {}  # the row of each person who is not stored yet
+        self._rows: dict[str, RowLocation] = {}  # the row of each person who is not stored yet
         self._by_detail: dict[tuple[str, str | None], dict[str, Volunteer]] = defaultdict(dict)
         for person in self._by_id.values():
             self._index(person)
@@ -105,7 +105,7 @@ class KnownPeople:
         return self._by_key.get(key)
 
     def add(self, person: Volunteer, row: ParsedRow) -> None:
-        self._rows[person["_id"]] = row.place
+        self._rows[person["_id"]] = row.location
         self._index(person)
 
     def update(self, person: Volunteer, additions: VolunteerChanges) -> None:
@@ -170,7 +170,7 @@ class KnownPeople:
         zh, en = map("; ".join, zip(*names.values(), strict=True))
         error = NamesakeUnclear(field="name", zh=zh, en=en)
         name = row.values["name"]
-        wording = f"{row.place:zh}的{name}是谁？", f"Who is {name} in row {row.place}?"
+        wording = f"{row.location:zh}的{name}是谁？", f"Who is {name} in row {row.location}?"
         group = "同名的都是同一人", "All are the same as their namesakes"
         row.choose(error, key, wording, labels, group if is_only_row and len(names) == 1 else None)
 

@@ -24,7 +24,7 @@ from shared.contracts.volunteers import OrganisationChanged
 from shared.imports.store.changes import RecordChange
 from shared.imports.undo.reasons import GONE
 from shared.imports.undo.reverser import Changes, Label, Reverser, Undoing, list_record_ids
-from shared.imports.undo.steps import mark_brought_back
+from shared.imports.undo.steps import record_brought_back
 from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
 from shared.storage.references import find_referenced
@@ -117,7 +117,7 @@ def find_home(path: str, undoing: Undoing, context: Context) -> Organisation:
     if not organisations.find(key, undoing.session):
         for change in undoing.find(domain.ORGANISATION, {"record_id": key, "copy": {"$ne": None}}):
             AddedOrganisations(context).bring_back(change, undoing)
-            mark_brought_back(change, "members", undoing)
+            record_brought_back(change, "members", undoing)
     node = organisations.find(key, undoing.session)
     if node and (node["status"] == "active" or not node["parent_id"]):
         return node

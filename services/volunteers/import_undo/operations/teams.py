@@ -24,7 +24,7 @@ from shared.contracts.volunteers import TeamChanged
 from shared.imports.store.changes import RecordChange
 from shared.imports.undo.reasons import GONE
 from shared.imports.undo.reverser import Changes, Label, Reverser, Undoing, list_record_ids
-from shared.imports.undo.steps import mark_brought_back
+from shared.imports.undo.steps import record_brought_back
 from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
 
@@ -220,7 +220,7 @@ def find_teams(team_ids: list[str], undoing: Undoing, context: Context) -> list[
         domain.TEAM, {"record_id": {"$in": team_ids}, "copy": {"$ne": None}}
     ):
         AddedTeams(context).bring_back(change, undoing)
-        mark_brought_back(change, "team_members", undoing)
+        record_brought_back(change, "team_members", undoing)
     teams = context.store.undo_lookups.teams(team_ids, undoing.session)
     return [key for key in team_ids if key in teams]
 

@@ -132,7 +132,7 @@ def test_sheets_with_the_columns_are_read_and_the_others_reported() -> None:
     )
     table = extract_table(COLUMNS, None, ("x.xlsx", data))
     assert names(table) == ["周兰", "李梅"]
-    assert [row.place for row in table.rows] == [("青禾村", 2), ("清河村", 3)]
+    assert [row.location for row in table.rows] == [("青禾村", 2), ("清河村", 3)]
     for sheet in ("说明", "统计", "旧", "清河村”, row 1"):
         assert f"sheet “{sheet}" in left_out(table)
 

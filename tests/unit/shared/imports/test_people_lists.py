@@ -5,7 +5,7 @@ import pytest
 from shared.imports.parsing import RowParser
 from shared.imports.phone_notes import find_further_phones
 from shared.imports.reading.remarks import join_remarks
-from shared.imports.rows import Place
+from shared.imports.rows import RowLocation
 from tests.unit.shared.imports.likely_answers_helpers import PEOPLE, first_round
 
 
@@ -60,8 +60,8 @@ def test_tables_side_by_side_are_named_by_their_columns_and_share_one_title():
     assert [note["zh"].partition("：")[0] for note in table.left_out] == [
         "第 1 行 “通讯录 *********01”"
     ]
-    assert f"{table.rows[1].place:zh}" == "C–D 列第 3 行"
-    assert f"{Place('名单 (C:D)', 3)}" == "3 of columns C–D of sheet “名单”"
+    assert f"{table.rows[1].location:zh}" == "C–D 列第 3 行"
+    assert f"{RowLocation('名单 (C:D)', 3)}" == "3 of columns C–D of sheet “名单”"
 
 
 def test_one_section_title_is_not_quoted_as_the_text_of_all():

@@ -10,8 +10,8 @@ from xlsxwriter import Workbook
 
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
+from services.volunteers.earlier_hours.operations.reading.findings import findings_of
 from services.volunteers.earlier_hours.operations.reading.interpret import interpret
-from services.volunteers.earlier_hours.operations.reading.plan import plan_of
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
 from shared.imports.parsing import RowParser
@@ -87,7 +87,7 @@ def _read_once(data, rules, strict):
         parsed, problems = parser.parse(row)
         if problems:
             raise problems[0].error
-        plan = plan_of(parsed)
-        warnings |= {note.kind for note in plan.notes} | {*plan.row_notes.values()}
+        findings = findings_of(parsed)
+        warnings |= {note.kind for note in findings.notes} | {*findings.row_notes.values()}
         amounts += [(parsed.values["name"], amount) for amount in read_amounts(parsed)]
     return amounts, warnings

@@ -20,7 +20,7 @@ class Findings:
     doubts: dict[int, list[Refusal]] = field(default_factory=dict)
     """By row number, errors that carry a question."""
     year_question: Question | None = None
-    place_key: str = ""
+    village_key: str = ""
     """The register's own column of villages, if it also decides each row's organisation."""
 
     def add_doubt(self, number: int, error: Refusal, question: Question) -> None:

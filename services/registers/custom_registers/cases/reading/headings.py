@@ -231,7 +231,7 @@ class HeadingMatcher:
             return
         places = (item for item in list_places(self._register) if layout.headings_of(item["key"]))
         if column := next(places, None):
-            findings_of(layout).place_key = column["key"]
+            findings_of(layout).village_key = column["key"]
             layout.covered.add(OWNER_COLUMN.name)
             layout.assumed["place"] = (
                 f"所属组织 → 按“{column['name']}”；没有对应组织的，归上级或所选组织",

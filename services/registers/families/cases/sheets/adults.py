@@ -52,7 +52,7 @@ def offer_adults(layout: Layout) -> Iterator[Tick]:
             yield Tick(zh, en, on, off, is_on=False)
 
 
-def mark_adults(family: Document, rows: Sequence[ParsedRow]) -> None:
+def flag_adults(family: Document, rows: Sequence[ParsedRow]) -> None:
     """Apply the statements, except to anyone whom the table suggests to be a child."""
     names = {
         row.values[field]

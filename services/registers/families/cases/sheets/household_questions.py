@@ -60,8 +60,8 @@ def question_key(kind: str, row: ParsedRow, other: ParsedRow | None = None) -> s
 def build_question(doubt: HouseholdDoubt) -> Question:
     kind, row, other, _ = doubt
     key = question_key(kind, row, other)
-    first = other.place
-    second = row.place
+    first = other.location
+    second = row.location
     zh, en = _GENERAL_QUESTIONS.get(kind) or (
         f"{first:zh}与{second:zh}是同一户吗？",
         f"Are rows {first} and {second} one household?",

@@ -149,8 +149,8 @@ class Households:
             return
         doubts = [doubt for doubt in household.doubts if doubt.applies()]
         if doubts:
-            first = doubts[0].other.place
-            second = doubts[0].row.place
+            first = doubts[0].other.location
+            second = doubts[0].row.location
             error = HouseholdUnclear(field="household", row=first, other=second)
             raise error.asking(*{q.key: q for q in map(build_question, doubts)}.values())
 

@@ -1,4 +1,4 @@
-"""Read one person's dated amounts from a row, as ``interpret`` planned for its table.
+"""Read one person's dated amounts from a row, by the findings about its table.
 
 Under 2019年3月 | 2019年4月, the row 2 | 3 gives 120 minutes in March 2019 and 180 in
 April. A row that names several people gives each of them its hours, or an equal part of them.
@@ -9,8 +9,8 @@ from services.volunteers.earlier_hours.domain import (
 )
 from services.volunteers.earlier_hours.operations.reading.bank_model import FIELDS
 from services.volunteers.earlier_hours.operations.reading.bank_service import read_bank_service
-from services.volunteers.earlier_hours.operations.reading.plan import (
-    plan_of,
+from services.volunteers.earlier_hours.operations.reading.findings import (
+    findings_of,
 )
 from services.volunteers.earlier_hours.operations.reading.stated_hours import (
     read_stated_hours,
@@ -41,16 +41,16 @@ class BankNeedsHeadings(Invalid):
 def read_amounts(row: ParsedRow) -> list[Amount]:
     """Return a row's non-zero amounts, with the corrections that follow from other rows.
 
-    ``plan.adjusted`` replaces the amounts of some rows, for example a running total by its
-    increase. ``plan.unassignable`` holds the rows of different people that share one total.
+    ``findings.adjusted`` replaces the amounts of some rows, for example a running total by its
+    increase. ``findings.unassignable`` holds the rows of different people that share one total.
     """
-    plan = plan_of(row)
+    findings = findings_of(row)
     is_shared = row.share.people > 1
-    if row.number in plan.unassignable or (is_shared and row.number in plan.adjusted):
+    if row.number in findings.unassignable or (is_shared and row.number in findings.adjusted):
         raise TotalOfSeveralPeople(field=total_column(row))
-    if is_shared and not plan.is_per_person:
+    if is_shared and not findings.is_per_person:
         _require_sharing(row)
-    amounts = plan.adjusted.get(row.number)
+    amounts = findings.adjusted.get(row.number)
     if amounts is None:
         amounts = read_own_amounts(row)
     return [amount for amount in amounts if amount.minutes]
@@ -59,7 +59,7 @@ def read_amounts(row: ParsedRow) -> list[Amount]:
 def read_own_amounts(row: ParsedRow) -> list[Amount]:
     """Return a person's part of a row's amounts, zeros included. Raises Invalid."""
     position, people = row.share
-    if bank := plan_of(row).bank:
+    if bank := findings_of(row).bank:
         amounts = read_bank_service(row, bank)
     elif row.findings is None and any(name in row.present for name in FIELDS):
         raise BankNeedsHeadings(field="hours")

@@ -1,15 +1,15 @@
 """Count each hour once where rows restate others: shared totals, running totals and balances.
 
 For example, running totals of 2, 5 and 9 hours are services of 2, 3 and 4 hours. The rules store a
-row's corrected amounts in ``plan.adjusted``, and those are imported instead of its cells.
+row's corrected amounts in ``findings.adjusted``, and those are imported instead of its cells.
 
 A ``Service`` is one valid row, and its ``own`` are the amounts in its cells. A *series* is one
 person's totals, oldest first.
 
 A service's ``own`` is None if its duration is blank, and ``amounts`` includes the corrections so
 far. ``origin`` is the row whose merged cell it shares, or 0. ``running`` is its cell in a column of
-running totals. ``plan.is_cumulative`` says that the table calls its hours 累计, and
-``plan.row_notes`` holds a warning's key by row number.
+running totals. ``findings.is_cumulative`` says that the table calls its hours 累计, and
+``findings.row_notes`` holds a warning's key by row number.
 """
 
 from collections import Counter
@@ -74,21 +74,21 @@ def _group_by_total(services: Sequence[Service]) -> list[list[Service]]:
 def _share_total(group: Sequence[Service]) -> None:
     """Give the total to the group's first row, unless the rows are those of several people."""
     first, *others = group
-    plan = first.plan
+    findings = first.findings
     if len({service.person for service in group}) > 1:
-        plan.unassignable |= {service.number for service in group}
+        findings.unassignable |= {service.number for service in group}
         return
     period = common_period([service.period for service in group])
     activities = dict.fromkeys(service.title for service in group if service.title)
     title = "、".join(activities)
     if len(title) > 200:
         title = ""
-    plan.adjusted |= {service.number: [] for service in others}
-    plan.adjusted[first.number] = [
+    findings.adjusted |= {service.number: [] for service in others}
+    findings.adjusted[first.number] = [
         amount._replace(period=period, title=title) for amount in first.amounts
     ]
     if not period and any(service.period for service in group):
-        plan.row_notes[first.number] = "spans_years"
+        findings.row_notes[first.number] = "spans_years"
 
 
 def resolve_running_totals(workbook: Workbook) -> None:
@@ -108,9 +108,9 @@ def resolve_running_totals(workbook: Workbook) -> None:
     for series in people:
         results = _last_only(series) if rule == _LAST else _differences(series, rule)
         for service, _ in series:
-            service.plan.adjusted[service.number] = [a for a in service.amounts if a.is_balance]
+            service.findings.adjusted[service.number] = [a for a in service.amounts if a.is_balance]
         for (service, _), amount in zip(series, results, strict=True):
-            service.plan.adjusted[service.number].append(amount)
+            service.findings.adjusted[service.number].append(amount)
 
 
 def _series(services: Sequence[Service]) -> Series:
@@ -119,7 +119,7 @@ def _series(services: Sequence[Service]) -> Series:
         (service, amount)
         for service in services
         for amount in service.amounts
-        if not amount.is_balance and (service.plan.is_cumulative or amount.column == "total")
+        if not amount.is_balance and (service.findings.is_cumulative or amount.column == "total")
     ]
     periods = [amount.period for _, amount in series]
     # The sort is stable, so turn a newest-first list round to get rows of one period in order.
@@ -137,7 +137,7 @@ def _may_be_running(people: Sequence[Series]) -> bool:
     steps = [(item, other) for series in people for (_, item), (_, other) in pairwise(series)]
     rising = [item.minutes <= other.minutes for item, other in steps]
     within = [item.minutes <= other.minutes for item, other in steps if _is_same_year(item, other)]
-    if any(service.plan.is_cumulative for series in people for service, _ in series):
+    if any(service.findings.is_cumulative for series in people for service, _ in series):
         # Either two thirds of the steps hold or rise, or totals fall only when a year ends.
         return 3 * sum(rising) >= 2 * len(rising) or (bool(within) and all(within))
     is_repeated = all(
@@ -169,7 +169,7 @@ def _differences(series: Series, rule: str | None) -> list[Amount]:
         if previous and rule == _YEARLY and not _is_same_year(previous, amount):
             highest = 0
         if amount.minutes < highest:
-            service.plan.row_notes[service.number] = "running_differs"
+            service.findings.row_notes[service.number] = "running_differs"
         results.append(amount._replace(minutes=max(amount.minutes - highest, 0)))
         previous = amount
         highest = max(highest, amount.minutes)
@@ -203,9 +203,12 @@ def net_balances(workbook: Workbook) -> None:
                 first, *_ = (amount for amount in service.amounts if amount.is_balance)
                 excess = balance - earlier if balance - earlier > ROUNDING_MINUTES else 0
                 served = [amount for amount in service.amounts if not amount.is_balance]
-                service.plan.adjusted[service.number] = [first._replace(minutes=excess), *served]
+                service.findings.adjusted[service.number] = [
+                    first._replace(minutes=excess),
+                    *served,
+                ]
                 if abs(balance - earlier) > ROUNDING_MINUTES and balance not in seen:
-                    service.plan.row_notes[service.number] = "balance_differs"
+                    service.findings.row_notes[service.number] = "balance_differs"
             seen.add(balance)
             earlier += sum(amount.minutes for amount in service.amounts)
 
@@ -236,7 +239,7 @@ def check_running_totals(workbook: Workbook) -> None:
             if all(abs(service.running - minutes) > ROUNDING_MINUTES for minutes in expected):
                 offset = service.running - sums[None]
                 kind = "earlier_balance" if is_first and offset > 0 else "running_differs"
-                service.plan.row_notes[service.number] = kind
+                service.findings.row_notes[service.number] = kind
             is_first = False
 
 

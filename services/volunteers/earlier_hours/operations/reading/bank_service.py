@@ -13,8 +13,8 @@ from services.volunteers.earlier_hours.operations.reading.bank_figures import (
     read_figures,
 )
 from services.volunteers.earlier_hours.operations.reading.bank_model import Bank, EntryType
-from services.volunteers.earlier_hours.operations.reading.plan import (
-    plan_of,
+from services.volunteers.earlier_hours.operations.reading.findings import (
+    findings_of,
 )
 from services.volunteers.earlier_hours.operations.reading.row_dates import (
     build_amount,
@@ -41,7 +41,7 @@ def read_bank_service(row: ParsedRow, bank: Bank) -> list[Amount]:
     the table lists no deposits. ``is_carried`` is False for points without a rate in hours, and a
     *passbook* has a line for each deposit or withdrawal.
     """
-    if row.number in plan_of(row).unmatched_corrections:
+    if row.number in findings_of(row).unmatched_corrections:
         raise NothingToCancel(field="change")
     if not bank.counts_as_service or bank.entry_types.get(row.number) is EntryType.TOTAL:
         return []

@@ -9,7 +9,7 @@ from calendar import monthrange
 from collections.abc import Sequence
 from datetime import date
 
-from services.volunteers.earlier_hours.operations.reading.plan import TableInterpretation
+from services.volunteers.earlier_hours.operations.reading.findings import TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import (
     Meanings,
     label,
@@ -106,14 +106,14 @@ def _choose_january_or_october(dates: Sequence[When], index: int) -> int:
 
 
 def repeat_weekly_ticks(
-    layout: Layout, plan: TableInterpretation, served: Sequence[Heading]
+    layout: Layout, findings: TableInterpretation, served: Sequence[Heading]
 ) -> None:
     """Ask whether a tick under 星期一 is one Monday, or each Monday of the title's month.
 
     The answer multiplies the tick's length in the column's ``Slot``. Four Mondays of 2 hours are
     imported as one amount of 8 hours.
     """
-    slots = {item.name: plan.slots[item.name] for item in served if _WEEKDAY.search(item.label)}
+    slots = {item.name: findings.slots[item.name] for item in served if _WEEKDAY.search(item.label)}
     slots = {name: slot for name, slot in slots.items() if slot.tick_minutes and not slot.when.day}
     if not slots or _is_about_one_week(layout, list(slots)):
         return
@@ -128,7 +128,7 @@ def repeat_weekly_ticks(
         return
     for name, slot in slots.items():
         weeks = _count_weekdays(name, month) if month and is_every_week else int(given)
-        plan.slots[name] = slot._replace(tick_minutes=slot.tick_minutes * weeks)
+        findings.slots[name] = slot._replace(tick_minutes=slot.tick_minutes * weeks)
 
 
 def _is_about_one_week(layout: Layout, weekday_headings: Sequence[str]) -> bool:

@@ -24,7 +24,7 @@ from services.volunteers.earlier_hours.operations.headings import (
     OTHER_MEASURE,
     THIS_YEAR,
 )
-from services.volunteers.earlier_hours.operations.reading.plan import Note, TableInterpretation
+from services.volunteers.earlier_hours.operations.reading.findings import Note, TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
     SAMPLE_SIZE,
@@ -79,7 +79,7 @@ def _always(layout: Layout, heading: Heading, parse: Parse) -> bool:
     return bool(texts) and all(cells.can_read(parse, text) for text in texts)
 
 
-def assign_date_columns(layout: Layout, plan: TableInterpretation) -> None:
+def assign_date_columns(layout: Layout, findings: TableInterpretation) -> None:
     """Tell dates, their parts and times of day by their contents."""
     for heading in (heading for heading in layout.headings if heading.parts):
         _assign_by_contents(layout, heading)
@@ -92,7 +92,7 @@ def assign_date_columns(layout: Layout, plan: TableInterpretation) -> None:
             if has_days or not _mostly(layout, heading, parse):
                 layout.assign(heading, "")
     dates = {normalise_heading(item.name) for item in layout.headings_of("date", "year")}
-    plan.has_new_dates = not dates.issubset(FIRST_DATE_HEADINGS)
+    findings.has_new_dates = not dates.issubset(FIRST_DATE_HEADINGS)
 
 
 def _assign_by_contents(layout: Layout, heading: Heading) -> None:
@@ -147,32 +147,32 @@ def _fits(layout: Layout, hours: int, rows: Sequence[int] | None = None) -> bool
     return all(amount <= hours * 60 * (60 if is_in_minutes else 1) for amount in amounts)
 
 
-def settle_captions(layout: Layout, plan: TableInterpretation, *, is_alone: bool) -> None:
+def settle_captions(layout: Layout, findings: TableInterpretation, *, is_alone: bool) -> None:
     """Drop the dates in captions that the rows do not need, or that are not their period.
 
     A day, month or year is kept if the user has chosen that meaning for a caption.
     """
     chosen = {layout.choices.headings.get(caption) for caption in (SHEET_NAME, TITLE)}
-    _settle_caption_day(layout, plan, is_chosen="date" in chosen, is_alone=is_alone)
+    _settle_caption_day(layout, findings, is_chosen="date" in chosen, is_alone=is_alone)
 
     date_columns = layout.headings_of("date", "month", "quarter") or layout.headings_of("start")
     row_dates = [text for heading in date_columns for text in layout.texts(heading)]
-    _settle_caption_year(layout, plan, row_dates, is_chosen="year" in chosen)
+    _settle_caption_year(layout, findings, row_dates, is_chosen="year" in chosen)
 
-    has_own_months = row_dates or any(slot.when.month for slot in plan.slots.values())
-    is_daily = layout.headings_of("day") or any(slot.when.day for slot in plan.slots.values())
+    has_own_months = row_dates or any(slot.when.month for slot in findings.slots.values())
+    is_daily = layout.headings_of("day") or any(slot.when.day for slot in findings.slots.values())
     if "month" not in chosen and has_own_months and not is_daily:
         layout.stated.pop("month", None)
 
-    relies_on_caption = not (row_dates or plan.slots or chosen & {"year", "month"})
-    if is_alone and relies_on_caption and _may_cover_all_years(layout, plan):
+    relies_on_caption = not (row_dates or findings.slots or chosen & {"year", "month"})
+    if is_alone and relies_on_caption and _may_cover_all_years(layout, findings):
         layout.stated.pop("month", None)
         if layout.stated.pop("year", None):
-            plan.notes.append(Note("year_not_applied", layout.header[-1].number))
+            findings.notes.append(Note("year_not_applied", layout.header[-1].number))
 
 
 def _settle_caption_day(
-    layout: Layout, plan: TableInterpretation, *, is_chosen: bool, is_alone: bool
+    layout: Layout, findings: TableInterpretation, *, is_chosen: bool, is_alone: bool
 ) -> None:
     """Keep the fullest day in the captions, if the table can be the list of one day's service."""
     days = [
@@ -182,12 +182,12 @@ def _settle_caption_day(
     ]
     if not days:
         return
-    if is_chosen or (_fits(layout, hours=24) and not plan.slots):
+    if is_chosen or (_fits(layout, hours=24) and not findings.slots):
         layout.stated["date"] = [max(days, key=lambda statement: len(statement.text))]
 
 
 def _settle_caption_year(
-    layout: Layout, plan: TableInterpretation, row_dates: Sequence[str], *, is_chosen: bool
+    layout: Layout, findings: TableInterpretation, row_dates: Sequence[str], *, is_chosen: bool
 ) -> None:
     """Drop the captions' year if the rows or the columns state their own years."""
     # A date without a year gives 0.
@@ -198,16 +198,16 @@ def _settle_caption_year(
     # Rows with a blank date take the caption's year, provided that the other rows agree with it.
     blanks_need_year = not all(row_dates) and row_years == caption_years
     rows_have_years = bool(row_years) and 0 not in row_years and not blanks_need_year
-    if (rows_have_years or _has_years_in_headings(layout, plan)) and not is_chosen:
+    if (rows_have_years or _has_years_in_headings(layout, findings)) and not is_chosen:
         propose_own_years(layout, layout.headings_of("date"))
         layout.stated.pop("year", None)
     elif len(caption_years) == 1 and row_years - {0} == caption_years:
         _assume_year(layout, row_dates, min(caption_years))
 
 
-def _has_years_in_headings(layout: Layout, plan: TableInterpretation) -> bool:
+def _has_years_in_headings(layout: Layout, findings: TableInterpretation) -> bool:
     """Check that every column of hours states its year, or spans several years."""
-    periods = [slot.when for slot in plan.slots.values()]
+    periods = [slot.when for slot in findings.slots.values()]
     if not periods or not all(when.year or when.is_undated for when in periods):
         return False
     # Beside 上月累计 (total to last month), the rest of a total is the hours of the title's period.
@@ -215,13 +215,13 @@ def _has_years_in_headings(layout: Layout, plan: TableInterpretation) -> bool:
     return not (has_rest or layout.headings_of("hours", "minutes"))
 
 
-def _may_cover_all_years(layout: Layout, plan: TableInterpretation) -> bool:
+def _may_cover_all_years(layout: Layout, findings: TableInterpretation) -> bool:
     """Check for a list such as the awards of 2023, whose hours need not be those of 2023."""
     durations = layout.headings_of(*DURATION_FIELDS)
     says_this_year = durations and all(THIS_YEAR.fullmatch(item.name) for item in durations)
     if layout.is_on_page and says_this_year:
         return False
-    return any(map(_OCCASION.search, layout.titles)) or plan.is_cumulative
+    return any(map(_OCCASION.search, layout.titles)) or findings.is_cumulative
 
 
 def _assume_year(layout: Layout, texts: Sequence[str], year: int) -> None:
@@ -246,11 +246,11 @@ def _is_day_of_service(layout: Layout, statement: Statement, *, is_alone: bool) 
     return any(split_when(text)[1] for text in titles)
 
 
-def offer_dates(layout: Layout, plan: TableInterpretation) -> None:
+def offer_dates(layout: Layout, findings: TableInterpretation) -> None:
     """Offer the dates in unused columns and titles to a table whose rows have none."""
-    if _has_dates(layout, plan):
+    if _has_dates(layout, findings):
         return
-    is_daily = _fits(layout, hours=24) and not plan.is_cumulative
+    is_daily = _fits(layout, hours=24) and not findings.is_cumulative
     title = _find_title_with_day(layout) if is_daily else None
     columns = [
         heading
@@ -269,11 +269,11 @@ def offer_dates(layout: Layout, plan: TableInterpretation) -> None:
         offer_title(layout, title[:40], "date", day.period, is_on=likely == [title])
 
 
-def _has_dates(layout: Layout, plan: TableInterpretation) -> bool:
+def _has_dates(layout: Layout, findings: TableInterpretation) -> bool:
     return (
         bool(layout.headings_of("date", "year", "month", "day", "amount_dates"))
         or "date" in layout.stated
-        or any(slot.when != UNKNOWN for slot in plan.slots.values())
+        or any(slot.when != UNKNOWN for slot in findings.slots.values())
         or any(_mostly(layout, item, _parse_full_date) for item in layout.headings_of("start"))
     )
 
@@ -322,7 +322,7 @@ def ask_about_new_year(layout: Layout) -> None:
             layout.ask(question)
 
 
-def settle_year(layout: Layout, plan: TableInterpretation) -> None:
+def settle_year(layout: Layout, findings: TableInterpretation) -> None:
     """Ask for the year of months and days that have none, or warn that they stay undated."""
     given = {*layout.fields.values(), *layout.stated, *layout.section_fields}
     if "year" in given or "year" in layout.choices.constants:
@@ -335,16 +335,16 @@ def settle_year(layout: Layout, plan: TableInterpretation) -> None:
     if answered == UNDATED:
         return
 
-    periods = (slot.when for slot in plan.slots.values())
+    periods = (slot.when for slot in findings.slots.values())
     headings_lack_year = any(not when.year and (when.month or when.months) for when in periods)
-    may_lack_year = "month" in given or plan.has_new_dates
+    may_lack_year = "month" in given or findings.has_new_dates
     if headings_lack_year and not layout.headings_of("date", *DURATION_FIELDS):
         layout.ask(_build_year_question(layout, key))
-    elif layout.headings_of("date") and not plan.has_new_dates:
+    elif layout.headings_of("date") and not findings.has_new_dates:
         # This is asked only if a row turns out to have a date without a year.
-        plan.year_question = _build_year_question(layout, key)
+        findings.year_question = _build_year_question(layout, key)
     elif headings_lack_year or (may_lack_year and _has_date_without_year(layout)):
-        plan.notes.append(Note("year_unknown", layout.header[-1].number))
+        findings.notes.append(Note("year_unknown", layout.header[-1].number))
 
 
 def _has_date_without_year(layout: Layout) -> bool:

@@ -11,7 +11,7 @@ from itertools import product
 
 from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.headings import CUMULATIVE, THIS_YEAR
-from services.volunteers.earlier_hours.operations.reading.plan import Slot, TableInterpretation
+from services.volunteers.earlier_hours.operations.reading.findings import Slot, TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.stated_hours import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
@@ -41,11 +41,11 @@ _OWN_DURATION_FIELDS = ("recognised", "hours", "minutes")  # a row's own hours, 
 _THIS_PERIOD = re.compile("[本今当][年月]|年度|全年")
 
 
-def settle_durations(layout: Layout, plan: TableInterpretation, meanings: Meanings) -> None:
-    """Correct the fields of the duration columns in ``layout``, and note the result in ``plan``."""
+def settle_durations(layout: Layout, findings: TableInterpretation, meanings: Meanings) -> None:
+    """Correct the fields of the duration columns, and note the result in ``findings``."""
     _apply_unit_column(layout)
     _drop_restated_times(layout, meanings)
-    pair_times(layout, plan, meanings)
+    pair_times(layout, findings, meanings)
     _drop_length_of_each(layout, meanings)
     hours = layout.headings_of("hours")
     if not (layout.headings_of("minutes") or all(map(is_in_minutes, hours))):
@@ -53,7 +53,7 @@ def settle_durations(layout: Layout, plan: TableInterpretation, meanings: Meanin
             layout.assign(heading, "minutes")
     _find_running_total(layout, meanings)
     # ``is_undated`` marks hours brought forward or of several years, and not a mere lack of a date.
-    has_amounts = any(not slot.when.is_undated for slot in plan.slots.values())
+    has_amounts = any(not slot.when.is_undated for slot in findings.slots.values())
     # The user has chosen to compute the hours from times or from the length of one service.
     is_built = any(map(layout.is_chosen, layout.headings_of(*SPAN_FIELDS, "service_length")))
     if not (has_amounts or is_built or layout.headings_of(*_OWN_DURATION_FIELDS)):
@@ -64,12 +64,12 @@ def settle_durations(layout: Layout, plan: TableInterpretation, meanings: Meanin
     for heading in layout.headings_of("running")[:-1]:
         layout.assign(heading, "")
     if layout.headings_of("hours") and layout.headings_of("minutes"):
-        _relate_minutes(layout, plan)
+        _relate_minutes(layout, findings)
     own = next((item for name in DURATION_FIELDS for item in layout.headings_of(name)), None)
     if own and not (has_amounts or layout.headings_of("running")):
         text = " ".join([*own.parts, *layout.titles])
         # This flag makes balances.py look for running totals among a person's rows.
-        plan.is_cumulative = bool(CUMULATIVE.search(text)) and not _THIS_PERIOD.search(own.name)
+        findings.is_cumulative = bool(CUMULATIVE.search(text)) and not _THIS_PERIOD.search(own.name)
 
 
 def _drop_restated_times(layout: Layout, meanings: Meanings) -> None:
@@ -83,14 +83,14 @@ def _drop_restated_times(layout: Layout, meanings: Meanings) -> None:
             layout.assign(heading, "")
 
 
-def pair_times(layout: Layout, plan: TableInterpretation, meanings: Meanings) -> None:
+def pair_times(layout: Layout, findings: TableInterpretation, meanings: Meanings) -> None:
     """Pair the starts and ends from left to right. The headings of several may date them."""
     starts, ends, ranges = map(layout.headings_of, SPAN_FIELDS)
-    plan.pairs = [(start.name, end.name) for start, end in zip(starts, ends, strict=False)]
+    findings.pairs = [(start.name, end.name) for start, end in zip(starts, ends, strict=False)]
     # A start and end beside a range restate it, unless the user chose all of these columns.
-    plan.adds_pair = bool(ends) and all(map(layout.is_chosen, (*starts, *ends, *ranges)))
+    findings.adds_pair = bool(ends) and all(map(layout.is_chosen, (*starts, *ends, *ranges)))
     several = (item for group in (starts, ranges) if len(group) > 1 for item in group)
-    plan.slots |= {h.name: Slot(meanings[h].when) for h in several if meanings[h].is_dated}
+    findings.slots |= {h.name: Slot(meanings[h].when) for h in several if meanings[h].is_dated}
 
 
 def _apply_unit_column(layout: Layout) -> None:
@@ -206,7 +206,7 @@ def _names_only_hours(layout: Layout, heading: Heading, meanings: Meanings) -> b
     return layout.is_on_page and bool(THIS_YEAR.fullmatch(heading.name))
 
 
-def _relate_minutes(layout: Layout, plan: TableInterpretation) -> None:
+def _relate_minutes(layout: Layout, findings: TableInterpretation) -> None:
     """Decide whether minutes add to the hours or restate them, or ask."""
     hours, minutes = (layout.headings_of(name)[0] for name in ("hours", "minutes"))
     # The substitute heading makes bare numbers read as minutes.
@@ -222,8 +222,8 @@ def _relate_minutes(layout: Layout, plan: TableInterpretation) -> None:
             rule = _ADD
         elif is_same:  # 2.5 hours beside 150 minutes
             rule = _SAME
-    plan.adds_minutes = rule == _ADD
-    plan.compares_minutes = rule == _SAME
+    findings.adds_minutes = rule == _ADD
+    findings.compares_minutes = rule == _SAME
     if rule not in (_ADD, _SAME):
         first = label([hours])
         second = label([minutes])

@@ -6,7 +6,7 @@ Offices keep hours in many shapes. Both of these say that 王兰 served 2 hours 
     王兰        | 2019-03     | 2                   王兰 | 2         |
 
 ``interpret`` receives each table as a ``Layout``, in which familiar headings already have a field.
-It corrects those fields in place, stores a ``TableInterpretation`` (the *plan*) in
+It corrects those fields in place, stores a ``TableInterpretation`` in
 ``layout.findings``, and adds a question for the user wherever the file is ambiguous.
 """
 
@@ -27,11 +27,11 @@ from services.volunteers.earlier_hours.operations.reading.bank.served_hours impo
     settle_service,
 )
 from services.volunteers.earlier_hours.operations.reading.durations import settle_durations
+from services.volunteers.earlier_hours.operations.reading.findings import TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.grid.finder import GridFinder
 from services.volunteers.earlier_hours.operations.reading.newer_headings import (
     settle_newer_headings,
 )
-from services.volunteers.earlier_hours.operations.reading.plan import TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.records_export import (
     settle_records_export,
 )
@@ -104,11 +104,11 @@ def interpret(layouts: Sequence[Layout]) -> None:
 
     workbook = Workbook(tables)
     for layout in tables:
-        plan = TableInterpretation(caption=_hash_captions(layout), workbook=workbook)
-        plan.is_hours_by_person = find_own_export(layout) is HOURS_BY_PERSON
-        layout.findings = plan
+        findings = TableInterpretation(caption=_hash_captions(layout), workbook=workbook)
+        findings.is_hours_by_person = find_own_export(layout) is HOURS_BY_PERSON
+        layout.findings = findings
         if not layout.is_verbatim:  # an export of Kindhours is read as it stands
-            _interpret_table(layout, plan, is_alone=len(tables) == 1)
+            _interpret_table(layout, findings, is_alone=len(tables) == 1)
 
     # Rows can be compared only when no question about their columns is open.
     if not any(layout.questions or layout.is_verbatim for layout in tables):
@@ -135,12 +135,12 @@ def _prepare_nameless(layout: Layout, *, is_alone: bool) -> None:
     layout.questions = []
 
 
-def _interpret_table(layout: Layout, plan: TableInterpretation, *, is_alone: bool) -> None:
-    """Fill in the plan of one table. ``is_alone`` says that the file has no other table to read."""
-    meanings = _find_hours(layout, plan, is_alone=is_alone)
+def _interpret_table(layout: Layout, findings: TableInterpretation, *, is_alone: bool) -> None:
+    """Fill in one table's findings. ``is_alone`` says that the file has no other to read."""
+    meanings = _find_hours(layout, findings, is_alone=is_alone)
     if layout.problem and not is_alone:
         return  # this table is left out, and the others are still read
-    plan.headings = {field: name for name, field in layout.fields.items()}
+    findings.headings = {field: name for name, field in layout.fields.items()}
 
     # Decide who gets the hours. The last step skips the columns that the first two have offered.
     naming.offer_substitutes(layout)
@@ -148,11 +148,11 @@ def _interpret_table(layout: Layout, plan: TableInterpretation, *, is_alone: boo
     naming.choose_volunteer(layout)
 
     # The remaining steps need to know which columns hold hours, and which are still unused.
-    _find_dates(layout, plan, is_alone=is_alone)
-    _offer_activities(layout, plan)
+    _find_dates(layout, findings, is_alone=is_alone)
+    _offer_activities(layout, findings)
     if has_durations(layout) or "service_length" in layout.stated:
         layout.offers += offer_adjustments(layout, meanings)
-    summaries.check_total_rows(layout, plan)
+    summaries.check_total_rows(layout, findings)
     if layout.is_on_page:
         _offer_unreadable_hours(layout, meanings)
 
@@ -171,54 +171,54 @@ def _is_garbled(text: str) -> bool:
     return has_number and parse_figure(text).minutes is None and not is_time_range(text)
 
 
-def _find_hours(layout: Layout, plan: TableInterpretation, *, is_alone: bool) -> Meanings:
+def _find_hours(layout: Layout, findings: TableInterpretation, *, is_alone: bool) -> Meanings:
     """Decide which columns give the hours. Return what each heading says about its numbers."""
     # 1. Where two columns serve one purpose, keep the one that earlier releases read.
-    settle_newer_headings(layout, plan)
+    settle_newer_headings(layout, findings)
 
     # 2. Assign a time bank's figures and the dates, so that step 3 cannot take them for hours.
-    BankFinder(layout, plan, is_alone=is_alone).run()
-    dating.assign_date_columns(layout, plan)
+    BankFinder(layout, findings, is_alone=is_alone).run()
+    dating.assign_date_columns(layout, findings)
 
     # 3. Look for a column per month or activity, unless step 2 found a passbook's amounts.
-    grid = GridFinder(layout, plan)
+    grid = GridFinder(layout, findings)
     if not layout.headings_of("change"):
         grid.run()
 
     # 4. Tell hours, minutes and running totals apart in the columns that step 3 has left.
-    settle_durations(layout, plan, grid.meanings)
+    settle_durations(layout, findings, grid.meanings)
 
     # 5. Ask the user if the steps above found no source of hours, or more than one.
     if _has_times_in_dates(layout):
         layout.stated["times"] = [Statement("", "")]  # so that no column of hours is required
-    elif layout.data and not layout.questions and needs_hours(layout, plan.bank):
-        SourceFinder(layout, plan, grid.meanings).run()
+    elif layout.data and not layout.questions and needs_hours(layout, findings.bank):
+        SourceFinder(layout, findings, grid.meanings).run()
 
     # 6. Only now is it known whether a time bank lists service or just balances.
-    if plan.bank:
-        settle_service(layout, plan, plan.bank, is_alone=is_alone)
+    if findings.bank:
+        settle_service(layout, findings, findings.bank, is_alone=is_alone)
     return grid.meanings
 
 
-def _find_dates(layout: Layout, plan: TableInterpretation, *, is_alone: bool) -> None:
+def _find_dates(layout: Layout, findings: TableInterpretation, *, is_alone: bool) -> None:
     """Decide which captions and columns date the hours, and ask for what is missing."""
-    dating.settle_captions(layout, plan, is_alone=is_alone)
+    dating.settle_captions(layout, findings, is_alone=is_alone)
     if not (layout.questions or layout.problem):
-        dating.settle_year(layout, plan)  # needs to know whether a caption's year was kept
+        dating.settle_year(layout, findings)  # needs to know whether a caption's year was kept
         dating.ask_about_new_year(layout)
     dating.ask_about_blanks(layout)
-    dating.offer_dates(layout, plan)
+    dating.offer_dates(layout, findings)
     dating.offer_shortened_days(layout)  # also checks the column that was just offered
 
 
-def _offer_activities(layout: Layout, plan: TableInterpretation) -> None:
+def _offer_activities(layout: Layout, findings: TableInterpretation) -> None:
     """Offer the activity (the field "title"), and show the names that were read from headings."""
     if not layout.headings_of("title", "amount_titles") and "title" not in layout.choices.constants:
         _offer_title(layout)
     is_named = layout.headings_of("title") or "title" in layout.stated
-    for name, slot in plan.slots.items():
-        if is_named and len(plan.slots) == 1 and _COUNTED.fullmatch(slot.title):
-            plan.slots[name] = slot._replace(title="")  # these say only that the hours count
+    for name, slot in findings.slots.items():
+        if is_named and len(findings.slots) == 1 and _COUNTED.fullmatch(slot.title):
+            findings.slots[name] = slot._replace(title="")  # these say only that the hours count
         elif (title := slot.title) not in ("", name):
             # The proposal replaces {} with its usual description of the column.
             layout.readings.setdefault(name, (f"{{}}，活动名称“{title}”", f"{{}}, named “{title}”"))
@@ -256,7 +256,7 @@ def _relate_rows(workbook: Workbook) -> None:
 
     Each rule reads the whole file, so it runs only if some table has the columns that it is about.
 
-    Order matters: the rules store corrected amounts in ``plan.adjusted``, which the later ones
+    Order matters: the rules store corrected amounts in ``findings.adjusted``, which the later ones
     read.
     """
     layouts = workbook.layouts
@@ -278,8 +278,8 @@ def _relate_rows(workbook: Workbook) -> None:
 
 def _has_totals(layout: Layout) -> bool:
     """Check whether a table's amounts are totals, which may include the hours of other rows."""
-    plan: TableInterpretation = layout.findings
-    return plan.is_cumulative or bool(layout.headings_of("total") and not plan.slots)
+    findings: TableInterpretation = layout.findings
+    return findings.is_cumulative or bool(layout.headings_of("total") and not findings.slots)
 
 
 def _has_merged_durations(layout: Layout) -> bool:

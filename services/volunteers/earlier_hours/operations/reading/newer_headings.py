@@ -9,8 +9,8 @@ from services.volunteers.earlier_hours.operations.columns import (
     ACTIVITY_HEADINGS,
     PER_PERSON_HEADINGS,
 )
+from services.volunteers.earlier_hours.operations.reading.findings import TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.naming import has_person
-from services.volunteers.earlier_hours.operations.reading.plan import TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import DURATION_FIELDS
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Heading, Layout
@@ -19,11 +19,11 @@ from shared.imports.reading.name_lists import LIST_HEADINGS, split_names
 _MAX_TITLE_LENGTH = 200
 
 
-def settle_newer_headings(layout: Layout, plan: TableInterpretation) -> None:
+def settle_newer_headings(layout: Layout, findings: TableInterpretation) -> None:
     """Use such a column only if the table has no other for its purpose."""
     _prefer_older(layout, LIST_HEADINGS, "name", "number")
     for heading in _prefer_older(layout, ACTIVITY_HEADINGS, "title"):
-        plan.has_new_titles = True
+        findings.has_new_titles = True
         if any(len(text) > _MAX_TITLE_LENGTH for text in layout.texts(heading)):
             layout.assign(heading, "")  # an account of the activity, not its name
     durations = layout.headings_of(*DURATION_FIELDS)
@@ -38,7 +38,7 @@ def settle_newer_headings(layout: Layout, plan: TableInterpretation) -> None:
     if each and any(len(split_names(text)) > 1 for text in names):
         for heading in (item for item in durations if item not in each):
             layout.assign(heading, "")  # the total of the group
-        plan.is_per_person = layout.headings_of(*DURATION_FIELDS) == each
+        findings.is_per_person = layout.headings_of(*DURATION_FIELDS) == each
     else:
         _prefer_older(layout, PER_PERSON_HEADINGS, *DURATION_FIELDS)
 

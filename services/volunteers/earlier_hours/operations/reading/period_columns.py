@@ -10,7 +10,7 @@ from services.volunteers.earlier_hours.domain import (
 )
 from services.volunteers.earlier_hours.operations.cells import TICK
 from services.volunteers.earlier_hours.operations.headings import read_heading
-from services.volunteers.earlier_hours.operations.reading.plan import (
+from services.volunteers.earlier_hours.operations.reading.findings import (
     Slot,
     TableInterpretation,
 )
@@ -32,28 +32,30 @@ class TickIsNoDuration(Invalid):
     en = "A tick is not a duration. Enter the hours."
 
 
-def read_period_columns(row: ParsedRow, when: When, plan: TableInterpretation) -> list[Amount]:
+def read_period_columns(row: ParsedRow, when: When, findings: TableInterpretation) -> list[Amount]:
     """Read the columns per period or activity, and check their subtotals."""
     cells = {part.heading.name: part.value for part in row.parts}
     amounts: dict[str, Amount] = {}
     for part in (part for part in row.parts if part.field in ("amounts", "service_counts")):
         name = part.heading.name
-        slot = plan.slots.get(name) or Slot(read_heading(part.heading.parts).when)
+        slot = findings.slots.get(name) or Slot(read_heading(part.heading.parts).when)
         own = complete_date(cells.get(slot.date_heading, slot.when), when)
         title = cells.get(slot.title_heading, slot.title)
         amount = build_amount(part.field, own, _read_cell_minutes(part, slot, row), row, title)
-        if others := [plan.slots[other] for other in plan.spans.get((row.number, name), ())]:
+        if others := [
+            findings.slots[other] for other in findings.spans.get((row.number, name), ())
+        ]:
             # A cell that is merged across columns gets the period that contains them all.
             periods = [amount.period, *(complete_date(other.when, when).period for other in others)]
             amount = amount._replace(period=common_period(periods), title="")
         amounts[name] = amount._replace(is_honorary=slot.is_honorary)
     # ``covers`` lists the sets of columns that the subtotal may add up, likeliest first. One must
     # agree, within a minute per column of the first. ``own`` is the subtotal's period.
-    for name, (covers, own) in plan.subtotals.items():
+    for name, (covers, own) in findings.subtotals.items():
         if (minutes := cells.get(name)) is None:
             continue
         sums = [
-            sum_minutes([amounts[item] for item in amounts if _is_summed_in(item, c, plan)])
+            sum_minutes([amounts[item] for item in amounts if _is_summed_in(item, c, findings)])
             for c in covers
         ]
         if own != UNKNOWN and not sums[0]:
@@ -76,9 +78,11 @@ def build_total_error(field: str, heading: str, minutes: int) -> Invalid:
     return error.asking(question) if heading else error
 
 
-def _is_summed_in(name: str, cover: frozenset[str], plan: TableInterpretation) -> bool:
+def _is_summed_in(name: str, cover: frozenset[str], findings: TableInterpretation) -> bool:
     """Check whether a column, or a subtotal that stands in for its columns, is covered."""
-    return name in cover or (name in plan.subtotals and plan.subtotals[name].covers[0] <= cover)
+    return name in cover or (
+        name in findings.subtotals and findings.subtotals[name].covers[0] <= cover
+    )
 
 
 def _read_cell_minutes(part: Part, slot: Slot, row: ParsedRow) -> int:

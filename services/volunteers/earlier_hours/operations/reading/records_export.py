@@ -23,7 +23,7 @@ def settle_records_export(layouts: Sequence[Layout]) -> None:
     """Give its English minutes their unit, and count no duration twice."""
     for layout in layouts:
         if _has_headings(layout, [_ENGLISH_MINUTES]):
-            _mark_minutes(layout)
+            _add_unit(layout)
         if restates_minutes(layout):
             layout.covered |= {*_CHINESE_MINUTES, *_ENGLISH_MINUTES}
 
@@ -33,7 +33,7 @@ def restates_minutes(layout: Layout) -> bool:
     return _has_headings(layout, _PARTS)
 
 
-def _mark_minutes(layout: Layout) -> None:
+def _add_unit(layout: Layout) -> None:
     """Add the unit to the cells, as these headings do not end in it."""
     for heading in (item for item in layout.headings if item.name in _ENGLISH_MINUTES):
         for line in layout.data:

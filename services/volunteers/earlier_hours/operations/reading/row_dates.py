@@ -13,8 +13,8 @@ from services.volunteers.earlier_hours.domain import (
     YearDiffers,
 )
 from services.volunteers.earlier_hours.operations.date_cells import BALANCE
-from services.volunteers.earlier_hours.operations.reading.plan import (
-    plan_of,
+from services.volunteers.earlier_hours.operations.reading.findings import (
+    findings_of,
 )
 from shared.imports.importer import ParsedRow
 from shared.parsing.dates import DayUnreadable
@@ -75,8 +75,8 @@ def sum_minutes(amounts: Sequence[Amount]) -> int:
 
 
 def _check_missing_year(when: When, row: ParsedRow) -> None:
-    """Raise YearMissing for a month without a year, unless the plan imports it undated."""
-    if not when.is_undated and (question := plan_of(row).year_question):
+    """Raise YearMissing for a month without a year, unless it is imported undated."""
+    if not when.is_undated and (question := findings_of(row).year_question):
         if when.month or when.months:
             raise YearMissing(field="date").asking(question)
     elif when.month and row.findings is None:

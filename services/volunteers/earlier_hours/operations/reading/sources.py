@@ -22,7 +22,7 @@ from services.volunteers.earlier_hours.operations.headings import (
 )
 from services.volunteers.earlier_hours.operations.reading.amounts import read_own_amounts
 from services.volunteers.earlier_hours.operations.reading.durations import pair_times
-from services.volunteers.earlier_hours.operations.reading.plan import Note, TableInterpretation
+from services.volunteers.earlier_hours.operations.reading.findings import Note, TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.side_by_side import list_others_hours
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
@@ -70,9 +70,9 @@ _MAX_QUOTED = 6
 class SourceFinder:
     """Asks where a table's hours come from, if it has no source for them or more than one."""
 
-    def __init__(self, layout: Layout, plan: TableInterpretation, meanings: Meanings) -> None:
+    def __init__(self, layout: Layout, findings: TableInterpretation, meanings: Meanings) -> None:
         self._layout = layout
-        self._plan = plan
+        self._findings = findings
         self._meanings = meanings
         self._used = {item: layout.fields[item.name] for item in layout.headings_of(*_FIELDS)}
         self._starts = layout.headings_of("start")
@@ -146,7 +146,7 @@ class SourceFinder:
                 layout.stated["service_length"] = [Statement("", each := lengths[0])]
                 layout.readings[heading.name] = f"次数，每次{each}", f"services of {each} each"
             layout.assign(heading, field)
-        pair_times(layout, self._plan, self._meanings)
+        pair_times(layout, self._findings, self._meanings)
         return True
 
     def _report_missing(self) -> None:
@@ -197,7 +197,9 @@ class SourceFinder:
         unused = [item for item in unchosen(layout) if item.name not in layout.covered]
         rivals = [item for item in unused if item in self._numbers and meanings[item].may_be_hours]
         if rivals:
-            self._plan.notes.append(Note("unused_hours", layout.header[-1].number, label(rivals)))
+            self._findings.notes.append(
+                Note("unused_hours", layout.header[-1].number, label(rivals))
+            )
         unused = [item for item in unused if not self._is_settled(item)]
         rivals = [item for item in rivals if item in unused]
         ways = self._list_other_ways(rivals, unused)
@@ -218,7 +220,7 @@ class SourceFinder:
         if rivals and used_fields <= {"hours", "amounts"}:
             ways.append(dict.fromkeys([*used, *rivals], "amounts"))  # the sum of them all
 
-        has_activities = any(slot.title for slot in self._plan.slots.values())
+        has_activities = any(slot.title for slot in self._findings.slots.values())
         if has_activities and "total" not in used_fields:
             # The grid skips 电话回访 (phoning people) for the word 电话, but it is an activity.
             passed_over = [item for item in unused if item in self._numbers]
@@ -244,11 +246,11 @@ class SourceFinder:
         self._layout.propose(question._replace(options=[present, *question.options[1:]]))
 
     def _is_settled(self, rival: Heading) -> bool:
-        """Check for hours that were not served, only claimed, or those of a whole group."""
-        is_claimed = "recognised" in self._used.values() and "报" in rival.name
-        is_groups = self._plan.is_per_person and self._meanings[rival].is_total
+        """Check for hours that were not served, only assigned, or those of a whole group."""
+        is_assigned = "recognised" in self._used.values() and "报" in rival.name
+        is_groups = self._findings.is_per_person and self._meanings[rival].is_total
         is_unserved = NOT_SERVED.search(rival.name) or DEDUCTED.search(rival.name)
-        return is_claimed or is_groups or bool(is_unserved)
+        return is_assigned or is_groups or bool(is_unserved)
 
     def _span_ways(self) -> Iterator[Way]:
         """Yield the ways to read times of day: all spans added up, and then each span alone."""

@@ -12,13 +12,13 @@ from services.volunteers.earlier_hours.domain import (
     TotalDiffers,
 )
 from services.volunteers.earlier_hours.operations.reading.computed_hours import compute_from_times
+from services.volunteers.earlier_hours.operations.reading.findings import (
+    TableInterpretation,
+    findings_of,
+)
 from services.volunteers.earlier_hours.operations.reading.period_columns import (
     build_total_error,
     read_period_columns,
-)
-from services.volunteers.earlier_hours.operations.reading.plan import (
-    TableInterpretation,
-    plan_of,
 )
 from services.volunteers.earlier_hours.operations.reading.row_dates import (
     build_amount,
@@ -55,10 +55,10 @@ def read_stated_hours(row: ParsedRow) -> list[Amount]:
     A row can state its hours in three ways: in columns per period or activity, as credit and
     honorary hours, or as one total. The first that it has is imported, and the others must agree.
     """
-    plan = plan_of(row)
+    findings = findings_of(row)
     values = row.values
     when = read_when(row)
-    grid = read_period_columns(row, when, plan) if row.parts else []
+    grid = read_period_columns(row, when, findings) if row.parts else []
     served = [amount for amount in grid if not amount.is_balance]
     balances = [amount for amount in grid if amount.is_balance]
     kinds = [
@@ -66,18 +66,18 @@ def read_stated_hours(row: ParsedRow) -> list[Amount]:
         for name in ("credit", "honorary")
         if values[name] is not None
     ]
-    column, minutes = _read_total(row, plan)
+    column, minutes = _read_total(row, findings)
     total: list[Amount] = []
     if minutes is not None:
         total = [build_amount(column, when, minutes, row)]
     elif column not in row.present:
-        total = compute_from_times(row, when, plan)
+        total = compute_from_times(row, when, findings)
 
     statements = [amounts for amounts in (served, kinds, total) if amounts]
     if not statements:
         # A grid's row may be blank, unless it has time to deduct or add.
         is_adjusted = any(part.field in _ADJUSTMENT_SIGNS and part.value for part in row.parts)
-        if (balances or plan.slots) and not is_adjusted:
+        if (balances or findings.slots) and not is_adjusted:
             return balances
         raise HoursMissing(field=column)
 
@@ -90,14 +90,14 @@ def read_stated_hours(row: ParsedRow) -> list[Amount]:
         parts = [total[0]._replace(minutes=stated - balance)]
     parts = _apply_adjustments(parts, row)
     for restatement in restatements:
-        _check_restatement(restatement, parts, plan, unadjusted=stated, balance=balance)
+        _check_restatement(restatement, parts, findings, unadjusted=stated, balance=balance)
     # Months without a year cannot be dated, so they are imported as one total.
-    if served and total and _are_months_of_unknown_year(served, plan):
+    if served and total and _are_months_of_unknown_year(served, findings):
         parts = [total[0]._replace(minutes=sum_minutes(parts))]
     return balances + parts
 
 
-def _read_total(row: ParsedRow, plan: TableInterpretation) -> tuple[str, int | None]:
+def _read_total(row: ParsedRow, findings: TableInterpretation) -> tuple[str, int | None]:
     """Return the column and the minutes of the row's one duration."""
     values = row.values
     column = total_column(row)
@@ -106,12 +106,12 @@ def _read_total(row: ParsedRow, plan: TableInterpretation) -> tuple[str, int | N
     if column == "hours" and minutes is not None:
         if hours is None:
             return "minutes", minutes
-        # Minutes either add to the hours (2 and 30) or restate them (2.5 and 150). The plan says
-        # which. Without a plan, fewer than 60 minutes are added unless they equal the hours.
+        # Minutes either add to the hours (2 and 30) or restate them (2.5 and 150). The findings
+        # say which. Without any, fewer than 60 minutes are added unless they equal the hours.
         is_same = abs(hours - minutes) <= ROUNDING_MINUTES
-        if plan.adds_minutes or (row.findings is None and minutes < 60 and not is_same):
+        if findings.adds_minutes or (row.findings is None and minutes < 60 and not is_same):
             return column, hours + minutes
-        if not is_same and (plan.compares_minutes or row.findings is None):
+        if not is_same and (findings.compares_minutes or row.findings is None):
             raise TotalDiffers(field="minutes", hours=round(hours / 60, 2))
     return column, hours
 
@@ -119,7 +119,7 @@ def _read_total(row: ParsedRow, plan: TableInterpretation) -> tuple[str, int | N
 def _check_restatement(
     restatement: Sequence[Amount],
     parts: Sequence[Amount],
-    plan: TableInterpretation,
+    findings: TableInterpretation,
     *,
     unadjusted: int,
     balance: int,
@@ -133,7 +133,7 @@ def _check_restatement(
     tolerance = len(parts)  # each part may have been rounded to a whole minute
     if all(abs(sum_minutes(restatement) - minutes) > tolerance for minutes in accepted):
         column = restatement[0].column
-        raise build_total_error(column, plan.headings.get(column, ""), unadjusted)
+        raise build_total_error(column, findings.headings.get(column, ""), unadjusted)
 
 
 def _apply_adjustments(amounts: list[Amount], row: ParsedRow) -> list[Amount]:
@@ -156,6 +156,8 @@ def _apply_adjustments(amounts: list[Amount], row: ParsedRow) -> list[Amount]:
     return [amount._replace(minutes=minutes)]
 
 
-def _are_months_of_unknown_year(amounts: Sequence[Amount], plan: TableInterpretation) -> bool:
+def _are_months_of_unknown_year(amounts: Sequence[Amount], findings: TableInterpretation) -> bool:
     is_undated = not any(amount.period or amount.is_honorary for amount in amounts)
-    return is_undated and any(slot.when.month or slot.when.months for slot in plan.slots.values())
+    return is_undated and any(
+        slot.when.month or slot.when.months for slot in findings.slots.values()
+    )

@@ -9,7 +9,10 @@ or "subtotals" differ from them, but only warned of if its "running" total does.
 
 from collections.abc import Sequence
 
-from services.volunteers.earlier_hours.operations.reading.plan import Subtotal, TableInterpretation
+from services.volunteers.earlier_hours.operations.reading.findings import (
+    Subtotal,
+    TableInterpretation,
+)
 from services.volunteers.earlier_hours.operations.reading.table import (
     Meanings,
     add_up,
@@ -20,7 +23,7 @@ from shared.parsing.partial_dates import UNKNOWN, When
 
 
 def assign_subtotals(
-    layout: Layout, plan: TableInterpretation, meanings: Meanings, subtotals: Sequence[Heading]
+    layout: Layout, findings: TableInterpretation, meanings: Meanings, subtotals: Sequence[Heading]
 ) -> None:
     """Make every total but one a column that is only checked."""
     served = layout.headings_of("amounts")
@@ -28,7 +31,7 @@ def assign_subtotals(
         return
     balances = [item for item in served if item not in parts]
     # Columns such as 截至3月 | 截至6月 may be running totals, which balances.py then asks about.
-    plan.is_cumulative = len(parts) > 1 and all(
+    findings.is_cumulative = len(parts) > 1 and all(
         meanings[part].is_cumulative and meanings[part].is_dated for part in parts
     )
     totals = [item for item in layout.headings_of("total") if item not in subtotals]
@@ -51,10 +54,10 @@ def assign_subtotals(
             continue
         layout.assign(heading, "subtotals")
         if inner:
-            plan.subtotals[heading.name] = _build_subtotal([inner], meaning.when)
+            findings.subtotals[heading.name] = _build_subtotal([inner], meaning.when)
         else:
             covers = _guess_covers(heading, parts, balances, subtotals)
-            plan.subtotals[heading.name] = _build_subtotal(covers, UNKNOWN)
+            findings.subtotals[heading.name] = _build_subtotal(covers, UNKNOWN)
 
 
 def _build_subtotal(covers: Sequence[Sequence[Heading]], when: When) -> Subtotal:

@@ -12,7 +12,7 @@ from collections import Counter, defaultdict
 from collections.abc import Sequence
 
 from services.volunteers.earlier_hours.domain import Amount, enclosing_periods
-from services.volunteers.earlier_hours.operations.reading.plan import Note, TableInterpretation
+from services.volunteers.earlier_hours.operations.reading.findings import Note, TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.stated_hours import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
@@ -201,15 +201,15 @@ def _ask_about_summary(
     )
 
 
-def check_total_rows(layout: Layout, plan: TableInterpretation) -> None:
+def check_total_rows(layout: Layout, findings: TableInterpretation) -> None:
     """Note the 合计 rows that are not the sum of the rows above them, or of all rows."""
     if TOTAL_ROW not in layout.skipped.values():
         return
     # If hours and minutes add up to one duration, a total carries minutes over into hours. Neither
     # column can then be checked alone.
-    parts = ("hours", "minutes") if plan.adds_minutes else ()
+    parts = ("hours", "minutes") if findings.adds_minutes else ()
     columns = layout.headings_of(*{*DURATION_FIELDS, "amounts"}.difference(parts))
-    plan.notes += [
+    findings.notes += [
         Note("total_row_differs", number, layout.address(number, heading.position))
         for heading in columns
         for number in _differing_totals(layout, heading)

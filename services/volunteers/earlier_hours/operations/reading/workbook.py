@@ -14,7 +14,7 @@ from typing import NamedTuple
 from services.volunteers.earlier_hours.domain import Amount
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.reading.amounts import read_own_amounts
-from services.volunteers.earlier_hours.operations.reading.plan import TableInterpretation
+from services.volunteers.earlier_hours.operations.reading.findings import TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.row_dates import read_when
 from services.volunteers.earlier_hours.operations.reading.stated_hours import total_column
 from shared.imports.importer import ParsedRow
@@ -48,14 +48,14 @@ class Service(NamedTuple):
     """The row from which a merged cell gives it the duration, or 0."""
 
     @property
-    def plan(self) -> TableInterpretation:
-        plan: TableInterpretation = self.layout.findings
-        return plan
+    def findings(self) -> TableInterpretation:
+        findings: TableInterpretation = self.layout.findings
+        return findings
 
     @property
     def amounts(self) -> list[Amount]:
-        """The row's amounts after the corrections that rules have stored in the plan."""
-        return self.plan.adjusted.get(self.number, self.own or [])
+        """The row's amounts after the corrections that rules have stored in the findings."""
+        return self.findings.adjusted.get(self.number, self.own or [])
 
     @property
     def served(self) -> int:

@@ -29,7 +29,7 @@ from shared.imports.layout import Layout
 
 
 def open_accounts(layouts: Sequence[Layout]) -> None:
-    """Store each person's account in ``plan.accounts``, and apply corrections to the deposits.
+    """Store each person's account in ``findings.accounts``, and apply corrections to the deposits.
 
     A table whose hours are left out because it sums up other tables (``SummaryLeftOut``) is still
     read here, for its spending and balances.
@@ -69,9 +69,9 @@ def _open_account(rows: list[BankRow], *, counts_all_tables: bool) -> None:
             return
         _fill_account(account, result, served)
     for row in imported:
-        row.plan.accounts[row.key] = account
-        if account.figures and row.plan.row_notes.get(row.number) == "balance_differs":
-            del row.plan.row_notes[row.number]  # it differs by what was spent
+        row.findings.accounts[row.key] = account
+        if account.figures and row.findings.row_notes.get(row.number) == "balance_differs":
+            del row.findings.row_notes[row.number]  # it differs by what was spent
 
 
 def _fill_account(account: Account, result: Reconciliation, served: int) -> None:
@@ -98,7 +98,7 @@ def _apply_corrections(rows: Sequence[BankRow]) -> bool:
         for at, share in shares.items():
             _subtract(share, earlier[at])
         if not shares:
-            correction.plan.unmatched_corrections.add(correction.number)
+            correction.findings.unmatched_corrections.add(correction.number)
             is_whole = False
     return is_whole
 
@@ -106,9 +106,9 @@ def _apply_corrections(rows: Sequence[BankRow]) -> bool:
 def _subtract(minutes: int, deposit: BankRow) -> None:
     [amount] = deposit.amounts
     number = deposit.number
-    deposit.plan.adjusted[number] = [amount._replace(minutes=amount.minutes - minutes)]
-    deposit.plan.corrected[number] = deposit.corrected + minutes
-    deposit.plan.row_notes.setdefault(number, "corrected")
+    deposit.findings.adjusted[number] = [amount._replace(minutes=amount.minutes - minutes)]
+    deposit.findings.corrected[number] = deposit.corrected + minutes
+    deposit.findings.row_notes.setdefault(number, "corrected")
 
 
 def _build_figures(result: Reconciliation, served: int) -> BankAccount:

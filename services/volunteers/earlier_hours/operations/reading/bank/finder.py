@@ -25,7 +25,7 @@ from services.volunteers.earlier_hours.operations.reading.bank.words import (
     Role,
 )
 from services.volunteers.earlier_hours.operations.reading.bank_model import FIELDS, Bank, EntryType
-from services.volunteers.earlier_hours.operations.reading.plan import Note, TableInterpretation
+from services.volunteers.earlier_hours.operations.reading.findings import Note, TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import (
     label,
     people_in_rows,
@@ -42,14 +42,14 @@ _DAY_HEADING = re.compile("(?:交易|存取|存入|发生|记账|业务|变动|�
 
 
 class BankFinder:
-    """Sets ``plan.bank`` if a table states spending or a balance.
+    """Sets ``findings.bank`` if a table states spending or a balance.
 
     ``is_alone`` says that the file has no other table to read.
     """
 
-    def __init__(self, layout: Layout, plan: TableInterpretation, *, is_alone: bool) -> None:
+    def __init__(self, layout: Layout, findings: TableInterpretation, *, is_alone: bool) -> None:
         self._layout = layout
-        self._plan = plan
+        self._findings = findings
         self._is_alone = is_alone
         self._bank = Bank()
         self._columns = FigureColumns(layout)
@@ -60,13 +60,13 @@ class BankFinder:
         passbook = self._columns.read_passbook()
         if not self._is_bank(passbook):
             return
-        self._plan.bank = self._bank
+        self._findings.bank = self._bank
         self._assign_passbook_details(passbook.type_column if passbook else None)
         if self._wallet_is_in_points(passbook) and not self._settle_points():
             return
         self._fields.assign_all()
         if not self._layout.headings_of(*FIELDS):  # every line has turned out to be service
-            self._plan.bank = None
+            self._findings.bank = None
 
     def _drop_other_measures(self) -> None:
         """Ignore spending and balances of money, and the 剩余时长 (hours remaining) of a target."""
@@ -139,7 +139,7 @@ class BankFinder:
         for heading in unchosen(layout):
             if DESCRIPTION.fullmatch(heading.name) and heading != type_column:
                 layout.assign(heading, "title")
-                self._plan.has_new_titles = True
+                self._findings.has_new_titles = True
                 if heading.name != "说明":  # which may hold remarks about people
                     layout.covered.add(heading.name)
                 return
@@ -185,11 +185,13 @@ class BankFinder:
             bank.is_carried = False
             if hours:
                 points.offer_rate(layout, names, self._find_rate(hours[-1]))
-                self._plan.notes.append(Note("points_left_out", layout.header[-1].number, names))
+                self._findings.notes.append(
+                    Note("points_left_out", layout.header[-1].number, names)
+                )
                 layout.covered.update(item.name for item in in_points)
                 return False
             if not (self._is_alone or layout.is_on_page):
-                self._plan.bank = None
+                self._findings.bank = None
                 return False
             points.ask_for_rate(layout, names)
         if hours:

@@ -15,7 +15,7 @@ from services.volunteers.earlier_hours.operations.selection.bank_figures import 
     read_figures,
 )
 from services.volunteers.earlier_hours.operations.selection.bank_model import Bank, RowKey
-from services.volunteers.earlier_hours.operations.selection.plan import TableInterpretation
+from services.volunteers.earlier_hours.operations.selection.findings import TableInterpretation
 from services.volunteers.earlier_hours.operations.selection.row_dates import read_when
 from services.volunteers.earlier_hours.operations.selection.workbook import DETAILS, person_key
 from shared.imports.importer import ParsedRow
@@ -46,22 +46,22 @@ class BankRow(NamedTuple):
         return self.table, self.number, self.position
 
     @property
-    def plan(self) -> TableInterpretation:
-        plan: TableInterpretation = self.layout.findings
-        return plan
+    def findings(self) -> TableInterpretation:
+        findings: TableInterpretation = self.layout.findings
+        return findings
 
     @property
     def bank(self) -> Bank | None:
-        return self.plan.bank if self.plan.bank and self.plan.bank.is_carried else None
+        return self.findings.bank if self.findings.bank and self.findings.bank.is_carried else None
 
     @property
     def amounts(self) -> list[Amount]:
-        return self.plan.adjusted.get(self.number, self.own)
+        return self.findings.adjusted.get(self.number, self.own)
 
     @property
     def corrected(self) -> int:
         """The minutes that later corrections have taken from its amounts."""
-        return self.plan.corrected.get(self.number, 0)
+        return self.findings.corrected.get(self.number, 0)
 
     @property
     def cancelled_service(self) -> int:

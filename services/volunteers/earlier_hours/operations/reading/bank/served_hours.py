@@ -5,7 +5,7 @@ import re
 from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.reading.bank import points
 from services.volunteers.earlier_hours.operations.reading.bank_model import Bank, EntryType
-from services.volunteers.earlier_hours.operations.reading.plan import TableInterpretation
+from services.volunteers.earlier_hours.operations.reading.findings import TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
     filled,
@@ -30,22 +30,22 @@ def needs_hours(layout: Layout, bank: Bank | None) -> bool:
 
 
 def settle_service(
-    layout: Layout, plan: TableInterpretation, bank: Bank, *, is_alone: bool
+    layout: Layout, findings: TableInterpretation, bank: Bank, *, is_alone: bool
 ) -> None:
     """Note which figures the table has, once its hours are found, and derive missing hours."""
-    for name, slot in plan.slots.items():
+    for name, slot in findings.slots.items():
         if _TYPE_WORDS.fullmatch(slot.title):  # 存入 (deposited) in 3月存入 is no activity
-            plan.slots[name] = slot._replace(title="")
+            findings.slots[name] = slot._replace(title="")
     _note_figures(layout, bank)
-    if layout.headings_of("total") and not (bank.is_periodic or plan.slots):
-        plan.is_cumulative |= "总" in layout.headings_of("total")[0].label
+    if layout.headings_of("total") and not (bank.is_periodic or findings.slots):
+        findings.is_cumulative |= "总" in layout.headings_of("total")[0].label
     if not bank.is_carried or layout.questions:
         return
     is_balance_alone = layout.headings_of("balance") and not bank.has_inflow
     if is_balance_alone and not bank.is_passbook:
         bank.derives_service = _can_derive_service(layout, bank)
         bank.counts_as_service = bank.derives_service
-        plan.is_cumulative = True
+        findings.is_cumulative = True
     if is_alone and not bank.counts_as_service and points.SERVICE not in layout.answers:
         _propose_wallet_only(layout)
 

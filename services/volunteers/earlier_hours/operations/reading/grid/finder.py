@@ -13,10 +13,11 @@ from services.volunteers.earlier_hours.operations.reading.calendar import (
     date_numbers,
     repeat_weekly_ticks,
 )
+from services.volunteers.earlier_hours.operations.reading.findings import Slot, TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.grid.candidates import CandidateTest
 from services.volunteers.earlier_hours.operations.reading.grid.evidence import (
     APPROVED,
-    CLAIMED,
+    ASSIGNED,
     HOUR_KINDS,
     GridEvidence,
 )
@@ -26,7 +27,6 @@ from services.volunteers.earlier_hours.operations.reading.marks import (
     find_marked_days,
     settle_marks,
 )
-from services.volunteers.earlier_hours.operations.reading.plan import Slot, TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.subtotals import assign_subtotals
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
@@ -51,11 +51,11 @@ _NO_ACTIVITY = re.compile(r"信用|荣誉|(?:实际)?(?:[用耗]时)?(?:\(?[时�
 
 
 class GridFinder:
-    """Assigns the fields ``amounts`` and ``subtotals``, and fills in the plan for them."""
+    """Assigns the fields ``amounts`` and ``subtotals``, and fills in the findings for them."""
 
-    def __init__(self, layout: Layout, plan: TableInterpretation) -> None:
+    def __init__(self, layout: Layout, findings: TableInterpretation) -> None:
         self._layout = layout
-        self._plan = plan
+        self._findings = findings
         self._evidence = GridEvidence(layout)
         self._candidates = CandidateTest(self._evidence)
         self._ticks = TickColumns(self._evidence)
@@ -79,7 +79,7 @@ class GridFinder:
         # The columns are known. The remaining steps are about their cells.
         self._record_merged_cells(served)
         settle_marks(layout, served, self._evidence.marked)
-        repeat_weekly_ticks(layout, self._plan, served)
+        repeat_weekly_ticks(layout, self._findings, served)
         self._offer_absences()
         layout.covered |= {item.name for item in served if self._needs_no_confirmation(item)}
 
@@ -101,14 +101,14 @@ class GridFinder:
             # A column that the user chose as "service_counts" keeps that field, and only gets a
             # slot.
             layout.assign(heading, "amounts")
-            self._plan.slots[heading.name] = pairs.get(heading) or self._build_slot(heading)
+            self._findings.slots[heading.name] = pairs.get(heading) or self._build_slot(heading)
         if parts := [item for item in served if item not in balances]:
-            assign_subtotals(layout, self._plan, self.meanings, subtotals)
+            assign_subtotals(layout, self._findings, self.meanings, subtotals)
             self._drop_restated(parts)
         return served
 
     def _prefer_approved(self) -> None:
-        """Propose the approved hours where the only others are the claimed ones."""
+        """Propose the approved hours where the only others are the assigned ones."""
         timed = [
             h for h, m in self.meanings.items() if TIME_WORD.search(h.label) and not m.is_dated
         ]
@@ -121,12 +121,12 @@ class GridFinder:
             ]
         if len(timed) != 2:
             return
-        for approved, claimed in (timed, timed[::-1]):  # either column may come first
+        for approved, assigned in (timed, timed[::-1]):  # either column may come first
             is_approved = APPROVED.match(approved.label) or _APPROVED_BY.fullmatch(approved.label)
-            if is_approved and CLAIMED.search(claimed.label):
+            if is_approved and ASSIGNED.search(assigned.label):
                 self._layout.assign(approved, "recognised")
                 if not self._layout.is_chosen(approved):
-                    self._layout.covered.add(claimed.name)
+                    self._layout.covered.add(assigned.name)
 
     def _offer_absences(self) -> None:
         """Offer to read a word such as 假 as no hours. Otherwise its row is refused."""
@@ -221,7 +221,7 @@ class GridFinder:
         layout = self._layout
         by_slot = dict[Slot, list[Heading]]()
         for heading in sorted(parts, key=is_in_minutes):
-            by_slot.setdefault(self._plan.slots[heading.name], []).append(heading)
+            by_slot.setdefault(self._findings.slots[heading.name], []).append(heading)
         for twin, heading in (h for h in by_slot.values() if len(h) == 2 and is_in_minutes(h[1])):
             pairs = zip(column_minutes(layout, heading), column_minutes(layout, twin), strict=True)
             if all(abs((own or 0) - (other or 0)) <= 3 for own, other in pairs):
@@ -233,4 +233,4 @@ class GridFinder:
         for top, left, _, right in self._layout.merges:
             if left in by_position and right > left:
                 names = [by_position[at] for at in range(left + 1, right + 1) if at in by_position]
-                self._plan.spans[top, by_position[left]] = names
+                self._findings.spans[top, by_position[left]] = names

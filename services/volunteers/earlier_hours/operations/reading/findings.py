@@ -1,7 +1,6 @@
 """The result of interpreting a table, which tells how to read each of its rows.
 
-That result is the table's *plan*. For the columns 1月 | 2月 | 合计 (January, February, total), it
-has a ``Slot`` for each month.
+For the columns 1月 | 2月 | 合计 (January, February, total), it has a ``Slot`` for each month.
 """
 
 from collections import Counter
@@ -103,9 +102,9 @@ class TableInterpretation:
     """The rows of a passbook that cancel service which it does not list."""
 
 
-def plan_of(row: ParsedRow) -> TableInterpretation:
-    """Return the plan of a row's table. One that is read by a mapping's ``fields`` has none."""
-    return row.findings if isinstance(row.findings, TableInterpretation) else _NO_PLAN
+def findings_of(row: ParsedRow) -> TableInterpretation:
+    """Return the findings of a row's table. A mapping's ``fields`` leave them empty."""
+    return row.findings if isinstance(row.findings, TableInterpretation) else _NO_FINDINGS
 
 
-_NO_PLAN = TableInterpretation()
+_NO_FINDINGS = TableInterpretation()
