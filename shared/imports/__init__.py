@@ -8,6 +8,7 @@ All importers share these terms:
 
 - A *job* is one upload, made for one organisation. A *strict* one, as every upload on a page is,
   asks more questions.
+- A *preview* is a checked job that awaits confirmation, and its *review* the page that shows it.
 - A *layout* is one table of the file, and a *heading* is one of its columns.
 - A *field* is a column's meaning, such as "name". The field "" leaves the column unused.
 - A *caption* is the sheet's name, a title or a section title.

@@ -1,6 +1,6 @@
 """Read what a sheet's name, its title or a section title states about the rows under it.
 
-These texts are *captions*. The title 2019年3月志愿服务时长 gives its rows the year 2019 and the
+These texts are captions. The title 2019年3月志愿服务时长 gives its rows the year 2019 and the
 month 3. A date that only says when the list was made, as in 填报日期：2020年1月5日, gives nothing.
 """
 

@@ -1,7 +1,5 @@
 """Check a job's file: validate its rows, and store its review and its open questions.
 
-A *review* is what the preview page shows: the tables as they were read, and each row's result.
-
 In an outcome, ``unmapped`` means that the file cannot be read until questions are answered, and
 ``unconfirmed`` that proposals are open. Both are True or None, never False, because confirming a
 preview queries for None. ``refused`` counts the invalid rows.

@@ -1,8 +1,8 @@
 """Import column definitions and the parsers that turn cell text into values.
 
-A ``Column`` defines a *field* of an import, such as the name. The uploaded sheet's own columns are
+A ``Column`` defines a field of an import, such as the name. The uploaded sheet's own columns are
 matched to fields by their headings: 姓名, 名字 and "Full name" may all give that field. A field can
-also come from a *caption*, which is a sheet's name, title or section title.
+also come from a caption, which is a sheet's name, title or section title.
 
 Every parser takes a cell's text and the date formats of the mapping file, which most ignore.
 

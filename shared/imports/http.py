@@ -1,7 +1,6 @@
 """The import API routes, shared by every service that imports tables.
 
-A *preview* is a checked job whose file is kept until it is confirmed. A question's ``count`` is the
-number of rows that it holds up.
+A question's ``count`` is the number of rows that it holds up.
 """
 
 from collections.abc import Callable

@@ -1,6 +1,6 @@
 """Ask about a note beside a phone number, since whoever holds the phone can sign in with it.
 
-In 13800138000（儿子）, the note says that the phone is the son's. A *strict* import, such as one on
+In 13800138000（儿子）, the note says that the phone is the son's. A strict import, such as one on
 a page, asks the uploader whose it is. Any other leaves out a phone whose note names another person,
 and keeps the rest.
 """

@@ -8,7 +8,7 @@ MongoDB's cache and time limits. A batch that exceeds them on a busy machine is 
     imports_staged: {_id: <attempt>:<number>, job_id, attempt, keys, rows, record}
 
 ``keys`` identify a record across imports, so that one already stored is skipped. ``rows`` is the
-number of the file's rows that it was built from. A *preview* is a dry run whose file is kept.
+number of the file's rows that it was built from. A preview is a dry run whose file is kept.
 Confirming it sets the same job to "waiting" again with ``dry_run`` False, which is why updates
 match on both fields.
 """

@@ -1,7 +1,6 @@
 """A row of an imported table before it is parsed.
 
 A line whose cell names three people becomes three rows with one number, told apart by ``share``.
-A *mapping* holds the user's corrections (choices.py), and refers to a row as "9" or "2019年!9".
 *Captions* are the sheet's name and the titles above the row.
 """
 
@@ -42,7 +41,7 @@ ALONE = Share()
 
 
 class RowLocation(NamedTuple):
-    """Rows of a sheet in a message: "与{location:zh}相同" in Chinese, and "row {location}" in English."""
+    """Rows of a sheet in a message: "与{rows:zh}相同" in Chinese, and "row {rows}" in English."""
 
     sheet: str
     rows: int | str

@@ -1,7 +1,5 @@
 """Read the review page's form. Only what differs from the page as it was shown becomes a choice.
 
-A *card* is one decision on the page, and a *tick* a yes-or-no part of a question; see cards.py.
-
 Fields are numbered, because a heading or a question's key may be any text. The answers are:
 
     answer_3   the index of the option picked for question 3

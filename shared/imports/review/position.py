@@ -1,7 +1,7 @@
 """The part of a review that a page shows, as its URL names it.
 
 ``?table=0&page=2&show=wrong&ask=1`` shows the second page of the first table's invalid rows, beside
-the second *card*. A card is one decision that the import asks of the user (cards.py).
+the second card.
 """
 
 from collections.abc import Mapping

@@ -2,7 +2,6 @@
 
     imports_reviews: {_id: <review id>:<part>, job_id, until, data}
 
-A *review* shows how a file was understood; shared/imports/review/model.py lists its parts.
 Each check writes under a new review id, which the job names once the check has succeeded.
 """
 

@@ -7,8 +7,7 @@ judge_again  bring back those that were used in between
 finish       count the outcomes
 
 A preview skips the two "again" steps. A *change* is a record that the import added or edited;
-shared/imports/store/changes.py defines it and its outcomes. A service *uses* a record if it refers
-to it, as a sign-up refers to an imported volunteer. A *reverser* undoes one kind of change.
+shared/imports/store/changes.py defines it and its outcomes.
 
 A change's outcome is "going" (a preview would revert it), "undone", "staying" (kept for its
 ``reason``) or "gone" (already reverted by hand). A service's reply sets ``use`` on the changes that

@@ -3,8 +3,8 @@
 An import's change is "going" if the undo would revert it, and "staying" if it must be kept.
 A list's cursor is the id of its last change, without the leading "<job id>/".
 
-A *reverser* undoes and words one kind of change. In a preview's counts, ``undone`` is what would be
-reverted. An entry of ``awaited`` is "<service>/<part>". ``Words`` are (Chinese, English).
+In a preview's counts, ``undone`` is what would be reverted. An entry of ``awaited`` is
+"<service>/<part>". ``Words`` are (Chinese, English).
 """
 
 from collections.abc import Sequence

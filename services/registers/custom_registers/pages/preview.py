@@ -1,8 +1,7 @@
 """The columns of the table that previews a register while it is being defined.
 
-A custom *register* is a table whose columns an office defines. ``held`` is the uploaded spreadsheet
-from which they were suggested, if any, and a column's ``source`` identifies its column in that
-file. ``form.first`` holds the form's initial values.
+``held`` is the uploaded spreadsheet from which they were suggested, if any, and a column's
+``source`` identifies its column in that file. ``form.first`` holds the form's initial values.
 """
 
 from collections.abc import Sequence

@@ -1,9 +1,8 @@
 """The pages that list, enter, change, export and import the rows of a custom register.
 
-A *custom register* (台账) is a table whose columns an office defines for itself and the offices
-below it. Each row is a *case*, a record with a form and a workflow, so these pages extend the
-generic ``CasePages``. In a "stock" register, such as one of clubs, a row counts every year until it
-ends. In any other, such as one of donations, it counts only in the period of its date.
+Each row is a *case*, a record with a form and a workflow, so these pages extend the generic
+``CasePages``. In a "stock" register, such as one of clubs, a row counts every year until it ends.
+In any other, such as one of donations, it counts only in the period of its date.
 
 A row has four transitions, none of which deletes it:
 

@@ -1,8 +1,4 @@
-"""The totals of a file of earlier hours, and its warnings.
-
-A *time bank's* file also lists hours spent. Its balances are *carried over* into the volunteers'
-*wallets* of time credits.
-"""
+"""The totals of a file of earlier hours, and its warnings."""
 
 from collections import Counter, defaultdict
 

@@ -80,3 +80,7 @@ def test_a_value_in_the_next_cell_is_filled_there_or_kept():
 )
 def test_a_monthly_forms_headings_are_recognised(heading, content):
     assert recognise(heading) == content
+
+
+def test_a_column_of_the_month_served_holds_the_period():
+    assert recognise("服务月份") == "month"

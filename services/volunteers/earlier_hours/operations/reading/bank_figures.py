@@ -1,6 +1,6 @@
 """Read what one row of a time bank says, apart from the hours in its ordinary columns.
 
-A *time bank* lists the hours that volunteers deposit and spend. Its "change" column may hold both,
+A time bank lists the hours that volunteers deposit and spend. Its "change" column may hold both,
 and the row's ``EntryType`` decides: a change of 2 hours gives ``served=120`` in a SERVED row, and
 ``spent=120`` in a SPENT row.
 """

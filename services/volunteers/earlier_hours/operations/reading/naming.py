@@ -1,7 +1,7 @@
 """Decide which column or caption says whose hours a table holds.
 
 Usually that is the column 姓名 (name). Without one, it may be a column such as 值班人员 (person on
-duty), or a *caption*: a sheet named 王兰, or the line 姓名：王兰 above the table. In a cell,
+duty), or a caption: a sheet named 王兰, or the line 姓名：王兰 above the table. In a cell,
 同上, 同前 and 〃 mean "as above".
 """
 

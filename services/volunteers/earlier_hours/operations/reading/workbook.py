@@ -1,6 +1,6 @@
 """The amounts of a whole file by person, for the rules that relate one row to others.
 
-An *amount* is a number of minutes with a period and an activity. For example, summaries.py compares
+An amount is a number of minutes with a period and an activity. For example, summaries.py compares
 a person's amounts in a summary sheet with those in the monthly sheets.
 
 A ``Layout`` is unhashable, so ``id()`` is its key.

@@ -6,7 +6,7 @@ In a time bank, volunteers deposit the hours that they serve and spend them on r
     王兰 | 10       | 4        | 2        | 12
 
 These columns get the fields "name", "opening", "hours", "spent" and "balance". Spending lowers the
-balance that opens the volunteer's *wallet*, but never the hours served.
+balance that opens the volunteer's wallet, but never the hours served.
 
 ``finder`` recognises such a table, and ``figure_fields`` gives its columns their meanings.
 ``accounts`` adds up each person's rows, which ``..bank_figures`` reads.
