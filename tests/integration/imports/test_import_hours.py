@@ -23,7 +23,7 @@ from webtest import Upload
 
 from services.hours.earlier_hours.operations import move_imported_hours
 from services.hours.public_notices.operations import open_new_notices
-from services.volunteers.earlier_hours.operations import decisions
+from services.volunteers.earlier_hours.operations import crediting
 from services.volunteers.earlier_hours.operations.importer import HoursImporter
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.spreadsheets import fill_sheet, workbook, write_xlsx
@@ -352,7 +352,7 @@ def test_a_crash_while_publishing_is_resumed(services, monkeypatch):
             raise ConnectionAbortedError
 
     with monkeypatch.context() as patch:
-        patch.setattr(decisions, "PEOPLE_PER_BATCH", 1)
+        patch.setattr(crediting, "PEOPLE_PER_BATCH", 1)
         patch.setattr(repository, "save_step", crash_in_second_batch)
         with pytest.raises(ConnectionAbortedError):
             services.imports.work()

@@ -11,7 +11,7 @@ import pytest
 
 from deploy.health import earlier_imports
 from services.hours.earlier_hours import operations as posting
-from services.volunteers.earlier_hours.operations import decisions
+from services.volunteers.earlier_hours.operations import approval_conditions, crediting
 from tests.integration.imports import import_hours_helpers as earlier
 from tests.integration.imports.import_hours_helpers import HEADINGS, LI, SHEN, browse
 from tests.integration.imports.lists import TOWN
@@ -271,8 +271,9 @@ def approve_as_in_0_6(services, monkeypatch):
     def approve_unchecked(job):
         forget_new_fields(services)
         with monkeypatch.context() as patch:
-            patch.setattr(decisions, "find_unmet_dependency", lambda *_, **__: None)
-            patch.setattr(decisions, "may_count_twice", lambda *_: False)
+            for module in (approval_conditions, crediting):
+                patch.setattr(module, "find_unmet_dependency", lambda *_, **__: None)
+                patch.setattr(module, "may_count_twice", lambda *_: False)
             services.apply(job)
         forget_new_fields(services)
 

@@ -8,7 +8,7 @@ from flask import g
 from webtest import Upload
 
 from services.registers.annual_archives.api import list_papers
-from services.registers.custom_registers.cases import importing
+from services.registers.custom_registers.cases import import_writing, importing
 from services.registers.import_export.cases.jobs import run_imports
 from shared.annual_archives.items import Scope
 from tests.integration.registers.custom_registers.conftest import Workshops, problem
@@ -97,6 +97,7 @@ def test_a_preview_is_checked_again_after_the_definition_changes(workshops, coun
 
 def test_a_file_beyond_the_limit_is_refused_whole(workshops, monkeypatch):
     monkeypatch.setattr(importing, "MAX_ROWS", 2)
+    monkeypatch.setattr(import_writing, "MAX_ROWS", 2)
     job = workshops.finish(workshops.upload(UNTIDY))
     assert "up to 2 rows" in job["problems"][0]["en"]
     assert workshops.names() == []
