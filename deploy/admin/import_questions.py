@@ -1,16 +1,7 @@
 """Print an import's open questions, or ask them on a terminal.
 
-An import asks instead of guessing, for example which year a file's dates belong to. Each question
-here is the JSON of a ``shared.imports.questions.Question``, with its text under "zh" and "en":
-
-options  the possible answers; each has ``choices``, the part of a mapping file that gives it
-typed    where a free-text answer belongs, such as ["constants", "year"]; empty if none is accepted
-group    a [Chinese, English] label for questions whose first options can be accepted together
-ticks    yes-or-no questions that replace the options. Yes gives the choices in ``on``, and no those
-         in ``off``. ``is_on`` is the default, but a tick that ``is_open`` has no default.
-
-``Choices`` is a mapping file in memory: the corrections that are uploaded with a spreadsheet, such
-as {"constants": {"year": "2024"}}. ``|`` combines two, and an empty one answers nothing.
+Each question here is the JSON of a ``shared.imports.questions.Question``, with its text under "zh"
+and "en". Answers are returned as ``Choices``, which go into the mapping file.
 """
 
 import json

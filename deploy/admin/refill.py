@@ -1,15 +1,7 @@
 """Replay events from the publishers' histories, for new handlers and lost queues.
 
-Each service keeps a history of the events it has published. Refilling sends those events to a
-handler's queue again. A handler's name, such as ``activities.keep_volunteer``, starts with its
-service and is also the name of its queue.
-
-``seen`` is the workers' last stored snapshot of their service's queues. Its ``trouble`` names the
-error if the queues could not be read. ``at`` is its time, and ``queues`` has one {handler, waiting,
-dead} for each queue, with the counts of waiting messages and of dead letters.
-
-A stored ``Message`` is a compressed ``body`` with ``count`` events of one ``type``. A type starts
-with the service that publishes it, as in "hours.hours_credited".
+A handler's name, such as ``activities.keep_volunteer``, starts with its service and is also the
+name of its queue. An event's type starts with its publisher, as in "hours.hours_credited".
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
@@ -80,7 +72,6 @@ def refill(
 
 def handlers_needing_replay(database_of: Callable[[str], Db]) -> list[str]:
     """List the handlers that need a replay: new ones, and those whose replica gained a field."""
-    # REPLAY_HANDLERS are those that also need the events from before their queue existed.
     handlers = [handler for handler in REPLAY_HANDLERS if not has_run(handler, database_of)]
     for handler, (collection, field) in _ADDED_FIELDS.items():
         replica = database_of(handler.partition(".")[0])[collection]

@@ -1,11 +1,8 @@
-"""The list of the files that the nightly backup wrote to each place. Only these are ever pruned.
+"""The catalogue, a JSON file in the backup folder. Only the files that it lists are ever pruned.
 
-A place is the backup folder, the folder for copies, or an S3 bucket. One JSON file in the backup
-folder lists the files of all places. A "good" file was read back after writing (``is_checked``) and
-still has its recorded size. Each place keeps its three newest good files, however old they are.
-
-The clock is "trusted" while ``clock_guard`` finds nothing wrong with it. A file with no time, or
-with a future one, starts to age at the next pruning.
+Each destination keeps its three newest good files, however old they are. A file is good if it was
+read back after writing and still has its recorded size. A file with no time, or with a future one,
+starts to age at the next pruning.
 """
 
 import json

@@ -1,11 +1,8 @@
 """One run of the nightly backup: write, check, copy and prune. ``watch`` runs this module.
 
-A "place" holds backups: the backup folder, the folder for copies, or an S3 bucket. The catalogue
-lists the files that were written to each. If tonight's backup exists already, a run only makes its
-missing copies and prunes.
-
-A restored installation is "held" until somebody confirms that it is the live one. It still writes
-backups, but neither copies nor prunes them. Nothing is pruned while the clock looks wrong either.
+If tonight's backup exists already, a run only makes its missing copies and prunes. A restored
+installation neither copies nor prunes until somebody confirms that it is the live one. Nothing is
+pruned while the clock looks wrong either.
 """
 
 import fcntl

@@ -99,9 +99,8 @@ def read(values: Mapping[str, str]) -> BackupSettings:
 def backup_folder(values: Mapping[str, str]) -> Path:
     if chosen := values.get("BACKUP_FOLDER"):
         return Path(chosen)
-    # STATE is the data folder in use. On an installed server it is layout.DATA
-    # (/var/lib/kindhours), and the backups go to /var/backups/kindhours.
-    return layout.BACKUPS if STATE == layout.DATA else STATE / "backups"
+    is_installed_server = STATE == layout.DATA
+    return layout.BACKUPS if is_installed_server else STATE / "backups"
 
 
 def find_problems(values: Mapping[str, str]) -> Iterator[tuple[str, str]]:

@@ -4,12 +4,8 @@ A restore loads the databases and deletes the services' queues. ``migrate`` recr
 replays recent events into them. Once the services have processed those, the data is verified. The
 target is the local stack, external servers (with ``MONGO_URI``), or a rehearsal's temporary stack.
 
-The old server may still be running, so a restored copy is "held": it sends no messages until it is
-confirmed as live. ``pause_endpoints`` likewise pauses its webhooks.
-
-STATE is the local data folder, which is ``layout.DATA`` on an installed server. SERVICE is the
-service whose database also holds the status of backups and checks. A backup's ``parts`` are
-streamed from the file, and can be read only once.
+The old server may still be running, so a restored copy sends no messages and calls no webhooks
+until it is confirmed as live. The backup is streamed, so its ``parts`` can be read only once.
 """
 
 import os
@@ -178,8 +174,8 @@ def _is_verified_later(when: str | None, manifest: Manifest) -> bool:
 def _read_secrets(file: BinaryIO, backup: BinaryIO) -> tuple[dict[str, str], Header | None]:
     """Return the file's secrets, and the backup's first line if it was read to unseal them.
 
-    A "sealed" file is an administrator's encrypted download. The backup may be standard input,
-    which cannot be rewound, so the caller must pass the header on to ``decrypt_blocks``.
+    The backup may be standard input, which cannot be rewound, so the caller must pass the header on
+    to ``decrypt_blocks``.
     """
     content = file.read(MAX_BYTES)
     if not is_sealed(content):

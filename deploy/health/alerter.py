@@ -6,9 +6,8 @@ used, and the writes wait in memory. The history is stored so that a restart rep
 bus_seen   _id "health_alerts", history (see alert_policy), has_reached: whether the last message
            went out on any channel
 
-``AlertHistory.advance`` decides when a message is due, and returns its occasion: "fault",
-"reminder" or "all_clear". Every administrator gets it in the inbox. It is also sent over each
-"route": an email address, a phone or the WeCom group. One working route is enough.
+Every administrator gets a message in the inbox. It also goes to each email address and phone and to
+the WeCom group, of which one must work.
 """
 
 from collections.abc import Callable, Sequence
@@ -146,8 +145,7 @@ class Alerter:
     def _send(self, notice: _Notice, faults: Sequence[Check], now: datetime) -> None:
         """Try every route, and retry later if none works.
 
-        A route is one administrator's email address or phone, or the WeCom group. Volunteers read
-        that group, so it gets no details.
+        Volunteers read the WeCom group, so it gets no details.
 
         An SMS has a fixed text, so it cannot give an all-clear. No SMS is sent while an earlier one
         is unsaved, because the daily SMS allowance counts only stored messages.

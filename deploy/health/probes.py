@@ -1,8 +1,7 @@
 """The registry of checks that ``kindhours doctor`` prints and ``kindhours watch`` records.
 
 A status is "ok", "warning", "failing", or "unknown" if the probe raised an error. To add a check,
-write a function that returns a status with its text, and list it in ``PROBES``. ``store.SERVICE``
-is the service whose database also holds the recorded results.
+write a function that returns a status with its text, and list it in ``PROBES``.
 """
 
 import os
@@ -190,9 +189,6 @@ def _desks(site: Installation) -> Finding | None:
     """Count the rights desk members who lack the two-step verification that the baseline requires.
 
     They cannot open help requests. The check fails if a desk has nobody who can.
-
-    A rights desk (权益岗) is the group that handles an organisation's help requests, and a seat is
-    one membership of it. The baseline is an optional, stricter security setting.
     """
     seats = list_desk_seats(site.database_of("volunteers")) if read_baseline(environment()) else []
     if not (members := len({seat.volunteer_id for seat in seats if not seat.has_second_factor})):

@@ -1,16 +1,7 @@
 """Check that credited hours match attendances, visits and back-entries (invariants I1 and I3).
 
-A journal is one ledger transaction: a credit of hours or its reversal. A chain is the journals of
-one attendance, in order. A back-entry records hours afterwards, without a check-in.
-
-An interval is an attendance's check-in and check-out; a correction raises its ``revision``. Merging
-duplicate profiles moves journals to another volunteer, so both sides are compared ``by_origin``:
-under the volunteer for whom they were first written. ``merged_ids`` marks a merge's journals.
-
-A check yields one message for each fault. ``merge_join`` pairs two streams that must be sorted by
-key, and yields (key, left, right) with None for a missing side. Here the key is a volunteer's id,
-and each side is a dict by attendance id. The "active" credit is a chain's last journal, unless that
-is a reversal.
+Merging duplicate profiles moves journals to another volunteer, so both sides are compared by
+origin. Each side is one volunteer's records by attendance id.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Set

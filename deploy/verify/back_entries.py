@@ -1,13 +1,10 @@
 """Check that each back-entry has proof, and a submitter and approver other than the volunteer.
 
-A back-entry records hours afterwards for a volunteer who did not check in. An office of one may
-do without the other person: ``decided_alone`` on the entry lets the volunteer submit it herself,
-and on its ``decision`` lets the submitter or the volunteer approve it. The submitter of a batch
-may have a line of her own in it, which rests on its approver.
+An office of one may do without the other person: ``decided_alone`` on the entry lets the volunteer
+submit it herself, and on its ``decision`` lets the submitter or the volunteer approve it. The
+submitter of a batch may have a line of her own in it, which rests on its approver.
 
-A ``chain`` is the ledger transactions (journals) of one back-entry, in order. The first has
-``evidence``, a copy of who submitted and approved which proof. ORIGIN is the volunteer for whom a
-record was written, before any merge of duplicate profiles.
+The first journal's ``evidence`` is a copy of who submitted and approved which proof.
 """
 
 from collections.abc import Iterator, Mapping

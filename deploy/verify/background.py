@@ -3,8 +3,8 @@
 It checks what has changed since the checkpoint, or everything if there is none. An event that is
 still being processed looks like a fault, so a finding counts only if a second reading repeats it.
 
-The checkpoint is the point up to which the data is verified. The ``target`` is the next checkpoint:
-the first attempt fixes it, and later attempts skip the checks that have passed since then.
+The first attempt fixes the ``target``, which is the next checkpoint. Later attempts skip the checks
+that have passed since then.
 """
 
 import os

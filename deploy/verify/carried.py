@@ -1,11 +1,8 @@
 """Check the balances that imports carried into wallets against those that were approved.
 
-An import of earlier hours can include a volunteer's time credits from another system. A "group" is
-one volunteer's rows in one import, and its ``bank`` holds the minutes deposited and spent there. A
-"carry" is the ledger transaction (journal) that puts them into the wallet, stored as "purse".
-
-A "chain" is one group's journals: carry:<volunteer id>:<import id>-000, -001 and so on. Even
-numbers are carries, and odd ones reverse them. The chain of a reversed import ends in ``is_final``.
+A volunteer's rows in an import may have a ``bank``: the minutes deposited and spent in another
+system. The journals carry:<volunteer id>:<import id>-000, -001 and so on alternately put them into
+her wallet and take them back. The last journal of a reversed import has ``is_final``.
 """
 
 from collections.abc import Iterator

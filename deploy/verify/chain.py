@@ -1,11 +1,7 @@
-"""Check the ledgers' hash chains and their seals, the signed checkpoints (invariant I8).
+"""Check the ledgers' hash chains and their signed seals (invariant I8).
 
-A journal is one ledger transaction. Journals are hashed into numbered blocks (stored as "page"),
-which form chains. A chain's head records the number and digest of its last block. A seal signs a
-block's digest and links to the previous seal. Heads and seals thus "claim" that a block exists.
-
-The scope's ``checkpoint`` is not a seal. It holds the heads at the last successful check, and only
-the blocks after them are read.
+Heads and seals each name a block that must exist. With a checkpoint, only the blocks after its
+heads are read.
 """
 
 from collections.abc import Callable, Iterable, Iterator

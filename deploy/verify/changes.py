@@ -1,12 +1,4 @@
-"""Find what has changed since a checkpoint, from the event histories and the ledgers' blocks.
-
-A checkpoint says how far the data is verified: a time for events, and the last block ("head") of
-each hash chain of the ledgers. A block lists journals, which are ledger transactions.
-
-An "issuer" is the monthly account from which an organisation credits hours, such as
-issued:<organisation id>:2026-03. A "volume" is the month under which a journal is indexed, such as
-202603. ``has_moves`` means that an organisation may have moved in the tree.
-"""
+"""Find what has changed since a checkpoint, from the event histories and the ledgers' blocks."""
 
 from collections.abc import Iterable
 from dataclasses import replace

@@ -1,20 +1,8 @@
 """Check the time-credit ledger: earnings, zero sums and wallet balances (invariants I3 to I5).
 
-Time credits (stored as "currency") are spendable minutes earned by volunteering. A journal is one
-double-entry transaction between wallets (stored as "purses"). ``verifier`` lists the invariants.
-
-A "credit" here is a journal of the hours ledger. An earning names its credit in ``refers`` and has
-the id earn:<credit id>. It moves minutes to the volunteer from the organisation's "minted:" wallet,
-which may therefore be negative.
-
-A journal's ``lines`` are {purse, minutes}, with positive minutes going into the wallet. A credit
-has two lines: the volunteer's account, then the organisation's "issued:" account. A credit that a
-merge of duplicate profiles moved names the first profile in ``merged_from``, and the original
-credit in ``continues``.
-
-``databases.scope`` may limit a check to what has changed. Its ids are None if everything is
-checked, and ``among`` then gives an empty filter. ``merge_join`` pairs two streams that must be
-sorted by key, and yields (key, left, right) with None for a missing side.
+Time credits are stored as "currency", and wallets as "purses". An earning has the id
+earn:<credit id>, and names that credit of hours in ``refers``. It moves minutes to the volunteer
+from the organisation's "minted:" wallet, which may therefore be negative.
 """
 
 from collections import Counter

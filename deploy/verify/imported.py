@@ -1,12 +1,7 @@
 """Check imported hours against the rows that were approved (invariants I1 to I3).
 
-A group is one volunteer's rows in one import. A chain is the journals of one row, in order.
-A journal is one ledger transaction. Credits and reversals alternate, so ``chain[::2]`` is the
-credits. A credit is "withheld" if a merge of duplicate profiles moved it with zero minutes.
-
-A group's id is "<import id>:<volunteer id>", with the volunteer from before any merge (ORIGIN). A
-row's ``key`` identifies it, and its journals' ids end in -000, -001 and so on. ``merge_join`` pairs
-two streams that must be sorted by key, and yields (key, left, right) with None for a missing side.
+One volunteer's rows in one import are stored as a group, with the id "<import id>:<origin>". Each
+row has a chain of journals. A merge of profiles withholds a credit by moving it with zero minutes.
 """
 
 from collections.abc import Iterator

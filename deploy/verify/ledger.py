@@ -1,17 +1,4 @@
-"""Check the hours ledger: no double counting, zero sums and balances (invariants I2, I4, I5).
-
-A journal is one double-entry transaction: a credit of hours or its reversal. It moves minutes
-between an organisation's ``issued:`` account and a volunteer's account. A chain is the journals of
-one attendance, in order. ``verifier`` lists the invariants.
-
-A journal has two ``lines`` of {account, minutes}: the volunteer's, then the issuer's. ``journals``
-yields (volunteer id, chains by attendance id), without imported hours. The "active" credit is a
-chain's last journal, unless that is a reversal.
-
-``databases.scope`` may limit a check to what has changed. Its ids are None if everything is
-checked, and ``among`` then gives an empty filter. ``merge_join`` pairs two streams that must be
-sorted by key, and yields (key, left, right) with None for a missing side.
-"""
+"""Check the hours ledger: no double counting, zero sums and balances (invariants I2, I4, I5)."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator

@@ -1,15 +1,4 @@
-"""Check that events, inbox messages and totals match the stored records (invariant I6).
-
-A journal is one ledger transaction: a credit of hours or its reversal. A message is an entry in a
-volunteer's inbox, and its ``kind`` is its event's type without the service's name.
-
-A merge joins two profiles of one person and can be undone. What it moves names the original profile
-in ``merged_from``, and the ledger events that it causes have ``merged_ids``.
-
-With a ``checkpoint``, ``databases.scope`` covers only what has changed since then. Otherwise its
-ids are None, and ``among`` gives an empty filter. ``merge_join`` pairs two streams that must be
-sorted by key, and yields (key, left, right) with None for a missing side.
-"""
+"""Check that events, inbox messages and totals match the stored records (invariant I6)."""
 
 from collections.abc import Iterator
 from datetime import datetime

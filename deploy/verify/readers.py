@@ -1,14 +1,4 @@
-"""Database readers for the consistency checks.
-
-Records are streamed one volunteer at a time, so memory use does not grow with the ledger.
-
-A journal is one ledger transaction: a credit of hours or its reversal. A chain is the journals of
-one attendance, in order. Their ids are "<attendance id>-000", "-001" and so on. A journal has two
-``lines`` of {account, minutes}: the volunteer's, then the organisation's.
-
-A scope limits the readers to what has changed since its ``checkpoint``, the point up to which the
-data is verified. Without a checkpoint, its filters are empty and everything is read.
-"""
+"""Open the databases, and stream their records in key order for the consistency checks."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager

@@ -1,14 +1,11 @@
 """Check the figures behind registers, plans and reports against the hours ledger.
 
-The registers service stores "fact rows" in ``lines``, and their monthly totals (the "rollup") in
-``months``. In a fact row:
+The registers service stores fact rows in ``lines``, and their monthly totals in ``months``. An
+attendance's row looks like this; one of imported hours also has a ``journal``, and may have only a
+month or a year as its ``day``:
 
-what     the type of fact; "presence" is attendance, and ``people`` counts the attendances
-who      the volunteer
-path     the ids from the top of the tree down to the organisation, as "/id/id/"
-day      the local date; imported hours may have only a month or a year
-journal  the ledger transaction, only for imported hours
-fen      money, in hundredths of a yuan
+    {"what": "presence", "who": "<volunteer>", "path": "/<county>/<town>/", "day": "2026-03-05",
+     "people": 1, "minutes": 120}
 
 A row with ``for`` but no ``what`` is stored but not counted.
 """

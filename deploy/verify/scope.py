@@ -1,8 +1,6 @@
 """The records that a check reads: all of them, or those that have changed since a checkpoint.
 
-A journal is one ledger transaction. Its "volume" is the month under which it is indexed, such as
-202603, or 0 for imported hours. The methods return MongoDB filters, which are empty if everything
-is in scope.
+The methods return MongoDB filters, which are empty if everything is in scope.
 """
 
 from collections.abc import Mapping, Sequence
@@ -31,11 +29,12 @@ class Scope:
 
     volunteer_ids  people whose hours changed, and all profiles that they were ever merged with
     journal_ids    the new journals of the hours ledger
-    issuers        the organisations' monthly accounts in those journals
+    issuers        the organisations' accounts in those journals, such as issued:<id>:2026-03
     volumes        the ledger volumes that can hold journals of those accounts
     months         the months, such as 2026-03, whose statistics are recounted
     currency_ids   the new journals of the time-credit ledger
     wallets        the wallets in those journals
+    has_imports    whether the statistics of imported hours may have changed
     """
 
     checkpoint: Checkpoint | None = None

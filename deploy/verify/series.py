@@ -1,20 +1,8 @@
-"""Check the running counts behind the overview, Today, totals and the report against a recount.
+"""Recount the running totals behind the overview, Today, the totals page and the report.
 
-The series sum everyone's records, so only a check of everything compares them. A scope with a
-``checkpoint`` covers only recent changes.
-
-series    one organisation's counts for one year, with the id "<year>|<organisation>"
-slot      a date within a series, such as "0305" for 5 March
-place     a year and an organisation's path in that year, such as "2026/id/id/"
-fact row  one countable fact, such as an attendance, in the registers' collection ``lines``
-history   one volunteer's days of service, by place
-sheet     the sums of the sessions and courses held in a year or a month
-subject   the ledger's amounts for one year of a volunteer, an activity or an organisation
-
-Places and the ids of series, sheets and subjects start with their year, which ``[:4]`` reads.
-
-A ``Tally`` is a Counter of the amounts that the series should hold. ``merge_join`` pairs two
-streams that must be sorted by key, and yields (key, left, right) with None for a missing side.
+The totals sum everyone's records, so a check of recent changes skips them. Their ids and the
+stored ``places`` start with a year, as in "2026|<organisation>" and "2026/<id>/<id>/", so they are
+compared one year at a time.
 """
 
 from collections import Counter

@@ -1,9 +1,8 @@
 """Read confirmed visits as attendances, and check that a second person confirmed each.
 
-A volunteer's visit to a family earns hours once it is confirmed. Its ``credit`` is what was sent to
-the hours ledger, and counts unless it is ``void``. If a merge of duplicate profiles makes the
-visitor and the confirmer one person, the visit ``is_withheld``. A confirmation that is marked
-``decided_alone`` needs no second person.
+A visit's ``credit`` is what was sent to the hours ledger, and counts unless it is ``void``. If a
+merge of duplicate profiles makes the visitor and the confirmer one person, the visit
+``is_withheld``. A confirmation with ``decided_alone`` needs no second person.
 """
 
 from collections.abc import Iterator
