@@ -44,5 +44,5 @@ def new_setup_link(stack: Stack) -> str | None:
     return stack.fork_module("volunteers", "deploy.setup_link").strip() or None
 
 
-def mark_own_office(folder: Path) -> None:
+def record_own_office(folder: Path) -> None:
     (folder / _MARKER).write_text("No example and no trial accounts are ever added here.\n")

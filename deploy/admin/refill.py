@@ -87,8 +87,8 @@ def record_lost_queues(queues: Collection[str], database_of: Callable[[str], Db]
     """
     for handler in queues:
         if has_run(handler, database_of):
-            seen = database_of(handler.partition(".")[0])[kernel.BUS_STATUS]
-            seen.update_one(_LOST, {"$addToSet": {"handlers": handler}}, upsert=True)
+            bus_status = database_of(handler.partition(".")[0])[kernel.BUS_STATUS]
+            bus_status.update_one(_LOST, {"$addToSet": {"handlers": handler}}, upsert=True)
 
 
 def restore_lost(amqp_uri: str, database_of: Callable[[str], Db]) -> int:
@@ -97,14 +97,14 @@ def restore_lost(amqp_uri: str, database_of: Callable[[str], Db]) -> int:
     The replay starts a day before the workers last checked the queues. Handlers that were lagging
     get the full history.
     """
-    markers = (database_of(service)[kernel.BUS_STATUS].find_one(_LOST) for service in SERVICES)
-    lost = {handler for marker in markers if marker for handler in marker["handlers"]}
+    records = (database_of(service)[kernel.BUS_STATUS].find_one(_LOST) for service in SERVICES)
+    lost = {handler for record in records if record for handler in record["handlers"]}
     if not lost:
         return 0
     at = max(
-        seen["at"]
+        snapshot["at"]
         for service in SERVICES
-        if (seen := bus_store.load_snapshot(database_of(service)))
+        if (snapshot := bus_store.load_snapshot(database_of(service)))
     )
     late = lagging_handlers(database_of, at) & lost
     sent = sum(
@@ -124,31 +124,31 @@ def lagging_handlers(database_of: Callable[[str], Db], at: datetime) -> set[str]
     lagging = set[str]()
     for service in SERVICES:
         database = database_of(service)
-        seen = bus_store.load_snapshot(database)
+        snapshot = bus_store.load_snapshot(database)
         # A worker's heartbeat lists the handlers that have "stopped" after too many failures, and
         # those that are "held": retrying an event. Either kind may be far behind.
-        beats = list(database[kernel.HEARTBEATS].find())
-        if seen is None or seen["trouble"] or at - seen["at"] > UNRESPONSIVE_AFTER:
+        heartbeats = list(database[kernel.HEARTBEATS].find())
+        if snapshot is None or snapshot["trouble"] or at - snapshot["at"] > UNRESPONSIVE_AFTER:
             lagging |= {handler for handler in SUBSCRIPTIONS if handler.startswith(f"{service}.")}
             continue
         queues = (
             queue
-            for queue in seen["queues"]
+            for queue in snapshot["queues"]
             if queue["dead"] or queue["waiting"] >= BACKLOG_THRESHOLD
         )
         lagging |= {queue["handler"] for queue in queues}
         lagging |= {
             handler
-            for beat in beats
-            for handler in (*beat.get("stopped", ()), *beat.get("held", ()))
+            for heartbeat in heartbeats
+            for handler in (*heartbeat.get("stopped", ()), *heartbeat.get("held", ()))
         }
     return lagging
 
 
 def has_run(handler: str, database_of: Callable[[str], Db]) -> bool:
     """Return whether a worker has reported on the handler's queue."""
-    seen = bus_store.load_snapshot(database_of(handler.partition(".")[0]))
-    return seen is not None and handler in [queue["handler"] for queue in seen["queues"]]
+    snapshot = bus_store.load_snapshot(database_of(handler.partition(".")[0]))
+    return snapshot is not None and handler in [queue["handler"] for queue in snapshot["queues"]]
 
 
 def _read_history(database: Db, kinds: Sequence[str], since: datetime | None) -> Iterator[Message]:

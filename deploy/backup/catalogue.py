@@ -19,7 +19,7 @@ _START_JITTER = timedelta(hours=1)
 """Keeps a backup from surviving a 31st day because tonight's run began a minute earlier."""
 
 
-class Place(Protocol):
+class Destination(Protocol):
     """A folder or bucket that holds backups."""
 
     @property
@@ -38,29 +38,31 @@ class Entry(TypedDict):
 
 
 class Catalogue:
-    """The entries of each place, in the order of writing, which no clock can disturb."""
+    """The entries of each destination, in the order of writing, which no clock can disturb."""
 
     def __init__(self, folder: Path) -> None:
         self._file = folder / FILE
         self._own_address = str(folder)
-        self._places: dict[str, list[Entry]]
+        self._destinations: dict[str, list[Entry]]
         try:
-            self._places = json.loads(self._file.read_text())
+            self._destinations = json.loads(self._file.read_text())
         except (FileNotFoundError, ValueError):  # unlisted files are merely never pruned
-            self._places = {}
+            self._destinations = {}
 
-    def entries(self, place: Place) -> list[Entry]:
-        key = "." if place.address == self._own_address else place.address  # the folder may move
-        return self._places.setdefault(key, [])
+    def entries(self, destination: Destination) -> list[Entry]:
+        key = (
+            "." if destination.address == self._own_address else destination.address
+        )  # the folder may move
+        return self._destinations.setdefault(key, [])
 
-    def add(self, place: Place, entry: Entry) -> None:
-        entries = self.entries(place)
+    def add(self, destination: Destination, entry: Entry) -> None:
+        entries = self.entries(destination)
         entries[:] = [*(other for other in entries if other["name"] != entry["name"]), entry]
         self._save()
 
-    def prune(self, place: Place, now: datetime) -> None:
+    def prune(self, destination: Destination, now: datetime) -> None:
         """Delete expired files, except the newest good ones. ``now`` must be trusted."""
-        entries = self.entries(place)
+        entries = self.entries(destination)
         good_count = 0
         for entry in entries[::-1]:
             if entry["written_at"] is None or entry["written_at"] > now.timestamp():
@@ -69,14 +71,14 @@ class Catalogue:
             is_expired = age > RETENTION - _START_JITTER
             if good_count >= ALWAYS_KEPT and not is_expired:
                 continue
-            size = place.size_of(entry["name"])
+            size = destination.size_of(entry["name"])
             if good_count < ALWAYS_KEPT and entry["is_checked"] and size == entry["size"]:
                 good_count += 1
             elif is_expired:
                 if size == entry["size"]:  # otherwise it is gone, or somebody replaced it
-                    place.delete(entry["name"])
+                    destination.delete(entry["name"])
                 entries.remove(entry)
         self._save()
 
     def _save(self) -> None:
-        write_private(self._file, json.dumps(self._places, indent=1))
+        write_private(self._file, json.dumps(self._destinations, indent=1))

@@ -93,9 +93,9 @@ def _judge(state: BackupStatus, now: datetime) -> tuple[Status, list[Bilingual]]
 def _judge_copies(state: BackupStatus, *, is_running: bool) -> tuple[Status, list[Bilingual]]:
     if state.get("is_copy_on_same_disk"):
         return "warning", [_SAME_DISK]
-    if places := state.get("copied_to"):
+    if addresses := state.get("copied_to"):
         return "ok", [
-            Bilingual(f"已复制到 {'、'.join(places)}。", f"Copied to {' and '.join(places)}.")
+            Bilingual(f"已复制到 {'、'.join(addresses)}。", f"Copied to {' and '.join(addresses)}.")
         ]
     return ("ok", [_RUNNING]) if is_running else ("warning", [_NO_COPY])
 

@@ -17,7 +17,7 @@ from typing import Protocol
 
 from deploy.backup import settings as backup_settings
 from deploy.backup import status
-from deploy.backup.catalogue import Catalogue, Entry, Place
+from deploy.backup.catalogue import Catalogue, Destination, Entry
 from deploy.backup.contents import read
 from deploy.backup.encryption import decrypt_blocks
 from deploy.backup.failures import BackupFailed, explain, not_mounted
@@ -53,7 +53,7 @@ class AlreadyRunning(Exception):
     """Raised when another nightly backup is in progress."""
 
 
-class CopyPlace(Place, Protocol):
+class CopyDestination(Destination, Protocol):
     def require_available(self, *, was_used: bool) -> None: ...
     def store(self, file: Path) -> None: ...
 
@@ -155,19 +155,21 @@ class NightlyBackup:
         copied_to = []
         failures = []
         is_on_same_disk = False
-        for place in self._copy_places():
+        for destination in self._copy_destinations():
             try:
-                place.require_available(was_used=bool(catalogue.entries(place)))
-                self._prune(catalogue, place)
-                if place.address not in done:
-                    self._copy(catalogue, place, last)
-                copied_to.append(place.address)
-                self._prune(catalogue, place)
-                is_on_same_disk |= isinstance(place, CopyFolder) and place.is_on_server_disk()
+                destination.require_available(was_used=bool(catalogue.entries(destination)))
+                self._prune(catalogue, destination)
+                if destination.address not in done:
+                    self._copy(catalogue, destination, last)
+                copied_to.append(destination.address)
+                self._prune(catalogue, destination)
+                is_on_same_disk |= (
+                    isinstance(destination, CopyFolder) and destination.is_on_server_disk()
+                )
             except Exception as error:
-                cause = explain(error, place.address)
-                zh = f"异地副本（{place.address}）出错："
-                en = f"The copy at {place.address} failed."
+                cause = explain(error, destination.address)
+                zh = f"异地副本（{destination.address}）出错："
+                en = f"The copy at {destination.address} failed."
                 failures.append(Bilingual(zh + cause.zh, f"{en} {cause.en}"))
         try:
             self._prune(catalogue, Folder(self.settings.folder))
@@ -185,10 +187,10 @@ class NightlyBackup:
             raise BackupFailed(Bilingual(zh, f"{last['name']} was written. {en}"))
 
     def _is_held(self) -> bool:
-        """Return whether this is a restored copy, whose places may hold the live one's backups."""
+        """Return whether this is a restored copy, which could prune the live one's backups."""
         return restore_hold.is_held(self.client[f"kindhours_{restore_hold.OWNER}"])
 
-    def _copy_places(self) -> Iterator[CopyPlace]:
+    def _copy_destinations(self) -> Iterator[CopyDestination]:
         if self._is_held():
             return
         if self.settings.copy_folder:
@@ -198,23 +200,23 @@ class NightlyBackup:
 
             yield Bucket(self.settings.s3)
 
-    def _copy(self, catalogue: Catalogue, place: CopyPlace, last: LastBackup) -> None:
-        is_own = any(entry["name"] == last["name"] for entry in catalogue.entries(place))
-        if not is_own and place.size_of(last["name"]) is not None:
+    def _copy(self, catalogue: Catalogue, destination: CopyDestination, last: LastBackup) -> None:
+        is_own = any(entry["name"] == last["name"] for entry in catalogue.entries(destination))
+        if not is_own and destination.size_of(last["name"]) is not None:
             raise BackupFailed(_NAME_TAKEN)
         # List the file first, so that a retry recognises an interrupted copy as its own.
-        catalogue.add(place, self._entry(last, is_checked=False))
-        place.store(self.settings.folder / last["name"])
-        catalogue.add(place, self._entry(last, is_checked=True))
+        catalogue.add(destination, self._entry(last, is_checked=False))
+        destination.store(self.settings.folder / last["name"])
+        catalogue.add(destination, self._entry(last, is_checked=True))
 
     def _entry(self, last: LastBackup, *, is_checked: bool) -> Entry:
         is_trusted = clock_guard.is_trusted(self.database, self.clock())
         at = last["at"].timestamp() if is_trusted else None
         return Entry(name=last["name"], size=last["size"], written_at=at, is_checked=is_checked)
 
-    def _prune(self, catalogue: Catalogue, place: Place) -> None:
+    def _prune(self, catalogue: Catalogue, destination: Destination) -> None:
         if clock_guard.is_trusted(self.database, now := self.clock()) and not self._is_held():
-            catalogue.prune(place, now)
+            catalogue.prune(destination, now)
 
 
 def run(*, force: bool) -> Path:

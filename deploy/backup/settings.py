@@ -70,7 +70,8 @@ class BackupSettings:
 
     @property
     def copy_addresses(self) -> list[str]:
-        return [str(place) for place in (self.copy_folder, self.s3 and self.s3.address) if place]
+        addresses = (self.copy_folder, self.s3 and self.s3.address)
+        return [str(address) for address in addresses if address]
 
 
 class BadSettings(Exception):

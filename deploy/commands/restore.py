@@ -18,7 +18,7 @@ from rich.console import Console
 
 from deploy import layout
 from deploy.admin.opened_file import InputFile
-from deploy.admin.own_office import mark_own_office
+from deploy.admin.own_office import record_own_office
 from deploy.backup import rehearsal, status
 from deploy.backup.contents import Document, DocumentBatch, Manifest, read
 from deploy.backup.encryption import Header, Unreadable, decrypt_blocks, read_header
@@ -247,7 +247,7 @@ def _restore_local(
             # A stored backup status shows that this is a real office's data, as a trial does not
             # run `watch`. The marker keeps `kindhours run` from treating the folder as a trial.
             if status.load(client[f"kindhours_{SERVICE}"]):
-                mark_own_office(STATE)
+                record_own_office(STATE)
         finish_loading(mongo_uri)
 
     url = os.environ.get("PUBLIC_URL")  # for the links in messages

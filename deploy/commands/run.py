@@ -24,8 +24,8 @@ from deploy.admin.own_office import (
     check_settings,
     holds_data,
     is_own_office,
-    mark_own_office,
     new_setup_link,
+    record_own_office,
 )
 from deploy.county.client import RequestFailed
 from deploy.county.clock import start_option
@@ -105,7 +105,7 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
 
     def prepare() -> Mapping[str, str]:
         """Return further settings. ``stack.start`` calls this, so ``stack`` exists by then."""
-        _claim_folder(is_own=is_own, setup=setup)
+        _reserve_folder(is_own=is_own, setup=setup)
         settings = example_setup.prepare()
         # This start builds the example. Meanwhile visitors see a waiting page, and the
         # notifications worker (LATE_WORKERS) stays stopped.
@@ -161,10 +161,10 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
         stack.stop()
 
 
-def _claim_folder(*, is_own: bool, setup: bool) -> None:
-    """Mark a new folder as an office's own, and refuse to set one up over other data."""
+def _reserve_folder(*, is_own: bool, setup: bool) -> None:
+    """Record a new folder as an office's own, and refuse to set one up over other data."""
     if is_own and not holds_data(STATE):
-        mark_own_office(STATE)
+        record_own_office(STATE)
     if setup and not is_own_office(STATE):
         raise click.ClickException(_HOLDS_DATA)
 

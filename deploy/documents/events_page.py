@@ -112,8 +112,8 @@ def _rows(schema: JsonSchema, within: str) -> Iterator[str]:
         yield f"| `{within}{name}` | {_type_name(field)} | {_notes(field)} |"
         inner = field.get("items", field)
         if "properties" in inner:
-            mark = "[]." if "items" in field else "."
-            yield from _rows(inner, f"{within}{name}{mark}")
+            separator = "[]." if "items" in field else "."
+            yield from _rows(inner, f"{within}{name}{separator}")
 
 
 def _type_name(field: JsonSchema) -> str:

@@ -51,10 +51,10 @@ _REQUIREMENTS = [
 def law_problems(page: str) -> Iterator[str]:
     """Yield the law page's problems. Each article needs a row that cites its code and a test."""
     rows = _LAW_ROW.findall(page)
-    for article, places, tests in rows:
-        for place in _PATH.findall(places):
-            if not (ROOT / "services" / place).exists():
-                yield f"{article}: services/{place} does not exist"
+    for article, code_cell, tests in rows:
+        for path in _PATH.findall(code_cell):
+            if not (ROOT / "services" / path).exists():
+                yield f"{article}: services/{path} does not exist"
         yield from _test_problems(article, tests)
     listed = {article.strip() for article, *_ in rows if article.startswith(("685, ", "67, "))}
     yield from _differences(listed, _ARTICLES)

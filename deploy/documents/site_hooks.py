@@ -112,7 +112,7 @@ def on_post_build(config: MkDocsConfig) -> None:
 
 
 def _site_file(path: str, config: MkDocsConfig) -> File:
-    """Give a repository file its place on the site.
+    """Give a repository file its path on the site.
 
     "docs/guide/README.md" becomes "guide/index.html". A file outside the manual goes under
     "source/" and loses leading dots: "deploy/.env.example" becomes

@@ -27,9 +27,9 @@ def examine(data_folder: Path) -> tuple[Status, Bilingual] | None:
     try:
         existing = next(path for path in (folder, *folder.parents) if path.exists())
         require_space(existing)
-        for place in (existing, *(folder / name for name in SERVICES)):
-            if place.exists():
-                tempfile.TemporaryFile(dir=place).close()
+        for log_folder in (existing, *(folder / name for name in SERVICES)):
+            if log_folder.exists():
+                tempfile.TemporaryFile(dir=log_folder).close()
     except OSError as error:
         return "failing", Bilingual(
             f"无法写入 {folder}（{error.strerror}）。请清理磁盘或检查目录权限。",

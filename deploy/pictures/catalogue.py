@@ -9,7 +9,7 @@ class Shot(NamedTuple):
     name: str
     role: str
     path: str
-    mark: str = ""
+    outline: str = ""
     """The selector of the element in ``main`` to scroll to and outline."""
     follow: tuple[str, ...] = ()
     """The selectors of links that lead from ``path`` to the page to show."""

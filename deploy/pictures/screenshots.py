@@ -40,7 +40,7 @@ _HOW_TO_PHONE = (390, 620)
 _HOW_TO_DESKTOP = (1200, 600)
 _HOW_TO_COLOURS = 64
 _ELEMENT_WAIT_MS = 5000
-_MARK = """element => {
+_OUTLINE_SCRIPT = """element => {
     const start = element.closest("summary")?.parentElement ?? element;
     for (let above = start.parentElement; above; above = above.parentElement)
         if (above.localName === "details") above.open = true;
@@ -55,7 +55,7 @@ _FONT_CONFIG = "<fontconfig><dir>{folder}/fonts</dir><cachedir>{folder}</cachedi
 def capture_pages(names: Collection[str] = ()) -> Iterator[tuple[str, bytes]]:
     """Yield the file name and content of the named screenshots, or of all, in both languages.
 
-    Raises ClickException at the end if a page or its marked element was missing.
+    Raises ClickException at the end if a page or the element to outline was missing.
     """
     with _run_example() as (url, users):
         _prepare(users)
@@ -96,9 +96,8 @@ def _capture_pages(
                 session = {"session": users[shot.role].token()} if shot.role else {}
                 _set_cookies(page, url, {"language": language, **session})
                 try:
-                    image = _take(
-                        page, shot._replace(path=shot.path.format(**ids)), shot in HOW_TOS
-                    )
+                    with_ids = shot._replace(path=shot.path.format(**ids))
+                    image = _take(page, with_ids, is_how_to=shot in HOW_TOS)
                 except (BrowserError, click.ClickException) as error:
                     failures.append(f"{shot.name} ({language}): {error.message}")
                     continue
@@ -223,7 +222,7 @@ def _open(page: Page, path: str, size: tuple[int, int]) -> None:
     page.evaluate("Promise.allSettled([...document.images].map(i => (i.loading = '', i.decode())))")
 
 
-def _take(page: Page, shot: Shot, is_how_to: bool) -> Image.Image:
+def _take(page: Page, shot: Shot, *, is_how_to: bool) -> Image.Image:
     """Capture one screen. A how-to's is smaller, and leaves out the office's menu and top bar."""
     phone, desktop = (_HOW_TO_PHONE, _HOW_TO_DESKTOP) if is_how_to else (_PHONE, _DESKTOP)
     size = phone if shot.is_phone else desktop
@@ -232,8 +231,8 @@ def _take(page: Page, shot: Shot, is_how_to: bool) -> Image.Image:
     for selector in shot.follow:
         link = main.locator(selector).first
         _open(page, link.evaluate("link => link.href", timeout=_ELEMENT_WAIT_MS), size)
-    if shot.mark:
-        main.locator(shot.mark).first.evaluate(_MARK, timeout=_ELEMENT_WAIT_MS)
+    if shot.outline:
+        main.locator(shot.outline).first.evaluate(_OUTLINE_SCRIPT, timeout=_ELEMENT_WAIT_MS)
     image = Image.open(io.BytesIO(page.screenshot()))
     if is_how_to and not shot.is_phone and (box := main.bounding_box()):
         return crop_bottom(image.crop((box["x"], max(box["y"], 0), *size)))

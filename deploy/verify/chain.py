@@ -7,7 +7,7 @@ heads are read.
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from itertools import groupby
-from typing import cast
+from typing import NamedTuple, cast
 
 from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
@@ -26,56 +26,63 @@ from services.hours.ledger_audit.domain import (
 )
 from services.hours.ledger_audit.store.scans import blocks_after, heads, scan_ledger
 
-ExpectedBlock = tuple[str, str, int, bytes]
-"""A block that must exist: (source of the claim, chain, block number, digest)."""
+
+class ExpectedBlock(NamedTuple):
+    """A block that must exist, because ``source``, a head or a seal, names it."""
+
+    source: str
+    chain: str
+    number: int
+    digest: bytes
 
 
 @check("I8")
 def check_hash_chains(databases: Databases) -> Iterator[str]:
     """Check that no journal, block or seal in either ledger was changed, removed or added."""
-    for book in LEDGERS:
-        yield from find_chain_faults(databases, book)
+    for ledger in LEDGERS:
+        yield from find_chain_faults(databases, ledger)
     yield from find_seal_faults(databases)
 
 
 def find_chain_faults(
     databases: Databases,
-    book: Ledger,
+    ledger: Ledger,
     advance: Callable[[int], object] = lambda _: None,
     *,
     check_heads: bool = True,
 ) -> Iterator[str]:
     """Yield the faults in one ledger's hash chains, calling ``advance`` for each record read."""
-    stored_heads = heads(databases.hours, book, databases.session) if check_heads else {}
+    stored_heads = heads(databases.hours, ledger, databases.session) if check_heads else {}
     checked = databases.scope.checkpoint.heads if databases.scope.checkpoint else {}
-    start = {chain: head for chain, head in checked.items() if chain.startswith(f"{book.name}:")}
+    start = {chain: head for chain, head in checked.items() if chain.startswith(f"{ledger.name}:")}
     expected = []
-    for claim in (*_expected_by_heads(stored_heads), *_expected_by_seals(databases, book)):
-        source, chain, number, claimed = claim
-        if chain not in start or number > start[chain].number:
-            expected.append(claim)
-        elif number == start[chain].number and claimed != start[chain].digest:
-            yield f"block {block_id(chain, number)} is not the one that {source} names"
-    proof = LedgerVerifier(group_expected_digests(*expected), start)
-    ids = _ids_after(databases, book, start) if databases.scope.checkpoint else None
-    for entry, digest in scan_ledger(databases.hours, book, databases.session, ids):
+    for block in (*_expected_by_heads(stored_heads), *_expected_by_seals(databases, ledger)):
+        verified = start.get(block.chain)
+        if verified is None or block.number > verified.number:
+            expected.append(block)
+        elif block.number == verified.number and block.digest != verified.digest:
+            name = block_id(block.chain, block.number)
+            yield f"block {name} is not the one that {block.source} names"
+    verifier = LedgerVerifier(group_expected_digests(*expected), start)
+    ids = _ids_after(databases, ledger, start) if databases.scope.checkpoint else None
+    for entry, digest in scan_ledger(databases.hours, ledger, databases.session, ids):
         if digest is None:
-            yield from proof.check_block(cast(Block, entry))
+            yield from verifier.check_block(cast(Block, entry))
         else:
-            proof.add_journal(entry["_id"], digest)
+            verifier.add_journal(entry["_id"], digest)
         advance(1)
-    yield from proof.finish()
+    yield from verifier.finish()
     if not check_heads:
         return
-    for chain, last in proof.last_block_numbers().items():
+    for chain, last in verifier.last_block_numbers().items():
         head_number = stored_heads.get(chain, Head()).number
         if head_number < last:
             yield f"chain {chain} goes on to block {last}, but its head is at {head_number}"
 
 
-def _ids_after(databases: Databases, book: Ledger, start: dict[str, Head]) -> list[str]:
+def _ids_after(databases: Databases, ledger: Ledger, start: dict[str, Head]) -> list[str]:
     """Return the ids of the blocks that follow these heads, and of their journals."""
-    blocks = list(blocks_after(databases.hours, book, start))
+    blocks = list(blocks_after(databases.hours, ledger, start))
     return [*(block["_id"] for block in blocks), *journal_ids_in(blocks)]
 
 
@@ -88,13 +95,14 @@ def journal_ids_in(blocks: Iterable[Block]) -> Iterator[str]:
 
 def _expected_by_heads(stored_heads: dict[str, Head]) -> Iterator[ExpectedBlock]:
     for chain, head in stored_heads.items():
-        yield "its head", chain, head.number, head.digest
+        yield ExpectedBlock("its head", chain, head.number, head.digest)
 
 
-def _expected_by_seals(databases: Databases, book: Ledger) -> Iterator[ExpectedBlock]:
+def _expected_by_seals(databases: Databases, ledger: Ledger) -> Iterator[ExpectedBlock]:
     for seal in _seals(databases):
-        if seal["chain"].startswith(f"{book.name}:"):
-            yield f"the seal of {seal['day']}", seal["chain"], seal["page"], seal["digest"]
+        if seal["chain"].startswith(f"{ledger.name}:"):
+            source = f"the seal of {seal['day']}"
+            yield ExpectedBlock(source, seal["chain"], seal["page"], seal["digest"])
 
 
 def _seals(databases: Databases) -> Iterator[Document]:
@@ -111,12 +119,12 @@ def find_seal_faults(databases: Databases) -> Iterator[str]:
         signed = False
         for seal in seals:
             signed |= seal["key_id"] is not None
-            if fault := _fault(seal, previous, keys, signed):
+            if fault := _find_seal_fault(seal, previous, keys, signed):
                 yield f"seal {seal['_id']} {fault}"
             previous = seal["seal"]
 
 
-def _fault(
+def _find_seal_fault(
     seal: Document, previous: bytes, keys: dict[str, bytes], must_be_signed: bool
 ) -> str | None:
     if seal["previous"] != previous:

@@ -48,7 +48,7 @@ def take_checkpoint(databases: Databases, now: datetime, previous: Checkpoint | 
                 at = min(at, datetime.fromtimestamp(seconds, UTC))
     if previous and previous.at <= now:
         at = max(at, previous.at)
-    chains = (heads(databases.hours, book) for book in LEDGERS)
+    chains = (heads(databases.hours, ledger) for ledger in LEDGERS)
     return Checkpoint(at, {name: head for chain in chains for name, head in chain.items()})
 
 
@@ -56,7 +56,7 @@ def find_scope(databases: Databases, checkpoint: Checkpoint | None, now: datetim
     """Return the changes, or everything if they cannot be listed or the clock was set back."""
     if checkpoint is None or checkpoint.at > now:
         return EVERYTHING
-    journals, currency = (_read_new_journals(databases, book, checkpoint) for book in LEDGERS)
+    journals, currency = (_read_new_journals(databases, ledger, checkpoint) for ledger in LEDGERS)
     if journals is None or currency is None:
         return EVERYTHING
     recent = replace(databases, scope=Scope(checkpoint))
@@ -80,19 +80,19 @@ def find_scope(databases: Databases, checkpoint: Checkpoint | None, now: datetim
 
 
 def _read_new_journals(
-    databases: Databases, book: Ledger, checkpoint: Checkpoint
+    databases: Databases, ledger: Ledger, checkpoint: Checkpoint
 ) -> list[Document] | None:
     """Return None if there are too many, or if a block or a journal is missing."""
     growth = sum(
         head.number - checkpoint.heads.get(chain, Head()).number
-        for chain, head in heads(databases.hours, book).items()
+        for chain, head in heads(databases.hours, ledger).items()
     )
-    blocks = list(blocks_after(databases.hours, book, checkpoint.heads))
+    blocks = list(blocks_after(databases.hours, ledger, checkpoint.heads))
     ids = list(journal_ids_in(blocks))
     if len(blocks) < growth or len(ids) > _MAX_JOURNALS:
         return None
     fields = ["kind", "volunteer_id", "lines.account", "lines.purse"]
-    journals = list(databases.hours[book.journals].find({"_id": {"$in": ids}}, fields))
+    journals = list(databases.hours[ledger.journals].find({"_id": {"$in": ids}}, fields))
     return journals if len(journals) == sum(block.get("count", 0) for block in blocks) else None
 
 

@@ -46,12 +46,12 @@ def pre_rebuild_checks(databases: Databases) -> Iterator[LedgerCheck]:
 
 
 def _hash_chain_checks(databases: Databases, *, check_heads: bool) -> Iterator[LedgerCheck]:
-    def step(name: str, book: Ledger) -> LedgerCheck:
-        total = estimate_count(databases.hours[book.journals])
+    def step(name: str, audited: Ledger) -> LedgerCheck:
+        total = estimate_count(databases.hours[audited.journals])
         return LedgerCheck(
             name,
             total,
-            lambda advance: find_chain_faults(databases, book, advance, check_heads=check_heads),
+            lambda advance: find_chain_faults(databases, audited, advance, check_heads=check_heads),
         )
 
     yield step("服务记录 hours ledger blocks", RECORD)

@@ -91,8 +91,8 @@ def check_held_sums(databases: Databases) -> Iterator[str]:
         return
     lines = databases.registers["lines"]
     sheets = databases.registers[HELD_SUMS]
-    years = {day[:4] for day in lines.distinct("day", SCHEDULED)}
-    for year in sorted(years | {row["_id"][:4] for row in sheets.find({}, ["_id"])}):
+    years = {_year_of(day) for day in lines.distinct("day", SCHEDULED)}
+    for year in sorted(years | {_year_of(row["_id"]) for row in sheets.find({}, ["_id"])}):
         in_year = {"$regex": f"^{year}"}
         rows = lines.find(SCHEDULED | {"day": in_year}, HELD_FIELDS)
         expected = {sheet.id: fields for sheet, fields in sheet_deltas((), rows).items()}
@@ -154,7 +154,7 @@ def check_ledger_counts(databases: Databases) -> Iterator[str]:
 def _compare_ledger_counts(database: Db) -> Iterator[str]:
     counts = LedgerCounts(database)
     subjects = database[SUBJECTS]
-    places = subjects.distinct("places")
+    paths = subjects.distinct("places")
     # The amounts, by subject id, of the journals that the worker has not counted yet. Added to the
     # stored amounts, they must equal the recount. A new subject may exist only here.
     latest = counts.count_latest({})
@@ -162,7 +162,7 @@ def _compare_ledger_counts(database: Db) -> Iterator[str]:
     def of_year(year: str) -> Iterable[Document]:
         return subjects.find({"_id": {"$regex": f"^{year}"}}, ["amounts"])
 
-    for year in sorted({*counts.list_years(), *(place[:4] for place in places)}):
+    for year in sorted({*counts.list_years(), *(_year_of(path) for path in paths)}):
         expected = counts.recount(year)
         wrong = []
         for row in of_year(year):
@@ -175,7 +175,7 @@ def _compare_ledger_counts(database: Db) -> Iterator[str]:
     def recount(tally: Tally, year: str) -> None:
         tally.update(tally_changes(({}, row["amounts"]) for row in of_year(year)))
 
-    yield from _compare("totals", database, places, recount)
+    yield from _compare("totals", database, paths, recount)
 
 
 @check("I6")
@@ -196,6 +196,10 @@ def check_head_counts(databases: Databases) -> Iterator[str]:
             yield f"head count {key}: {field} differs from its rows by {-missing:+}"
 
 
+def _year_of(key: str) -> str:
+    return key[:4]
+
+
 def _stored_day(stored: dict[str, CountedShift], shift: Shift) -> str:
     """Trust the local date, as the time zone is not known here. The start itself is compared."""
     row = stored.get(shift["shift_id"])
@@ -203,11 +207,11 @@ def _stored_day(stored: dict[str, CountedShift], shift: Shift) -> str:
 
 
 def _compare(
-    label: str, database: Db, places: list[str], recount: Callable[[Tally, str], None]
+    label: str, database: Db, paths: list[str], recount: Callable[[Tally, str], None]
 ) -> Iterator[str]:
     """Report each series' first wrong count. Only one year is in memory at a time."""
     series = database[COLLECTION]
-    for year in sorted({key[:4] for key in (*places, *series.distinct("_id"))}):
+    for year in sorted({_year_of(key) for key in (*paths, *series.distinct("_id"))}):
         recount(tally := Tally(), year)
         recounted = sorted(item for item in fields_by_series(tally).items() if item[0][:4] == year)
         rows = series.find({"_id": {"$regex": f"^{year}"}}).sort("_id")
