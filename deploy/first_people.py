@@ -72,9 +72,9 @@ class Account(NamedTuple):
     identity: str = ""
 
 
-# The trial accounts. The administrator must stay first: ``_has_real_administrator`` relies on it.
+_TRIAL_ADMINISTRATOR = Account("administrator", "陈晓兰", "1975-03-08", "13805750001", "绍兴市妇联")
 ACCOUNTS = (
-    Account("administrator", "陈晓兰", "1975-03-08", "13805750001", "绍兴市妇联"),
+    _TRIAL_ADMINISTRATOR,
     Account("coordinator", "周雅静", "1982-06-01", "13805750002", "柯桥区妇联"),
     Account("organiser", "林秋月", "1988-09-10", "13805750003", "青禾镇妇联"),
     Account("volunteer", "王小梅", "1968-12-05", "13805750004", "青禾村妇联"),
@@ -205,7 +205,8 @@ def create_initial_accounts(passwords_json: str, office: str = "") -> str:
 
 def _has_real_administrator(context: Context) -> bool:
     """Return whether there is an administrator, although the trial one does not exist."""
-    trial = ACCOUNTS[0]._replace(phone=f"+86{ACCOUNTS[0].phone}")  # whatever PHONE_REGION is
+    phone = f"+86{_TRIAL_ADMINISTRATOR.phone}"  # whatever PHONE_REGION is
+    trial = _TRIAL_ADMINISTRATOR._replace(phone=phone)
     trial_id = first_person_id(_person(trial, None, InitialData(TREE, ACCOUNTS)), context)
     return context.store.people.has_administrator() and not context.store.people.find(trial_id)
 

@@ -46,41 +46,48 @@ def ask_questions(questions: Questions, language: str) -> Choices:
     answers = Choices()
     confirmed = dict[str, bool]()
     for question in questions:
-        # The comparison is the index: 0 for the Chinese label, and 1 for the English one.
-        label = question["group"][language != "zh"] if question.get("group") else ""
+        label = _group_label(question, language)
         if label and label not in confirmed:
             members = [other for other in questions if other.get("group") == question["group"]]
             if len(members) > 1:
                 for member in members:
                     click.echo(f"{_title(member, language)} → {member['options'][0][language]}")
             confirmed[label] = len(members) > 1 and click.confirm(f"{label} ({len(members)})")
-        is_confirmed = label and confirmed[label]
-        answers |= (
-            Choices(**question["options"][0]["choices"])
-            if is_confirmed
-            else _ask(question, language)
-        )
+        if confirmed.get(label):
+            answers |= Choices(**question["options"][0]["choices"])
+        else:
+            answers |= _ask(question, language)
     return answers
+
+
+def _group_label(question: Mapping[str, Any], language: str) -> str:
+    """Return the label of the questions whose first options can be accepted together, if any."""
+    if not question.get("group"):
+        return ""
+    chinese, english = question["group"]
+    return str(chinese if language == "zh" else english)
+
+
+def _ask_tick(tick: Mapping[str, Any], language: str) -> Choices:
+    """Ask one of the yes-or-no parts that a question may have instead of options."""
+    default = None if tick["is_open"] else tick["is_on"]
+    is_yes = click.confirm(f"  {tick[language]}", default)
+    return Choices(**tick["on" if is_yes else "off"])
 
 
 def _ask(question: Mapping[str, Any], language: str) -> Choices:
     click.echo(_title(question, language))
     if ticks := question.get("ticks"):
-        picked = (
-            t[
-                "on"
-                if click.confirm(f"  {t[language]}", None if t["is_open"] else t["is_on"])
-                else "off"
-            ]
-            for t in ticks
-        )
-        return Choices.combine(Choices(**choices) for choices in picked)
+        return Choices.combine(_ask_tick(tick, language) for tick in ticks)
     options = {str(number): option for number, option in enumerate(question["options"], 1)}
     for number, option in options.items():
         click.echo(f"  {number}. {option[language]}")
+    replies = list(options)
+    # ``typed`` says where a free-text answer belongs, such as ["constants", "year"].
     if question["typed"]:
         click.echo("  t. type an answer")
-    allowed = click.Choice([*options, *["t"] * bool(question["typed"]), "s"])
+        replies.append("t")
+    allowed = click.Choice([*replies, "s"])
     reply = click.prompt("Answer (s to skip)", type=allowed, default="s", show_choices=False)
     if reply == "t":
         return Choices.of(question["typed"], click.prompt("Value"))

@@ -111,7 +111,9 @@ def load(
     """
     _update_markers(
         client,
-        lambda rows, session: rows.replace_one({"_id": _RESTORE_MARKER}, {}, True, session=session),
+        lambda rows, session: rows.replace_one(
+            {"_id": _RESTORE_MARKER}, {}, upsert=True, session=session
+        ),
     )
     _recreate_collections(client, manifest)
     indexes = {

@@ -141,7 +141,8 @@ class NightlyBackup:
             write(file, self.client, keys, fingerprints, lambda *_: require_space(folder.path, 0))
             size = file.tell()
             rewind_to_disk(file)
-            for _ in read(decrypt_blocks(file, keys))[1]:
+            _manifest, batches = read(decrypt_blocks(file, keys))
+            for _ in batches:
                 pass  # reading authenticates every block and counts the documents
             name = new_file(folder.path, now.astimezone(self.settings.zone)).name
             last = LastBackup(

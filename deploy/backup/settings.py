@@ -11,7 +11,6 @@ from deploy import layout
 from deploy.local.discovery import STATE
 from shared.settings import DEFAULT_TIMEZONE
 
-# ``_read_s3`` unpacks these in this order.
 _S3_REQUIRED = tuple(
     f"BACKUP_S3_{part}" for part in ("ENDPOINT", "REGION", "BUCKET", "ACCESS_KEY", "SECRET_KEY")
 )
@@ -124,19 +123,19 @@ def find_problems(values: Mapping[str, str]) -> Iterator[tuple[str, str]]:
 
 
 def _read_s3(values: Mapping[str, str]) -> S3Settings:
-    endpoint, region, bucket, access_key, secret_key = (values[name] for name in _S3_REQUIRED)
+    endpoint = values["BACKUP_S3_ENDPOINT"]
     # A bucket's name can be put in front of "s3.example.com", but not of "10.0.0.5" or "minio".
     # Those get it in the path by default.
     has_domain = re.search(r"\.[a-z][a-z0-9-]*$", urlsplit(endpoint).hostname or "")
     addressing = values.get("BACKUP_S3_ADDRESSING") or ("virtual" if has_domain else "path")
     prefix = (values.get("BACKUP_S3_PREFIX") or "kindhours").rstrip("/") + "/"
     return S3Settings(
-        endpoint.rstrip("/"),
-        region,
-        bucket,
-        prefix,
-        addressing == "virtual",
-        access_key,
-        secret_key,
+        endpoint=endpoint.rstrip("/"),
+        region=values["BACKUP_S3_REGION"],
+        bucket=values["BACKUP_S3_BUCKET"],
+        prefix=prefix,
+        is_virtual_hosted=addressing == "virtual",
+        access_key=values["BACKUP_S3_ACCESS_KEY"],
+        secret_key=values["BACKUP_S3_SECRET_KEY"],
         has_own_domain=addressing == "domain",
     )

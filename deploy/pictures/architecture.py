@@ -1,16 +1,27 @@
 """Draw the architecture diagram: the services, their connections and a check-out's path.
 
-It is 380 units wide with 12-unit text, so that a phone shows it unscaled.
-
-The rows follow SERVICES: volunteers (0), activities (1), hours (2), notifications (3) and registers
-(4). ``_service`` and ``_check_out_arrows`` use these numbers, and the six arrows match
-``labels.steps``. A ``kind`` is a CSS class of ``_STYLE``, where "road" is a check-out's red arrow.
+It is 380 units wide with 12-unit text, so that a phone shows it unscaled. Each service has a row.
 """
 
 from collections.abc import Iterator
 from html import escape
+from typing import NamedTuple
 
 from deploy.pictures.diagram_labels import SERVICES, DiagramLabels
+
+
+class _Column(NamedTuple):
+    x: int
+    width: int
+
+    @property
+    def right(self) -> int:
+        return self.x + self.width
+
+    @property
+    def centre(self) -> float:
+        return self.x + self.width / 2
+
 
 WIDTH = 380
 _FIRST_ROW = 62
@@ -18,12 +29,12 @@ _ROW = 88
 _ROWS = len(SERVICES)
 _BOTTOM = _FIRST_ROW + _ROWS * _ROW
 _HEIGHT = _BOTTOM + 168
-# The x and width of each column.
-_WEB = (58, 66)
-_DATABASE = (146, 82)
-_WORKER = (250, 66)
-_NGINX = (10, 26)
-_BUS = (344, 26)
+_WEB = _Column(x=58, width=66)
+_DATABASE = _Column(x=146, width=82)
+_WORKER = _Column(x=250, width=66)
+_NGINX = _Column(x=10, width=26)
+_BUS = _Column(x=344, width=26)
+_CHECK_OUT_SERVICES = ("activities", "hours", "notifications")
 _BOX_TOP = 30  # within a row
 _BOX_HEIGHT = 44
 _STYLE = """
@@ -62,16 +73,16 @@ def _frame(labels: DiagramLabels) -> Iterator[str]:
     """Draw the background, the captions, and the nginx and RabbitMQ bars."""
     yield f'<rect width="{WIDTH}" height="{_HEIGHT}" rx="10" fill="#fff"/>'
     yield _text(10, 24, labels.people, "name")
-    yield _text(_WEB[0], _FIRST_ROW - 12, labels.each, "small")
-    middle = _NGINX[0] + _NGINX[1] / 2
+    yield _text(_WEB.x, _FIRST_ROW - 12, labels.each, "small")
+    middle = _NGINX.centre
     yield f'<path class="line" d="M{middle} 31V{_FIRST_ROW - 8}"/>'
-    for (x, width), kind, label in (
+    for (x, width), css_class, label in (
         (_NGINX, "bar", labels.one_address),
         (_BUS, "bus", labels.bus),
     ):
         top = _FIRST_ROW - 6
         height = _ROWS * _ROW - 8
-        yield f'<rect class="{kind}" x="{x}" y="{top}" width="{width}" height="{height}" rx="6"/>'
+        yield f'<rect class="{css_class}" x="{x}" y="{top}" width="{width}" height="{height}" rx="6"/>'
         at = f"{x + width / 2 + 4} {top + height / 2}"
         yield (
             f'<text class="name light middle" transform="translate({at}) rotate(-90)">'
@@ -83,7 +94,7 @@ def _service(row: int, service: str, owns: str, labels: DiagramLabels) -> Iterat
     """Draw a service's row: name, web process, database, worker and connectors."""
     top = _FIRST_ROW + row * _ROW
     yield (
-        f'<text x="{_WEB[0]}" y="{top + 18}"><tspan class="name">{service}</tspan>'
+        f'<text x="{_WEB.x}" y="{top + 18}"><tspan class="name">{service}</tspan>'
         f'<tspan class="small" dx="7">{escape(owns)}</tspan></text>'
     )
     box = top + _BOX_TOP
@@ -94,12 +105,12 @@ def _service(row: int, service: str, owns: str, labels: DiagramLabels) -> Iterat
         )
         yield _text(x + width / 2, middle + 4, label, "middle")
     yield _cylinder(box)
-    yield _text(_DATABASE[0] + _DATABASE[1] / 2, middle + 8, labels.database, "middle")
-    yield _line("line", _end(_NGINX), _WEB[0], middle)
-    yield _line("line", _end(_WEB), _DATABASE[0], middle)
-    yield _line("line", _WORKER[0], _end(_DATABASE), middle)
-    if row in (0, 4):  # the other rows get the check-out's arrows
-        yield _line("line", _end(_WORKER), _BUS[0], middle)
+    yield _text(_DATABASE.centre, middle + 8, labels.database, "middle")
+    yield _line("line", _NGINX.right, _WEB.x, middle)
+    yield _line("line", _WEB.right, _DATABASE.x, middle)
+    yield _line("line", _WORKER.x, _DATABASE.right, middle)
+    if service not in _CHECK_OUT_SERVICES:  # those get a numbered arrow instead
+        yield _line("line", _WORKER.right, _BUS.x, middle)
 
 
 def _cylinder(top: int) -> str:
@@ -114,20 +125,21 @@ def _cylinder(top: int) -> str:
 
 
 def _check_out_arrows() -> Iterator[str]:
-    """Draw the numbered steps of a check-out over the connectors."""
+    """Draw the numbered steps of a check-out over the connectors, as the legend lists them."""
     activities, hours, notifications = (
-        _FIRST_ROW + row * _ROW + _BOX_TOP + _BOX_HEIGHT // 2 for row in (1, 2, 3)
+        _FIRST_ROW + SERVICES.index(service) * _ROW + _BOX_TOP + _BOX_HEIGHT // 2
+        for service in _CHECK_OUT_SERVICES
     )
-    yield from _step(1, _end(_NGINX), _WEB[0], activities)
-    yield from _step(2, _end(_WEB), _DATABASE[0], activities)
-    yield from _step(3, _end(_WORKER), _BUS[0], activities)
-    yield from _step(4, _BUS[0], _end(_WORKER), hours - 13)
-    yield from _step(5, _end(_WORKER), _BUS[0], hours + 13)
-    yield from _step(6, _BUS[0], _end(_WORKER), notifications)
+    yield from _step(1, _NGINX.right, _WEB.x, activities)
+    yield from _step(2, _WEB.right, _DATABASE.x, activities)
+    yield from _step(3, _WORKER.right, _BUS.x, activities)
+    yield from _step(4, _BUS.x, _WORKER.right, hours - 13)
+    yield from _step(5, _WORKER.right, _BUS.x, hours + 13)
+    yield from _step(6, _BUS.x, _WORKER.right, notifications)
 
 
 def _step(number: int, start: int, end: int, y: int) -> Iterator[str]:
-    yield _line("road", start, end, y)
+    yield _line("road", start, end, y)  # a red arrow
     x = (start + end) / 2
     yield f'<circle class="dot" cx="{x}" cy="{y - 9}" r="7.5"/>'
     yield f'<text class="number" x="{x}" y="{y - 5}">{number}</text>'
@@ -142,13 +154,9 @@ def _legend(labels: DiagramLabels) -> Iterator[str]:
         yield _text(34, y, line)
 
 
-def _line(kind: str, start: int, end: int, y: int) -> str:
-    return f'<path class="{kind}" d="M{start} {y}H{end}"/>'
+def _line(css_class: str, start: int, end: int, y: int) -> str:
+    return f'<path class="{css_class}" d="M{start} {y}H{end}"/>'
 
 
-def _text(x: float, y: float, text: str, kind: str = "") -> str:
-    return f'<text class="{kind}" x="{x}" y="{y}">{escape(text)}</text>'
-
-
-def _end(span: tuple[int, int]) -> int:
-    return span[0] + span[1]
+def _text(x: float, y: float, text: str, css_class: str = "") -> str:
+    return f'<text class="{css_class}" x="{x}" y="{y}">{escape(text)}</text>'

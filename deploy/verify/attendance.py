@@ -39,15 +39,13 @@ def check_attendances_credited(
     reversed; if it is empty, any reversal is accepted.
     """
     missing = set(acknowledged)
-    # The revision, by attendance id, that waits uncredited until staff confirm who the volunteer
-    # is.
-    held = unidentified_attendances(databases)
+    unidentified_revisions = unidentified_attendances(databases)
     for _, intervals, chains in merge_join(
         _intervals(databases), journals(databases, by_origin=True)
     ):
         for attendance_id, interval in (intervals or {}).items():
             missing.discard(attendance_id)
-            if held.get(attendance_id) == interval["revision"]:
+            if unidentified_revisions.get(attendance_id) == interval["revision"]:
                 continue
             if fault := _find_credit_fault(interval, (chains or {}).get(attendance_id), taken_back):
                 yield f"attendance {attendance_id} {fault}"

@@ -73,12 +73,13 @@ def find_back_entry_fault(
         return "no such attendance, and no approved back-entry"
     evidence = chain[0].get("evidence") or {}
     filer = entry["filed_by"]
-    approver = (entry["decision"] or {}).get("by")
+    decision = entry["decision"] or {}
+    approver = decision.get("by")
     may_be_own = entry.get("decided_alone") or "batch_id" in entry
     is_own_entry = filer == entry["volunteer_id"] and not may_be_own
-    is_own_approval = approver in (filer, entry["volunteer_id"]) and not (
-        entry["decision"] or {}
-    ).get("decided_alone")
+    is_own_approval = approver in (filer, entry["volunteer_id"]) and not decision.get(
+        "decided_alone"
+    )
     if not filer or not approver or is_own_entry or is_own_approval:
         return "the back-entry was not submitted and approved by two other people"
     if (evidence.get("filed_by"), evidence.get("approved_by")) != (filer, approver):

@@ -45,13 +45,16 @@ def run_attempt(databases: Databases, clock: Clock, pause: Callable[[], None]) -
             name = f"{check.func.__module__}.{check.func.__name__}"
             if name in state.get("passed", ()) or check.func in _WATCHED_EVERY_MINUTE:
                 continue
-            if first := check():  # a check returns its findings, so an empty list is a pass
+            first_findings = check()
+            second_findings = []
+            if first_findings:
                 pause()
-            if not (second := first and check()):
+                second_findings = check()
+            if not second_findings:
                 status.record_passed(database, name)
                 continue
             has_passed = False
-            if set(first[:MAX_FINDINGS]) & set(second):
+            if set(first_findings[:MAX_FINDINGS]) & set(second_findings):
                 failed.add(invariant)
                 status.record_failed(database, sorted(failed))
     if has_passed:

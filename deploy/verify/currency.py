@@ -113,7 +113,8 @@ def check_balances(databases: Databases) -> Iterator[str]:
             value = (stored or {}).get(field, 0)
             if value != totals[field]:
                 yield f"wallet {name} has {value} {field}, its journals {totals[field]}"
-        if totals["minutes"] < 0 and not name.startswith("minted:") and not totals["reversals"]:
+        may_be_negative = name.startswith("minted:") or totals["may_be_overdrawn"]
+        if totals["minutes"] < 0 and not may_be_negative:
             yield f"wallet {name} is overdrawn: {totals['minutes']} minutes"
 
 
@@ -145,23 +146,20 @@ def _journal_totals(databases: Databases) -> Iterator[tuple[str, Counter[str]]]:
 
 
 def _sums(group: Iterator[Document]) -> Counter[str]:
-    """Recount one wallet's _SUMS from its rows, of which there is one per kind and direction.
-
-    The extra key "reversals" is only a flag: if it is not zero, the wallet may be overdrawn.
-    """
+    """Recount one wallet's _SUMS from its rows, of which there is one per kind and direction."""
     totals: Counter[str] = Counter()
     for row in group:
         kind = row["_id"]["kind"]
         into = row["_id"]["into"]
         minutes = row["minutes"]
-        totals.update(
-            minutes=minutes, journals=row["lines"], reversals=kind in _OVERDRAWING and not into
-        )
+        totals.update(minutes=minutes, journals=row["lines"])
+        if kind == "earn_reversal" or (kind in _OVERDRAWING and not into):
+            totals.update(may_be_overdrawn=1)
+        # A return undoes a transfer: going out it lowers "received", and coming in "spent".
+        counts_as_received = not into if kind in _RETURNING else into
         if kind in _EARNED:
-            totals.update(earned=minutes, reversals=kind != "earn")
-        # Usually minutes coming in are received, and those going out are spent. A _RETURNING kind
-        # undoes a transfer: going out it lowers "received", and coming in it lowers "spent".
-        elif into is (kind not in _RETURNING):
+            totals.update(earned=minutes)
+        elif counts_as_received:
             totals.update(received=minutes)
         else:
             totals.update(spent=-minutes)

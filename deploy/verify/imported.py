@@ -29,8 +29,7 @@ def check_imports_posted(databases: Databases) -> Iterator[str]:
     for key, group, chains in merge_join(_groups(databases), _chains(databases, "kind")):
         if group is None:
             continue
-        # The comparison is the index into ("import", "import_reversal").
-        expected = IMPORTED_KINDS[group["status"] == "reversed"]
+        expected = "import_reversal" if group["status"] == "reversed" else "import"
         for row in group["rows"]:
             chain = (chains or {}).get(row["key"])
             if not chain or chain[-1]["kind"] != expected:
@@ -58,11 +57,10 @@ def check_imports_approved(databases: Databases) -> Iterator[str]:
     for group_id, group, chains in merge_join(_groups(databases), _chains(databases)):
         rows = {row["key"]: row for row in group["rows"]} if group else {}
         for key, chain in (chains or {}).items():
-            if fault := find_sequence_fault(
-                chain[0]["_id"].rpartition("-")[0], chain, IMPORTED_KINDS
-            ):
+            chain_id = chain[0]["_id"].rpartition("-")[0]
+            if fault := find_sequence_fault(chain_id, chain, IMPORTED_KINDS):
                 yield fault
-            for credit in chain[::2]:
+            for credit in chain[::2]:  # every second journal is a reversal
                 if fault := _find_fault(credit, rows.get(key), group, group_id in confirmed):
                     yield f"journal {credit['_id']} {fault}"
 

@@ -140,19 +140,20 @@ def check_balances(databases: Databases) -> Iterator[str]:
     issued: defaultdict[str, Counter[str]] = defaultdict(
         Counter, imported_totals(databases, "issued", databases.scope.issuer_journals)
     )
-    is_whole = databases.scope.issuers is None
-    if not is_whole:  # the issuers have also credited volunteers outside the scope
+    is_full_check = databases.scope.issuers is None
+    if not is_full_check:  # the issuers have also credited volunteers outside the scope
         for _, issuer_chains in journals(databases, match=databases.scope.issuer_journals):
             _recount_totals(issuer_chains, issued)
     own_imports = imported_totals(databases, "volunteer", databases.scope.imported_journals)
-    both_kinds = merge_join(journals(databases), own_imports)
-    for volunteer_id, account, posted in merge_join(
-        _accounts(databases, "volunteer"), ((row[0], row[1:]) for row in both_kinds)
-    ):
+    postings = (
+        (volunteer_id, (chains, imported))
+        for volunteer_id, chains, imported in merge_join(journals(databases), own_imports)
+    )
+    for volunteer_id, account, posted in merge_join(_accounts(databases, "volunteer"), postings):
         chains, imported = posted or (None, None)
         # In a partial check, ``issued`` is already complete, so this side of the count is
         # discarded.
-        own = _recount_totals(chains or {}, issued if is_whole else defaultdict(Counter))
+        own = _recount_totals(chains or {}, issued if is_full_check else defaultdict(Counter))
         own.update(imported or {})
         yield from _differences(f"volunteer:{volunteer_id}", account, own)
     stored = dict(_accounts(databases, "issued"))

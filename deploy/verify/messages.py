@@ -20,6 +20,7 @@ from deploy.verify.readers import (
     published_events,
 )
 from deploy.verify.scope import among
+from services.hours.ledger.domain.imported import IMPORTED_VOLUME
 from services.notifications.channels.domain.channels import KINDS_WITHOUT_EVENT
 from services.notifications.messages.store import Inbox
 from services.volunteers.people.store.past_states import TRANSIENT_TYPES
@@ -114,26 +115,28 @@ def check_sign_up_events(databases: Databases) -> Iterator[str]:
             last[data["sign_up_id"]] = max(last.get(data["sign_up_id"], 0), data["revision"])
     # A merge deletes sign-ups. Up to release 0.4 it also created them without an event.
     rewritten = {row["_id"] for row in databases.activities["merged_sign_ups"].find()}
-    shared = _find_merged_back_entries(databases)
+    merged_back_entries = _find_merged_back_entries(databases)
     fields = {"revision": 1, "marks": 1}
     in_scope = among("_id", list(last) if databases.scope.checkpoint else None)
     rows = databases.activities["sign_ups"].find(in_scope, fields, batch_size=_BATCH_SIZE)
     stored = ((row["_id"], row) for row in rows.sort("_id", ASCENDING))
     for key, published, row in merge_join(iter(sorted(last.items())), stored):
-        revision = row and row["revision"]
-        # Up to release 0.4, a back-entry raised the revision without an event, so such a sign-up
-        # may be ahead of its last event. ``marks`` are its roster flags.
-        has_entry = key in shared or (row and BACK_ENTRY in row.get("marks", ()))
-        entered = row and has_entry and row["revision"] >= (published or 0)
+        revision = row["revision"] if row else None
         # Revision 0 needs no event: up to 0.4, the later lessons of a course stayed there.
-        if (published or 0) != revision and not entered and key not in rewritten:
+        if revision == (published or 0) or key in rewritten:
+            continue
+        # Up to release 0.4, a back-entry raised the revision without an event.
+        is_ahead = revision is not None and revision > (published or 0)
+        roster_flags = row.get("marks", ()) if row else ()
+        has_back_entry = key in merged_back_entries or BACK_ENTRY in roster_flags
+        if not (is_ahead and has_back_entry):
             yield f"sign-up {key} is at revision {revision}, {published} was published last"
 
 
 def _find_merged_back_entries(databases: Databases) -> set[str]:
     """Return the ids of the sign-ups that a merge may have given a back-entry.
 
-    An undo takes the entry and its mark away again, but the sign-up keeps its revision.
+    An undo takes the entry and its roster flag away again, but the sign-up keeps its revision.
     """
     merged = databases.volunteers["people"].find(
         {"merge_targets.0": {"$exists": True}}, ["merge_targets"]
@@ -143,8 +146,11 @@ def _find_merged_back_entries(databases: Databases) -> set[str]:
     holders = {person["_id"]: Merge.from_person(person).holders for person in merged}
     involved = list({key for keys in holders.values() for key in keys})
     entries = databases.hours["journals"].find(
-        # ``volume`` is the month under which a journal is indexed, or 0 for imported hours.
-        {"volume": {"$gt": 0}, "volunteer_id": {"$in": involved}, "checked_in_by": BACK_ENTRY},
+        {
+            "volume": {"$gt": IMPORTED_VOLUME},
+            "volunteer_id": {"$in": involved},
+            "checked_in_by": BACK_ENTRY,
+        },
         {"shift_id": 1, "origin": ORIGIN},
     )
     return {

@@ -7,6 +7,7 @@ compared one year at a time.
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
+from decimal import Decimal
 from functools import partial
 from typing import cast
 
@@ -31,6 +32,8 @@ from shared.office.overview.store import COLLECTION, locator
 from shared.storage.mongo import Db
 
 _ATTEMPTS = 3
+_Sums = dict[tuple[SumKey, str], Decimal]
+"""A custom register's sums that are not zero, by group of rows and field."""
 
 
 @check("I6")
@@ -42,8 +45,8 @@ def check_histories(databases: Databases) -> Iterator[str]:
     presences = presences_by_volunteer(database["lines"], scope.of_volunteers("who"))
     stored = database[HISTORIES].find(scope.of_volunteers("_id")).sort("_id")
     for key, rows, actual in readers.merge_join(presences, ((row["_id"], row) for row in stored)):
-        # Start from an empty history, and add each row. The 1 is its sign.
-        days = with_rows({}, ((1, row) for row in rows or ()), locate)
+        additions = ((+1, row) for row in rows or ())
+        days = with_rows({}, additions, locate)
         if actual != {"_id": key, "places": sorted(days), "days": days}:
             yield f"volunteer {key}: the history of service is not what its rows give"
 
@@ -70,18 +73,30 @@ def check_custom_registers(databases: Databases) -> Iterator[str]:
         return
     database = databases.registers
     for register in list(database[REGISTERS].find()):
-        own = {"register_id": register["_id"]}
-        valid = {**own, "status": {"$ne": "void"}}
-        sums = sum_changes(cast(Register, register), (), database[ROWS].find(valid))
-        recounted = {(key, name): n for key in sums for name, n in sums[key].items() if n}
-        stored = {
-            (SumKey(*(row[part] for part in SumKey._fields)), name): amount.to_decimal()
-            for row in database[SUMS].find(own)
-            for name, amount in row["amounts"].items()
-            if amount.to_decimal() and name not in register["deleted_keys"]
-        }
-        if stored != recounted or register["row_count"] != database[ROWS].count_documents(valid):
+        valid = {"register_id": register["_id"], "status": {"$ne": "void"}}
+        recounted = _recount_sums(cast(Register, register), database[ROWS].find(valid))
+        has_right_sums = _read_sums(database, register) == recounted
+        if not has_right_sums or register["row_count"] != database[ROWS].count_documents(valid):
             yield f"custom register {register['_id']}: its count or sums are not what its rows give"
+
+
+def _recount_sums(register: Register, rows: Iterable[Document]) -> _Sums:
+    return {
+        (key, field): amount
+        for key, amounts in sum_changes(register, (), rows).items()
+        for field, amount in amounts.items()
+        if amount
+    }
+
+
+def _read_sums(database: Db, register: Document) -> _Sums:
+    sums: _Sums = {}
+    for row in database[SUMS].find({"register_id": register["_id"]}):
+        key = SumKey(*(row[part] for part in SumKey._fields))
+        for field, amount in row["amounts"].items():
+            if amount.to_decimal() and field not in register["deleted_keys"]:
+                sums[key, field] = amount.to_decimal()
+    return sums
 
 
 @check("I6")
@@ -96,11 +111,11 @@ def check_held_sums(databases: Databases) -> Iterator[str]:
         in_year = {"$regex": f"^{year}"}
         rows = lines.find(SCHEDULED | {"day": in_year}, HELD_FIELDS)
         expected = {sheet.id: fields for sheet, fields in sheet_deltas((), rows).items()}
-        wrong = [
-            row["_id"]
-            for row in sheets.find({"_id": in_year}, ["slots"])
-            if Counter(_flatten({"slots": row["slots"]})) != Counter(expected.pop(row["_id"], {}))
-        ]
+        wrong = []
+        for sheet in sheets.find({"_id": in_year}, ["slots"]):
+            stored = _flatten({"slots": sheet["slots"]})
+            if Counter(stored) != Counter(expected.pop(sheet["_id"], {})):
+                wrong.append(sheet["_id"])
         # Each stored sheet was popped from ``expected``, so those that remain are missing.
         for key in (*wrong, *expected):
             yield f"sessions {key}: the sums are not what its rows give"
@@ -188,9 +203,8 @@ def check_head_counts(databases: Databases) -> Iterator[str]:
     heads = count_heads(databases.hours[REGISTRATIONS].find())
     for row in databases.hours[HEAD_COUNTS].find():
         key = row.pop("_id")
-        heads.subtract(
-            {(key, f"{name}.{year}"): n for name in row for year, n in row[name].items()}
-        )
+        for name, by_year in row.items():
+            heads.subtract({(key, f"{name}.{year}"): count for year, count in by_year.items()})
     for (key, field), missing in sorted(heads.items()):
         if missing:
             yield f"head count {key}: {field} differs from its rows by {-missing:+}"
@@ -212,12 +226,18 @@ def _compare(
     """Report each series' first wrong count. Only one year is in memory at a time."""
     series = database[COLLECTION]
     for year in sorted({_year_of(key) for key in (*paths, *series.distinct("_id"))}):
-        recount(tally := Tally(), year)
-        recounted = sorted(item for item in fields_by_series(tally).items() if item[0][:4] == year)
+        tally = Tally()
+        recount(tally, year)
+        recounted = sorted(
+            (key, counts)
+            for key, counts in fields_by_series(tally).items()
+            if _year_of(key) == year
+        )
         rows = series.find({"_id": {"$regex": f"^{year}"}}).sort("_id")
         stored = ((row.pop("_id"), _flatten(row)) for row in rows)
-        for key, *sides in readers.merge_join(iter(recounted), stored):
-            expected, actual = (Counter(side or {}) for side in sides)
+        for key, recounted_counts, stored_counts in readers.merge_join(iter(recounted), stored):
+            expected = Counter(recounted_counts or {})
+            actual = Counter(stored_counts or {})
             if wrong := [name for name in {*expected, *actual} if expected[name] != actual[name]]:
                 name = min(wrong)
                 yield f"{label} {key}: {name} is {actual[name]}, but its rows give {expected[name]}"
