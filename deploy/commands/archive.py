@@ -7,8 +7,8 @@ import click
 from rich.console import Console
 from rich.progress import Progress
 
+from deploy.admin.api_client import Client, sign_in_options
 from deploy.commands.export import new_folder
-from deploy.commands.import_ import Client, sign_in_options
 from shared.annual_archives.items import RETENTION_CLASSES, SERIES
 from shared.json_types import JsonDict
 

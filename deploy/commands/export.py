@@ -9,7 +9,7 @@ from zipfile import ZipFile
 
 import click
 
-from deploy.commands.import_ import Client, sign_in_options
+from deploy.admin.api_client import Client, sign_in_options
 
 _SERVICES = ("volunteers", "hours", "activities", "registers")
 

@@ -1,44 +1,17 @@
-"""``kindhours import``: import a spreadsheet through the HTTP API of a running stack.
+"""``kindhours import``: import a spreadsheet through the HTTP API of a running stack."""
 
-An upload starts a job on the server. Its JSON has these keys, with texts under "zh" and "en":
-
-state        "waiting" or "writing", then "done", "failed", or "refused" if the file needs fixing
-accepted     the number of valid rows; ``repeated``, ``refused`` and ``skipped`` count the others
-questions    what the import asks instead of guessing, such as the year of the dates
-proposals    questions for which it has assumed the first option
-unconfirmed  true if --strict stopped the import, because proposals are unanswered
-mistakes     the errors in rows
-left_out     notes on what was not read, such as hidden rows and totals
-unused_text  the words of sheet names, titles and notes that nothing used
-summary      the totals of an import of hours
-
-A mapping is a file of corrections and answers that is uploaded with the spreadsheet.
-"""
-
-import json
-import time
-from collections.abc import Callable, Iterator
-from functools import partial
-from http import HTTPStatus
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
 import click
-import requests
 from rich.console import Console
-from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
 
-from deploy.admin import import_questions
-from deploy.admin.import_questions import QuestionsOpen
+from deploy.admin.api_client import Client, sign_in_options
+from deploy.admin.import_report import describe_hours, print_result
 from deploy.admin.import_undo import undo_import
-from deploy.local import run_file
-from deploy.local.discovery import STATE
+from deploy.admin.import_upload import Upload, import_with_answers
 from deploy.local.service_environment import ROOT
-from shared.imports.mapping import add_choices
-from shared.language.english import agree
-from shared.outgoing import http
-from shared.outgoing.faults import find_fault
 
 # These take the same options. "hours" also needs --source.
 _PLAIN_KINDS = (
@@ -52,32 +25,7 @@ _PLAIN_KINDS = (
     "places",
 )
 _KINDS = click.Choice((*_PLAIN_KINDS, "hours"))
-_TIMEOUT_SECONDS = 60
-_DOWNLOAD_TIMEOUT_SECONDS = 30 * 60  # as nginx allows an export
-_MAX_ERRORS_SHOWN = 20
-_MAY_IMPORT = ("coordinator", "administrator")
 _EXAMPLES = ROOT / "docs" / "examples" / "imports"
-
-
-def sign_in_options(function: Callable[..., None]) -> Callable[..., None]:
-    """Add the options that ``Client`` takes."""
-    options = (
-        click.option(
-            "--url",
-            envvar="KINDHOURS_URL",
-            help="URL of the installation.  [default: the local one]",
-        ),
-        click.option(
-            "--phone", envvar="KINDHOURS_PHONE", help=("Phone to sign in with; prompts if omitted.")
-        ),
-        click.option("--password", envvar="KINDHOURS_PASSWORD", help="Prompts if omitted."),
-        click.option(
-            "--language", type=click.Choice(("zh", "en")), default="en", show_default=True
-        ),
-    )
-    for option in reversed(options):
-        function = option(function)
-    return function
 
 
 @click.group("import")
@@ -95,14 +43,14 @@ def command(context: click.Context, /, language: str, **sign_in: str | None) -> 
 @click.argument("kind", type=_KINDS)
 @click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 @click.pass_obj
-def template(client: "Client", kind: str, file: Path) -> None:
+def template(client: Client, kind: str, file: Path) -> None:
     """Save a template as .xlsx (with drop-downs) or .csv."""
     client.sign_in()
     client.save(f"imports/{kind}/template", file)
     click.echo(f"saved {file}")
 
 
-class Mapping(click.Path):
+class MappingFile(click.Path):
     """A parameter type that accepts a mapping file or the name of a bundled example."""
 
     def convert(self, value: Any, *more: Any) -> Any:
@@ -114,7 +62,7 @@ def _build_import_command(kind: str) -> click.Command:
     @click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
     @click.option(
         "--mapping",
-        type=Mapping(exists=True, dir_okay=False, path_type=Path),
+        type=MappingFile(exists=True, dir_okay=False, path_type=Path),
         help="Column mapping file (TOML or JSON), or the name of an example: "
         + ", ".join(sorted(example.stem for example in _EXAMPLES.glob("*.toml"))),
     )
@@ -135,7 +83,7 @@ def _build_import_command(kind: str) -> click.Command:
     )
     @click.pass_obj
     def run(
-        client: "Client",
+        client: Client,
         /,
         file: Path,
         mapping: Path | None,
@@ -145,48 +93,24 @@ def _build_import_command(kind: str) -> click.Command:
         **options: str | bool,
     ) -> None:
         client.sign_in()
-        # The remaining options are sent as form fields of the same name. Unset flags are left out.
-        form = {name: "true" if v is True else v for name, v in options.items() if v is not False}
-        form["organisation_id"] = organisation or client.organisation()
-        rules = mapping.read_bytes() if mapping else None
-        job = _import_with_answers(client, kind, file, rules, form, save_mapping)
-        _report(client, kind, job, problems or file.with_name(f"{file.stem}-problems.xlsx"))
+        form = _as_form(options) | {"organisation_id": organisation or client.organisation()}
+        upload = Upload(kind, file, mapping.read_bytes() if mapping else None, form)
+        job = import_with_answers(client, upload, save_mapping)
+        print_result(client, kind, job, problems or file.with_name(f"{file.stem}-problems.xlsx"))
 
     run.__doc__ = f"Import {kind} from FILE."
     return click.command(kind)(run)
 
 
-def _import_with_answers(
-    client: "Client",
-    kind: str,
-    file: Path,
-    mapping: bytes | None,
-    form: dict[str, str],
-    saved: Path | None,
-) -> dict[str, Any]:
-    """Upload the file, and again after each round of answers on a terminal. Return the last job."""
-    while True:
-        refusal = None
-        job = {}
-        try:
-            job = client.run_import(kind, file, mapping, form)
-        except QuestionsOpen as error:
-            refusal = error
-        questions = refusal.questions if refusal else job.get("questions", [])
-        # Ask only while nothing is imported. Otherwise there are no answers, which ends the loop.
-        is_unwritten = refusal or job["state"] == "refused" or job["dry_run"]
-        asks = is_unwritten and import_questions.is_interactive()
-        answers = import_questions.ask_questions(questions if asks else [], client.language)
-        combined = add_choices(mapping, answers)
-        if saved:
-            text = json.dumps(json.loads(combined), ensure_ascii=False, indent=2)
-            saved.write_text(f"{text}\n", encoding="utf-8")
-        if not answers.to_json():
-            import_questions.print_questions(questions, client.language)
-            if refusal:
-                raise refusal
-            return job
-        mapping = combined
+def _as_form(options: dict[str, str | bool]) -> dict[str, str]:
+    """Return options as form fields of the same name, without the flags that are not set."""
+    form = {}
+    for name, value in options.items():
+        if isinstance(value, str):
+            form[name] = value
+        elif value:
+            form[name] = "true"
+    return form
 
 
 for _kind in _PLAIN_KINDS:
@@ -206,7 +130,7 @@ command.add_command(_source_option(_build_import_command("hours")))
 @click.option("--alone-reason", help="Approve your own import, if nobody else can. It is logged.")
 @click.pass_obj
 def approve_hours(
-    client: "Client",
+    client: Client,
     import_id: str,
     time_credits: bool,
     without_balances: bool,
@@ -219,8 +143,8 @@ def approve_hours(
         terms["without_balances"] = True
     if alone_reason is not None:
         terms["alone_reason"] = alone_reason
-    record = client.decide_hours(import_id, "approve", terms)
-    click.echo(f"approved {_hours(record['credited_minutes'], record['credited_people'])}")
+    record = _decide_hours(client, import_id, "approve", terms)
+    click.echo(f"approved {describe_hours(record['credited_minutes'], record['credited_people'])}")
     if carried := record.get("carried_minutes"):
         click.echo(f"added to wallets: {carried / 60:,g} h")
     if record["status"] == "pending":
@@ -231,10 +155,10 @@ def approve_hours(
 @click.argument("import_id", metavar="ID")
 @click.option("--reason", required=True, help="Shown to the volunteers.")
 @click.pass_obj
-def reverse_hours(client: "Client", import_id: str, reason: str) -> None:
+def reverse_hours(client: Client, import_id: str, reason: str) -> None:
     """Reverse a whole import of hours."""
     client.sign_in()
-    client.decide_hours(import_id, "reverse", {"reason": reason})
+    _decide_hours(client, import_id, "reverse", {"reason": reason})
     click.echo("the import is reversed")
 
 
@@ -246,7 +170,7 @@ def reverse_hours(client: "Client", import_id: str, reason: str) -> None:
 @click.option("--reason", default="", help="Shown to those who lose hours or honours.")
 @click.pass_obj
 def undo(
-    client: "Client", /, kind: str, import_id: str, dry_run: bool, yes: bool, reason: str
+    client: Client, /, kind: str, import_id: str, dry_run: bool, yes: bool, reason: str
 ) -> None:
     """Undo an import. Records used or edited since stay, and are listed.
 
@@ -260,192 +184,12 @@ def undo(
     undo_import(client, f"imports/{quote(kind)}/{quote(import_id, safe='')}", reason, confirm)
 
 
-def _hours(minutes: int, people: int) -> str:
-    return agree(f"{minutes // 60:,} h {minutes % 60} min for {people:,} volunteer[s]", people)
-
-
-def _report_hours(job: dict[str, Any], language: str) -> None:
-    summary = job["summary"]
-    click.echo(_hours(summary["minutes"], summary["people"]))
-    if bank := summary.get("bank"):
-        names = ("served", "spent", "balance")
-        figures = (f"{name} {bank[f'{name}_minutes'] / 60:,g} h" for name in names)
-        click.echo(f"time bank: {', '.join(figures)}")
-    for warning in summary["warnings"]:
-        click.echo(f"check row {warning['rows']}: {warning[language]}")
-    if job["state"] == "done" and job["accepted"] and not job["dry_run"]:
-        click.echo(f"awaiting approval: kindhours import approve-hours {job['id']}")
-
-
-def _report(client: "Client", kind: str, job: dict[str, Any], problems: Path) -> None:
-    verb = "imported" if job["state"] == "done" and not job["dry_run"] else "would be imported"
-    rows = agree(f"{job['accepted']} row[s]", job["accepted"])
-    click.echo(
-        f"{rows} {verb}, {job['repeated']} already present, "
-        f"{job['refused']} rejected, {job['skipped']} skipped by the mapping"
-    )
-    if job.get("undo_until"):
-        click.echo(f"to undo: kindhours import undo {kind} {job['id']}")
-    if "summary" in job:
-        _report_hours(job, client.language)
-    if job["ignored"]:
-        click.echo(f"ignored columns: {', '.join(job['ignored'])}")
-    for proposal in (item for item in job.get("proposals", ()) if item not in job["questions"]):
-        reading = proposal["options"][0][client.language]
-        click.echo(f"assumed: {proposal[client.language]} {reading}")
-    for problem in job["left_out"]:
-        click.echo(f"not read: {problem[client.language]}")
-    for text in job.get("unused_text", ()):
-        click.echo(f"unused text: {text[client.language]}")
-    for problem in job["mistakes"][:_MAX_ERRORS_SHOWN]:
-        click.echo(f"row {problem['rows']}, {problem['column']}: {problem[client.language]}")
-    if job["refused"]:
-        client.save(f"imports/{kind}/{job['id']}/problems", problems)
-        click.echo(f"error report: {problems}")
-    if job["state"] != "done":
-        reason = "fix the rows, or use --accept-valid" if job["state"] == "refused" else "it failed"
-        reason = "answer the questions" if job.get("unconfirmed") else reason
-        raise click.ClickException(f"nothing was written: {reason}")
-
-
-class CodeNeeded(click.ClickException):
-    """Raised when the account has two-step verification."""
-
-
-class Client:
-    """An API client that raises error responses as ClickException."""
-
-    def __init__(
-        self, *, url: str | None, phone: str | None, password: str | None, language: str
-    ) -> None:
-        self._given = (url, phone, password)
-        self._url = self._refresh_token = ""
-        self.language = language
-        self._http = http.session() if url else http.local_session()
-        self._http.headers["Accept-Language"] = language
-
-    def sign_in(self) -> None:
-        """Sign in, prompting for missing credentials. Raises ClickException on failure."""
-        url, phone, password = self._given
-        base_url = url or run_file.read(STATE).url
-        if not base_url:
-            raise click.ClickException(
-                "Kindhours is not running: use `kindhours run`, or pass --url"
-            )
-        self._url = f"{base_url.rstrip('/')}/api/v1/"
-        fields = {
-            "phone": phone or click.prompt("Phone"),
-            "password": password or click.prompt("Password", hide_input=True),
-        }
-        try:
-            response = self._request("POST", "sessions", json=fields)
-        except CodeNeeded:
-            fields["one_time_code"] = click.prompt("Two-step verification code")
-            response = self._request("POST", "sessions", json=fields)
-        self._use_session(response)
-
-    def _use_session(self, response: requests.Response) -> None:
-        self._refresh_token = response.json()["refresh_token"]
-        self._http.headers["Authorization"] = f"Bearer {response.json()['access_token']}"
-
-    def organisation(self) -> str:
-        """Return the ID of the only organisation that the user coordinates."""
-        roles = self._request("GET", "volunteers/me").json()["roles"]
-        organisation_ids = {r["organisation_id"] for r in roles if r["role"] in _MAY_IMPORT}
-        if len(organisation_ids) != 1:
-            raise click.ClickException("specify the organisation with --organisation ID")
-        return str(organisation_ids.pop())
-
-    def run_import(
-        self, kind: str, file: Path, mapping: bytes | None, form: dict[str, str]
-    ) -> dict[str, Any]:
-        """Upload a file, and show progress until its job ends."""
-        files = {"file": (file.name, file.read_bytes())}
-        if mapping:
-            files["mapping"] = ("mapping", mapping)
-        started = self._request("POST", f"imports/{kind}", data=form, files=files).json()
-        columns = (TextColumn("{task.description}"), BarColumn(), MofNCompleteColumn())
-        with Progress(*columns, TimeElapsedColumn(), console=Console(stderr=True)) as progress:
-            task = progress.add_task(f"importing {kind}", total=started["total"])
-            for job in self._poll(f"imports/{kind}/{started['id']}", "state", "waiting", "writing"):
-                progress.update(task, completed=job["done"])
-        return job
-
-    def decide_hours(self, import_id: str, action: str, body: object) -> dict[str, Any]:
-        """Send a decision on imported hours and wait until it is applied."""
-        path = f"imports/hours/{quote(import_id, safe='')}"
-        record = self.json("POST", f"{path}/{action}", body)
-        with Console(stderr=True).status(record["status"]) as status:
-            for record in self._poll(f"{path}/approval", "status", "approving", "reversing"):
-                status.update(f"volunteers credited: {record['credited_people']:,}")
-        return record
-
-    def wait_for_undo(self, path: str) -> dict[str, Any]:
-        """Show the progress of a preview or undo, and return it once it has finished."""
-        with Console(stderr=True).status("checking") as status:
-            for record in self._poll(path, "state", "checking", "undoing"):
-                status.update(f"{record['state']}: {record['done']:,} of {record['total']:,}")
-        return record
-
-    def _poll(self, path: str, field: str, *running: str) -> Iterator[dict[str, Any]]:
-        """Yield a record until it stops running. Gives up after a minute without a change.
-
-        It is running while ``record[field]`` is one of ``running``. The finished record is always
-        yielded last, so callers can use their loop variable afterwards.
-        """
-        seen = None
-        deadline = 0.0
-        while (record := self.json("GET", path))[field] in running:
-            if record != seen:
-                seen = record
-                deadline = time.monotonic() + _TIMEOUT_SECONDS
-            elif time.monotonic() > deadline:
-                raise click.ClickException(
-                    f"{record['id']} has stalled: check that the worker is running"
-                )
-            yield record
-            time.sleep(0.2)
-        yield record
-
-    def save(self, path: str, file: Path) -> None:
-        kind = "csv" if file.suffix.lower() == ".csv" else "xlsx"
-        file.write_bytes(self.download(path, {"format": kind}))
-
-    def download(self, path: str, query: dict[str, str]) -> bytes:
-        return self._request("GET", path, params=query, timeout=_DOWNLOAD_TIMEOUT_SECONDS).content
-
-    def json(self, method: str, path: str, body: object = None) -> dict[str, Any]:
-        return dict(self._request(method, path, json=body).json())
-
-    def stream(self, path: str, file: Path) -> None:
-        """Save a download of any size."""
-        try:
-            with self._request("GET", path, stream=True) as response, file.open("wb") as out:
-                out.writelines(response.iter_content(2**20))
-        except requests.RequestException:
-            raise click.ClickException(f"the download of {file.name} broke off") from None
-
-    def _request(
-        self, method: str, path: str, timeout: int = _TIMEOUT_SECONDS, **more: Any
-    ) -> requests.Response:
-        send = partial(self._http.request, method, self._url + path, timeout=timeout, **more)
-        try:
-            response = send()
-            if response.status_code == HTTPStatus.UNAUTHORIZED and not path.startswith("sessions"):
-                # A long import or export outlasts the access token.
-                del self._http.headers["Authorization"]
-                body = {"refresh_token": self._refresh_token}
-                self._use_session(self._request("POST", "sessions/refresh", json=body))
-                response = send()
-            if response.ok:
-                return response
-            problem = response.json()
-        except (requests.RequestException, ValueError) as error:
-            cause = find_fault(error) or f"no valid Kindhours response from {self._url}"
-            raise click.ClickException(str(cause)) from None
-        if problem.get("questions"):
-            raise QuestionsOpen(problem["detail"], problem["questions"])
-        needs_code = problem.get("type") == "/problems/one-time-code-needed"
-        raise (CodeNeeded if needs_code else click.ClickException)(
-            str(problem.get("detail") or problem.get("title", response.status_code))
-        )
+def _decide_hours(client: Client, import_id: str, action: str, body: object) -> dict[str, Any]:
+    """Send a decision on imported hours and wait until it is applied."""
+    path = f"imports/hours/{quote(import_id, safe='')}"
+    record = client.json("POST", f"{path}/{action}", body)
+    updates = client.poll(f"{path}/approval", field="status", running=("approving", "reversing"))
+    with Console(stderr=True).status(record["status"]) as status:
+        for record in updates:
+            status.update(f"volunteers credited: {record['credited_people']:,}")
+    return record

@@ -19,7 +19,7 @@ import psutil
 from PIL import Image
 from rich.console import Console
 
-from deploy.commands.import_ import Client
+from deploy.admin.api_client import Client
 from deploy.county.waiting import wait_for
 from deploy.demo.temporary_stack import open_demo_stack
 from services.activities.closing.store.photos import Photos

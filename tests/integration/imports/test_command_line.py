@@ -18,7 +18,8 @@ from werkzeug.serving import make_server
 
 import services.volunteers.wsgi
 from deploy.admin import import_questions
-from deploy.commands.import_ import Client, command
+from deploy.admin.api_client import Client
+from deploy.commands.import_ import command
 from services.volunteers.registration.operations.register import Registration, register_volunteer
 from shared.settings import Settings
 from shared.spreadsheets import write_csv

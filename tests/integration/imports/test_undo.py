@@ -126,7 +126,7 @@ def test_people_who_were_used_or_edited_stay_with_their_team_and_village(office,
     office.undo(honours)
     api = SimpleNamespace(
         json=lambda method, route, body=None: office.send(method, route, json=body),
-        wait_for_undo=lambda _: office.wait(path),
+        poll=lambda *_, **__: [office.wait(path)],
     )
     undo_import(api, path, "", confirm=lambda: True)
     printed = capsys.readouterr().out
