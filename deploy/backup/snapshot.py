@@ -77,9 +77,8 @@ def open_snapshot(client: Client, databases: Sequence[str]) -> Iterator[Snapshot
         before = _list_collections(client, databases)
         with client.start_session(snapshot=True) as session:
             client[databases[0]]["format"].find_one(session=session)  # pins the snapshot
-            if (
-                _list_collections(client, databases) == before
-            ):  # retry if collections changed meanwhile
+            # Otherwise a collection or index changed meanwhile, and the loop tries again.
+            if _list_collections(client, databases) == before:
                 yield Snapshot(client, session, before)
                 return
 

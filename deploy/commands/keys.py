@@ -20,6 +20,9 @@ from deploy.local.discovery import database_of
 from deploy.signals import interruptible
 from shared.security.keyring import KeyMissing
 
+_IMPORTING_SERVICE = {"identity": "volunteers", "certificates": "hours"}
+"""The service that encrypts its uploaded import files with each key."""
+
 
 @click.group("keys", invoke_without_command=True)
 @click.pass_context
@@ -34,12 +37,10 @@ def command(context: click.Context) -> None:
     uses = count_key_usage(database_of)
     table = Table("key", "setting", "versions", "records", "")
     for key, setting in SETTINGS.items():
-        cells = (
-            _describe_key(key, secrets, uses.get(setting))
-            if setting in secrets
-            else ("", "", "not set")
-        )
-        table.add_row(key, setting, *cells)
+        if setting in secrets:
+            table.add_row(key, setting, *_describe_key(key, secrets, uses.get(setting)))
+        else:
+            table.add_row(key, setting, "", "", "not set")
     Console(highlight=False).print(table)
     if lost := [
         name
@@ -65,14 +66,13 @@ def rotate(key: str) -> None:
     if is_rotating(key, secrets):
         secret_store.require_services_restarted()
     try:
-        service = {"identity": "volunteers", "certificates": "hours"}.get(key)
+        service = _IMPORTING_SERVICE.get(key)
         if service and has_pending_import(database_of, service):
             raise RotationBlocked(
                 "a running import is encrypted with the current key: try again when it ends"
             )
-        step = next_step(
-            key, secrets, count_key_usage(database_of) if setting in secret_store.DATA_KEYS else {}
-        )
+        uses = count_key_usage(database_of) if setting in secret_store.DATA_KEYS else {}
+        step = next_step(key, secrets, uses)
     except RotationBlocked as error:
         raise click.ClickException(str(error)) from None
     if secret_store.save_changes(step.secrets):
@@ -118,14 +118,8 @@ def _describe_key(
 ) -> tuple[str, str, str]:
     """Return a key's table cells: versions, record counts and rotation status."""
     if key in ("tokens", "codes"):
-        valid_count = (
-            count_token_keys(secrets) if key == "tokens" else 1 + bool(secrets.get(BEFORE))
-        )
-        return (
-            f"{valid_count} valid",
-            "",
-            "rotating: run rotate again" * is_rotating(key, secrets),
-        )
+        status = "rotating: run rotate again" if is_rotating(key, secrets) else ""
+        return f"{_count_valid_keys(key, secrets)} valid", "", status
     keys = secret_store.get_keys(SETTINGS[key], secrets)
     versions = ", ".join(map(str, sorted(keys)))
     if usage is None:
@@ -134,6 +128,12 @@ def _describe_key(
     if left := usage.left(keys):
         return versions, counts, f"{left:,} to re-encrypt"
     return versions, counts, "done: rotate removes the old key" if len(keys) > 1 else ""
+
+
+def _count_valid_keys(key: str, secrets: dict[str, str]) -> int:
+    if key == "tokens":
+        return count_token_keys(secrets)
+    return 2 if secrets.get(BEFORE) else 1
 
 
 def _is_version_missing(setting: str, secrets: dict[str, str], usage: KeyUsage) -> bool:

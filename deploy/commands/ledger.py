@@ -1,7 +1,4 @@
-"""``kindhours ledger``: verify the ledgers and rebuild balances from their journals.
-
-There is one ledger for hours and one for time credits. A journal is one transaction in a ledger.
-"""
+"""``kindhours ledger``: verify the hours and time-credit ledgers, and rebuild their balances."""
 
 import os
 import socket
@@ -87,11 +84,11 @@ def _run_checks(checks: Iterable[LedgerCheck], console: Console) -> int:
 
 def _rebuild(databases: Databases, dry: bool, console: Console) -> int:
     count = 0
-    totals = {book: estimate_count(databases.hours[book.journals]) for book in LEDGERS}
+    totals = {ledger: estimate_count(databases.hours[ledger.journals]) for ledger in LEDGERS}
     with _progress_bars(console) as bars:
         tasks = {
-            book.name: bars.add_task(f"余额 balances of the {book.name}", total=total)
-            for book, total in totals.items()
+            ledger.name: bars.add_task(f"余额 balances of the {ledger.name}", total=total)
+            for ledger, total in totals.items()
         }
         assert databases.session is not None  # noqa: S101 (set by snapshot_of)
         corrections = rebuild_balances(
@@ -99,7 +96,7 @@ def _rebuild(databases: Databases, dry: bool, console: Console) -> int:
             session=databases.session,
             owner=f"{socket.gethostname()}:{os.getpid()}",
             dry=dry,
-            tell=lambda book, read: bars.advance(tasks[book], read),
+            tell=lambda ledger, read: bars.advance(tasks[ledger], read),
         )
         try:
             for correction in corrections:

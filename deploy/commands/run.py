@@ -1,9 +1,8 @@
 """``kindhours run``: run the whole stack on this machine until Ctrl-C.
 
-The data folder, STATE, holds either a trial or an "own office", which is an installation for real
-use. A trial has trial accounts and, by default, the "example": a fictional county's data. An own
-office gets its administrator from a one-time link (--setup) or from FIRST_OFFICE, and a marker file
-identifies it on later starts. Only an own office runs the "watcher", ``kindhours watch``.
+The data folder holds either a trial, by default with the example, or a real office. An office gets
+its administrator from a one-time link (--setup) or from FIRST_OFFICE. Only an office runs
+``kindhours watch``.
 """
 
 import os

@@ -8,6 +8,7 @@ from shared.contracts import envelope
 from shared.contracts.catalogue import CONTRACTS, SERVICES, SUBSCRIPTIONS
 from shared.contracts.envelope import Contract
 
+_NO_CONSUMER = "none; stored in the history"
 _INTRODUCTION = """\
 # Events
 
@@ -55,25 +56,12 @@ def _envelope() -> str:
 
 
 def _types() -> str:
-    rows = [
-        f"| [`{contract.type}`](#{_anchor(contract.type)}) | {contract.version} | "
-        + (
-            ", ".join(f"`{name}`" for name in _consumers(contract.type))
-            or "none; stored in the history"
-        )
-        + " |"
-        for contract in _sorted_contracts()
-    ]
-    return "\n".join(
-        [
-            "## Events and their consumers",
-            "",
-            "| type | version | consumers |",
-            "|---|---|---|",
-            *rows,
-            "",
-        ]
-    )
+    lines = ["## Events and their consumers", "", "| type | version | consumers |", "|---|---|---|"]
+    for contract in _sorted_contracts():
+        link = f"[`{contract.type}`](#{_anchor(contract.type)})"
+        consumers = ", ".join(f"`{name}`" for name in _consumers(contract.type))
+        lines.append(f"| {link} | {contract.version} | {consumers or _NO_CONSUMER} |")
+    return "\n".join([*lines, ""])
 
 
 def _anchor(name: str) -> str:

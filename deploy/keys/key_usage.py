@@ -1,7 +1,7 @@
 """Count records by key version, and re-encrypt them with the newest keys."""
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -44,38 +44,37 @@ class KeyUsage:
 
 def count_key_usage(database_of: DatabaseOf) -> dict[str, KeyUsage]:
     """Return the record counts for each key setting."""
-    people = database_of("volunteers")["people"]
-    signing = database_of("hours")["signing_keys"]
-    # A blind index, the keyed hash by which an ID number is looked up, starts with "<version>:".
+    volunteers = database_of("volunteers")
+    hours = database_of("hours")
+    notifications = database_of("notifications")
+    people = volunteers["people"]
+    # A blind index starts with "<version>:", and a person can have several.
     versions = {"$map": {"input": "$identity.indexes", "in": {"$split": ["$$this", ":"]}}}
-    # Setting -> (collection, expression for the key version, pipeline stages that prepare it).
-    sources: dict[str, tuple[Any, Any, list[Document]]] = {
-        "IDENTITY_KEYS": (people, "$identity.key_version", []),
-        "BLIND_INDEX_KEYS": (
-            people,
-            {"$toInt": {"$first": "$index"}},
-            [{"$project": {"index": versions}}, {"$unwind": "$index"}],
+    one_row_per_index = [{"$project": {"index": versions}}, {"$unwind": "$index"}]
+    return {
+        "IDENTITY_KEYS": (
+            _count_all(people, "$identity.key_version")
+            + _count_optional(volunteers[data_keys.COLLECTION], "version")
+            + _count_optional(people, "second_factor.key_version")
+            + _count_optional(people, "second_factor_offered.key_version")
         ),
-        "HOURS_KEYS_MASTER": (signing, "$version", []),
+        "BLIND_INDEX_KEYS": _count_all(people, {"$toInt": {"$first": "$index"}}, one_row_per_index),
+        "HOURS_KEYS_MASTER": (
+            _count_all(hours["signing_keys"], "$version")
+            + _count_optional(hours["proofs.files"], "metadata.sealed.version")
+        ),
+        "SENDING_KEYS": (
+            _count_optional(notifications["sending"], "version")
+            + _count_optional(notifications[ENDPOINTS], "version")
+        ),
+        "CASE_KEYS": _count_optional(database_of("registers")[data_keys.COLLECTION], "version"),
     }
-    usage = {
-        name: KeyUsage(
-            rows.count_documents({}),
-            _counts_by_version(rows.aggregate([*before, _group_by(version)])),
-        )
-        for name, (rows, version, before) in sources.items()
-    }
-    proofs = database_of("hours")["proofs.files"]
-    usage["HOURS_KEYS_MASTER"] += _count_optional(proofs, "metadata.sealed.version")
-    usage["SENDING_KEYS"] = _count_optional(database_of("notifications")["sending"], "version")
-    usage["SENDING_KEYS"] += _count_optional(database_of("notifications")[ENDPOINTS], "version")
-    usage["CASE_KEYS"] = _count_optional(database_of("registers")[data_keys.COLLECTION], "version")
-    usage["IDENTITY_KEYS"] += _count_optional(
-        database_of("volunteers")[data_keys.COLLECTION], "version"
-    )
-    for name in ("second_factor", "second_factor_offered"):
-        usage["IDENTITY_KEYS"] += _count_optional(people, f"{name}.key_version")
-    return usage
+
+
+def _count_all(rows: Any, version: Any, first_stages: Sequence[Any] = ()) -> KeyUsage:
+    """Count every document by the key version that the expression ``version`` gives."""
+    total = rows.count_documents({})
+    return KeyUsage(total, _counts_by_version(rows.aggregate([*first_stages, _group_by(version)])))
 
 
 def _count_optional(rows: Any, version: str) -> KeyUsage:

@@ -82,7 +82,8 @@ def _frame(labels: DiagramLabels) -> Iterator[str]:
     ):
         top = _FIRST_ROW - 6
         height = _ROWS * _ROW - 8
-        yield f'<rect class="{css_class}" x="{x}" y="{top}" width="{width}" height="{height}" rx="6"/>'
+        size = f'width="{width}" height="{height}"'
+        yield f'<rect class="{css_class}" x="{x}" y="{top}" {size} rx="6"/>'
         at = f"{x + width / 2 + 4} {top + height / 2}"
         yield (
             f'<text class="name light middle" transform="translate({at}) rotate(-90)">'
