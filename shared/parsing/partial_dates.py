@@ -10,7 +10,6 @@ from collections.abc import Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
-from shared.language.numerals import chinese_numeral
 from shared.parsing.date_forms import (
     COMPACT_DAY,
     COMPACT_MONTH,
@@ -167,7 +166,8 @@ def _read_part_of_year(year: int, text: str) -> When:
     if text in ("下半年", "h2"):
         return When(year, months=range(7, 13), label="下半年")
     months = list_months_of_quarter(text)
-    return When(year, months=months, label=f"第{chinese_numeral(months[-1] // 3)}季度")
+    ordinal = "一二三四"[months[0] // 3]
+    return When(year, months=months, label=f"第{ordinal}季度")
 
 
 def is_several_months(text: str) -> bool:
