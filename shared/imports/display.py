@@ -45,7 +45,7 @@ _NEXT_STEPS = {
     "activities": ("/organise", Bilingual("查看活动", "View activities")),
     "families": ("/desk/families", Bilingual("查看家庭", "View families")),
     "committee": ("/desk/committee", Bilingual("查看名册", "View roster")),
-    "locations": ("/desk/locations", Bilingual("查看阵地", "View venues")),
+    "places": ("/desk/places", Bilingual("查看阵地", "View venues")),
 }
 _OTHER_RECORDS = ("/office/move-in", Bilingual("迁入其他数据", "Move in other records"))
 FAMILY_IMPORT = ("/desk/families/import", Bilingual("导入家庭", "Import families"))

@@ -29,7 +29,7 @@ MOVE_IN = ("/office/move-in", Bilingual("数据迁入", "Move in"))
 def pages(config: ImportPageConfig, rule: str = "") -> Pages:
     """Build the upload page at ``href`` and the template, job and error report pages below it.
 
-    With a ``rule`` in destination of ``href``, ``config`` may be a proxy that the URL resolves.
+    With a ``rule`` in place of ``href``, ``config`` may be a proxy that the URL resolves.
     """
     routes = Pages(f"imports_{rule or config.importer.name}", __name__, rule or config.href)
     routes.add_app_template_global(display.word_rows)

@@ -29,6 +29,7 @@ from shared.exports.web import download
 from shared.imports import pages as imports
 from shared.imports.display import PEOPLE_IMPORT
 from shared.imports.importer import Importer
+from shared.imports.page_config import Begin
 from shared.imports.review.bar import Declaration
 from shared.pages import Bilingual, Form, Pages, show, t
 from shared.storage.mongo import Document
@@ -71,7 +72,7 @@ _CONSENT_ONLY = _CONSENT._replace(
 )
 
 
-class PeopleUpload(imports.Begin, AdultStatement):
+class PeopleUpload(Begin, AdultStatement):
     """The upload form's fields other than the files."""
 
 

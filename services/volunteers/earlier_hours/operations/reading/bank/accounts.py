@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from itertools import chain
 
 from services.volunteers.earlier_hours.domain import BankAccount
+from services.volunteers.earlier_hours.operations.reading.bank.corrections import share_correction
 from services.volunteers.earlier_hours.operations.reading.bank.reconciling import (
     Reconciliation,
     omits_spending,
@@ -21,9 +22,8 @@ from services.volunteers.earlier_hours.operations.reading.bank.rows import (
     sort_oldest_first,
     split_namesakes,
 )
-from services.volunteers.earlier_hours.operations.selection.bank.corrections import share_correction
-from services.volunteers.earlier_hours.operations.selection.bank_model import Account
-from services.volunteers.earlier_hours.operations.selection.summaries import SummaryLeftOut
+from services.volunteers.earlier_hours.operations.reading.bank_model import Account
+from services.volunteers.earlier_hours.operations.reading.summaries import SummaryLeftOut
 from shared.ids import id_from
 from shared.imports.layout import Layout
 

@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from services.volunteers.earlier_hours.domain import Amount, BankLine
 from services.volunteers.earlier_hours.operations.reading.bank.rows import BankRow
-from services.volunteers.earlier_hours.operations.selection.stated_hours import (
+from services.volunteers.earlier_hours.operations.reading.stated_hours import (
     ROUNDING_MINUTES,
 )
 

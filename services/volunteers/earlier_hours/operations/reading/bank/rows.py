@@ -8,16 +8,16 @@ from typing import NamedTuple
 
 from services.volunteers.earlier_hours.domain import Amount
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
-from services.volunteers.earlier_hours.operations.selection.amounts import read_own_amounts
-from services.volunteers.earlier_hours.operations.selection.bank_figures import (
+from services.volunteers.earlier_hours.operations.reading.amounts import read_own_amounts
+from services.volunteers.earlier_hours.operations.reading.bank_figures import (
     Figures,
     find_unreadable,
     read_figures,
 )
-from services.volunteers.earlier_hours.operations.selection.bank_model import Bank, RowKey
-from services.volunteers.earlier_hours.operations.selection.findings import TableInterpretation
-from services.volunteers.earlier_hours.operations.selection.row_dates import read_when
-from services.volunteers.earlier_hours.operations.selection.workbook import DETAILS, person_key
+from services.volunteers.earlier_hours.operations.reading.bank_model import Bank, RowKey
+from services.volunteers.earlier_hours.operations.reading.findings import TableInterpretation
+from services.volunteers.earlier_hours.operations.reading.row_dates import read_when
+from services.volunteers.earlier_hours.operations.reading.workbook import DETAILS, person_key
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Layout
 from shared.imports.table_reader import parse_on_trial
