@@ -1,9 +1,4 @@
-"""The cells of a sheet as tokens, with each merged cell in every position that it covers.
-
-A *token* is a piece of a duty rota's text, such as a name or a date, and its *kind* is one letter
-(tokens.py). A cell's *shape* joins those letters: "11月2日 王芳" is "D N". ``has`` takes a string
-of kinds, so ``cell.has("DW")`` checks for a date or a weekday.
-"""
+"""The cells of a sheet as tokens, with each merged cell in every position that it covers."""
 
 import re
 from collections.abc import Iterator
@@ -45,6 +40,7 @@ class Cell:
         return bool(_NOTE.match(self.text))
 
     def has(self, kinds: str) -> bool:
+        """Check for a token of any of these kinds: "DW" is a date or a weekday."""
         return any(token.kind in kinds for token in self.tokens)
 
 

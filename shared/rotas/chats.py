@@ -1,15 +1,12 @@
 """Find the lines that name a message's sender and time in a chat that was copied from WeChat.
 
-Such a line, a *stamp*, must not be read as a *turn*, which puts a person on duty::
+Such a line, a stamp, must not put its sender on duty::
 
     王芳 19:42
     14号我请假
 
 Here 王芳 is the sender, and so the 我 (I) who takes leave on the 14th. Stamps count only if at
-least one is *certain*, for example because its minutes are no multiple of five.
-
-A cell's ``shape`` has one character for each token, with N for a name and "," for any separator.
-``row.distinct`` lists a row's filled cells. A *known* name is that of one of the office's people.
+least one cannot be a shift's time, for example because its minutes are no multiple of five.
 """
 
 import re
@@ -52,7 +49,7 @@ class _Stamp(NamedTuple):
     text: str = ""  # a message on the same line
 
 
-def mark_senders(rows: Sequence[Row], names: KnownNames) -> list[Row]:
+def separate_senders(rows: Sequence[Row], names: KnownNames) -> list[Row]:
     """Replace each sender's line with an empty row that has ``sender``. Drop quotes and notices."""
     texts = [row.distinct[0].text if len(row.distinct) == 1 else "" for row in rows]
     stamps = [_read_stamp(text, names) for text in texts]
@@ -60,17 +57,17 @@ def mark_senders(rows: Sequence[Row], names: KnownNames) -> list[Row]:
         stamps[at] = None
     if not any(stamp and stamp.is_certain for stamp in stamps):
         stamps = [None] * len(rows)
-    marked: list[Row] = []
+    result_rows: list[Row] = []
     for at, (row, stamp) in enumerate(zip(rows, stamps, strict=True)):
         # WeChat copies a quoted message as 「…」 above a line of dashes.
         is_quoted = texts[at].startswith("「") and _RULE.fullmatch("".join(texts[at + 1 : at + 2]))
         if stamp:
-            marked += _start_message(row, stamp, names) if stamp.sender else ()
+            result_rows += _start_message(row, stamp, names) if stamp.sender else ()
         elif texts[at] and _is_lone_sender(rows, at, stamps):
-            marked += _start_message(row, _Stamp(texts[at], is_certain=True), names)
+            result_rows += _start_message(row, _Stamp(texts[at], is_certain=True), names)
         elif not (is_quoted or _NOTICE.fullmatch(texts[at])):
-            marked.append(row)
-    return marked
+            result_rows.append(row)
+    return result_rows
 
 
 def _read_stamp(text: str, names: KnownNames) -> _Stamp | None:

@@ -1,9 +1,4 @@
-"""Cut a sentence into its shifts, and tell how certain its leave or its stand-in is.
-
-The sentence is from a duty rota. Patterns of Latin letters match its *shape*, which has a letter
-for each token (tokens.py): "上午:王芳请假" is "S:NO", for shift, name and off duty. C is a change,
-f a filler word, n a number and w any other word.
-"""
+"""Cut a sentence into its shifts, and tell how certain its leave or its stand-in is."""
 
 import re
 from collections.abc import Sequence

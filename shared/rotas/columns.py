@@ -19,12 +19,12 @@ STATUS = re.compile("[出考]勤(?![人次天])|状态|[到在]岗(?!时)|是否
 SIGNED = re.compile(f"{STATUS.pattern}|签到")
 # Dates and numbers that are not the day of duty: 农历 (lunar date), 出生 (born), 序号 (row number).
 _OTHER_DATES = re.compile("农历|出生|加入|入[队党]|登记|注册|填[报表]|更新|[合小总]计|时长|序号")
-PLACES = re.compile("地点|岗位|点位|场所|值[班勤]点|站点")
+VENUES = re.compile("地点|岗位|点位|场所|值[班勤]点|站点")
 # The last day of a range: 结束日期.
 END = re.compile("结束|截止|终止|止$")
 # Details that say nothing about when somebody serves: 电话 (phone), 性别 (sex), 次数 (count).
 DETAILS = re.compile(
-    f"{NO_PEOPLE.pattern}|{_OTHER_DATES.pattern}|{PLACES.pattern}|{SIGNED.pattern}"
+    f"{NO_PEOPLE.pattern}|{_OTHER_DATES.pattern}|{VENUES.pattern}|{SIGNED.pattern}"
     "|电话|手机|联系|性别|年龄|身份|编号|地址|政治|[次天人]数|签[名字退]|部门|科室|村$|社区$|phone"
 )
 WHEN = re.compile("日期|星期|时间|时段|班次|周次")

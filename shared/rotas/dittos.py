@@ -38,8 +38,8 @@ def _repeat(turn: Turn, done: TurnIndex, *, is_chained: bool) -> list[Turn]:
         found = [done.rows[at] for at in done.find(slot)]
         absent = {row.name for row in found if row.is_off}
         found = [row for row in found if row.role == turn.role and row.name not in absent]
-        if turn.place in {row.place for row in found}:
-            found = [row for row in found if row.place == turn.place]
+        if turn.venue in {row.venue for row in found}:
+            found = [row for row in found if row.venue == turn.venue]
         readings += [found] if found else []
     if len({frozenset(row.name for row in found) for found in readings}) != 1:
         return []

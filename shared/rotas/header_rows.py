@@ -1,8 +1,7 @@
 """Tell a table's header rows from its body, and read its bare numbers as days.
 
 Under 日期, a 2 is the 2nd, and in the row 一 | 二 | 三 each numeral is a weekday. The classifier
-works in place: it sets the rows' flags and changes the kinds of their tokens. Patterns of Latin
-letters match a cell's ``shape`` (tokens.py).
+works in place: it sets the rows' flags and changes the kinds of their tokens.
 """
 
 import re
@@ -23,7 +22,7 @@ _WEEKDAY_HEADING = re.compile("^(?:星期|周|礼拜)几?$")
 
 
 class RowClassifier:
-    """Marks a table's header rows from the top, and gives numbers the meaning of their heading."""
+    """Flags a table's header rows from the top, and gives numbers the meaning of their heading."""
 
     def __init__(self, table: list[Row]) -> None:
         self._table = table
@@ -63,7 +62,7 @@ class RowClassifier:
             is_other = "备注" in label or re.match("[nD]", cell.shape)
             if NO_PEOPLE.search(label) and not re.search("人|姓名", label):
                 for token in select(cell.tokens, kinds.NAME):
-                    token.kind = kinds.NAME if token.is_known else kinds.PLACE
+                    token.kind = kinds.NAME if token.is_known else kinds.VENUE
             elif _DAYS_HEADING.search(label) and self._name_columns - {column}:
                 # Among the days, what only looks like a name is a word: 单号 (odd days).
                 for token in select(cell.tokens, kinds.NAME):
@@ -107,7 +106,7 @@ class RowClassifier:
     def _is_header(self, row: Row) -> bool:
         """Check whether a row without names gives days or shifts to the columns under it.
 
-        A lone cell may instead be marked as a line here. In a table of marks, a row of shifts under
+        A lone cell may instead become a line here. In a table of marks, a row of shifts under
         another body row is somebody's marks, and no header.
         """
         cells = {

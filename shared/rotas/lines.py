@@ -1,7 +1,6 @@
 """Read a rota from running text, such as a WeChat message or the titles and notes of a table.
 
 The lines "11月2日" and "上午:王芳、李娟" give two turns, which both take their day from the first.
-Patterns of Latin letters match a line's ``shape`` (tokens.py): "11月2日 上午:王芳" is "D S:N".
 """
 
 import re
@@ -43,15 +42,15 @@ class LineReader:
         is_named = not sheet_name.has(kinds.NAME)
         periods = select(sheet_name.tokens, kinds.MONTH + kinds.WEEK) if is_named else []
         self._base = build_slots(periods)[0]
-        self._sheet_place = _join_places(sheet_name.tokens)
+        self._sheet_venue = _join_venues(sheet_name.tokens)
         self.caption = self._base
-        self.place = self._sheet_place
+        self.venue = self._sheet_venue
         is_day = is_named and sheet_name.has(_DAYS)
         self._sheet_days = build_slots(sheet_name.tokens) if is_day else []
         self.days = self._sheet_days
         self.has_names = False  # since the latest title
         self._label: Token | None = None  # a heading such as 带班领导 (supervisor)
-        self._subheading = ""  # a place that heads the following lines
+        self._subheading = ""  # a venue that heads the following lines
         self._takes_bare_names = False  # whether a line of only names gets ``days``
         self._is_under_names = False  # whether the previous line named someone
         self._is_in_notes = False
@@ -143,7 +142,7 @@ class LineReader:
             return
         words = [token for token in line.tokens if token.kind not in AXIS_KINDS]
         is_off = len(slots) == 1 and says_leave(words)
-        turn = Turn(line.where, self._sender or "我", Slot(), is_off, place=self.place)
+        turn = Turn(line.where, self._sender or "我", Slot(), is_off, venue=self.venue)
         turn = replace(turn, remark="" if is_off else quote(line.tokens))
         turn = turn if self._sender else replace(turn, role="unread")
         for slot in slots:
@@ -161,9 +160,9 @@ class LineReader:
         is_prose = _is_sentence(line)
         slots = build_slots(line.tokens)
         self._label = next(iter(select(line.tokens, kinds.LEADER)), None)
-        # A place that heads the lines under it, as in "服务站:".
+        # A venue that heads the lines under it, as in "服务站:".
         if re.fullmatch("[(]?v[fH)]*:?", line.shape) and line.text.endswith((":", "】")):
-            self._subheading = _join_places(line.tokens)
+            self._subheading = _join_venues(line.tokens)
         if is_prose and self.has_names:
             self.days = []
         elif is_prose:
@@ -183,7 +182,7 @@ class LineReader:
             self._heading_texts = {}
         self.has_names = False
         self._subheading = ""
-        self.place = _join_places(title.tokens) or self._sheet_place
+        self.venue = _join_venues(title.tokens) or self._sheet_venue
         if "固定" in title.text or "每周" in title.text:
             self.caption = replace(self.caption, is_weekly=True)
 
@@ -287,8 +286,8 @@ class LineReader:
 
     def _describe(self, mention: Mention, line: Cell) -> Turn:
         turn = mention.turn
-        place = " ".join(filter(None, (self.place, turn.place or self._subheading)))
-        turn = replace(turn, where=line.where, place=place)
+        venue = " ".join(filter(None, (self.venue, turn.venue or self._subheading)))
+        turn = replace(turn, where=line.where, venue=venue)
         if line.is_hidden:
             turn = replace(turn, role="hidden", label="")
         elif self._label and not turn.role and not line.has(AXIS_KINDS + kinds.HEADING):
@@ -321,5 +320,5 @@ def _starts_anew(line: Cell) -> bool:
     return line.is_title or bool(re.fullmatch(r"[DWKM][DWKMSNHp :,()]*", shape_of(line.tokens)))
 
 
-def _join_places(tokens: list[Token]) -> str:
-    return "".join(token.text for token in select(tokens, kinds.PLACE))
+def _join_venues(tokens: list[Token]) -> str:
+    return "".join(token.text for token in select(tokens, kinds.VENUE))

@@ -1,9 +1,9 @@
-"""Read the marks in a rota's cells, such as √ and ○, with the help of the sheet's key (legend).
+"""Read the marks in a rota's cells, such as √ and ○, with the help of the sheet's legend.
 
->>> key = Key(["注：√出勤 ○请假"])  # "Note: √ present, ○ on leave"
->>> key.read("○").kind
+>>> legend = Legend(["注：√出勤 ○请假"])  # "Note: √ present, ○ on leave"
+>>> legend.read("○").kind
 'off'
->>> Key([]).read("○").kind
+>>> Legend([]).read("○").kind
 'unknown'
 """
 
@@ -27,7 +27,7 @@ _EXPLAINED = re.compile(
     rf"(?=$|[,;。]|[\s、][^\s\d,;:、]{{1,2}} ?{_SAYS}|[\s、]\d ?=)"
 )
 _NEXT_ENTRY = re.compile(rf"[,;。、]|(?<=\S)\s+(?=[^\s\d]{{1,2}} ?{_SAYS})")
-# The label before a key: "注:", "图例:".
+# The label before a legend: "注:", "图例:".
 _LEAD = re.compile(r"^\W*(?:备? ?注|说 ?明|图例|符号(?:说明)?|标记|notes?|key) ?:")
 # A year in Chinese numerals, whose zero is no mark: 二○二六.
 _YEAR = re.compile("二[〇○◯零][〇○◯零一二三四五六七八九]{2}")
@@ -46,14 +46,14 @@ _NOBODY = KnownNames(())
 
 
 class Meaning(NamedTuple):
-    """A mark's meaning. ``words`` are the key's, if it has any for the mark."""
+    """A mark's meaning. ``words`` are the legend's, if it has any for the mark."""
 
     kind: Literal["on", "off", "blank", "unknown"]
     shifts: tuple[str, ...] = ()
     words: str = ""
 
 
-class Key:
+class Legend:
     """The meanings that a sheet's titles and notes give its marks. A note goes first."""
 
     def __init__(self, texts: Iterable[str]) -> None:
@@ -67,10 +67,10 @@ class Key:
                         self._words.setdefault(unify_mark(mark), words[:30])
 
     def explain(self, mark: str) -> Meaning | None:
-        """Return the meaning that the key gives.
+        """Return the meaning that the legend gives.
 
         The order matters: 请假半天 (half a day's leave) is "unknown" rather than "off", and 未到岗
-        (did not attend) is "off" although it contains 到岗. None means that the key lacks the mark.
+        (did not attend) is "off" although it contains 到岗. None means that it lacks the mark.
         """
         plain = unify_mark(mark)
         words = self._words.get(plain) or self._words.get(f"{plain}班")
@@ -84,7 +84,7 @@ class Key:
         return Meaning("on" if shifts or _ON.search(words) else "unknown", shifts, words)
 
     def read(self, mark: str) -> Meaning:
-        """Return the key's meaning, or else the one that every office gives the mark.
+        """Return the legend's meaning, or else the one that every office gives the mark.
 
         ○ and 1 have none: they mean a turn in one office, and leave or an hour in another.
         """
@@ -117,7 +117,7 @@ def _read_shifts(words: str) -> tuple[str, ...]:
 
 
 def _runs_on(words: str) -> bool:
-    """Check for duty beside leave, as in 全天 假 请假, which may be two entries of the key."""
+    """Check for duty beside leave, as in 全天 假 请假, which may be two entries of the legend."""
     parts = re.split(r"[\s=]+", words)
     is_on = any(_ON.search(part) or _read_shifts(part) for part in parts if not _OFF.search(part))
     return is_on or ("=" in words and bool(_read_shifts(words)))
@@ -125,7 +125,7 @@ def _runs_on(words: str) -> bool:
 
 def _explain_symbols(text: str) -> Iterator[tuple[str, str]]:
     """Read √出勤 ○请假, and 出勤打√，请假打○."""
-    # Texts and symbols alternate. If the key ends with a symbol, each meaning precedes its symbol.
+    # Texts and symbols alternate. If a symbol comes last, each meaning precedes its symbol.
     pieces = re.split(f"({_SYMBOL})", text)
     before = [re.split("[,;。、]", piece)[-1].strip() for piece in pieces[:-1:2]]
     after = [_NEXT_ENTRY.split(piece)[0].strip() for piece in pieces[2::2]]

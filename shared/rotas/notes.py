@@ -14,7 +14,7 @@ from typing import NamedTuple
 from shared.rotas import tokens as kinds
 from shared.rotas import vocabulary
 from shared.rotas.cells import Cell
-from shared.rotas.marks import Key
+from shared.rotas.marks import Legend
 from shared.rotas.records import Slot, Turn, UnusedText
 from shared.rotas.slots import build_slots
 from shared.rotas.tokens import select
@@ -30,10 +30,10 @@ class Note(NamedTuple):
 
 
 def apply_note(note: Note, turns: list[Turn], finder: UnusedFinder) -> list[UnusedText]:
-    """Add the note's unused text to the turns that it governs, in place, and return that text."""
+    """Add the note's unused text to the turns that it governs, in venue, and return that text."""
     line = note.line
-    key = Key([line.text])
-    marks = {mark for mark in {turn.mark_words for turn in turns} if mark and key.explain(mark)}
+    legend = Legend([line.text])
+    marks = {mark for mark in {turn.mark_words for turn in turns} if mark and legend.explain(mark)}
     texts = finder.find(line, "note")
     if marks and not vocabulary.CANCELS.search(line.text.replace("休息", "")):
         texts = _find_in_legend(line, finder)

@@ -13,12 +13,12 @@ from shared.refusal import TooLarge
 from shared.rotas import structure
 from shared.rotas import tokens as kinds
 from shared.rotas.cells import Cell, Row, build_cell, build_rows, split_lines
-from shared.rotas.chats import mark_senders
+from shared.rotas.chats import separate_senders
 from shared.rotas.dittos import repeat_dittos
 from shared.rotas.groups import expand_groups
 from shared.rotas.header_rows import RowClassifier
 from shared.rotas.lines import LineReader
-from shared.rotas.marks import Key
+from shared.rotas.marks import Legend
 from shared.rotas.misreadings import clear_false_alarms
 from shared.rotas.names import KnownNames
 from shared.rotas.notes import apply_note
@@ -89,7 +89,7 @@ def read_rota(
 ) -> RotaReading:
     """Return a turn for each name or mark, in the order of the file, and the unused text.
 
-    ``known_names`` are those of the office's people. ``own_names`` are those of the duty, its place
+    ``known_names`` are those of the office's people. ``own_names`` are those of the duty, its venue
     and its office, which a title may repeat. Raises RotaTooLarge.
     """
     sheets = [sheet for sheet in sheets if sheet.lines]
@@ -129,7 +129,7 @@ def _apply_sheet_names(readings: dict[Cell, RotaReading], finder: UnusedFinder) 
     for name, reading in readings.items():
         for turn in reading.turns:
             if turn.slot.has_days and not turn.role:
-                sheets_by_shift[turn.slot, turn.place].add(name)
+                sheets_by_shift[turn.slot, turn.venue].add(name)
     versions: set[Cell] = set()
     for sharing in sheets_by_shift.values():
         if len(sharing) > 1 and any(finder.find(name, "sheet") for name in sharing):
@@ -205,12 +205,14 @@ def _split_columns(sheet: Sheet, names: KnownNames) -> Sheet:
 
 def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFinder) -> RotaReading:
     """Return a sheet's turns, and the unused text of its notes."""
-    rows = _mark_lines(build_rows(sheet, prefix, names), sheet, names)
-    rows = [row for row in mark_senders(rows, names) if not structure.is_total(row)]
+    rows = _flag_lines(build_rows(sheet, prefix, names), sheet, names)
+    rows = [row for row in separate_senders(rows, names) if not structure.is_total(row)]
     _check_density(rows)
     rows = expand_groups(rows, names)
     _check_density(rows)  # again, as the groups have become names
-    key = Key(" ".join(cell.text for cell in row.distinct) for row in rows if _may_be_key(row))
+    legend = Legend(
+        " ".join(cell.text for cell in row.distinct) for row in rows if _may_be_legend(row)
+    )
     tables = [structure.turn_if_names_are_across(table) for table in structure.split_tables(rows)]
     for table in tables:
         RowClassifier(table).run()
@@ -219,8 +221,8 @@ def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFind
     turns: list[Turn] = []
     governed_count = 0
     for table in tables:
-        for turn in TableReader(table, lines, key, finder).read():
-            turns.append(_apply_key(turn, key))
+        for turn in TableReader(table, lines, legend, finder).read():
+            turns.append(_apply_legend(turn, legend))
             governed_count += len(turn.unused)
             if len(turns) > MAX_TURNS or governed_count > _MAX_GOVERNED:
                 raise _too_large()
@@ -230,7 +232,7 @@ def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFind
     return RotaReading(turns, note_texts)
 
 
-def _may_be_key(row: Row) -> bool:
+def _may_be_legend(row: Row) -> bool:
     """Check for a note, or a line without names. A row of marks explains none of them."""
     first = row.distinct[0]
     if first.is_note or first.text in ("注", "说明", "备注", "图例"):
@@ -239,9 +241,9 @@ def _may_be_key(row: Row) -> bool:
     return is_text and not row.has(kinds.NAME)
 
 
-def _mark_lines(rows: Sequence[Row], sheet: Sheet, names: KnownNames) -> list[Row]:
+def _flag_lines(rows: Sequence[Row], sheet: Sheet, names: KnownNames) -> list[Row]:
     texts = {line.number: next(filter(None, line.cells), "") for line in sheet.lines}
-    marked: list[Row] = []
+    flagged: list[Row] = []
     # True until a table begins, and again from the next title.
     is_first = True
     is_in_notes = False
@@ -251,15 +253,15 @@ def _mark_lines(rows: Sequence[Row], sheet: Sheet, names: KnownNames) -> list[Ro
         row.is_line = is_in_notes or structure.is_line(row, is_first=is_first)
         is_first = row.is_line and (is_first or row.distinct[0].is_title)
         if row.is_line and len(row.distinct) == 1 and "\n" in texts[row.number]:
-            marked += split_lines(row, texts[row.number], names)
+            flagged += split_lines(row, texts[row.number], names)
         else:
-            marked.append(row)
-    return marked
+            flagged.append(row)
+    return flagged
 
 
-def _apply_key(turn: Turn, key: Key) -> Turn:
-    """Replace A班 with the times that the key gives it, and read the △ of 王芳△."""
-    beside = key.explain(turn.remark) if turn.remark else None
+def _apply_legend(turn: Turn, legend: Legend) -> Turn:
+    """Replace A班 with the times that the legend gives it, and read the △ of 王芳△."""
+    beside = legend.explain(turn.remark) if turn.remark else None
     if beside and beside.kind != "unknown":
         slot = replace(turn.slot, shifts=beside.shifts or turn.slot.shifts)
         is_off = turn.is_off or beside.kind == "off"
@@ -268,7 +270,7 @@ def _apply_key(turn: Turn, key: Key) -> Turn:
         )
     shifts: list[str] = []
     for shift in turn.slot.shifts:
-        meaning = key.explain(shift) if shift.endswith("班") else None
+        meaning = legend.explain(shift) if shift.endswith("班") else None
         shifts += meaning.shifts if meaning and meaning.shifts else [shift]
         if meaning and not turn.mark_words:
             turn = replace(turn, mark_words=shift.upper())

@@ -1,8 +1,7 @@
 """The turns of a rota, with their days and shifts as far as the sheet gives them.
 
 "11月2日 上午:王芳" is one ``Turn`` for 王芳. Its ``Slot`` has ``first=Day(0, 11, 2)`` and
-``shifts=("上午",)``. Only a range of days has ``last``. A *mark* is a sign such as √ under a day,
-and the sheet's *key* is its legend.
+``shifts=("上午",)``. Only a range of days has ``last``.
 """
 
 import re
@@ -108,11 +107,11 @@ class Turn:
     is_off: bool = False  # leave, a rest day, or somebody else stands in
     role: Role = ""
     label: str = ""  # the words that give the role
-    place: str = ""  # the post or site, which tells two duties on one sheet apart
+    venue: str = ""  # the post or site, which tells two duties on one sheet apart
     hint: str = ""  # what tells namesakes apart: a village, or the end of a phone number
     remark: str = ""  # words beside the name that may change its meaning
     mark: str = ""  # a mark whose meaning is unknown
-    mark_words: str = ""  # what the sheet's key says about it, or else a known mark as written
+    mark_words: str = ""  # what the sheet's legend says about it, or else a known mark as written
     # Only while reading: the names of which a stand-in replaces one. An empty tuple means anyone in
     # the same slot, and None that this person is no stand-in.
     replaces: tuple[str, ...] | None = None

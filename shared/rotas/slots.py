@@ -1,10 +1,4 @@
-"""Pair the days and shifts that stand together in a text.
-
-A ``Slot`` holds days of a duty rota and their shifts, as far as they are known. ``a.over(b)`` fills
-in what ``a`` lacks from ``b``: "morning" over "2 November" is the morning of that day.
-
-A dated slot has ``first``, and only a range also has ``last``.
-"""
+"""Pair the days and shifts that stand together in a text."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace

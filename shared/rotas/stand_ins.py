@@ -1,4 +1,4 @@
-"""Let a stand-in take another person's turn, and mark that person as off duty.
+"""Let a stand-in take another person's turn, and put that person off duty.
 
 吴芳替王芳 (吴芳 for 王芳) names that person. 改成吴芳 (changed to 吴芳) means whoever has the
 shift. If that is unclear, every candidate gets the words as her ``remark``, for staff to decide.
@@ -12,7 +12,7 @@ from shared.rotas.records import Turn
 
 
 def seat_stand_ins(turns: Sequence[Turn]) -> list[Turn]:
-    """Give each stand-in the shift of the person whom she replaces, and mark that person off."""
+    """Give each stand-in the shift of the person whom she replaces, and put that person off."""
     listed = TurnIndex()
     for turn in turns:
         listed.add(turn)
@@ -83,7 +83,7 @@ def _choose_replaced(stand_in: Turn, candidates: Sequence[Turn], *, is_named: bo
 
 
 def _amend(listed: TurnIndex, at: int, change: Turn, *, remark: str) -> None:
-    """Put a remark on the turn at ``at`` or, if ``remark`` is empty, mark it as off.
+    """Put a remark on the turn at ``at`` or, if ``remark`` is empty, put its person off.
 
     A turn that covers more days or shifts than the change stays, and an exception is added.
 

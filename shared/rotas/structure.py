@@ -1,7 +1,6 @@
 """Divide a sheet into tables and lines of running text, and find a table's columns of names.
 
-A title, a note and a signature are lines, which are read without the columns' headings. Patterns of
-Latin letters match a cell's ``shape`` (tokens.py): "11月2日 王芳" is "D N", for date and name.
+A title, a note and a signature are lines, which are read without the columns' headings.
 """
 
 import re
@@ -13,7 +12,7 @@ from shared.rotas.cells import Row
 from shared.rotas.tokens import select
 
 DAYS = kinds.DATE + kinds.WEEKDAY
-# The heading of a column without names: 地点 (place), 职务 (post), 农历 (lunar date).
+# The heading of a column without names: 地点 (venue), 职务 (post), 农历 (lunar date).
 NO_PEOPLE = re.compile("地点|岗位|点位|内容|事项|单位|所[在属]|住址|职务|农历|节日|^村|^社区")
 _TOTAL = re.compile("人[数次]|[合小总共统]计|[次班]数|汇总|total")
 _WIDE = 3  # the number of columns from which a merged cell spans the table
@@ -47,7 +46,7 @@ def _is_text_between_rows(row: Row) -> bool:
     has_only_names = re.fullmatch("[N ,]+", cell.shape)
     if spans_table and not has_only_names:
         return True
-    word_length = sum(len(token.text) for token in select(cell.tokens, kinds.WORD + kinds.PLACE))
+    word_length = sum(len(token.text) for token in select(cell.tokens, kinds.WORD + kinds.VENUE))
     starts_like_entry = re.match("n|N[ ,(]", cell.shape)  # with a number, or a name set apart
     if word_length > 4 and not starts_like_entry:
         return True

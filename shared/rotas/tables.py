@@ -19,13 +19,13 @@ from shared.rotas.cells import Cell, Row, join_cells
 from shared.rotas.columns import (
     ABSENTEES,
     MAX_MARK,
-    PLACES,
     REMARKS,
+    VENUES,
     Cells,
     Columns,
 )
 from shared.rotas.lines import LineReader
-from shared.rotas.marks import Key
+from shared.rotas.marks import Legend
 from shared.rotas.mentions import ROLES, VACANT, Mention, find_unused, read_mentions
 from shared.rotas.records import Slot, Turn, list_minutes
 from shared.rotas.row_days import list_row_slots
@@ -47,12 +47,12 @@ class TableReader:
     """Reads one table from the top. Its titles and notes go to the sheet's ``lines``."""
 
     def __init__(
-        self, table: Sequence[Row], lines: LineReader, key: Key, finder: UnusedFinder
+        self, table: Sequence[Row], lines: LineReader, legend: Legend, finder: UnusedFinder
     ) -> None:
         self._finder = finder
         self._table = table
         self._lines = lines
-        self._key = key
+        self._legend = legend
         self._columns = Columns(table)
         self._headers = self._columns.headers
         self._texts = TableTexts(self._columns, finder)
@@ -112,7 +112,7 @@ class TableReader:
                 texts = self._lines.list_unused(has_own_days=False)
                 texts += self._texts.list_for_name(turn, column, sides | block)
                 texts += find_unused(mention, turn.where, self._finder)
-                yield from self._place(turn.with_unused(texts), slots, column, block)
+                yield from self._list_own_or_marked(turn.with_unused(texts), slots, column, block)
         yield from self._list_unread(block, sides)
 
     def _list_unread(self, block: Cells, sides: Cells) -> Iterator[Turn]:
@@ -169,20 +169,20 @@ class TableReader:
         """Add what the headings of a name's row and column say about her role and post."""
         turn = mention.turn
         labels = self._headers.label_tokens(column)
-        places = [token.text for token in select(labels, kinds.PLACE)]
+        venues = [token.text for token in select(labels, kinds.VENUE)]
         hint = turn.hint
         for at, side in sides.items():
-            if self._headers.says(at, PLACES):
-                places.append(quote(side.tokens))
+            if self._headers.says(at, VENUES):
+                venues.append(quote(side.tokens))
             elif at < column and not self._headers.label(at).endswith(("村", "社区", "单位")):
                 labels += select(side.tokens, kinds.LEADER)
                 is_post = not self._headers.label(at) or not self._columns.has_marks
                 if is_post:
-                    places += (token.text for token in select(side.tokens, kinds.PLACE))
+                    venues += (token.text for token in select(side.tokens, kinds.VENUE))
             elif at == column + 1 and side.shape == kinds.DIGITS and cell.shape == kinds.NAME:
                 hint = re.sub(r"\D", "", side.text)[-4:]  # a phone's end tells namesakes apart
-        place = " ".join(filter(None, (self._lines.place, *places, turn.place)))
-        turn = replace(turn, where=cell.where, place=place, hint=hint)
+        venue = " ".join(filter(None, (self._lines.venue, *venues, turn.venue)))
+        turn = replace(turn, where=cell.where, venue=venue, hint=hint)
         roles = select(labels, "".join(ROLES))
         if roles and not turn.role:
             turn = replace(turn, role=ROLES[roles[0].kind], label=roles[0].text)
@@ -190,7 +190,9 @@ class TableReader:
             turn = replace(turn, is_off=True)
         return replace(turn, role="hidden", label="") if cell.is_hidden else turn
 
-    def _place(self, turn: Turn, slots: list[Slot], column: int, block: Cells) -> Iterator[Turn]:
+    def _list_own_or_marked(
+        self, turn: Turn, slots: list[Slot], column: int, block: Cells
+    ) -> Iterator[Turn]:
         """Yield the name's own turns, or else one for each mark in her row."""
         is_owner = not self._headers.has(column, DAYS + kinds.SHIFT)
         if not (self._columns.has_marks and is_owner and not self._headers.says(column, REMARKS)):
@@ -220,7 +222,7 @@ class TableReader:
         """Add the column's days and shift, then the heading above the row, then the title."""
         for own in slots:
             across = self._headers.slots(column)
-            if own.first and not own.last:  # the row's day counts, and 1, 2, 3 number its people
+            if own.is_one_date:  # the row's day counts, and 1, 2, 3 number its people
                 across = [replace(slot, first=None, last=None) for slot in across]
             for other in across:
                 slot = own.over(other)
@@ -233,7 +235,7 @@ class TableReader:
                     yield complete.over(caption if complete.has_days else caption.without_days())
 
     def _apply_mark(self, turn: Turn, cell: Cell) -> Iterator[Turn]:
-        meaning = self._key.read(cell.text)
+        meaning = self._legend.read(cell.text)
         mark = re.sub(r"\d{5,}", "…", " ".join(cell.text.split())).upper()[:MAX_MARK]
         if meaning.kind == "unknown":
             yield replace(turn, mark=mark, mark_words=meaning.words)

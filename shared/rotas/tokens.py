@@ -1,6 +1,5 @@
-"""Cut the text of a cell or line into tokens.
+"""Cut the text of a cell or line into tokens: names, days, shifts, remarks and punctuation.
 
-A token's kind is one character, so that a regular expression can read a text's *shape*:
 "11月2日 上午:王芳(请假)" has the shape "D S:N(O)". The punctuation is ":", ",", "(", ")" and " ".
 """
 
@@ -41,7 +40,7 @@ HEADING = "H"  # 日期, 值班人员
 FILLER = "f"  # a word that adds nothing, such as 值班 (on duty)
 DIGITS = "p"  # a phone or another long number
 NUMBER = "n"
-PLACE = "v"
+VENUE = "v"
 WORD = "w"
 DAY_KINDS = DATE + WEEKDAY + WEEK + MONTH
 AXIS_KINDS = DAY_KINDS + SHIFT  # everything that says when
@@ -115,7 +114,7 @@ _PUNCTUATION = {"joiner": ",", "opening": "(", "closing": ")", "colon": ":", "sp
 _LONE_NAME = re.compile(rf"(?<![{HAN}])[{HAN}]{{2}}(?![替代假休换班])[{HAN}](?![{HAN}])")
 # A list number, as in "1.王芳", "1. 2日" or "1.11月2日", but not the month of the date 11.2.
 _LIST_MARKER = re.compile(r"[①-⒛]|(?<![^\s,;])\d\d?(?:[.、)] ?(?![\d\s])|\. (?=\d)|[.、](?=\d+月))")
-_PLACE = re.compile(
+_VENUE = re.compile(
     r".+(?:[之微]家|[站岗点室门口村厅馆园校场屋堂区镇乡路街桥所院]|中心|妇联|街道|小学)|[东南西北前后]门"
 )
 _OFFICE = re.compile("(?:副|..+)(?:主席|主任|书记|队长|会计)")
@@ -214,17 +213,17 @@ def _join_letters(tokens: Sequence[Token]) -> list[Token]:
 
 
 def _classify_word(token: Token) -> list[Token]:
-    """Read an unknown word as a name, a place or several names, if it looks like one.
+    """Read an unknown word as a name, a venue or several names, if it looks like one.
 
-    A full name wins over a place's ending. 王阿姨 (Auntie Wang) is a name, but a post such as
+    A full name wins over a venue's ending. 王阿姨 (Auntie Wang) is a name, but a post such as
     副主席 (vice-chair) is not.
     """
     if token.kind != WORD or token.text == "小时":
         return [token]
     if is_full_name(token.text):
         return [Token(NAME, token.text)]
-    if _PLACE.fullmatch(token.text) and not NEGATION.search(token.text):
-        return [Token(PLACE, token.text)]
+    if _VENUE.fullmatch(token.text) and not NEGATION.search(token.text):
+        return [Token(VENUE, token.text)]
     if is_form_of_address(token.text) and not _OFFICE.fullmatch(token.text):
         return [Token(NAME, token.text)]
     parts = re.split("(?<=..)[和与及](?=..)", token.text)

@@ -22,14 +22,14 @@ _UNUSED_KINDS: dict[Source, str] = {
     "cell": kinds.WORD,
     "days": kinds.WORD,
     "heading": kinds.WORD + kinds.CHANGE + kinds.ARROW,
-    "title": kinds.WORD + kinds.PLACE + kinds.REMARK_KINDS,
-    "sheet": kinds.WORD + kinds.PLACE + kinds.REMARK_KINDS + kinds.NAME + kinds.NUMBER,
-    "note": kinds.WORD + kinds.PLACE + kinds.REMARK_KINDS,
+    "title": kinds.WORD + kinds.VENUE + kinds.REMARK_KINDS,
+    "sheet": kinds.WORD + kinds.VENUE + kinds.REMARK_KINDS + kinds.NAME + kinds.NUMBER,
+    "note": kinds.WORD + kinds.VENUE + kinds.REMARK_KINDS,
 }
 
 
 class UnusedFinder:
-    """A finder of unused words. ``own_names`` are those of the duty, its place and its office."""
+    """A finder of unused words. ``own_names`` are those of the duty, its venue and its office."""
 
     def __init__(self, own_names: Iterable[str]) -> None:
         self._own_pairs = {pair for name in own_names for pair in pairwise(normalise(name))}

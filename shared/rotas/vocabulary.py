@@ -29,7 +29,7 @@ ORDINARY = re.compile("|".join((_DOCUMENT, _OFFICE, _PEOPLE, _DAYS_AND_SHIFTS)))
 """Words that say what a rota is, whose it is and who serves, as in 妇联志愿者值班表."""
 
 DISTRICT = re.compile(f"[{HAN}]{{2}}(?:[省市县镇乡村]|社区|街道|区)")
-"""A place in a title, such as 青禾镇. Of a longer name, the first characters stay unused."""
+"""A venue in a title, such as 青禾镇. Of a longer name, the first characters stay unused."""
 
 CHAT_SIGNS = re.compile(
     r"(?<=@)(?:所有人|全体成员|all\b)|(?<=\[)(?:玫瑰|爱心|太阳|抱拳|握手|合十|强|胜利|ok|拳头|加油"

@@ -73,11 +73,11 @@ class Locator:
         self._texts = TextQuestions(rota, turns, self._calendar, self._cells)
         own = [turn for turn in turns if turn.role != "signer" and self._is_in_month(turn)]
         self._has_own_days = bool(own)
-        places = dict.fromkeys(turn.place for turn in own or turns if turn.place)
+        venues = dict.fromkeys(turn.venue for turn in own or turns if turn.venue)
         # A sheet may cover several posts. List first those whose name's last characters occur in
         # this duty's title or address.
         known_as = f"{month.title} {month.duty['address']}"
-        self._places = sorted(places, key=lambda place: place.split()[-1][-4:] not in known_as)
+        self._venues = sorted(venues, key=lambda venue: venue.split()[-1][-4:] not in known_as)
 
     def leave_out(self, turn: Turn, day: date | None, issue: Issue) -> None:
         self.unplaced.append(Unplaced(turn, day, issue))
@@ -173,11 +173,11 @@ class Locator:
 
     def _check_belongs(self, turn: Turn) -> None:
         """Ask which of several posts is this duty, and whether a 带班领导 serves in it."""
-        if turn.place and len(self._places) > 1:
-            options = [*map(str, range(len(self._places))), ALL]
-            subject = "\n".join(self._places)
+        if turn.venue and len(self._venues) > 1:
+            options = [*map(str, range(len(self._venues))), ALL]
+            subject = "\n".join(self._venues)
             answer = ask(self._rota, "place", subject, options)
-            if answer not in (ALL, str(self._places.index(turn.place))):
+            if answer not in (ALL, str(self._venues.index(turn.venue))):
                 key = question_key("place", subject, "")
                 raise NotPlaced(Issue("place", subject, (*options, SKIP), key, is_skipped=True))
         # Only "leader" (a supervisor) and "hidden" (in a hidden row or column) get this far.

@@ -26,7 +26,7 @@ def load_reading(rota: Rota) -> RotaReading:
 def _store_turn(turn: Turn, positions: Mapping[UnusedText, int]) -> StoredTurn:
     return {
         "texts": [
-            *(turn.where, turn.name, turn.label, turn.place),
+            *(turn.where, turn.name, turn.label, turn.venue),
             *(turn.hint, turn.remark, turn.mark, turn.mark_words),
         ],
         "slot": _store_slot(turn.slot),
@@ -38,7 +38,7 @@ def _store_turn(turn: Turn, positions: Mapping[UnusedText, int]) -> StoredTurn:
 
 
 def _load_turn(stored: StoredTurn, texts: list[UnusedText]) -> Turn:
-    where, name, label, place, hint, remark, mark, mark_words = stored["texts"]
+    where, name, label, venue, hint, remark, mark, mark_words = stored["texts"]
     return Turn(
         where=where,
         name=name,
@@ -46,7 +46,7 @@ def _load_turn(stored: StoredTurn, texts: list[UnusedText]) -> Turn:
         is_off=stored["is_off"],
         role=stored["role"],
         label=label,
-        place=place,
+        venue=venue,
         hint=hint,
         remark=remark,
         mark=mark,

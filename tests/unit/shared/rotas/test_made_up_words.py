@@ -23,8 +23,8 @@ GOVERN_NOTHING = (
 def read(content, merged):
     sheets = [replace(sheet, merged=merged) for sheet in read_sheets("rota.xlsx", content)]
     turns = read_rota(sheets, PEOPLE).turns
-    places = {turn.place for turn in turns if turn.place}
-    doubts = places if len(places) > 1 else set()  # staff are asked which of several is this duty
+    venues = {turn.venue for turn in turns if turn.venue}
+    doubts = venues if len(venues) > 1 else set()  # staff are asked which of several is this duty
     results = []
     for turn in turns:
         if turn.role in ("signer", "note"):
@@ -34,7 +34,7 @@ def read(content, merged):
         if is_listed_as_unplaced or turn.remark or turn.mark:
             doubts.add((turn.where, turn.name, turn.role, turn.remark, turn.mark, turn.mark_words))
         elif not turn.is_off:
-            results.append((turn.name, turn.slot, turn.place))
+            results.append((turn.name, turn.slot, turn.venue))
     return Reading(results or doubts, doubts)
 
 

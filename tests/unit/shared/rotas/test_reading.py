@@ -60,8 +60,8 @@ def test_posts_villages_and_phone_endings_are_kept_but_no_whole_number():
 
     first, second = read_pasted_rota(text, PEOPLE).turns
 
-    assert (first.place, first.hint) == ("妇女之家", "桥头村")
-    assert (second.place, second.hint, second.remark) == ("儿童之家", "0042", "王芳 … 换 …")
+    assert (first.venue, first.hint) == ("妇女之家", "桥头村")
+    assert (second.venue, second.hint, second.remark) == ("儿童之家", "0042", "王芳 … 换 …")
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ key explains as a shift from 8:00 to 12:00 becomes 240 minutes.
 
 "amounts" is the field of the columns under days. ``layout.choices.values["amounts"]`` maps a cell's
 text to the text that is read in its place. ``served`` are the columns imported as hours, and
-``marked`` the result of ``find_marked_days``. ``Key.read`` gives a mark's ``kind`` ("on" duty,
+``marked`` the result of ``find_marked_days``. ``Legend.read`` gives a mark's ``kind`` ("on" duty,
 "off", "blank" or "unknown"), its ``words`` in the legend, and its ``shifts``.
 """
 
@@ -23,7 +23,7 @@ from shared.parsing.clock_times import DAY_MINUTES
 from shared.parsing.durations import DURATION_IN_TEXT, read_minutes
 from shared.parsing.marks import CIRCLES, unify_mark
 from shared.parsing.weekdays import WEEKDAY
-from shared.rotas.marks import Key
+from shared.rotas.marks import Legend
 from shared.rotas.records import list_minutes
 
 _FIELD = "amounts"
@@ -32,8 +32,8 @@ _MARK = re.compile(r"\D{1,2}")
 _MAX_MARKS = 12
 
 
-def _read_key(layout: Layout) -> Key:
-    return Key([*layout.titles, *layout.notes])
+def _read_key(layout: Layout) -> Legend:
+    return Legend([*layout.titles, *layout.notes])
 
 
 def find_marked_days(layout: Layout, meanings: Meanings) -> list[Heading]:
@@ -87,7 +87,7 @@ def settle_marks(layout: Layout, served: Sequence[Heading], marked: Sequence[Hea
         layout.choices = Choices(values={_FIELD: values}) | layout.choices
 
 
-def _translate(mark: str, key: Key) -> str:
+def _translate(mark: str, key: Legend) -> str:
     """Return the hours or the tick that a mark stands for, or "" if that is not certain."""
     meaning = key.read(mark)
     if meaning.kind in ("off", "blank"):
