@@ -7,7 +7,10 @@ from services.hours.handovers import schemas, web
 from services.hours.handovers.domain.services import count_times, list_people, sum_minutes
 from services.hours.handovers.operations import handing_over, templates
 from services.hours.handovers.operations.comparison import compare
-from services.hours.handovers.operations.corrections import describe_corrections, mark_corrections
+from services.hours.handovers.operations.corrections import (
+    describe_corrections,
+    set_corrections_settled,
+)
 from services.hours.handovers.operations.pending import describe_pending, needs_ticket, preview
 from services.hours.handovers.operations.samples import review_settings
 from services.hours.handovers.operations.settings import save_settings
@@ -279,7 +282,7 @@ def correction_blueprint(context: Context) -> Routes:
     def post_settle(body: JsonDict, template_id: str) -> None:
         """Mark corrections as dealt with on the other platform."""
         keys = body["correction_ids"]
-        mark_corrections(template_id, keys, is_settled=True, by=current(), context=context)
+        set_corrections_settled(template_id, keys, is_settled=True, by=current(), context=context)
 
     @routes.post("/<string:template_id>/corrections/reopen")
     @allow("coordinator")
@@ -288,6 +291,6 @@ def correction_blueprint(context: Context) -> Routes:
     def post_reopen(body: JsonDict, template_id: str) -> None:
         """Reopen corrections that were marked as dealt with."""
         keys = body["correction_ids"]
-        mark_corrections(template_id, keys, is_settled=False, by=current(), context=context)
+        set_corrections_settled(template_id, keys, is_settled=False, by=current(), context=context)
 
     return routes

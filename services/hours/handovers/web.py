@@ -1,8 +1,4 @@
-"""Convert between the schemas and the operations, for both the API and the pages.
-
-A *hand-over* reports hours to another platform in that platform's spreadsheet, the *template*. An
-identity *ticket* is a signed token from the volunteers service with the ID numbers to print.
-"""
+"""Convert between the schemas and the operations, for both the API and the pages."""
 
 from collections.abc import Iterable, Mapping
 from typing import TypedDict, cast
@@ -87,15 +83,17 @@ def _read_numbers(ticket: str | None, context: Context) -> Numbers | None:
 def list_columns(template: Template) -> list[ColumnRow]:
     return [
         ColumnRow(
-            letter=column_name(place["position"]),
-            heading=place["heading"],
-            has_formula=place["has_formula"],
+            letter=column_name(table_column["position"]),
+            heading=table_column["heading"],
+            has_formula=table_column["has_formula"],
             holds=choice["holds"],
             text=choice["text"],
             format=choice.get("format", ""),
             values=choice.get("values", []),
         )
-        for place, choice in zip(template["layout"]["columns"], template["columns"], strict=True)
+        for table_column, choice in zip(
+            template["layout"]["columns"], template["columns"], strict=True
+        )
     ]
 
 

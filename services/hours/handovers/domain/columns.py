@@ -9,7 +9,7 @@ from services.hours.handovers.domain.formats import apply_format
 from shared.spreadsheets.templates.guidance import ColumnGuidance
 from shared.spreadsheets.templates.values import Moment, Value, as_text
 
-# A place is left out: a stored choice would keep the address of a venue that becomes a shelter.
+# A venue is left out: a stored choice would keep the address of a venue that becomes a shelter.
 RENAMEABLE = (
     *("sex", "identity_kind", "village", "organisation"),
     *("activity", "kind", "role", "host", "office"),

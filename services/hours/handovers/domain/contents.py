@@ -1,7 +1,6 @@
 """Define what a template's columns can hold, and guess that from their headings.
 
-A *template* is another platform's spreadsheet, which Kindhours fills with hours. A *content* is one
-kind of value, named by a key of ``CONTENTS``. For example, the headings 姓名, 服务日期 and 备注 are
+Each kind of content is a key of ``CONTENTS``. For example, the headings 姓名, 服务日期 and 备注 are
 proposed as "name", "date" and "empty". A coordinator then confirms or changes the proposal.
 """
 

@@ -29,10 +29,10 @@ _FIELD = re.compile("yyyy|yy|MM?|dd?|HH?|mm?|ss")
 _SEPARATOR = "[-/.:年月日时分秒 T]"
 _PATTERN = re.compile(rf"(?:(?:{_FIELD.pattern}){_SEPARATOR}{{0,2}}){{2,6}}")
 _PATTERN_IN_TEXT = re.compile(rf"(?<![a-z]){_PATTERN.pattern}(?![a-z])", re.I)
-_PLACES = re.compile(
+_DECIMALS = re.compile(
     r"([1-4一二两])位小数|小数点?后?([1-4一二两])位|([1-4]) decimals?(?: places?)?"
 )
-_PLACE_COUNTS = {"一": "1", "二": "2", "两": "2"}
+_DECIMAL_COUNTS = {"一": "1", "二": "2", "两": "2"}
 _NAMED_FIELDS = re.compile(r"年([-/.])月\1日")
 # An example of a date, a time, or both: 2024/1/5, 20240105, 09:00, 2024-01-05 09:00:00.
 _EXAMPLE = re.compile(
@@ -50,9 +50,9 @@ def find_format(text: str) -> tuple[str, str] | None:
     >>> find_format("保留一位小数")
     ('0.0', '一位小数')
     """
-    if match := _PLACES.search(text):
+    if match := _DECIMALS.search(text):
         count = next(filter(None, match.groups()))
-        return "0." + "0" * int(_PLACE_COUNTS.get(count, count)), match[0]
+        return "0." + "0" * int(_DECIMAL_COUNTS.get(count, count)), match[0]
     if match := _NAMED_FIELDS.search(text):
         return match[1].join(("yyyy", "MM", "dd")), match[0]
     for match in _PATTERN_IN_TEXT.finditer(text):

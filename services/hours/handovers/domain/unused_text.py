@@ -55,23 +55,23 @@ def describe_note(reason: Reason, text: str) -> UnusedText:
     return UnusedText(reason=reason, letter="", heading="", text=text, values=[])
 
 
-def describe_breach(place: TableColumn, column: Column, breach: Breach) -> UnusedText:
+def describe_breach(table_column: TableColumn, column: Column, breach: Breach) -> UnusedText:
     values = dict.fromkeys(map(as_text, breach.cells)) if column.holds in _QUOTED else {}
     return UnusedText(
         reason=breach.reason,
-        letter=column_name(place["position"]),
-        heading=place["heading"],
+        letter=column_name(table_column["position"]),
+        heading=table_column["heading"],
         text=breach.text,
         values=list(values)[:_MAX_VALUES],
     )
 
 
 def check_column(
-    place: TableColumn, column: Column, demands: Demands, rows: Sequence[Mapping[str, Value]]
+    table_column: TableColumn, column: Column, demands: Demands, rows: Sequence[Mapping[str, Value]]
 ) -> Iterator[Breach]:
     """Yield what the column's cells in these rows do not follow."""
     if column.holds == contents.EMPTY:
-        if demands.required and not place["has_formula"]:
+        if demands.required and not table_column["has_formula"]:
             yield Breach("required", demands.required)
         return
     cells = [column.write(row) for row in rows]

@@ -71,7 +71,7 @@ class CellSource:
             "activity": self._join(row["activity_title"] for row in services),
             "kind": self._join(row["activity_kind"] for row in services),
             "role": self._join(row["role"] for row in services),
-            "place": self._join(self._place(row["activity_id"]) for row in services),
+            "place": self._join(self._venue(row["activity_id"]) for row in services),
             "host": self._join(self._organisation(row["organisation_id"]) for row in services),
         }
 
@@ -125,7 +125,7 @@ class CellSource:
         day = date.fromisoformat(iso)
         return Moment(day, DATE_STYLES[self.date_style].format(day))
 
-    def _place(self, activity_id: str) -> str:
+    def _venue(self, activity_id: str) -> str:
         """Return the present address, so that a venue which became a shelter is withheld."""
         address = self.activities.get(activity_id, {}).get("address") or ""
         return localise_address(address, self.language)

@@ -54,7 +54,7 @@ def describe_corrections(
     ]
 
 
-def mark_corrections(
+def set_corrections_settled(
     template_id: str, keys: Sequence[str], *, is_settled: bool, by: Identity, context: Context
 ) -> None:
     """Settle open corrections, or reopen settled ones; all or none. Raises CorrectionChanged."""

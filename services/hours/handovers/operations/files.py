@@ -153,8 +153,8 @@ class FileWriter:
         template = self.template
         layout = template["layout"]
         columns = {
-            place["position"]: column
-            for place, column in zip(layout["columns"], self.columns, strict=True)
+            table_column["position"]: column
+            for table_column, column in zip(layout["columns"], self.columns, strict=True)
             if column.holds != EMPTY
         }
         values = self.describe(file_rows)
@@ -166,12 +166,12 @@ class FileWriter:
         """Return the cells of the total row by position."""
         template = self.template
         totals: dict[int, Value] = {}
-        for place, column in zip(template["layout"]["columns"], self.columns, strict=True):
+        for table_column, column in zip(template["layout"]["columns"], self.columns, strict=True):
             is_repeated = template["row_unit"] == "service" and column.holds in _OF_HER_PERIOD
             if column.holds == "activities":
-                totals[place["position"]] = activity_count
+                totals[table_column["position"]] = activity_count
             elif column.holds in _SUMMED and not is_repeated:
-                totals[place["position"]] = _add_up(column, rows)
+                totals[table_column["position"]] = _add_up(column, rows)
         return totals
 
 

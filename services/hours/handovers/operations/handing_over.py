@@ -3,7 +3,7 @@
 A hand-over stores its lines, but not its file, which is built again for each download.
 
 ID numbers are not stored in this service. They arrive with the request, in a short-lived signed
-*ticket* (shared/security/identity_tickets.py).
+ticket (shared/security/identity_tickets.py).
 """
 
 from collections.abc import Mapping, Sequence

@@ -75,14 +75,16 @@ def _list_unused(
     writer: FileWriter, demands: TemplateDemands, rows: Sequence[RowValues]
 ) -> Iterator[UnusedText]:
     held = {column.holds for column in writer.columns}
-    places = writer.template["layout"]["columns"]
-    for place, column, demanded in zip(places, writer.columns, demands.columns, strict=True):
-        breaches = list(check_column(place, column, demanded, rows))
+    table_columns = writer.template["layout"]["columns"]
+    for table_column, column, demanded in zip(
+        table_columns, writer.columns, demands.columns, strict=True
+    ):
+        breaches = list(check_column(table_column, column, demanded, rows))
         if column.holds == "minutes" and held & {"hours", "whole_hours"}:
-            breaches.append(Breach("counted_twice", place["heading"]))
+            breaches.append(Breach("counted_twice", table_column["heading"]))
         if unlisted := _list_unlisted_documents(column, writer.language):
             breaches.append(Breach("other_documents", describe_options(column.options), unlisted))
-        yield from (describe_breach(place, column, breach) for breach in breaches)
+        yield from (describe_breach(table_column, column, breach) for breach in breaches)
     if rows:  # otherwise there is no period yet
         for line in list_kept_periods(writer.guidance.label_rows, writer.facts):
             yield describe_note("other_period", line)

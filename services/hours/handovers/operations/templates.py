@@ -1,8 +1,7 @@
 """Upload, replace and delete a template.
 
-A *template* is the spreadsheet in which another platform wants hours reported. Kindhours stores its
-*blank*, the file without its example rows, and proposes what each column holds. A coordinator must
-confirm that before the first hand-over.
+Kindhours stores the file without its example rows, and proposes what each column holds. A
+coordinator must confirm that before the first hand-over.
 """
 
 from datetime import date, timedelta

@@ -13,7 +13,10 @@ from services.hours.handovers import schemas, web
 from services.hours.handovers.domain.services import count_times, list_people, sum_minutes
 from services.hours.handovers.operations import handing_over
 from services.hours.handovers.operations.comparison import compare
-from services.hours.handovers.operations.corrections import describe_corrections, mark_corrections
+from services.hours.handovers.operations.corrections import (
+    describe_corrections,
+    set_corrections_settled,
+)
 from services.hours.handovers.operations.pending import (
     Pending,
     describe_pending,
@@ -102,7 +105,7 @@ def correction_pages(context: OfficeContext) -> Pages:
         keys = Form().load(schemas.HandoverCorrectionIds())["correction_ids"]
         is_settled = "reopen" not in request.form
         try:
-            mark_corrections(
+            set_corrections_settled(
                 template_id, keys, is_settled=is_settled, by=current(), context=context
             )
         except Conflict as error:

@@ -1,7 +1,4 @@
-"""The pages that list templates, and upload, replace or delete one.
-
-A *template* is the spreadsheet in which another platform wants hours reported.
-"""
+"""The pages that list templates, and upload, replace or delete one."""
 
 from flask import Response, request
 from marshmallow import Schema
