@@ -3,7 +3,7 @@
 from flask_smorest import Blueprint
 
 from services.activities.context import Context
-from services.activities.duties.operations.following import measure_calendar
+from services.activities.duties.operations.impacts import measure_calendar
 from services.activities.duties.schemas import CalendarChangeArgs
 from services.activities.office_fragments.operations import measure_closure, measure_dissolution
 from shared.impacts.schemas import ImpactResponse, serialise_impact

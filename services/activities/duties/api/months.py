@@ -7,8 +7,9 @@ from flask_smorest import Blueprint
 from services.activities.context import Context
 from services.activities.duties import schemas
 from services.activities.duties.api.duties import PREFIX
+from services.activities.duties.domain.cells import Cell
 from services.activities.duties.domain.filling import Gap
-from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.pattern import parse_month
 from services.activities.duties.operations import confirmation, copying, draft, exchanges, months
 from services.activities.duties.operations.discarding import discard_draft

@@ -11,6 +11,7 @@ from services.activities.context import Context
 from services.activities.duties.api.duties import PREFIX
 from services.activities.duties.domain.pattern import parse_month
 from services.activities.duties.operations import rotas
+from services.activities.duties.operations.rota_answers import answer_question
 from services.activities.duties.operations.sheets import open_sheet
 from services.activities.duties.schemas import DutyRotaAnswer, DutyRotaInput, DutyRotaText
 from services.activities.duties.web import list_rotas
@@ -138,7 +139,7 @@ def review_blueprint(context: Context) -> Blueprint:
     def answer_duty_rota(body: JsonDict, duty_id: str, month: str) -> JsonDict:
         """Answer a question, and place what that settles."""
         rota = _name_rota(body, duty_id, month)
-        rotas.answer_question(
+        answer_question(
             rota,
             body["key"],
             body["value"],

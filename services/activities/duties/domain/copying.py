@@ -10,8 +10,9 @@ from datetime import date, datetime
 from enum import StrEnum
 from typing import NamedTuple
 
+from services.activities.duties.domain.cells import Cell
 from services.activities.duties.domain.filling import Obstacle
-from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.proposals import Proposed
 from services.activities.duties.domain.usual_people import (
     find_absence_cause,

@@ -1,19 +1,17 @@
 """Carry a change of a duty over to one of its days.
 
-A duty (值班) repeats on set weekdays, and each of its days is stored as an activity. A day is
-"dropped" if the duty cancelled it, as for a holiday, and comes back once that cause has gone.
-
 A day follows only where it has the duty's usual value. Whatever staff set for that day alone is its
-*own*, and stays: a Tuesday that was moved to Wednesday, another address, or a third place.
+own, and stays: a Tuesday that was moved to Wednesday, another address, or a third place.
 
-A day's ``duty_day`` is the date that it was created for, even if it has moved. ``dropped_for`` is
-"settings", "holiday" or "closure": days on which staff suspended the duty. ``by_closure`` is
-unrelated, and means that the day was cancelled because its organisation closed.
+The day's stored keys that matter here:
 
-A shift's ``origin`` links it to one of the duty's ``times``. Its ``cancelled`` is the reason or
-None, and the reasons DUTY_CHANGED and DUTY_CLOSED mark the shifts that this module may reinstate.
-``own_keys`` holds names of _FIELD_GROUPS, shift ids (for times), role ids (for places) and
-"period".
+    duty_day      the date that it was created for, even if it has moved
+    dropped_for   "settings", "holiday" or "closure"
+    by_closure    it was cancelled because its organisation closed
+    own_keys      names of _FIELD_GROUPS, shift ids (times), role ids (places) and "period"
+
+A shift's ``origin`` links it to one of the duty's ``times``. Only a shift that was cancelled for
+DUTY_CHANGED or DUTY_CLOSED may be reinstated here.
 """
 
 from dataclasses import dataclass
@@ -83,7 +81,7 @@ def overlaps(first: Shift, second: Shift) -> bool:
     return first["start"] < second["end"] and second["start"] < first["end"]
 
 
-class DayPlan(NamedTuple):
+class DayChanges(NamedTuple):
     """The changes to a day, and the value of its ``own_keys`` afterwards."""
 
     changes: ActivityChanges
@@ -102,23 +100,23 @@ class DutyChange:
     now: datetime
 
 
-def plan_day(day: Activity, change: DutyChange) -> DayPlan:
+def compute_day_changes(day: Activity, change: DutyChange) -> DayChanges:
     """Return what the change does to a day that is not over. Nothing is written."""
     # A day that may come back keeps following its duty. One that staff cancelled does not.
-    is_planned = day["status"] == "published" or day.get("by_closure") or day.get("dropped_for")
-    if not is_planned or day.get("voided"):
-        return DayPlan({}, day.get("own_keys", []))
+    follows_duty = day["status"] == "published" or day.get("by_closure") or day.get("dropped_for")
+    if not follows_duty or day.get("voided"):
+        return DayChanges({}, day.get("own_keys", []))
     editor = _DayEditor(day, change)
     if required(day["starts_at"]) <= change.now:
-        return DayPlan(editor.close_remaining_shifts(), day.get("own_keys", []))
+        return DayChanges(editor.close_remaining_shifts(), day.get("own_keys", []))
     changes = editor.edit_fields() | editor.edit_shifts()
     # ``starts_at`` becomes None if no shift is left, as when staff had cancelled the only one that
     # the duty keeps. Without ``dropped_for``, no later change brings the day back.
     if changes.get("starts_at", True) is None:
         changes = _drop(day, DayOff("settings", DUTY_CHANGED), change.now) | {"dropped_for": None}
-        return DayPlan(changes, [])
+        return DayChanges(changes, [])
     # The ``edit_`` methods fill ``editor.own_keys``, so it must be read after all of them.
-    return DayPlan(changes | editor.edit_status(), sorted(editor.own_keys))
+    return DayChanges(changes | editor.edit_status(), sorted(editor.own_keys))
 
 
 def _drop(day: Activity, off: DayOff, now: datetime) -> ActivityChanges:

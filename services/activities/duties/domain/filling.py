@@ -3,9 +3,9 @@
 Nobody is put on a shift that she may not or cannot take, on two that overlap, or over her limit.
 Among such rotas the proposal is, in this order:
 
-1. the *fullest*: it fills the most places;
-2. the *fairest*: it has the least sum, over people, of the square of her number of shifts;
-3. the best *spread*: it has the least sum of those squares counted per day, week and fortnight.
+1. the fullest: it fills the most places;
+2. the fairest: it has the least sum, over people, of the square of her number of shifts;
+3. the best spread: it has the least sum of those squares counted per day, week and fortnight.
 
 Assignments that stay count towards limits, fairness and spread. The same input, in any order,
 gives the same proposal.

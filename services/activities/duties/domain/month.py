@@ -1,162 +1,47 @@
-"""One month of a standing duty (值班): who serves in which shift, and who else could.
+"""One month of a duty: who serves in which shift, and who else could.
 
-Staff plan a month as a *draft*, of which nobody is notified until they confirm it. ``Month`` lays
-that draft over the confirmed sign-ups, in memory.
+``Month`` lays the draft over the confirmed sign-ups, in memory. If Li is confirmed for 4 May and
+the draft replaces her with Wang, that cell has Li as "removing" and Wang as "drafted".
 
-- A *cell* is one role of one shift, such as the front desk on the morning of 4 May.
-- A *seat* is one person in a cell. It is confirmed, drafted, or about to be removed.
-- An *entry* is a stored planning record, such as a member, her leave, or a drafted addition.
-- A *standing assignment* drafts a person into the same cell every week or every other week.
-- An *exchange* is a one-off swap, replacement or move. It applies as a whole or not at all.
-- A removal is *settled* once confirmed. It is kept so that nothing drafts her into the cell again.
+Three checks say why a person cannot take a shift, each including the one before:
 
-A standing assignment has a ``month`` (YYYY-MM) only while it is part of that month's draft. Its
-``stops`` are drafted ends: {"2026-05": "2026-05-10"} ends it on 10 May once May is confirmed.
-
-A *bar* is an unmet requirement, such as age. A *refusal* is a bar, leave or a clash, and stops
-staff too. An *obstacle* also covers availability, the monthly limit and being under 18, which stop
-only proposals.
+    find_unmet_requirement   age or a qualification
+    find_refusal             also leave or a clash; this stops staff too
+    find_obstacle            also availability, the monthly limit and being under 18; this stops
+                             only automatic filling
 """
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
-from typing import Literal
 
+from services.activities.duties.domain.cells import Cell, Seat
+from services.activities.duties.domain.errors import (
+    CellFull,
+    ChildAlone,
+    ExchangeBlocked,
+    NotFreeThen,
+    OnLeave,
+)
 from services.activities.duties.domain.filling import Gap, Obstacle
 from services.activities.duties.domain.members import combine_members
 from services.activities.duties.domain.pattern import add_months, month_key, weekday_key
 from services.activities.duties.domain.periods import settings_on
 from services.activities.duties.domain.records import Duty, Entry, EntryKind
-from services.activities.programme.domain.records import Activity, Shift, counter_id
+from services.activities.duties.domain.standing import applies_to
+from services.activities.programme.domain.records import counter_id
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import eligibility, rules
 from services.activities.sign_ups.domain.covering import get_covering
-from services.activities.sign_ups.domain.records import Covering, EndingCause, SignUp, Unrecorded
+from services.activities.sign_ups.domain.records import Covering, SignUp
 from services.activities.sign_ups.domain.roster_rows import get_unrecorded
 from services.activities.sign_ups.domain.stand_ins import is_offered
 from services.activities.sign_ups.domain.terminations import ending_cause
-from shared.refusal import Conflict, Refusal
+from shared.refusal import Refusal
 from shared.time.births import age_of
 from shared.time.dates import ADULT_AGE
 
-SeatState = Literal["confirmed", "drafted", "removing"]
 _HOLDING = ("accepted", "no_show")
-
-
-class OnLeave(Conflict):
-    zh = "此人这一天已请假。"
-    en = "On leave that day."
-
-
-class NotFreeThen(Conflict):
-    """Raised for a clash. It names no other shift, whoever asks."""
-
-    zh = "此人这个时间已有安排。"
-    en = "Not free at that time."
-
-
-class CellFull(Conflict):
-    zh = "这一班已经排满。"
-    en = "This shift is full."
-
-
-class CellOver(Conflict):
-    zh = "这一班已经结束，不能再调整。"
-    en = "This shift is over and cannot be changed."
-
-
-class ChildAlone(Conflict):
-    zh = "儿童须由监护人陪同，请在当天的名单中和监护人一起添加。"
-    en = "A child must come with a guardian. Add them together on that day's list."
-
-
-class ExchangeBlocked(Conflict):
-    zh = "对调的另一人不能参加换到的班次，因此两人的班次都未改动。"
-    en = "The other person in this swap cannot take the new shift, so neither shift changes."
-
-
-@dataclass(slots=True)
-class Seat:
-    """A person in a cell. A drafted seat with a ``problem`` takes no place and is not confirmed."""
-
-    volunteer_id: str
-    name: str
-    state: SeatState
-    sign_up_id: str | None = None
-    is_standing: bool = False
-    is_absent: bool = False
-    unrecorded: Unrecorded | None = None  # why she has no attendance, yet is not marked absent
-    is_unplanned: bool = False  # only a back-entry put her here
-    problem: Refusal | None = None
-    cause: EndingCause | None = None  # of a removal
-    covering: Covering | None = None
-    seeks_stand_in: bool = False
-    children_along: int = 0
-
-    @property
-    def takes_place(self) -> bool:
-        return self.state != "removing" and self.problem is None
-
-
-@dataclass(slots=True, eq=False)
-class Cell:
-    """One role of one shift. ``slot`` is the same for its repeats in other weeks."""
-
-    activity_id: str
-    shift: Shift
-    role_id: str
-    role: str
-    start: datetime  # local
-    end: datetime
-    planned_end: datetime  # later than ``end`` if the shift was ended early
-    places: int
-    slot: str
-    day_parts: set[str]  # as in a profile's availability
-    requirements: eligibility.Requirements
-    is_open: bool  # it can still be changed
-    seats: list[Seat] = field(default_factory=list)
-
-    @property
-    def shift_id(self) -> str:
-        return self.shift["shift_id"]
-
-    @property
-    def id(self) -> str:
-        return counter_id(self.shift_id, self.role_id)
-
-    @property
-    def day(self) -> date:
-        return self.start.date()
-
-    @property
-    def last_day(self) -> date:
-        """The day after ``day`` for a night shift, unless it ends at midnight."""
-        return (self.end - timedelta(microseconds=1)).date()
-
-    @property
-    def activity(self) -> Activity:
-        return self.requirements.activity
-
-    @property
-    def confirmed(self) -> list[Seat]:
-        """The people who have been notified of this shift, whatever the draft holds."""
-        return [seat for seat in self.seats if seat.state != "drafted"]
-
-    @property
-    def surplus(self) -> int:
-        """The people beyond its places, who stayed when their number was lowered."""
-        taken = sum(seat.takes_place for seat in self.seats)
-        return max(0, taken - self.places) if self.is_open else 0
-
-    @property
-    def missing(self) -> int:
-        taken = sum(seat.takes_place for seat in self.seats)
-        return max(0, self.places - taken) if self.is_open else 0
-
-    def find_seat(self, volunteer_id: str) -> Seat | None:
-        return next((seat for seat in self.seats if seat.volunteer_id == volunteer_id), None)
 
 
 def basis_of(row: SignUp | None) -> str:
@@ -166,20 +51,6 @@ def basis_of(row: SignUp | None) -> str:
     volunteer signs up or cancels in the meantime, the draft therefore does not overrule her.
     """
     return f"{row['status']} {row['signed_up_at']:%Y%m%d%H%M%S}" if row else ""
-
-
-def last_day_of(standing: Entry) -> str:
-    """Return the day on which a standing assignment ends, once the drafts are confirmed."""
-    # Days are ISO texts, so "9999" sorts after every one and stands for no end.
-    return min([standing["last_day"] or "9999", *standing.get("stops", {}).values()])
-
-
-def applies_to(standing: Entry, cell: Cell) -> bool:
-    """Return whether a standing assignment covers the cell."""
-    days = (cell.day - date.fromisoformat(standing["first_day"])).days
-    is_in_period = days >= 0 and cell.day.isoformat() <= last_day_of(standing)
-    is_her_week = (days // 7) % standing["weeks"] == 0  # ``weeks`` is 2 for every other week
-    return standing["slot"] == cell.slot and is_in_period and is_her_week
 
 
 class Month:
@@ -237,7 +108,7 @@ class Month:
     def _seat_all(self) -> None:
         for cell in self.cells:
             cell.seats.clear()
-        self._taken: dict[str, list[Cell]] = defaultdict(list)
+        self._cells_by_volunteer: dict[str, list[Cell]] = defaultdict(list)
         self._seat_confirmed()
         self._seat_draft()
 
@@ -267,7 +138,7 @@ class Month:
         return len(self.list_cells_of(volunteer_id))
 
     def list_cells_of(self, volunteer_id: str) -> list[Cell]:
-        return self._taken.get(volunteer_id, [])
+        return self._cells_by_volunteer.get(volunteer_id, [])
 
     def limit(self, volunteer_id: str) -> int | None:
         own = self.members.get(volunteer_id, {}).get("monthly_limit")
@@ -327,17 +198,17 @@ class Month:
     def commitments(self, volunteer_id: str) -> list[tuple[datetime, datetime]]:
         """Return the times of the person's shifts elsewhere."""
         # ``busy`` has all her accepted shifts. This month's are left out, as the draft may change
-        # them; ``_taken`` has those.
+        # them; ``_cells_by_volunteer`` has those.
         busy = self.people[volunteer_id]["busy"]
         return [
             (row["start"], row["end"]) for row in busy if row["shift_id"] not in self._shift_ids
         ]
 
-    def find_bar(self, volunteer_id: str, cell: Cell) -> Refusal | None:
+    def find_unmet_requirement(self, volunteer_id: str, cell: Cell) -> Refusal | None:
         """Return why the person does not meet the shift's requirements, if she does not."""
-        return self.find_bar_for(self.people[volunteer_id], cell)
+        return self.check_requirements(self.people[volunteer_id], cell)
 
-    def find_bar_for(self, person: VolunteerReplica, cell: Cell) -> Refusal | None:
+    def check_requirements(self, person: VolunteerReplica, cell: Cell) -> Refusal | None:
         zone = cell.requirements.zone
         if refusal := cell.requirements.find_refusal(person, cell.shift):
             return refusal.word_for_staff()
@@ -347,7 +218,9 @@ class Month:
 
     def find_refusal(self, volunteer_id: str, cell: Cell) -> Refusal | None:
         """Return why nobody may put the person into the cell, if there is a reason."""
-        if refusal := self.find_bar(volunteer_id, cell) or self.find_absence(volunteer_id, cell):
+        if refusal := self.find_unmet_requirement(volunteer_id, cell) or self.find_absence(
+            volunteer_id, cell
+        ):
             return refusal
         return NotFreeThen() if self._is_busy(volunteer_id, cell) else None
 
@@ -377,7 +250,9 @@ class Month:
 
         A girl's school hours and who looks after her are not recorded, so only staff place her.
         """
-        return not (self.find_bar(volunteer_id, cell) or self.may_be_minor(volunteer_id, cell))
+        return not (
+            self.find_unmet_requirement(volunteer_id, cell) or self.may_be_minor(volunteer_id, cell)
+        )
 
     def has_only_minors(self, cell: Cell) -> bool:
         """Return whether a coming shift has people, but no adult in any of its roles."""
@@ -413,7 +288,7 @@ class Month:
     def _find_gap(self, cell: Cell) -> Gap | None:
         obstacles: dict[Obstacle, tuple[str, ...]] = {}
         for volunteer_id in self.members:
-            if cell not in self._taken.get(volunteer_id, ()):
+            if cell not in self._cells_by_volunteer.get(volunteer_id, ()):
                 if (obstacle := self.find_obstacle(volunteer_id, cell)) is None:
                     return None
                 obstacles[obstacle] = (*obstacles.get(obstacle, ()), volunteer_id)
@@ -440,10 +315,12 @@ class Month:
         seat.is_standing = self.find_standing(seat.volunteer_id, cell) is not None
         cell.seats.append(seat)
         if seat.takes_place:
-            self._taken[seat.volunteer_id].append(cell)
+            self._cells_by_volunteer[seat.volunteer_id].append(cell)
 
     def _is_busy(self, volunteer_id: str, cell: Cell) -> bool:
-        here = [(other.start, other.end) for other in self._taken.get(volunteer_id, ())]
+        here = [
+            (other.start, other.end) for other in self._cells_by_volunteer.get(volunteer_id, ())
+        ]
         times = (*here, *self.commitments(volunteer_id))
         return any(start < cell.end and cell.start < end for start, end in times)
 
@@ -476,11 +353,11 @@ class Month:
                 seat.children_along = row.get("children_along", 0)
                 # A draft cannot remove somebody who already has attendance.
                 if cell.is_open and rules.may_be_released(row):
-                    self._mark_if_leaving(seat, row, cell)
+                    self._flag_if_leaving(seat, row, cell)
                 self._seat(cell, seat)
 
-    def _mark_if_leaving(self, seat: Seat, row: SignUp, cell: Cell) -> None:
-        """Mark a seat that the draft removes: by hand, or by leave recorded since its sign-up.
+    def _flag_if_leaving(self, seat: Seat, row: SignUp, cell: Cell) -> None:
+        """Flag a seat that the draft removes: by hand, or by leave recorded since its sign-up.
 
         The cause matters later. After "exchange", copying the month gives her the shift back.
         After "leave", cancelling the leave drafts her again.
@@ -496,29 +373,35 @@ class Month:
     def _seat_draft(self) -> None:
         """Seat what was drafted by hand, and then the standing assignments where there is room."""
         for entry in (row for row in self.entries if row["kind"] == "addition"):
-            key = entry["volunteer_id"]
+            volunteer_id = entry["volunteer_id"]
             cell = self.cells_by_id.get(entry["cell_id"])
-            if cell and self._can_appear(key, cell) and self._is_in_force(entry, cell):
+            if cell and self._can_appear(volunteer_id, cell) and self._is_in_force(entry, cell):
                 is_blocked = entry.get("exchange_id") in self.blocked_exchanges
-                self.draft(key, cell, is_blocked=is_blocked, covering=entry.get("covering"))
+                self.draft(
+                    volunteer_id, cell, is_blocked=is_blocked, covering=entry.get("covering")
+                )
         for entry in (row for row in self.entries if row["kind"] == "standing"):
-            key = entry["volunteer_id"]
-            if self.people[key]["status"] != "active":
+            volunteer_id = entry["volunteer_id"]
+            if self.people[volunteer_id]["status"] != "active":
                 continue
             for cell in self.cells:
-                is_due = applies_to(entry, cell) and cell.missing and not self.has_left(key, cell)
-                if is_due and self._can_appear(key, cell):
-                    self.draft(key, cell)
+                is_due = (
+                    applies_to(entry, cell)
+                    and cell.missing
+                    and not self.has_left(volunteer_id, cell)
+                )
+                if is_due and self._can_appear(volunteer_id, cell):
+                    self.draft(volunteer_id, cell)
 
     def _is_in_force(self, addition: Entry, cell: Cell) -> bool:
         """Return whether an addition still has the same basis and is not hidden.
 
         A drafted removal hides an addition, which comes back if that removal is discarded.
         """
-        key = addition["volunteer_id"]
-        removal = self.find_removal(key, cell)
+        volunteer_id = addition["volunteer_id"]
+        removal = self.find_removal(volunteer_id, cell)
         is_hidden = removal is not None and not removal.get("is_settled")
-        return addition["basis"] == self.basis(key, cell) and not is_hidden
+        return addition["basis"] == self.basis(volunteer_id, cell) and not is_hidden
 
     def _can_appear(self, volunteer_id: str, cell: Cell) -> bool:
         has_gone = self.people[volunteer_id]["status"] == "left"

@@ -1,8 +1,6 @@
 """The days and shifts that a duty's weekdays and times describe.
 
-A duty (值班) repeats on set weekdays from ``starts_on`` to ``ends_on``, which are ISO days; the end
-may be None. Its ``times`` are each day's shifts, at least one, such as {"start": "22:00", "end":
-"06:00"} in local time. An end that is not after the start lies on the next day.
+A shift whose end is not after its start, such as 22:00 to 06:00, ends on the next day.
 """
 
 import re

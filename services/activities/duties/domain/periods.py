@@ -1,11 +1,7 @@
 """A duty's settings over time.
 
 The duty's own fields are its latest settings. An edit from a later day keeps those that it replaces
-in ``earlier``, each with the last day on which they apply.
-
-A duty (值班) is a pattern of shifts on set weekdays. ``earlier`` is a list of {last_day, settings},
-oldest first, with ISO days. Its settings hold only the DATED_FIELDS; all other fields have no
-history.
+in ``earlier``, each with the last day on which they apply. Only the DATED_FIELDS have a history.
 """
 
 from collections.abc import Callable, Iterator, Mapping

@@ -1,7 +1,8 @@
 """Propose people for a month's free places with the solver."""
 
 from services.activities.duties.domain import filling
-from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.domain.cells import Cell
+from services.activities.duties.domain.month import Month
 
 Proposed = list[tuple[str, str]]
 """Pairs of a cell's id and a volunteer's id."""

@@ -1,8 +1,6 @@
 """Types of a duty and its entries. Days are ISO dates and times are HH:MM, in local time.
 
-A duty (值班) has shifts that repeat on set weekdays. Staff plan each month as a draft, and then
-confirm it. A "cell" is one role of one shift, and a "rota" is an office's own duty sheet that was
-imported. An entry says one of these things about a volunteer:
+An entry says one of these things about a volunteer:
 
 member             she is one of the duty's people
 leave              she is away for some days
@@ -137,7 +135,7 @@ class Entry(TypedDict, total=False):
     cause: EndingCause  # in an exchange; "cover" if absent
 
     # An addition.
-    is_proposed: bool  # by automatic filling, which plans it afresh the next time
+    is_proposed: bool  # by automatic filling, which proposes afresh the next time
     covering: Covering | None  # is passed on to her sign-up
 
     # What an imported rota added. A "listed" entry is attendance to confirm, and an "imported" one

@@ -1,17 +1,7 @@
-"""Turn the days that a rota writes into dates.
+"""Turn the days that a rota writes into dates, and ask where they are unclear.
 
-A "rota" is an office's own duty sheet that was imported. A ``Slot`` is what it says about when
-somebody serves: a day (``first``), a range (to ``last``) or weekdays, with any year, months and
-week from the headings. An unknown year or month is 0. For example, "Monday" under the title "May"
-means every Monday in May.
-
-A slot's ``weekdays`` count from 0 for Monday. ``week_label`` is a week's heading as written, and
-``week`` its number: 1 for 本周 (this week), 2 for 下周 (next week), 3 for 第3周, or else 0. A
-``Day`` without a month lies ``offset`` months after the title's, as the 1 after a calendar's 31.
-
-``ask(rota, kind, subject, options)`` returns the option that staff chose, and raises NotPlaced
-until there is one. ALL means every week of the month. HERE, like "here" in names, means the month
-for which the rota was uploaded (``read_for``).
+For example, "Monday" under the title "May" means every Monday in May. The answer ALL means every
+week of the month, and HERE the month for which the rota was uploaded (``read_for``).
 """
 
 from collections.abc import Sequence

@@ -10,7 +10,8 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import NamedTuple
 
-from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.domain.cells import Cell
+from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.pattern import month_key
 from services.activities.duties.domain.rota_days import Calendar
 from services.activities.duties.domain.rota_people import RotaPeople

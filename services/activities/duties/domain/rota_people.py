@@ -1,10 +1,7 @@
 """Decide whom a rota's name means. A similar name is never matched, only offered.
 
-A "rota" is an office's own duty sheet that was imported, and a "turn" is one name in it with its
-days and shifts. The turn's ``hint`` tells namesakes apart: a village, or the last digits of a phone
-or volunteer number. For example, the hint 1234 chooses the 王芳 whose phone ends in 1234.
-
-``ask`` returns the answer that staff gave to a question, and raises NotPlaced until there is one.
+A turn's ``hint`` tells namesakes apart: 1234 chooses the 王芳 whose phone or volunteer number ends
+in 1234, and a village the one who lives there.
 """
 
 from collections import defaultdict

@@ -14,7 +14,9 @@ from typing import NamedTuple
 
 from services.activities.back_entries.domain.lines import PastShift, find_shift_refusal
 from services.activities.back_entries.domain.places import has_attendance
-from services.activities.duties.domain.month import Cell, CellFull, CellOver, Month
+from services.activities.duties.domain.cells import Cell
+from services.activities.duties.domain.errors import CellFull, CellOver
+from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.records import Listing
 from services.activities.duties.domain.rota_locating import HOLDS_BACK, Locator, ShiftTurn
 from services.activities.duties.domain.rota_people import RotaPeople
@@ -86,7 +88,7 @@ class Placing:
         self._people = people
         self._now = now
         self._locator = Locator(rota, turns, month, people)
-        self._plan = RotaChanges(elsewhere=self._locator.elsewhere)
+        self._changes = RotaChanges(elsewhere=self._locator.elsewhere)
         # The ids of the volunteers whom the rota puts in each cell.
         self._named: dict[Cell, set[str]] = defaultdict(set)
 
@@ -112,8 +114,8 @@ class Placing:
                 self._locator.leave_out(shift_turn.turn, shift_turn.cell.day, reason.issue)
         self._month.reseat(entries)
         self._list_unnamed()
-        self._plan.unplaced = join_questions(self._rota, self._locator.unplaced)
-        return self._plan
+        self._changes.unplaced = join_questions(self._rota, self._locator.unplaced)
+        return self._changes
 
     def _drop_absent(self, shift_turns: Sequence[ShiftTurn]) -> Iterator[ShiftTurn]:
         """Yield the turns of those who are not off, and have no unconfirmed remark.
@@ -172,7 +174,7 @@ class Placing:
                 ):
                     continue
                 if not cell.is_open:
-                    self._plan.attendance.append(Placement(volunteer_id, cell, "excused"))
+                    self._changes.attendance.append(Placement(volunteer_id, cell, "excused"))
                     continue
                 try:
                     ask(self._rota, "replace", "", (YES,))
@@ -185,8 +187,8 @@ class Placing:
         row = self._month.sign_ups.get((cell.shift_id, volunteer_id))
         if row and row["status"] in rules.ACTIVE_STATUSES and not rules.may_be_released(row):
             return False
-        if Placement(volunteer_id, cell) not in self._plan.removals:
-            self._plan.removals.append(Placement(volunteer_id, cell))
+        if Placement(volunteer_id, cell) not in self._changes.removals:
+            self._changes.removals.append(Placement(volunteer_id, cell))
         return True
 
     def _seat(self, shift_turn: ShiftTurn, volunteer_id: str) -> None:
@@ -196,7 +198,7 @@ class Placing:
             self._seat_past(shift_turn, volunteer_id)
         else:
             self._seat_coming(shift_turn.cell, volunteer_id)
-        self._plan.done.append((shift_turn.position, shift_turn.cell.id))
+        self._changes.done.append((shift_turn.position, shift_turn.cell.id))
 
     def _seat_past(self, shift_turn: ShiftTurn, volunteer_id: str) -> None:
         cell = shift_turn.cell
@@ -206,7 +208,7 @@ class Placing:
         _refuse(find_shift_refusal(past, self._now, cell.requirements.zone))
         if not has_attendance(self._month.sign_ups.get((cell.shift_id, volunteer_id))):
             times = find_shorter_times(shift_turn.shift, cell)
-            self._plan.attendance.append(Placement(volunteer_id, cell, "listed", times))
+            self._changes.attendance.append(Placement(volunteer_id, cell, "listed", times))
 
     def _seat_coming(self, cell: Cell, volunteer_id: str) -> None:
         month = self._month
@@ -224,10 +226,10 @@ class Placing:
         # A seat here is one whose removal was drafted. The rota cancels that removal.
         if seat:
             seat.state = "confirmed"
-            self._plan.reinstated.append(Placement(volunteer_id, cell))
+            self._changes.reinstated.append(Placement(volunteer_id, cell))
         else:
             month.draft(volunteer_id, cell)
-            self._plan.additions.append(Placement(volunteer_id, cell))
+            self._changes.additions.append(Placement(volunteer_id, cell))
 
     def _stays_off(self, volunteer_id: str, cell: Cell) -> bool:
         """Return whether she withdrew, swapped or was barred. A plain removal is no obstacle."""
@@ -264,7 +266,7 @@ class Placing:
     def _list_unnamed(self) -> None:
         """Untick those who were expected on a past shift for which the rota names others."""
         # This also has those who are ticked: nobody gets a second proposal for one cell.
-        excused = {(row.volunteer_id, row.cell) for row in self._plan.attendance}
+        excused = {(row.volunteer_id, row.cell) for row in self._changes.attendance}
         # The volunteers for whom earlier rotas proposed attendance, by cell id.
         listed: dict[str, list[str]] = defaultdict(list)
         for entry in self._month.entries:
@@ -276,7 +278,7 @@ class Placing:
             expected = [*(seat.volunteer_id for seat in cell.seats), *listed[cell.id]]
             for volunteer_id in dict.fromkeys(expected):
                 if volunteer_id not in named and (volunteer_id, cell) not in excused:
-                    self._plan.attendance.append(Placement(volunteer_id, cell, "unlisted"))
+                    self._changes.attendance.append(Placement(volunteer_id, cell, "unlisted"))
 
 
 def _refuse(refusal: Refusal | None) -> None:

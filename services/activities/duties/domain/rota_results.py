@@ -1,14 +1,8 @@
 """Find the entries that an imported rota added to its month, and those that can be undone.
 
-A "rota" is an office's own duty sheet. A "cell" is one role of one shift, a "seat" is one person in
-it, and an entry is a stored planning record.
-
-For a coming shift, the import drafts an "addition" or a "removal". Once staff confirm it, its kind
-becomes "imported", and ``change`` keeps the earlier kind. For a past shift, the import adds an
-entry of the kind "listed", whose ``listing`` is "listed" too if the rota says that the person came.
-
-Once staff submit the attendance of a person who came, her entry also becomes "imported", with the
-``change`` "listed". A cell ``is_open`` while it can be changed, which ends with its shift.
+For a coming shift, the import drafts an "addition" or a "removal". For a past shift, it adds a
+"listed" entry. Once staff confirm the change, or submit the attendance of a person who came, the
+entry's kind becomes "imported", and ``change`` keeps the earlier kind.
 """
 
 from collections.abc import Iterator
@@ -16,7 +10,8 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from services.activities.back_entries.domain.places import has_attendance
-from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.domain.cells import Cell
+from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.records import Entry
 from services.activities.duties.domain.rota_placing import RotaChanges
 from services.activities.duties.domain.rotas import Rota
@@ -33,11 +28,11 @@ class Result:
 
 
 class Review(NamedTuple):
-    """An import as it stands. ``plan`` has what is open, and what could be placed by now."""
+    """An import as it stands. ``changes`` has what is open, and what could be placed by now."""
 
     rota: Rota
     result: Result
-    plan: RotaChanges
+    changes: RotaChanges
 
 
 def sort_entries(rota_id: str, month: Month) -> Result:

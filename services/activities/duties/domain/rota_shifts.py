@@ -1,10 +1,7 @@
 """Match the wording of an imported rota, such as 上午, 晚班 or 8:30-11:30, to a day's shifts.
 
-A *rota* is an office's own duty sheet. A *cell* is one role in one of the duty's shifts.
-
-The importer has already written any times as HH:MM, which ``list_minutes`` needs. The cells are one
-day's, in order of their start. If none matches, the caller asks staff which shift is meant.
-Matching uses ``planned_end``, since ``end`` is earlier for a shift that staff ended early.
+The cells are one day's, in order of their start. If none matches, the caller asks staff which shift
+is meant. Matching uses ``planned_end``, since ``end`` is earlier for a shift that ended early.
 """
 
 import re
@@ -12,7 +9,7 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from services.activities.duties.domain.month import Cell
+from services.activities.duties.domain.cells import Cell
 from shared.rotas.records import list_minutes
 
 _DAY = 24 * 60

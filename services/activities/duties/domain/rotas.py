@@ -1,11 +1,8 @@
 """An imported rota: its turns as they were read, the answers given, and what is still open.
 
-A "rota" is an office's own duty sheet or message. A "turn" is one name in it, and the turn's "slot"
-is its days and shifts, as in "4 May, morning, Wang Li". To "place" a turn is to put that person
-into the matching "cells" of the duty's month, each being one role of one shift.
-
-A turn that cannot be placed has an ``Issue``: a question for staff, or a note that only explains.
-For a date in another month, the answer HERE means this month after all, and THERE the other one.
+A turn that cannot be placed in a shift has an ``Issue``: a question for staff, or a note that only
+explains. For a date in another month, the answer HERE means this month after all, and THERE the
+other one.
 """
 
 from collections.abc import Sequence

@@ -1,8 +1,7 @@
 """Decide which of a duty's new times continues which old one, so that people stay on it.
 
-A duty (值班) has up to four (MAX_TIMES) shifts a day, each a ``DutyTime``: {time_id, start, end}.
 The edit form sends times without ids. A time that keeps its ``time_id`` is the same shift, moved
-with its people. A *period* is a range of days with the same settings.
+with its people.
 """
 
 from collections.abc import Callable, Mapping, Sequence

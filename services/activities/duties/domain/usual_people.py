@@ -5,7 +5,8 @@ that shift is Mei, and she is away. Both facts are stored when the change is mad
 ``covering``, and Mei's removal a cause.
 """
 
-from services.activities.duties.domain.month import Cell, Month, Seat
+from services.activities.duties.domain.cells import Cell, Seat
+from services.activities.duties.domain.month import Month
 from services.activities.sign_ups.domain.covering import get_covering, pass_on
 from services.activities.sign_ups.domain.records import Covering, EndingCause
 from services.activities.sign_ups.domain.terminations import ending_cause

@@ -3,8 +3,9 @@
 from dataclasses import dataclass
 
 from services.activities.context import Context
+from services.activities.duties.domain.cells import Cell
 from services.activities.duties.domain.filling import Obstacle
-from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.domain.month import Month
 from services.activities.duties.operations.months import log_availability
 from services.activities.replicas.domain import VolunteerReplica
 from shared.refusal import Refusal
@@ -51,7 +52,9 @@ def list_choices(
         others = store.find_other_people(
             text, by.paths("organiser"), [*month.members, *seated], MAX_CHOICES - len(choices)
         )
-        choices += (CellCandidate(person, month.find_bar_for(person, cell)) for person in others)
+        choices += (
+            CellCandidate(person, month.check_requirements(person, cell)) for person in others
+        )
     return sorted(choices, key=lambda choice: choice.refusal is not None)
 
 

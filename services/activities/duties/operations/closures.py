@@ -1,8 +1,7 @@
-"""Close a duty for a period, and reopen it.
+"""Close a duty for a period, such as a week of repairs, and reopen it.
 
-A *closure* is a range of days, such as a week of repairs, in which a duty (值班) has no shifts.
-``consent`` is the effect on volunteers that the caller has accepted. If the real effect differs,
-ImpactNotConfirmed is raised and nothing is saved.
+If the effect on volunteers differs from the one that the caller accepted, ImpactNotConfirmed is
+raised and nothing is saved.
 """
 
 from datetime import date, timedelta

@@ -1,11 +1,8 @@
-"""Confirm a month's draft of a duty (值班): turn the planned changes into sign-ups and messages.
-
-A *cell* is one role of one shift, and a *seat* is a person in it. The *draft* is the seats to add
-and remove, stored as *entries* (see ``Entry``). A *standing assignment* drafts a person every week
-or every other week. To *settle* an entry is to keep it after confirmation, no longer as a draft.
+"""Confirm a month's draft: turn its changes into sign-ups and messages.
 
 For example, a draft takes Li off 4 May and adds Wang. Confirming withdraws Li's sign-up, creates
 Wang's and sends each one message. A seat with a problem, such as a clash, stays in the draft.
+An entry that is needed afterwards is kept as settled, which takes it out of the draft.
 
 One transaction does all of this, so an interrupted confirmation has sent everything or nothing.
 """
@@ -16,7 +13,8 @@ from datetime import date
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.duties.domain.month import Cell, Month, Seat
+from services.activities.duties.domain.cells import Cell, Seat
+from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.records import Entry
 from services.activities.duties.operations.members import settle_members
 from services.activities.duties.operations.months import change_month

@@ -1,9 +1,7 @@
 """Create a duty's days ahead, record which were staffed, and close them.
 
-A duty (值班) is a pattern, such as "Mondays, 09:00-11:30". Each *day* of it is stored as an
-ordinary activity, and days are created a month at a time. Activity lists show only one day of each
-duty, its *lead*; the others are *folded*. A *dropped* day was cancelled by the duty itself, as for
-a holiday, and comes back when the cause in ``dropped_for`` has gone.
+Days are created a month at a time. Activity lists show only one lead day of each duty, and the
+others are folded under it.
 """
 
 from collections.abc import Iterable, Sequence

@@ -1,9 +1,7 @@
 """Discard a month's draft, with whatever it has drafted in later months.
 
-The *draft* is a duty's unconfirmed changes, stored as entries (see ``Entry``). It can reach beyond
-its month. Taking Li off "every Monday from 10 May" gives her weekly (*standing*) assignment a
-*stop*, which is a drafted last day, and drafts her removal from the Mondays confirmed in June.
-Discarding May's draft deletes both. A ``key`` is a month as YYYY-MM.
+Taking Li off "every Monday from 10 May" drafts a last day for her standing assignment (``stops``),
+and her removal from the Mondays confirmed in June. Discarding May's draft deletes both.
 """
 
 from datetime import date

@@ -1,18 +1,8 @@
-"""Edit a month's draft of a duty (值班): the changes of which nobody has been notified yet.
+"""Edit a month's draft.
 
-- A *cell* is one role of one shift, and a *seat* is a person in it.
-- A *slot* is the same cell in every week, such as Monday mornings at the front desk.
-- The draft is stored as *entries*. An addition or removal concerns one cell, and a *standing
-  assignment* puts a person into a slot every week or every other week.
-- An *exchange* (``cover``) is a one-off swap, replacement or move; see exchanges.py.
-
-For example, assigning Li to a Monday "once" stores an addition, and "weekly" a standing assignment.
-Each edit touches only its own seats, so two editors do not overwrite each other.
-
-``key`` is a volunteer's id, but ``month.key`` is YYYY-MM. ``month.reseat`` rebuilds the seats in
-memory from the given entries and stores nothing. A seat ``takes_place`` unless it is being removed
-or has a problem. ``cell.missing`` counts the free places. ``change_month`` runs ``change`` in one
-transaction, and returns None without running it if the command is a retry.
+For example, assigning Li to a Monday "once" stores an addition. Assigning her "weekly" stores a
+standing assignment for the cell's ``slot``, which is the same in every week. Each edit touches only
+its own seats, so two editors do not overwrite each other. Swaps are in exchanges.py.
 """
 
 from dataclasses import dataclass
@@ -22,16 +12,11 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.duties.domain import filling, pattern, proposals
-from services.activities.duties.domain.month import (
-    Cell,
-    CellFull,
-    CellOver,
-    Month,
-    NotFreeThen,
-    Seat,
-    last_day_of,
-)
+from services.activities.duties.domain.cells import Cell, Seat
+from services.activities.duties.domain.errors import CellFull, CellOver, NotFreeThen
+from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.records import Entry, Repeat
+from services.activities.duties.domain.standing import last_day_of
 from services.activities.duties.domain.usual_people import cover_for_free_place
 from services.activities.duties.operations.members import (
     build_change,

@@ -1,8 +1,6 @@
 """Create, edit and end a duty. An edit applies from a day on, to the days that have not started.
 
-A duty (值班) is a weekly pattern of shifts at one place, and each of its *days* is an activity.
-Its settings can differ by *period*: after "three places from 1 June", May still has two.
-``consent`` is the effect on volunteers that the caller has accepted; see ``Consent``.
+After "three places from 1 June", May still has two.
 """
 
 from collections.abc import Mapping

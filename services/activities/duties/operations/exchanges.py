@@ -1,11 +1,10 @@
 """Draft one-off cover: replace a person on a shift, swap two people, or move one to a free place.
 
-The entries of such an *exchange* share an id. They are confirmed together or not at all, so a swap
-never takes a woman off her shift without giving her the other one.
+The entries of an exchange share an id. They are confirmed together or not at all, so a swap never
+takes a woman off her shift without giving her the other one.
 
-A *cell* is one role of one shift of a duty, a *seat* is a person in it, and an *entry* is a stored
-draft change. Swapping Li's Monday with Wang's Friday stores two removals and two additions. Each
-addition says for whom its person covers; see usual_people.py.
+Swapping Li's Monday with Wang's Friday stores two removals and two additions. Each addition says
+for whom its person covers; see usual_people.py.
 """
 
 from collections.abc import Sequence
@@ -15,7 +14,9 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.duties.domain import usual_people
-from services.activities.duties.domain.month import Cell, CellFull, Month, NotFreeThen
+from services.activities.duties.domain.cells import Cell
+from services.activities.duties.domain.errors import CellFull, NotFreeThen
+from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.records import Entry
 from services.activities.duties.operations.draft import (
     NotInCell,
@@ -183,7 +184,9 @@ def find_obstacle_to_exchange(
     seat = cell.find_seat(volunteer_id)
     if seat and seat.state != "removing":
         return AlreadyOnShift()
-    if refusal := month.find_bar(volunteer_id, cell) or month.find_absence(volunteer_id, cell):
+    if refusal := month.find_unmet_requirement(volunteer_id, cell) or month.find_absence(
+        volunteer_id, cell
+    ):
         return refusal
     others = (other for other in month.list_cells_of(volunteer_id) if other is not vacated)
     is_busy = any(other.start < cell.end and cell.start < other.end for other in others)

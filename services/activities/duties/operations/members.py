@@ -1,9 +1,7 @@
-"""A duty's people, when each is available, and their leave.
+"""A duty's members, when each is available, and their leave.
 
-A *member* is one of the people from whom a duty (值班) is staffed. Membership and leave are stored
-as *entries* (see ``Entry``). Putting a newcomer into May's unconfirmed *draft* also makes her a
-member, with May as the entry's ``month``. Confirming the draft *settles* the entry: its ``month``
-becomes None. A *cell* is one role of one shift.
+Putting a newcomer into May's draft also makes her a member, with May as the entry's ``month``.
+Confirming the draft sets that ``month`` to None.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -14,8 +12,9 @@ from typing import Any, cast
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
+from services.activities.duties.domain.cells import Cell
 from services.activities.duties.domain.filling import MAX_PEOPLE
-from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.pattern import add_months
 from services.activities.duties.domain.records import Duty, Entry, EntryKind
 from services.activities.duties.operations.months import (

@@ -1,9 +1,7 @@
 """Load a month of a duty or a weekly series for a caller, and change it under the duty's lock.
 
-A duty (值班) has a stored record, from which one activity per day is created. A weekly series is
-only a set of repeated activities, so ``find_duty`` builds a partial ``Duty`` for it. ``first`` is
-the first day of the month. A *cell* is one role of one shift, a *seat* is a person in it, and a
-*gap* is a free place that none of the duty's people can take.
+A weekly series is only a set of repeated activities without a record of its own, so ``find_duty``
+builds a partial ``Duty`` for it. ``first`` is the first day of the month.
 """
 
 from collections.abc import Callable, Collection, Iterable
@@ -14,10 +12,11 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.duties.domain import pattern
-from services.activities.duties.domain.cells import build_cells
+from services.activities.duties.domain.cells import Cell, build_cells
 from services.activities.duties.domain.days_off import find_day_off
+from services.activities.duties.domain.errors import NotFreeThen
 from services.activities.duties.domain.filling import Gap, Obstacle
-from services.activities.duties.domain.month import Cell, Month, NotFreeThen
+from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.periods import settings_on
 from services.activities.duties.domain.records import Duty, NoSuchDuty, is_series
 from services.activities.duties.operations.days import ensure_month
@@ -158,7 +157,7 @@ def load_month(
         cell
         for activity in activities
         for cell in build_cells(
-            activity, load_requirements(activity, context), can_edit, context.clock()
+            activity, load_requirements(activity, context), context.clock(), can_edit=can_edit
         )
         if since <= cell.start < until
     ]

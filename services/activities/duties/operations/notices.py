@@ -1,8 +1,7 @@
 """Send each person one message about all of her shifts that a command changes.
 
-A duty (值班) stores each of its days as an activity, which is ``day`` here. An effect is the name
-of a list in the event. "clashing" means that the shift now overlaps another of hers, and
-"ineligible" that she no longer meets its requirements. One shift can be in several lists.
+The event lists her shifts by effect. "clashing" means that the shift now overlaps another of hers,
+and "ineligible" that she no longer meets its requirements. One shift can be in several lists.
 """
 
 from collections import defaultdict

@@ -1,14 +1,8 @@
 """Pre-fill a month's attendance form from imported rotas.
 
-A *rota* is an office's own list of who is on duty when. Importing one credits no hours: for past
-shifts it stores entries of the kind "listed". The *sheet* is the form on which staff confirm
-attendance, with one tick box (a *place*) per person and shift. A *mark* is an answer that staff
-have already submitted for a place.
-
-If Li was planned for 4 May but the rota names only Wang, Li is unticked and Wang is added, ticked.
-
-An entry's ``listing`` is "listed" (the rota names her), "unlisted" (it names only others) or
-"excused" (it shows her leave). It becomes the note beside her box.
+Importing a rota credits no hours: for past shifts it stores "listed" entries. If Li was expected on
+4 May but the rota names only Wang, Li is unticked and Wang is added, ticked. An entry's ``listing``
+becomes the note beside her box. Attendance that staff have already submitted stays as it is.
 """
 
 from collections import defaultdict

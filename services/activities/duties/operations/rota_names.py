@@ -1,8 +1,7 @@
 """Look up a rota's names among the people whom the caller may put on duty.
 
-A *rota* is an office's own duty list, and a *turn* is one name in it with its day. If nobody has a
-name as written, such as 沈姐, staff are asked who is meant. The answer is *remembered* for the
-organisation, and *recalled* in later imports.
+If nobody has a name as written, such as 沈姐, staff are asked who is meant. The answer is
+remembered for the organisation's later imports.
 """
 
 from collections.abc import Sequence

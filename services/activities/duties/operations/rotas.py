@@ -1,22 +1,13 @@
-"""Import a rota into a month, answer its questions, and undo it.
-
-An unclear turn leads to a question, such as which of two people named 王芳 is meant. Only answers
-are stored: each request works out again what can be placed now and what is still open. Turns of
-another month can be passed on to it, as a part that is an import of its own.
+"""Import a rota into a month, review the import, and undo it.
 
 Coming shifts go into the draft, and past ones wait on the attendance page. So an import notifies
-nobody and credits nothing. Each change is one transaction under the duty's lock.
+nobody and credits nothing. The entries that it adds carry its ``rota_id``.
 
-The import's results are planning records (*entries*) that carry its ``rota_id``: "member" (she
-joined the duty), "addition" and "removal" (drafted), "listed" (attendance to confirm) and
-"imported" (confirmed, with its earlier kind in ``change``). ``is_settled`` keeps an entry out of
-the draft. A *cell* is one role of one shift.
-
-An answer is stored under ``question_key(kind, subject, detail)``, whose last two parts may be
-empty. The answer THERE passes turns on to their month, and SKIP leaves them out.
+Only the turns and the answers about them (rota_answers.py) are stored. Each request works out again
+what can be placed now and what is still open, in one transaction under the duty's lock.
 """
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from datetime import UTC, date
 from typing import NamedTuple
@@ -25,27 +16,24 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.duties.domain import rotas
-from services.activities.duties.domain.month import Month, NotFreeThen
-from services.activities.duties.domain.pattern import parse_month
+from services.activities.duties.domain.errors import NotFreeThen
+from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.records import Entry
 from services.activities.duties.domain.rota_placing import Placement, Placing, RotaChanges
 from services.activities.duties.domain.rota_results import Result, Review, sort_entries
-from services.activities.duties.domain.rota_texts import list_remembered_keys, text_key, write_ticks
-from services.activities.duties.domain.rotas import Issue, Rota
+from services.activities.duties.domain.rota_texts import list_remembered_keys
+from services.activities.duties.domain.rotas import Rota
 from services.activities.duties.domain.stored_rotas import load_reading, store_reading
 from services.activities.duties.operations.members import build_change, build_entry, enrol
 from services.activities.duties.operations.months import (
     change_month,
     load_editable,
-    load_month,
     log_availability,
 )
 from services.activities.duties.operations.rota_names import NameSearch
-from services.activities.publishing.operations.drafts import UnknownPerson
 from shared.ids import command_id, id_from
 from shared.imports.rows import mask_long_numbers
 from shared.rotas.reading import read_pasted_rota, read_rota
-from shared.rotas.records import RotaReading
 from shared.security.auth import Identity
 from shared.spreadsheets import read_sheets
 
@@ -112,7 +100,7 @@ def import_rota(
             unused_text=unused_text,
             asks_about_all_text=asks_about_all_text,
         )
-        _add(rota, month, by, context, session)
+        add_rota(rota, month, by, context, session)
 
     change_month(duty_id, first, by, change, context)
     return rota_id
@@ -125,43 +113,45 @@ def _list_own_names(month: Month, context: Context) -> list[str]:
     return [month.title, month.duty["address"], *(row["name"] for row in organisations)]
 
 
-def _add(rota: Rota, month: Month, by: Identity, context: Context, session: ClientSession) -> None:
+def add_rota(
+    rota: Rota, month: Month, by: Identity, context: Context, session: ClientSession
+) -> None:
     if len(context.store.duty_rotas.list_for_month(rota["duty_id"], month.key)) >= rotas.MAX_ROTAS:
         raise rotas.TooManyRotas(limit=rotas.MAX_ROTAS)
-    _place(rota, month, by, context, session)
+    store_changes(rota, month, by, context, session)
 
 
-def _plan(rota: Rota, month: Month, search: NameSearch, context: Context) -> RotaChanges:
+def compute_changes(rota: Rota, month: Month, search: NameSearch, context: Context) -> RotaChanges:
     turns = load_reading(rota).turns
     return Placing(rota, turns, month, search.load_people(rota, turns), context.clock()).run()
 
 
-def _place(
+def store_changes(
     rota: Rota, month: Month, by: Identity, context: Context, session: ClientSession
 ) -> RotaChanges:
     """Write whatever can be placed with the rota's answers, and the rota itself."""
-    plan = _plan(rota, month, NameSearch(month, by, context), context)
-    placed = [*plan.additions, *(row for row in plan.attendance if row.listing == "listed")]
+    changes = compute_changes(rota, month, NameSearch(month, by, context), context)
+    placed = [*changes.additions, *(row for row in changes.attendance if row.listing == "listed")]
     entries = enrol((row.volunteer_id for row in placed), month, context, is_drafted=True)
-    for row in plan.removals:
+    for row in changes.removals:
         entries.append(build_change("removal", month, row.volunteer_id, row.cell, context))
-    for row in plan.additions:
+    for row in changes.additions:
         entries.append(build_change("addition", month, row.volunteer_id, row.cell, context))
     # The rota names somebody whom the draft removes: cancel that, and keep a trace for an undo.
-    for row in plan.reinstated:
+    for row in changes.reinstated:
         removals = month.list_drafted("removal", row.volunteer_id, row.cell)
         context.store.duty_entries.delete(removals, session)
         trace = build_change("imported", month, row.volunteer_id, row.cell, context)
         entries.append(trace | {"change": "addition", "is_settled": True})
-    entries += _build_listings(rota, plan.attendance, month, context)
+    entries += _build_listings(rota, changes.attendance, month, context)
     context.store.duty_entries.put([entry | {"rota_id": rota["_id"]} for entry in entries], session)
     # A later pass skips these, and so does not undo what staff change by hand meanwhile.
-    for position, cell_id in plan.done:
+    for position, cell_id in changes.done:
         rota["turns"][position]["done"].append(cell_id)
     context.store.duty_rotas.put(rota, session)
-    if plan.additions:
-        log_availability({row.volunteer_id for row in plan.additions}, month, by, context)
-    return plan
+    if changes.additions:
+        log_availability({row.volunteer_id for row in changes.additions}, month, by, context)
+    return changes
 
 
 def _build_listings(
@@ -190,19 +180,19 @@ def review_rotas(month: Month, search: NameSearch, by: Identity, context: Contex
     reviews = []
     looked_up: set[str] = set()
     for rota in stored:
-        plan = _plan(rota, month, search, context) if rota["turns"] else RotaChanges()
-        reviews.append(Review(rota, sort_entries(rota["_id"], month), plan))
+        changes = compute_changes(rota, month, search, context) if rota["turns"] else RotaChanges()
+        reviews.append(Review(rota, sort_entries(rota["_id"], month), changes))
         busy = {
-            row.turn.name for row in plan.unplaced if isinstance(row.issue.refusal, NotFreeThen)
+            row.turn.name for row in changes.unplaced if isinstance(row.issue.refusal, NotFreeThen)
         }
         looked_up.update(key for key, person in month.people.items() if person["name"] in busy)
-        looked_up.update(row.volunteer_id for row in plan.additions)
+        looked_up.update(row.volunteer_id for row in changes.additions)
     if looked_up:
         log_availability(looked_up, month, by, context)
     return reviews
 
 
-def _change_rota(
+def change_rota(
     request: RotaRequest, change: Callable[[Rota, Month, ClientSession], None], context: Context
 ) -> None:
     """Apply ``change`` to the requested rota, as a change of its month.
@@ -220,116 +210,13 @@ def _change_rota(
     change_month(request.duty_id, request.first, request.by, work, context)
 
 
-def answer_question(
-    request: RotaRequest,
-    key: str,
-    value: str,
-    *,
-    person: str = "",
-    days: Sequence[date] = (),
-    context: Context,
-) -> date:
-    """Save the answer to question ``key``, place the turns that it decides, and return a month.
-
-    The month is the one to show next: the request's, unless the answer passed turns on to another
-    and no question remains. An answer about a name or a text is remembered for later imports.
-
-    ``person`` is a typed name or number, and ``days`` are ticked days, in place of a ``value``.
-    With none of them, a skipped question is asked again.
-
-    Raises NoSuchRota, QuestionClosed, AnswerUnknown, UnknownPerson, PersonNotFound.
-    """
-    by = request.by
-    seen = load_editable(request.duty_id, request.first, by, context)
-    search = NameSearch(seen, by, context)
-    value = search.require(person, "person") if person else value
-    other_month = _find_other_month(request, key, seen, context) if value == rotas.THERE else None
-    if other_month:
-        load_editable(request.duty_id, other_month, by, context)  # which creates its days
-    # ``change`` reports through these lists, and runs again if its transaction is retried.
-    names = []
-    shown = [request.first]
-
-    def change(rota: Rota, month: Month, session: ClientSession) -> None:
-        plan = _plan(rota, month, NameSearch(month, by, context), context)
-        issues = [row.issue for row in plan.unplaced if row.issue.key == key]
-        if not issues:
-            raise rotas.QuestionClosed()
-        issue = issues[0]
-        answers = _build_answers(issues, value, days, search)
-        # An empty value deletes the answer, which opens the question again.
-        rota["answers"] = {k: v for k, v in (rota["answers"] | answers).items() if v}
-        if answers.keys() <= list_remembered_keys(load_reading(rota)):
-            context.store.duties.remember_rota_answers(request.duty_id, answers, session)
-        if other_month:
-            copy = _copy_for(rota, issue.subject, plan, context)
-            _add(copy, load_month(month.duty, other_month, by, context), by, context, session)
-        is_asking = _place(rota, month, by, context, session).has_questions
-        shown.append(other_month if other_month and not is_asking else request.first)
-        if issue.kind == "person" and value not in ("", rotas.SKIP):
-            names.append(issue.subject)
-
-    _change_rota(request, change, context)
-    for name in names[:1]:
-        search.remember(name, value)
-    return shown[-1]
-
-
-def _find_other_month(request: RotaRequest, key: str, seen: Month, context: Context) -> date | None:
-    for rota in context.store.duty_rotas.list_for_month(request.duty_id, seen.key):
-        if rota["_id"] == request.rota_id:
-            plan = _plan(rota, seen, NameSearch(seen, request.by, context), context)
-            for month in plan.elsewhere:
-                if rotas.question_key("month", month, "") == key:
-                    return parse_month(month)
-    return None
-
-
-def _build_answers(
-    issues: Sequence[Issue], value: str, days: Sequence[date], search: NameSearch
-) -> dict[str, str]:
-    """Check an answer, and return what to store by key. ``issues`` are those of one question."""
-    question = issues[0]
-    if days and not value:
-        if not set(days) <= {day for issue in issues for day in issue.days}:
-            raise rotas.AnswerUnknown(field="days")
-        return {question.key: write_ticks(days)}
-    _check_answer(question, value, search)
-    if question.kind == "texts" and value == rotas.YES:
-        return {text_key(issue.text): value for issue in issues if issue.text}
-    return {question.key: value}
-
-
-def _check_answer(issue: Issue, value: str, search: NameSearch) -> None:
-    if value in issue.options or (issue.is_skipped and not value):
-        return
-    if issue.kind != "person" or not value:
-        raise rotas.AnswerUnknown(field="value")
-    if search.directory.find_by_id(value) is None:
-        raise UnknownPerson(field="person")
-
-
-def _copy_for(rota: Rota, month: str, plan: RotaChanges, context: Context) -> Rota:
-    """Return another month's part as an import of its own, with the answers so far."""
-    all_turns = load_reading(rota).turns
-    part = RotaReading([all_turns[at] for at in sorted(plan.elsewhere[month])], unused=[])
-    turns, unused_text = store_reading(part)
-    # Whether to replace people, and whether date or weekday is right, is asked again there.
-    own_keys = [rotas.question_key(kind, "", "") for kind in ("replace", "weekday")]
-    answers = {key: value for key, value in rota["answers"].items() if key not in own_keys}
-    copy = rota.copy()
-    copy.update({"_id": id_from(rota["_id"], month), "month": month, "at": context.clock()})
-    copy.update({"turns": turns, "answers": answers, "unused_text": unused_text})
-    return copy
-
-
 def place_again(request: RotaRequest, *, context: Context) -> None:
     """Place what has become possible, as after a new volunteer was added. Raises NoSuchRota."""
 
     def change(rota: Rota, month: Month, session: ClientSession) -> None:
-        _place(rota, month, request.by, context, session)
+        store_changes(rota, month, request.by, context, session)
 
-    _change_rota(request, change, context)
+    change_rota(request, change, context)
 
 
 def close_list(request: RotaRequest, *, context: Context) -> None:
@@ -340,7 +227,7 @@ def close_list(request: RotaRequest, *, context: Context) -> None:
             rota | {"turns": [], "answers": {}, "unused_text": []}, session
         )
 
-    _change_rota(request, change, context)
+    change_rota(request, change, context)
 
 
 def undo_rota(request: RotaRequest, *, context: Context) -> Result:
@@ -350,9 +237,10 @@ def undo_rota(request: RotaRequest, *, context: Context) -> Result:
     attendance stays.
     """
     entries = context.store.duty_entries
-    results = [Result()]  # the empty result is for a retried command, which skips ``change``
+    result = Result()  # stays empty for a retried command, which skips ``change``
 
     def change(rota: Rota, month: Month, session: ClientSession) -> None:
+        nonlocal result
         result = sort_entries(rota["_id"], month)
         own = [entry for entry in month.entries if entry.get("rota_id") == rota["_id"]]
         entries.delete((entry for entry in own if entry["kind"] != "member"), session)
@@ -364,21 +252,26 @@ def undo_rota(request: RotaRequest, *, context: Context) -> Result:
         entries.release_members([e for e in joined if e["volunteer_id"] not in kept_ids], session)
         context.store.duty_rotas.delete(rota, session)
         _leave_out_of_source(rota, context, session)
-        search = NameSearch(month, request.by, context)
-        reading = load_reading(rota)
-        forgotten = dict.fromkeys(list_remembered_keys(reading) & rota["answers"].keys(), "")
-        context.store.duties.remember_rota_answers(request.duty_id, forgotten, session)
-        for name in {turn.name for turn in reading.turns}:
-            if rotas.question_key("person", name, "") in rota["answers"]:
-                search.forget(name)
-        results.append(result)
+        _forget_answers(rota, NameSearch(month, request.by, context), context, session)
 
-    _change_rota(request, change, context)
-    return results[-1]
+    change_rota(request, change, context)
+    return result
+
+
+def _forget_answers(
+    rota: Rota, search: NameSearch, context: Context, session: ClientSession
+) -> None:
+    """Forget an undone import's answers about texts and names, so that they are asked again."""
+    reading = load_reading(rota)
+    forgotten = dict.fromkeys(list_remembered_keys(reading) & rota["answers"].keys(), "")
+    context.store.duties.remember_rota_answers(rota["duty_id"], forgotten, session)
+    for name in {turn.name for turn in reading.turns}:
+        if rotas.question_key("person", name, "") in rota["answers"]:
+            search.forget(name)
 
 
 def _leave_out_of_source(part: Rota, context: Context, session: ClientSession) -> None:
-    """Mark an undone part as skipped in the import that it came from, which can then ask again."""
+    """Record an undone part as skipped in its source import, which can then ask again."""
     key = rotas.question_key("month", part["month"], "")
     for source in context.store.duty_rotas.list_for_month(part["duty_id"], part["read_for"]):
         if id_from(source["_id"], part["month"]) == part["_id"] and key in source["answers"]:

@@ -1,7 +1,7 @@
 """A month's attendance: the page on which it is confirmed, and its sign-in sheet for the wall.
 
-Staff confirm a duty's attendance afterwards, for the weeks that they tick. ``Sheet`` is the data
-of that form, with one *place* per person and shift. The printed sign-in sheet uses the same data.
+Staff confirm a duty's attendance afterwards, for the weeks that they tick. Both pages show the same
+``Sheet``.
 """
 
 from collections import defaultdict

@@ -6,7 +6,7 @@ from services.activities.context import Context
 from services.activities.duties import schemas
 from services.activities.duties.operations import closures, duties, months
 from services.activities.duties.operations.discarding import discard_draft
-from services.activities.duties.operations.following import measure_calendar
+from services.activities.duties.operations.impacts import measure_calendar
 from services.activities.duties.pages import labels
 from services.activities.duties.web import close_for_period
 from services.activities.impacts.pages import confirm, save_or_ask

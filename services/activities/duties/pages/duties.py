@@ -1,8 +1,6 @@
 """The list of duties, and the form that creates or edits one.
 
-A duty (值班) is a weekly pattern of shifts. Its settings can change from a chosen day on, and
-``settings_on`` returns the duty as it applies on one day. The list also shows weekly series, which
-are ordinary activities that were repeated.
+The list also shows weekly series, which are ordinary activities that were repeated.
 """
 
 from datetime import date, datetime
@@ -82,7 +80,7 @@ def pages(context: Context) -> Pages:
             return duties.create_duty(fields, current(), context=context)
 
         if form.sent and form.attempt(submit):
-            url = labels.month_url(form.result["_id"], _month_to_plan(form.result, context.today))
+            url = labels.month_url(form.result["_id"], _month_to_fill(form.result, context.today))
             return done(
                 url,
                 "值班已建立，请在月历中安排人员。",
@@ -145,7 +143,7 @@ def _find_page(duty: Duty, today: date) -> str | None:
     """Return the duty's page that ``?open=`` names, as the search for 换班 or 签到表 does."""
     urls = {
         "rota": labels.month_url(duty["_id"], today),
-        "sign-in-sheet": labels.sign_in_sheet_url(duty["_id"], _month_to_plan(duty, today)),
+        "sign-in-sheet": labels.sign_in_sheet_url(duty["_id"], _month_to_fill(duty, today)),
         "attendance": labels.attendance_url(duty["_id"], reported_month(today)),
     }
     return urls.get(request.args.get("open", ""))
@@ -160,7 +158,7 @@ def _find_next_start(activity: Activity, now: datetime) -> datetime:
     return min(shift["start"] for shift in held if shift["end"] > now)
 
 
-def _month_to_plan(duty: Duty, today: date) -> date:
+def _month_to_fill(duty: Duty, today: date) -> date:
     """Return a day of the month to open after the duty is created."""
     first = max(today, date.fromisoformat(duty["starts_on"]))
     following = pattern.add_months(first, 1)

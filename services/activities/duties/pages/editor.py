@@ -1,7 +1,7 @@
 """The view model of the editor that opens in a duty's month calendar.
 
-A *cell* is one role of one shift, and a *seat* is a person in it. Selecting a free place lists the
-people to add. Selecting a name opens a menu, which leads to replacements or to partners for a swap.
+Selecting a free place lists the people to add. Selecting a name opens a menu, which leads to
+replacements or to partners for a swap.
 """
 
 from dataclasses import dataclass
@@ -10,7 +10,8 @@ from typing import Any, NamedTuple
 from marshmallow import validate
 
 from services.activities.context import Context
-from services.activities.duties.domain.month import Cell, Month, Seat
+from services.activities.duties.domain.cells import Cell, Seat
+from services.activities.duties.domain.month import Month
 from services.activities.duties.operations.choices import list_choices
 from services.activities.duties.operations.exchanges import find_obstacle_to_exchange
 from services.activities.duties.pages import labels

@@ -74,7 +74,7 @@ def _choose_reason(row: LeftOut, month: Month, names: dict[str, str]) -> _Reason
     if row.reason is Omission.NO_SHIFT and (day := _find_day(row, month)):
         return _Reason(t(*_CLOSED), local_text(month.closed_days[day]))
     is_unqualified = row.reason is Obstacle.UNQUALIFIED
-    if is_unqualified and row.cell and not month.find_bar(row.volunteer_id, row.cell):
+    if is_unqualified and row.cell and not month.find_unmet_requirement(row.volunteer_id, row.cell):
         return _Reason(t(*_MINOR))
     return _Reason(t(*_REASONS[row.reason]))
 

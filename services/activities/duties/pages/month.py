@@ -1,11 +1,8 @@
-"""The month of a duty or a weekly series, edited in place.
+"""The month of a duty or a weekly series, with its draft.
 
 The calendar's forms post to the page itself, and their ``do`` field selects one of ``_ACTIONS``.
-Changes to who serves go into the month's *draft*, of which nobody is notified until "confirm".
-A *seat* is a person in one role of one shift, and ``first`` is the first day of the month.
-
-A *rota* in ``rotas`` is an office's own duty sheet that was imported. The month is open to any
-volunteer, because a person in charge needs no role: ``open_month`` checks her access.
+The route is open to any volunteer, because a person in charge needs no role: ``open_month`` checks
+her access.
 """
 
 from collections.abc import Callable
@@ -17,8 +14,9 @@ from flask import Response, abort, make_response, redirect, request
 
 from services.activities.context import Context
 from services.activities.duties import schemas
+from services.activities.duties.domain.errors import ExchangeBlocked
 from services.activities.duties.domain.filling import MAX_PEOPLE
-from services.activities.duties.domain.month import ExchangeBlocked, Month
+from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.pattern import MONTHS_AHEAD
 from services.activities.duties.operations import (
     confirmation,

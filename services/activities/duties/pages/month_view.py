@@ -1,8 +1,4 @@
-"""The view model of a duty's month page: the calendar, and the list of its people (members).
-
-A *cell* is one role of one shift, and a *seat* is a person in it. A *bar* is a requirement that a
-person does not meet, such as a minimum age. A *gap* is a free place that no member can take.
-"""
+"""The view model of a duty's month page: the calendar, and the list of its members."""
 
 from collections import defaultdict
 from dataclasses import dataclass
@@ -10,8 +6,9 @@ from datetime import date, timedelta
 from typing import NamedTuple
 
 from services.activities.duties.domain import pattern
+from services.activities.duties.domain.cells import Cell
 from services.activities.duties.domain.filling import Gap, Obstacle
-from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.periods import settings_on
 from services.activities.duties.domain.records import is_series
 from services.activities.duties.operations.choices import CellCandidate
@@ -80,7 +77,11 @@ def build_view(month: Month, gaps: list[Gap], today: date) -> MonthView:
     usual = [(time["start"], time["end"]) for time in settings.get("times", ())]
     times = {(f"{cell.start:%H:%M}", f"{cell.planned_end:%H:%M}") for cell in month.cells}
     first_open = next((cell for cell in month.cells if cell.is_open), None)
-    bars = {key: month.find_bar(key, first_open) for key in month.members} if first_open else {}
+    unmet = (
+        {key: month.find_unmet_requirement(key, first_open) for key in month.members}
+        if first_open
+        else {}
+    )
     return MonthView(
         url=labels.month_url(duty_id, month.first),
         name=labels.month_name(month.first),
@@ -93,13 +94,13 @@ def build_view(month: Month, gaps: list[Gap], today: date) -> MonthView:
         shows_times=len(usual) != 1 or times != {*usual},
         shows_roles=len({cell.role for cell in month.cells}) > 1,
         names=names,
-        members=_list_members(month, names, bars, today),
+        members=_list_members(month, names, unmet, today),
         drafted=sum(not seat.problem for seat in changes),
         problems=sum(bool(seat.problem) for seat in changes),
         missing=sum(cell.missing for cell in month.cells),
         # A weekly series has no usual times. "9" sorts after any ISO date, and stands for no end.
         can_end=month.can_edit and bool(usual) and (month.duty["ends_on"] or "9") > str(today),
-        unknown_ages=sum(isinstance(bar, AgeUnknown) for bar in bars.values()),
+        unknown_ages=sum(isinstance(refusal, AgeUnknown) for refusal in unmet.values()),
         gaps=_describe_gaps(month, gaps),
         usual_address=settings["address"],
         changes=labels.describe_changes(month.duty, shown_day, today),
@@ -143,7 +144,7 @@ def _build_weeks(month: Month, names: dict[str, str]) -> tuple[list[date], list[
 
 
 def _list_members(
-    month: Month, names: dict[str, str], bars: dict[str, Refusal | None], today: date
+    month: Month, names: dict[str, str], unmet: dict[str, Refusal | None], today: date
 ) -> list[Member]:
     keys = sorted(month.members, key=lambda key: (-month.count(key), month.people[key]["pinyin"]))
     members = []
@@ -152,8 +153,8 @@ def _list_members(
         count = month.count(key)
         shifts = str(count) if limit is None else f"{count}/{limit}"
         notes = _describe_member(month, key, today)
-        if bar := bars.get(key):
-            notes.append(_describe_bar(bar))
+        if refusal := unmet.get(key):
+            notes.append(_describe_unmet(refusal))
         elif month.cells and month.may_be_minor(key, month.cells[0]):
             notes.append(t("未成年，不自动排班", "Under 18: placed only by hand"))
         members.append(Member(key, names[key], notes, shifts))
@@ -180,7 +181,7 @@ def _describe_member(month: Month, key: str, today: date) -> list[str]:
     return list(dict.fromkeys(notes))
 
 
-def _describe_bar(refusal: Refusal) -> str:
+def _describe_unmet(refusal: Refusal) -> str:
     """Return the text that says why a volunteer is barred.
 
     An unknown age is only named, as the page explains it once for everybody.
@@ -216,7 +217,7 @@ def _note(month: Month, choice: CellCandidate) -> str:
     if key not in month.members:
         return t("将加入值班人员", "Will be added to this duty")
     warnings = {
-        Obstacle.UNQUALIFIED: t("未成年 · ", "Under 18 · "),  # any other bar is a refusal
+        Obstacle.UNQUALIFIED: t("未成年 · ", "Under 18 · "),  # other reasons come with a refusal
         Obstacle.UNAVAILABLE: t("该时段可能无空闲 · ", "May not be available · "),
         Obstacle.AT_LIMIT: t("已达上限 · ", "At her limit · "),
     }

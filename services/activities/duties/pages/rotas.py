@@ -14,6 +14,7 @@ from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.rota_results import list_waiting
 from services.activities.duties.domain.rotas import RotaMissing
 from services.activities.duties.operations import rotas
+from services.activities.duties.operations.rota_answers import answer_question
 from services.activities.duties.operations.sheets import open_sheet
 from services.activities.duties.pages import labels
 from services.activities.duties.schemas import DutyRotaAnswer, DutyRotaInput, DutyRotaText
@@ -91,7 +92,7 @@ def act(duty_id: str, first: date, form: Form, context: Context) -> Response:
     url = labels.month_url(duty_id, first)
     if action == "rota_answer":
         person = "" if body["value"] else body["person"]
-        shown = rotas.answer_question(
+        shown = answer_question(
             rota, body["key"], body["value"], person=person, days=body["days"], context=context
         )
         return done(

@@ -4,9 +4,7 @@
 per duty or series, which every change writes first, so that changes are applied one after another.
 That document also keeps the answers about unused text in the duty's imported rotas, by a hash.
 
-Each *day* of a duty (值班) is a document of ``activities``. Activity lists show one day per duty,
-its *lead*; the others have ``is_folded``. An *entry* is a planning record about one person, such as
-her leave or a drafted shift. A *seat* is a person on a shift.
+The days are in ``activities``. Lists show one lead day per duty; the others have ``is_folded``.
 
 Days and months are ISO texts and compare as such: "2026-04-30" < "2026-05" < "2026-05-01".
 Filters use ``$not`` with ``$lt`` instead of ``$gte``, so that they also match None, meaning no end.

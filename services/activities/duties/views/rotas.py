@@ -126,9 +126,9 @@ class RotaWording:
         self._searches_left = _MAX_SEARCHED
 
     def build(self, review: Review) -> RotaView:
-        rota, result, plan = review
+        rota, result, changes = review
         rows: dict[tuple[str, str, bool], list[Unplaced]] = defaultdict(list)
-        for row in sorted(plan.unplaced, key=lambda row: _ORDER.index(row.issue.kind)):
+        for row in sorted(changes.unplaced, key=lambda row: _ORDER.index(row.issue.kind)):
             issue = row.issue
             reason = issue.refusal.text(language()) if issue.refusal else ""
             subject = issue.subject if issue.kind == "moved" else reason or self._find_holiday(row)
@@ -151,7 +151,7 @@ class RotaWording:
             notified=len(result.notified),
             kept=len(result.kept),
             unchanged=0 if placed else done,
-            placeable=len(plan.done),
+            placeable=len(changes.done),
             joined=[
                 self._month.people[key]["name"]
                 for key, member in self._month.members.items()
@@ -159,7 +159,7 @@ class RotaWording:
             ],
             questions=questions,
             unplaced=[group for group in groups if group not in questions],
-            unused_text=_list_unused_text(load_reading(rota), plan.unplaced),
+            unused_text=_list_unused_text(load_reading(rota), changes.unplaced),
         )
 
     def _find_holiday(self, row: Unplaced) -> str:

@@ -2,7 +2,7 @@
 
 The sheet leaves the office and may be forwarded. So it holds days, times and confirmed names, but
 no address, phone, leave, absence, draft or link. Anybody who may be a minor, or whose name is to be
-left off, appears as "A volunteer" (see ``may_be_named``). A *cell* is one role of one shift.
+left off, appears as "A volunteer" (see ``may_be_named``).
 """
 
 from collections import Counter, defaultdict
@@ -10,7 +10,8 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from services.activities.context import Context
-from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.domain.cells import Cell
+from services.activities.duties.domain.month import Month
 from services.activities.shared_texts.store.people import MentionedPeople
 from shared.pages.words import t, weekday_name
 from shared.people.shared_names import may_be_named

@@ -1,7 +1,7 @@
 """Draw a duty sheet as one tall picture that can be read on a phone without zooming.
 
 Positions and sizes are in canvas units: the picture is ``WIDTH`` units wide, and is scaled to
-``_PIXELS``. Its height depends on the text, which is first measured on a tiny canvas, the *ruler*.
+``_PIXELS``. Its height depends on the text, which is first measured on a tiny canvas.
 """
 
 from typing import NamedTuple

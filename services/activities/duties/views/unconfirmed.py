@@ -1,8 +1,6 @@
 """Find the duties whose coming shifts have an unconfirmed draft, in a fixed number of queries.
 
-A *draft* is planned changes of which the volunteers have not been notified. Only the shifts within
-``NOTICE`` are checked. For each duty they are loaded into one ``Month``, even if they span two.
-A *cell* is one role of one shift, and a *seat* is a person in it.
+Only the shifts within ``NOTICE`` are checked, even if they span two months.
 """
 
 from collections import defaultdict
@@ -10,8 +8,8 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from services.activities.context import Context
-from services.activities.duties.domain.cells import build_cells
-from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.domain.cells import Cell, build_cells
+from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.pattern import month_key
 from services.activities.duties.domain.records import Entry
 from services.activities.programme.domain.records import Activity
@@ -77,6 +75,6 @@ def _build_open_cells(days: list[Activity], context: Context) -> dict[str, list[
     for day in days:
         own = dissolved.intersection(day["team_ids"])
         requirements = Requirements(day, context.zone, context.settings.youngest_age, own)
-        built = build_cells(day, requirements, True, context.clock())
+        built = build_cells(day, requirements, context.clock(), can_edit=True)
         cells[str(day["series"])] += (cell for cell in built if cell.is_open)
     return cells
