@@ -82,6 +82,8 @@ def settle_marks(layout: Layout, served: Sequence[Heading], marked: Sequence[Hea
             values[mark] = value
         elif is_explained or is_doubtful or (mark in under_days and not is_readable):
             layout.ask(_ask_about(mark, key.read(mark).words))
+        elif mark == "〇" and _TICK in map(unify_mark, texts):  # the numeral zero, not a circle
+            values[mark] = "0"
     if values:
         # The right side wins, so the user's own replacements override the key.
         layout.choices = Choices(values={_FIELD: values}) | layout.choices
