@@ -12,7 +12,7 @@ from shared.parsing.cells import read_pasted
 from shared.refusal import TooLarge
 from shared.rotas import structure
 from shared.rotas import tokens as kinds
-from shared.rotas.cells import Cell, Row, build_cell, build_rows, split_lines
+from shared.rotas.cells import Cell, Row, build_cell, build_rows, join_cells, split_lines
 from shared.rotas.chats import separate_senders
 from shared.rotas.dittos import repeat_dittos
 from shared.rotas.groups import expand_groups
@@ -22,7 +22,7 @@ from shared.rotas.marks import Legend
 from shared.rotas.misreadings import clear_false_alarms
 from shared.rotas.names import KnownNames
 from shared.rotas.notes import apply_note
-from shared.rotas.records import RotaReading, Slot, Turn
+from shared.rotas.records import RotaReading, Slot, Turn, UnusedText
 from shared.rotas.sequences import complete_days
 from shared.rotas.stand_ins import seat_stand_ins
 from shared.rotas.tables import TableReader
@@ -204,7 +204,7 @@ def _split_columns(sheet: Sheet, names: KnownNames) -> Sheet:
 
 
 def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFinder) -> RotaReading:
-    """Return a sheet's turns, and the unused text of its notes."""
+    """Return a sheet's turns, and the unused text of its notes and other lines."""
     rows = _flag_lines(build_rows(sheet, prefix, names), sheet, names)
     rows = [row for row in separate_senders(rows, names) if not structure.is_total(row)]
     _check_density(rows)
@@ -229,7 +229,23 @@ def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFind
     if len(lines.notes) * len(turns) > _MAX_REFERENCE_WORK:
         raise _too_large()
     note_texts = [text for note in lines.notes for text in apply_note(note, turns, finder)]
-    return RotaReading(turns, note_texts)
+    reported = {text.where for text in note_texts}
+    reported.update(text.where for turn in turns for text in turn.unused)
+    reported.update(turn.where for turn in turns if turn.remark or turn.role == "unread")
+    return RotaReading(turns, note_texts + _list_other_texts(rows, reported, finder))
+
+
+def _list_other_texts(
+    rows: Sequence[Row], reported: set[str], finder: UnusedFinder
+) -> list[UnusedText]:
+    """Return the lines whose unused words govern nobody's duty, as those of a vacant shift do."""
+    lines = (join_cells(row) for row in rows if row.is_line)
+    return [
+        text._replace(source="note", is_pressing=False, needs_days=False)
+        for line in lines
+        if line.where not in reported and not line.has(kinds.SIGNER) and not line.is_note
+        for text in finder.find(line, "heading")
+    ]
 
 
 def _may_be_legend(row: Row) -> bool:

@@ -7,17 +7,18 @@ import pytest
 
 from shared.rotas.reading import read_rota
 from shared.spreadsheets import read_sheets
-from tests.support.made_up_words import Reading, list_silent, run_trials
+from tests.support.made_up_words import Reading, run_trials
 from tests.unit.shared.rotas.layouts import LAYOUTS, PEOPLE, build_sheet
 
 SEED = 1
 NAMES = [name for name in LAYOUTS if name != "a closing sentence"]  # which puts nobody on duty
-# The check takes each line of a message for a title. These govern nobody's duty: a greeting, a
-# contact, a vacant shift, a sender's line, and leave, which holds whatever its reason.
-GOVERN_NOTHING = (
+# The check takes each line of a message for a title, although these put nobody on duty: a greeting,
+# a contact, a vacant shift, and leave, which holds whatever its reason. They need only be listed.
+ONLY_LISTED = (
     *("请大家准时到岗", "有事提前说", "例 王芳", "联系人：", "地点：同上"),
-    *("下午：休息", "下午：还缺人", "2026/10/30", "请个假"),
+    *("下午：休息", "下午：还缺人", "请个假"),
 )
+SENDER_LINE = "2026/10/30"  # whose nickname may have any words around the name
 
 
 def read(content, merged):
@@ -47,6 +48,10 @@ def try_layout(name, seed):
 
 @pytest.mark.parametrize("name", NAMES)
 def test_a_made_up_word_is_never_passed_over(name):
-    silent = list_silent(try_layout(name, SEED))
-
-    assert [text for text in silent if not any(part in text for part in GOVERN_NOTHING)] == []
+    text, _, merges = LAYOUTS[name]
+    for trial in try_layout(name, SEED):
+        if trial.outcome == "silent" and SENDER_LINE not in trial.spot.text:
+            assert any(part in trial.spot.text for part in ONLY_LISTED), trial.changed_text
+            changed = build_sheet(text.replace(trial.spot.text, trial.changed_text), merges)
+            listed = "".join(unused.words for unused in read_rota([changed], PEOPLE).unused)
+            assert set(trial.changed_text) - set(trial.spot.text) - set("（）") <= set(listed)
