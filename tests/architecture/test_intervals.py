@@ -24,15 +24,15 @@ OTHER_RECORDS = {
         "_serialise_open_interval",
     },
     # The times on a submitted sheet, which become intervals once the hours service approves them.
-    "back_entries/operations/submission.py": {"_build_marks", "build_line_data"},
-    "back_entries/operations/corrections.py": {"_move_returned_marks"},
-    "back_entries/store.py": {"list_marks_around"},
+    "back_entries/operations/submission.py": {"_build_statements", "build_line_data"},
+    "back_entries/operations/corrections.py": {"_move_returned_statements"},
+    "back_entries/store.py": {"list_statements_around"},
     # The same for a correction, with the earlier times that it names and its preview's response.
     "past_corrections/api.py": {"blueprint", "preview_past_correction"},
     "past_corrections/domain/changes.py": {"_build_change"},
-    "past_corrections/operations/saving.py": {"_build_mark"},
+    "past_corrections/operations/saving.py": {"_build_statement"},
     # A copy that is never stored, to check a correction for overlaps.
-    "past_corrections/operations/planning.py": {"_without_corrected"},
+    "past_corrections/operations/proposals.py": {"_without_corrected"},
 }
 
 

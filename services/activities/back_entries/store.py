@@ -1,7 +1,7 @@
 """The ``attendance_batches`` and ``attendance_marks`` collections; see domain/records.py.
 
 A batch is attendance that an organiser entered afterwards, for approval in the hours service. Each
-of its marks says that one person was present, absent or replaced at one shift.
+of its statements says that one person was present, absent or replaced at one shift.
 """
 
 from collections.abc import Collection, Iterable, Sequence
@@ -11,7 +11,7 @@ from typing import cast
 from pymongo import DESCENDING, IndexModel, ReplaceOne
 from pymongo.client_session import ClientSession
 
-from services.activities.back_entries.domain.records import Mark, SubmittedBatch
+from services.activities.back_entries.domain.records import Statement, SubmittedBatch
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import activities
 from services.activities.replicas.store import people
@@ -35,11 +35,11 @@ _NO_EVENTS = {FIELD: 0}
 
 
 class BackEntries:
-    """Repository of submitted batches and their marks."""
+    """Repository of submitted batches and their statements."""
 
     def __init__(self, database: Db) -> None:
         self._batches = database[BATCHES]
-        self._marks = database[MARKS]
+        self._statements = database[MARKS]
         self._activities = database[activities.COLLECTION]
         self._sign_ups = database[sign_ups.COLLECTION]
         self._people = database[people.COLLECTION]
@@ -67,42 +67,46 @@ class BackEntries:
         )
         return result.matched_count == 1
 
-    def list_marks(
+    def list_statements(
         self, shift_ids: Collection[str], session: ClientSession | None = None
-    ) -> list[Mark]:
-        return self._find_marks({"shift_id": {"$in": [*shift_ids]}}, session)
+    ) -> list[Statement]:
+        return self._find_statements({"shift_id": {"$in": [*shift_ids]}}, session)
 
-    def list_marks_of_batch(self, batch_id: str, session: ClientSession) -> list[Mark]:
-        return self._find_marks({"batch_id": batch_id}, session)
+    def list_statements_of_batch(self, batch_id: str, session: ClientSession) -> list[Statement]:
+        return self._find_statements({"batch_id": batch_id}, session)
 
-    def list_marks_around(
+    def list_statements_around(
         self,
         volunteer_ids: Collection[str],
         shift_ids: Collection[str],
         since: datetime,
         until: datetime,
-    ) -> list[Mark]:
-        """Return the marks of these shifts, and these people's presence in the period."""
+    ) -> list[Statement]:
+        """Return the statements of these shifts, and these people's presence in the period."""
         in_period = {
             "volunteer_id": {"$in": [*volunteer_ids]},
             "check_in_at": {"$gt": since - sign_ups.LONGEST_SHIFT, "$lt": until},
         }
-        return self._find_marks({"$or": [{"shift_id": {"$in": [*shift_ids]}}, in_period]})
+        return self._find_statements({"$or": [{"shift_id": {"$in": [*shift_ids]}}, in_period]})
 
-    def _find_marks(self, query: Document, session: ClientSession | None = None) -> list[Mark]:
-        return cast(list[Mark], list(self._marks.find(query, session=session)))
+    def _find_statements(
+        self, query: Document, session: ClientSession | None = None
+    ) -> list[Statement]:
+        return cast(list[Statement], list(self._statements.find(query, session=session)))
 
-    def add_marks(self, marks: Sequence[Mark], session: ClientSession) -> None:
-        self._marks.insert_many([{**mark} for mark in marks], session=session)
+    def add_statements(self, statements: Sequence[Statement], session: ClientSession) -> None:
+        self._statements.insert_many([{**statement} for statement in statements], session=session)
 
-    def save_marks(self, marks: Sequence[Mark], session: ClientSession) -> None:
-        if marks:
-            writes = [ReplaceOne({"_id": mark["_id"]}, {**mark}) for mark in marks]
-            self._marks.bulk_write(writes, session=session)
+    def save_statements(self, statements: Sequence[Statement], session: ClientSession) -> None:
+        if statements:
+            writes = [
+                ReplaceOne({"_id": statement["_id"]}, {**statement}) for statement in statements
+            ]
+            self._statements.bulk_write(writes, session=session)
 
-    def delete_marks(self, keys: Sequence[str], session: ClientSession) -> None:
+    def delete_statements(self, keys: Sequence[str], session: ClientSession) -> None:
         if keys:
-            self._marks.delete_many({"_id": {"$in": keys}}, session=session)
+            self._statements.delete_many({"_id": {"$in": keys}}, session=session)
 
     def lock_people(self, volunteer_ids: Iterable[str], session: ClientSession) -> None:
         """Make two submissions that name one person run one after the other."""

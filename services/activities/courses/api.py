@@ -4,7 +4,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.activities.context import Context
-from services.activities.courses.operations.lessons import excuse_absence, mark_learner_present
+from services.activities.courses.operations.lessons import excuse_absence, record_learner_present
 from services.activities.courses.views import attendance_sheet
 from services.activities.programme.views import get_managed_activity
 from services.activities.sign_ups import views as sign_ups_views
@@ -80,7 +80,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(204)
     def mark_present(sign_up_id: str) -> None:
         """Mark a learner who did not check in as present throughout."""
-        mark_learner_present(sign_up_id, current(), context=context)
+        record_learner_present(sign_up_id, current(), context=context)
 
     @routes.post("/activities/<string:activity_id>/sign-ups/withdraw")
     @allow("volunteer", provisional=True)

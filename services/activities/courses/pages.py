@@ -8,7 +8,7 @@ from flask import Response
 from services.activities.context import Context
 from services.activities.courses import views as courses_views
 from services.activities.courses.operations.learner_export import export_learners
-from services.activities.courses.operations.lessons import excuse_absence, mark_learner_present
+from services.activities.courses.operations.lessons import excuse_absence, record_learner_present
 from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity
 from services.activities.rosters.web import download_response
@@ -105,7 +105,7 @@ def _add_attendance_routes(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def record_present(activity_id: str, sign_up_id: str) -> Any:
         return apply_correction(
-            mark_learner_present, activity_id, sign_up_id, "已记为到课。", "Marked as present."
+            record_learner_present, activity_id, sign_up_id, "已记为到课。", "Marked as present."
         )
 
     _add_export_routes(routes, context)

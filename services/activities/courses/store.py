@@ -78,7 +78,7 @@ class Learners:
             self._activities.find_one(upcoming, {"outbox": 0}, sort=[("starts_at", ASCENDING)]),
         )
 
-    def mark_reminded(
+    def set_reminded(
         self, volunteer_id: str, entry: Document, events: Sequence[OutboxEntry]
     ) -> None:
         """Mark an expiry reminder as handled and queue its events."""

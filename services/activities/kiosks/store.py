@@ -76,7 +76,7 @@ class Kiosks:
         change = {"$set": {"revoked_by": by, "revoked_at": now}}
         self.rows.update_one({"_id": kiosk_id, **_NOT_REVOKED}, change)
 
-    def mark_used(self, kiosk_id: str, now: datetime) -> None:
+    def set_used(self, kiosk_id: str, now: datetime) -> None:
         self.rows.update_one({"_id": kiosk_id}, {"$max": {"last_used_at": now}})
 
 

@@ -124,7 +124,7 @@ def _serve_picture(picture_id: str, context: Context, size: PreviewSize | None =
     picture = store.news.find_picture(picture_id)
     if picture is None:
         abort(404)
-    can_see = partial(news_views.can_see_picture, picture.place, store=store, now=context.clock())
+    can_see = partial(news_views.can_see_picture, picture.slot, store=store, now=context.clock())
     is_public = can_see(None)
     if not (is_public or can_see(current_or_none())):
         abort(404)
@@ -172,7 +172,7 @@ def _render_overview(form: Form, context: Context) -> Response:
     store = context.store
     root = context.store.copies.root()
     kinds = store.programme.kinds(context.clock())
-    places = [(FRONT, t("首页大图", "Home page banner"))]
+    slots = [(FRONT, t("首页大图", "Home page banner"))]
     return show(
         "news/office.html",
         title=t("首页和新闻", "News"),
@@ -182,7 +182,7 @@ def _render_overview(form: Form, context: Context) -> Response:
             _build_row(item, context.clock())
             for item in news_views.list_all_news(store=store, limit=_MAX_OFFICE_NEWS)
         ],
-        picture_slots=[*places, *((f"kind/{kind}", kind) for kind in kinds)],
+        picture_slots=[*slots, *((f"kind/{kind}", kind) for kind in kinds)],
         custom_pictures=store.news.picture_ids([FRONT, *(f"kind/{kind}" for kind in kinds)]),
         manages_site=root is not None and current().reaches("coordinator", root["path"]),
     )
@@ -267,10 +267,10 @@ def _add_image_route(routes: Pages, context: Context) -> None:
         form = Form()
 
         def act() -> None:
-            place = form.load(PicturePage())["place"]
+            slot = form.load(PicturePage())["place"]
             # "ours" is the name of the button that restores the default.
             data = None if "ours" in request.form else _read_upload()
-            change_picture(place, data, by=current(), context=context)
+            change_picture(slot, data, by=current(), context=context)
 
         if form.attempt(act):
             return done(BASE_PATH, "图片已更换。", "Image updated.")

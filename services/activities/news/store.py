@@ -30,7 +30,7 @@ INDEXES = {
 
 
 class StoredPicture(NamedTuple):
-    place: str  # such as "news/<id>" or "activity/<id>"
+    slot: str  # such as "news/<id>" or "activity/<id>"
     data: bytes
 
 
@@ -79,20 +79,20 @@ class News:
         row = self._pictures.find_one({"_id": picture_id})
         return StoredPicture(row["place"], bytes(row["data"])) if row else None
 
-    def picture_ids(self, places: Iterable[str]) -> dict[str, str]:
+    def picture_ids(self, slots: Iterable[str]) -> dict[str, str]:
         """Return the picture id for each of these page positions that has one."""
-        if not (positions := [*places]):
+        if not (positions := [*slots]):
             return {}
         query = {"place": {"$in": positions}}
         return {row["place"]: row["_id"] for row in self._pictures.find(query, {"place": 1})}
 
     def set_picture(
-        self, place: str, data: bytes | None, session: ClientSession | None = None
+        self, slot: str, data: bytes | None, session: ClientSession | None = None
     ) -> str | None:
         """Replace the picture at a page position and return its id. None restores the default."""
-        self._pictures.delete_many({"place": place}, session=session)
+        self._pictures.delete_many({"place": slot}, session=session)
         if data is None:
             return None
-        key = id_from(place, data.hex())
-        self._pictures.insert_one({"_id": key, "place": place, "data": data}, session=session)
+        key = id_from(slot, data.hex())
+        self._pictures.insert_one({"_id": key, "place": slot, "data": data}, session=session)
         return key

@@ -96,12 +96,12 @@ def _is_published(item: Document, now: datetime) -> bool:
     return not item["taken_back"] and item["shown_from"] <= now
 
 
-def can_see_picture(place: str, identity: Identity | None, *, store: Store, now: datetime) -> bool:
+def can_see_picture(slot: str, identity: Identity | None, *, store: Store, now: datetime) -> bool:
     """Return whether the caller may see the news item or activity that a picture belongs to.
 
     The site's own pictures, such as the banner, belong to neither and are public.
     """
-    owner_kind, _, owner_id = place.partition("/")
+    owner_kind, _, owner_id = slot.partition("/")
     if owner_kind == "news":
         item = store.news.get(owner_id)
         # The office's list of news shows scheduled and withdrawn items to every coordinator.

@@ -61,15 +61,15 @@ _TIMES = re.compile(
 )
 
 # An address ends at the next label: "地点：文化礼堂 联系人：王芳".
-_LABELLED_PLACE = re.compile(
+_LABELLED_LOCATION = re.compile(
     r"(?P<gathering>集合)?(?:活动|服务|培训)?(?:地点|地址|(?i:place|venue|where))\s*[:：]\s*"
     r"(?P<text>.+?)(?=\s+\S+[:：]|$)"
 )
-_PLACE_IN_SENTENCE = re.compile(
+_LOCATION_IN_SENTENCE = re.compile(
     r"(?<![现正实所])在(?P<text>[^\s在]{2,30}?)(?:(?P<gathering>集合)|(?=开展|举办|举行|召开|进行))"
 )
-# A word that stands alone and ends like a place: 东河村文化礼堂, but not 打扫敬老院 (to clean it).
-_PLACE_ALONE = re.compile(
+# A lone word that ends like a location: 东河村文化礼堂, but not 打扫敬老院 (to clean it).
+_LOCATION_ALONE = re.compile(
     r"(?<!\S)(?!\S*(?:打扫|清[扫洁理]|整治|慰问|看望|走[进访]|参观|[去到请]))"
     r"(?P<text>[^\s:：]*(?:礼堂|[村居]委会?|广场|[敬养]老院|卫生院|中心|公园|[小中]学|门口|会议室"
     r"|活动室|之家))(?!\S)"
@@ -234,10 +234,10 @@ def _read_day(match: re.Match[str], today: date) -> date | None:
 
 
 def _take_address(clauses: _Clauses) -> str:
-    """Take the only place. Where people gather counts only if no other place is named."""
-    matches = clauses.find(_LABELLED_PLACE) or clauses.find(_PLACE_IN_SENTENCE)
+    """Take the only location. Where people gather counts only if no other location is named."""
+    matches = clauses.find(_LABELLED_LOCATION) or clauses.find(_LOCATION_IN_SENTENCE)
     matches = [match for match in matches if not match["gathering"]] or matches
-    matches = matches or clauses.find(_PLACE_ALONE)
+    matches = matches or clauses.find(_LOCATION_ALONE)
     addresses = {match["text"] for match in matches}
     if len(addresses) != 1:
         return ""

@@ -12,7 +12,7 @@ from services.activities.context import Context
 from services.activities.past_corrections.domain.changes import Edit
 from services.activities.past_corrections.domain.refusals import ChangedMeanwhile
 from services.activities.past_corrections.operations import saving
-from services.activities.past_corrections.operations.planning import Correction, CorrectionPlan
+from services.activities.past_corrections.operations.proposals import Correction, ProposedCorrection
 from services.activities.past_corrections.web import measure_effect
 from shared.json_types import JsonDict
 from shared.web import allow, current
@@ -111,8 +111,8 @@ class PastCorrectionPreview(Schema):
     fingerprint = fields.String()
 
 
-def _build_plan(body: JsonDict, context: Context) -> CorrectionPlan:
-    """Return the plan if it can be saved. Raises ValidationError, which names each problem."""
+def _build_proposal(body: JsonDict, context: Context) -> ProposedCorrection:
+    """Return the proposal if it can be saved. Raises ValidationError, which names each problem."""
     by = current()
     shifts = saving.require_shifts([row["shift_id"] for row in body["shifts"]], by, context)
     stored = {shift.shift_id: shift.past.shift for shift in shifts}
@@ -129,14 +129,14 @@ def _build_plan(body: JsonDict, context: Context) -> CorrectionPlan:
             edits[attendance_id] = Edit(came, line["check_in_at"], line["check_out_at"])
         else:
             added.append(Line(str(index), **line))
-    plan = CorrectionPlan(
+    proposal = ProposedCorrection(
         shifts, Correction(by, times, edits, added, reason=body["reason"]), context
     )
     try:
-        saving.check_plan(plan)
+        saving.check_proposal(proposal)
     except LinesRefused as refusal:
         raise ValidationError(_name_problems(refusal, body)) from None
-    return plan
+    return proposal
 
 
 def _name_problems(refusal: LinesRefused, body: JsonDict) -> JsonDict:
@@ -162,8 +162,8 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, PastCorrectionPreview())
     def preview_past_correction(body: JsonDict) -> JsonDict:
         """Show what a correction would change, and save nothing."""
-        plan = _build_plan(body, context)
-        effect = measure_effect(plan, context)
+        proposal = _build_proposal(body, context)
+        effect = measure_effect(proposal, context)
         lines = [
             {
                 "attendance_id": change.corrects["attendance_id"] if change.corrects else None,
@@ -174,9 +174,13 @@ def blueprint(context: Context) -> Blueprint:
                 "check_out_at": change.line.check_out_at,
                 "minutes": effect.minutes[change.line.key],
             }
-            for change in plan.changes
+            for change in proposal.changes
         ]
-        return {"lines": lines, "differences": effect.differences, "fingerprint": plan.fingerprint}
+        return {
+            "lines": lines,
+            "differences": effect.differences,
+            "fingerprint": proposal.fingerprint,
+        }
 
     @routes.post("")
     @allow("organiser")
@@ -190,10 +194,10 @@ def blueprint(context: Context) -> Blueprint:
         """
         if original := saving.find_saved(context):
             return original
-        plan = _build_plan(body, context)
-        if body["fingerprint"] not in ("", plan.fingerprint):
+        proposal = _build_proposal(body, context)
+        if body["fingerprint"] not in ("", proposal.fingerprint):
             raise ChangedMeanwhile
-        return saving.save_correction(plan, context=context)
+        return saving.save_correction(proposal, context=context)
 
     @routes.post("/<string:batch_id>/undo")
     @allow("organiser")

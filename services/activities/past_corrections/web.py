@@ -8,7 +8,7 @@ from services.activities.closing.domain.hours import count_hours
 from services.activities.closing.views.hours import rules_as_attended
 from services.activities.context import Context
 from services.activities.past_corrections.domain.changes import Change
-from services.activities.past_corrections.operations.planning import CorrectionPlan
+from services.activities.past_corrections.operations.proposals import ProposedCorrection
 from services.activities.sign_ups.domain.intervals import (
     is_reversed,
     list_valid_intervals,
@@ -24,16 +24,16 @@ class Effect(NamedTuple):
     differences: dict[str, int]  # by volunteer id; negative for a loss
 
 
-def measure_effect(plan: CorrectionPlan, context: Context) -> Effect:
+def measure_effect(proposal: ProposedCorrection, context: Context) -> Effect:
     """Count the lines that have no problem, with their volunteers' other service on those days."""
-    changes = [change for change in plan.changes if change.line.key not in plan.problems]
+    changes = [change for change in proposal.changes if change.line.key not in proposal.problems]
     if not changes:
         return Effect({}, {})
     book = context.store.counting_rules.book()
     rules_for = book.rules_for if book else rules_as_attended
     # One row for each attendance, because the ledger counts each against the shift that it had.
     before: dict[str, dict[str, SignUp]] = defaultdict(dict)
-    for row in plan.nearby_rows:
+    for row in proposal.nearby_rows:
         for interval in list_valid_intervals(row):
             if not is_reversed(interval):
                 own_rows = before[row["volunteer_id"]]
@@ -45,7 +45,7 @@ def measure_effect(plan: CorrectionPlan, context: Context) -> Effect:
         own_rows = after[change.line.volunteer_id]
         own_rows.pop(change.line.key, None)
         if not change.line.is_absent:
-            own_rows[change.line.key] = _build_row(change, plan)
+            own_rows[change.line.key] = _build_row(change, proposal)
 
     def count(rows: Iterable[SignUp]) -> Counter[str]:
         counted = count_hours(rows, rules_for, context.zone)
@@ -60,16 +60,16 @@ def measure_effect(plan: CorrectionPlan, context: Context) -> Effect:
     return Effect(minutes, differences)
 
 
-def _build_row(change: Change, plan: CorrectionPlan) -> SignUp:
+def _build_row(change: Change, proposal: ProposedCorrection) -> SignUp:
     """Return as much of the corrected sign-up as counting needs."""
     line = change.line
-    shift = plan.rules[line.shift_id].shift
+    shift = proposal.rules[line.shift_id].shift
     interval = record_back_entry(line.key, *change.times)
     if not change.is_back_entry:
         interval["checked_in_by"] = "correction"
     return {
         "shift_id": line.shift_id,
-        "organisation_path": plan.shifts[line.shift_id].past.activity["organisation_path"],
+        "organisation_path": proposal.shifts[line.shift_id].past.activity["organisation_path"],
         "start": shift["start"],
         "end": shift["end"],
         "intervals": [interval],

@@ -88,8 +88,8 @@ def offer_place(sign_up_id: str, caller: Identity, *, context: Context) -> SignU
             return row
         activity = store.activities.require(row["activity_id"], session)
         _check_offerable(row, activity, transaction)
-        waiting = _list_claimants(row, activity, transaction)
-        # The offer identifies its claimants by their waitlist numbers.
+        waiting = _list_first_in_line(row, activity, transaction)
+        # The offer identifies them by their waitlist numbers.
         queues = [required(other["queue"]) for other in waiting]
         offer = stand_ins.build_offer(row, secrets.token_hex(12), generation, queues, now)
         offered: SignUp = {**row, "stand_in_offer": offer}
@@ -99,7 +99,7 @@ def offer_place(sign_up_id: str, caller: Identity, *, context: Context) -> SignU
             data = handovers.offer_data(row) | {
                 "volunteer_id": other["volunteer_id"],
                 "sign_up_id": other["_id"],
-                "claim_at": format_timestamp(stand_ins.claim_time(offered, other)),
+                "claim_at": format_timestamp(stand_ins.may_take_at(offered, other)),
                 "open_at": format_timestamp(offer["open_at"]),
             }
             events.append((row["_id"], outbox_entry(PlaceOffered, row["_id"], data, at=now)))
@@ -121,7 +121,7 @@ def _check_offerable(row: SignUp, activity: Activity, transaction: TransactionCo
         raise stand_ins.FamilyStaysTogether()
 
 
-def _list_claimants(
+def _list_first_in_line(
     giver: SignUp, activity: Activity, transaction: TransactionContext
 ) -> list[SignUp]:
     """Return the first people on the role's waitlist who could take a single place."""
@@ -136,7 +136,7 @@ def _list_claimants(
         and not rules.find_clash(person["busy"], row)
         and not list_party(row, store, session)[1:]
     )
-    return list(islice(able, stand_ins.MAX_CLAIMS))
+    return list(islice(able, stand_ins.MAX_TURNS))
 
 
 def withdraw_offer(sign_up_id: str, volunteer_id: str, *, context: Context) -> None:
@@ -218,7 +218,7 @@ def _check_taker(giver: SignUp, own: SignUp | None, transaction: TransactionCont
             raise rules.AlreadySignedUp()
         if list_party(own, transaction.store, transaction.session)[1:]:
             raise stand_ins.FamilyStaysTogether()
-    if transaction.now < (claim_at := stand_ins.claim_time(giver, own)):
+    if transaction.now < (claim_at := stand_ins.may_take_at(giver, own)):
         time = eligibility.format_local_time(claim_at, transaction.settings.zone)
         raise stand_ins.WaitlistGoesFirst(time=time)
 
@@ -282,7 +282,7 @@ def _view(giver: SignUp, own: SignUp | None, activity: Activity) -> OfferView:
         start=giver["start"],
         end=giver["end"],
         open_at=offer["open_at"],
-        claim_at=stand_ins.claim_time(giver, own),
+        claim_at=stand_ins.may_take_at(giver, own),
         needs_approval=needs_approval(activity, own),
         own_status=own["status"] if own else None,
     )

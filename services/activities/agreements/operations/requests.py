@@ -50,7 +50,7 @@ class _Request(NamedTuple):
         return f"{self.topic}-{self.role}"
 
 
-class _Plan(NamedTuple):
+class _Updates(NamedTuple):
     keys: dict[str, set[str]]  # the open requests of each recipient
     messages: list[JsonDict]
     has_changes: bool
@@ -122,12 +122,12 @@ def update_requests(
 ) -> None:
     """Send these people and their guardians the new requests, and close the settled ones."""
     _cover_duty_days(volunteer_ids, context, session)
-    plan = _plan(volunteer_ids, context, session)
+    updates = _find_updates(volunteer_ids, context, session)
     now = context.clock()
-    context.store.people.set_agreement_requests(plan.keys, session)
+    context.store.people.set_agreement_requests(updates.keys, session)
     events = [
         (data["volunteer_id"], outbox_entry(AgreementRevised, data["volunteer_id"], data, at=now))
-        for data in plan.messages
+        for data in updates.messages
     ]
     context.store.people.push_events(events, session)
 
@@ -176,11 +176,13 @@ def _follow(volunteer_ids: Iterable[str], context: Context) -> None:
     ids = sorted(volunteer_ids)
     for start in range(0, len(ids), _BATCH_SIZE):
         batch = ids[start : start + _BATCH_SIZE]
-        if _plan(batch, context, None).has_changes:
+        if _find_updates(batch, context, None).has_changes:
             context.store.transaction(partial(update_requests, batch, context))
 
 
-def _plan(volunteer_ids: Collection[str], context: Context, session: ClientSession | None) -> _Plan:
+def _find_updates(
+    volunteer_ids: Collection[str], context: Context, session: ClientSession | None
+) -> _Updates:
     """Work out the open requests and new messages of these people and their guardians.
 
     The first loop keeps the stored keys that are still owed. The second adds a key and a message
@@ -211,7 +213,7 @@ def _plan(volunteer_ids: Collection[str], context: Context, session: ClientSessi
         new.sort(key=lambda request: request.role != "guardian")
         by_topic = {request.topic: request for request in new}
         messages += (_event_data(key, request) for request in by_topic.values())
-    return _Plan(keys, messages, keys != before)
+    return _Updates(keys, messages, keys != before)
 
 
 def _list_owed(

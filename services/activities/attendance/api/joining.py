@@ -8,7 +8,7 @@ from marshmallow import Schema, fields, validate, validates_schema
 from services.activities.attendance.domain.tickets import DoorTicket
 from services.activities.attendance.operations.arrivals import (
     list_arrivals_at_door,
-    mark_not_here,
+    record_not_here,
     set_joining,
 )
 from services.activities.attendance.operations.digit_search import find_shift_by_digits
@@ -128,7 +128,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, DoorArrivalAnswer())
     def turn_away_arrival(sign_up_id: str) -> JsonDict:
         """Decline somebody who joined at the door but is not there, and void her attendance."""
-        return _serialise(mark_not_here(sign_up_id, current(), context=context))
+        return _serialise(record_not_here(sign_up_id, current(), context=context))
 
     @routes.post("/activities/<string:activity_id>/joining")
     @allow("volunteer")

@@ -67,7 +67,7 @@ def mark_no_shows(*, context: Context, batch: int = NO_SHOW_BATCH_SIZE) -> int:
         recorded_ids = attendance.find_recorded_shifts({row["shift_id"] for row in rows})
         absent = [row for row in rows if row["shift_id"] in recorded_ids or _was_voided(row)]
         absent_ids = {row["_id"] for row in absent}
-        waiting = attendance.mark_unrecorded([row for row in rows if row["_id"] not in absent_ids])
+        waiting = attendance.flag_unrecorded([row for row in rows if row["_id"] not in absent_ids])
         changed = context.store.sign_ups.save_many(
             Change(row, {"status": "no_show"}, now, Notice(NoShowMarked)) for row in absent
         )

@@ -123,7 +123,7 @@ def _build_lines(rows: Sequence[SignUp], context: Context) -> list[ArrivalLine]:
     return lines
 
 
-def mark_not_here(sign_up_id: str, by: Identity, *, context: Context) -> SignUp:
+def record_not_here(sign_up_id: str, by: Identity, *, context: Context) -> SignUp:
     """Take somebody who joined at the door off the shift, and void her attendance.
 
     She cannot join it again, but the organiser can still accept her. Raises NoSuchSignUp,

@@ -37,8 +37,8 @@ def show_code(shift_id: str, identity: Identity, *, context: Context) -> Display
     check_status(activity, "published", "ended")
     if find_shift(activity, shift_id)["cancelled"] is not None:
         raise ShiftCancelled()
-    context.store.people.mark_code_presenter(identity.volunteer_id, shift_id)
-    context.store.attendance.mark_code_presenter(id_from(shift_id, identity.volunteer_id))
+    context.store.people.flag_code_presenter(identity.volunteer_id, shift_id)
+    context.store.attendance.flag_code_presenter(id_from(shift_id, identity.volunteer_id))
     codes = get_check_in_codes(context.settings)
     early = timedelta(minutes=context.settings.check_in_opens_minutes)
     shared_day = shares_a_day(

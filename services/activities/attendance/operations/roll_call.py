@@ -124,16 +124,16 @@ class _RollCallProcessor:
         written: set[str] = set()  # attendance ids from earlier attempts, reported as "done"
         for _ in range(_ATTEMPTS):
             writes: AttendanceWrites = {}
-            outcomes = self._plan_writes(calls, resolved_ids, writes, written, session)
+            outcomes = self._prepare_writes(calls, resolved_ids, writes, written, session)
             if not writes or self.store.attendance.write(list(writes.values()), session):
                 return outcomes
-            # Some write did not match, but the others are stored. Plan again from fresh sign-ups.
+            # Some write did not match, but the others are stored. Start again from fresh sign-ups.
             written |= {
                 outcome.attendance["attendance_id"] for outcome in outcomes if outcome.attendance
             }
         raise Busy(seconds=1)
 
-    def _plan_writes(
+    def _prepare_writes(
         self,
         calls: Sequence[RollCallEntry],
         resolved_ids: Sequence[str | Refusal],

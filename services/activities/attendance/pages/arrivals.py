@@ -8,7 +8,7 @@ from collections.abc import Callable
 
 from flask import Response
 
-from services.activities.attendance.operations.arrivals import mark_not_here, set_joining
+from services.activities.attendance.operations.arrivals import record_not_here, set_joining
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift
@@ -67,7 +67,7 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def turn_away_arrival(shift_id: str) -> Response:
         def act(row: SignUp, _: bool) -> tuple[str, str]:
-            mark_not_here(row["_id"], current(), context=context)
+            record_not_here(row["_id"], current(), context=context)
             name = row["name"]
             zh = f"已记为{name}不在现场，不计时长。如果点错了，请点“改为同意”。"
             return zh, f"{name} is marked as not here and gets no hours. You can still accept her."

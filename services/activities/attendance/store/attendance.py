@@ -191,7 +191,7 @@ class Attendance:
             ),
         )
 
-    def mark_code_presenter(self, sign_up_id: str) -> None:
+    def flag_code_presenter(self, sign_up_id: str) -> None:
         """Record on the sign-up, if it exists, that the volunteer displays the check-in code.
 
         A later sign-up takes the flag from the person's ``shown`` list.
@@ -243,7 +243,7 @@ class Attendance:
         query = {"shift_id": {"$in": [*shift_ids]}, **RECORDED_ON_SITE}
         return {*self.rows.distinct("shift_id", query)}
 
-    def mark_unrecorded(self, rows: Sequence[SignUp]) -> int:
+    def flag_unrecorded(self, rows: Sequence[SignUp]) -> int:
         """Let these sign-ups wait for a confirmation, unless they have changed. Count them."""
         query = {"_id": {"$in": [row["_id"] for row in rows]}, **_NEVER_CAME}
         return self._writer.annotate(query, {"$set": {"unrecorded": "waiting"}}) if rows else 0

@@ -24,7 +24,7 @@ from services.activities.back_entries.domain.places import (
     is_planned,
     list_attendance_ids,
 )
-from services.activities.back_entries.domain.records import Mark
+from services.activities.back_entries.domain.records import Statement
 from services.activities.back_entries.domain.shift_moves import whole_minute
 from services.activities.programme.domain.records import Activity, Record, Shift
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
@@ -109,7 +109,7 @@ class Checked:
 class LineChecker:
     """Checks lines against their shifts, and against what their people already have.
 
-    ``rows`` and ``marks`` are those people's sign-ups and marks around these shifts.
+    ``rows`` and ``statements`` are those people's sign-ups and statements around these shifts.
     """
 
     def __init__(
@@ -117,7 +117,7 @@ class LineChecker:
         shifts: Mapping[str, PastShift],
         people: Mapping[str, Record],
         rows: Sequence[SignUp],
-        marks: Iterable[Mark],
+        statements: Iterable[Statement],
         now: datetime,
         zone: tzinfo,
     ) -> None:
@@ -127,8 +127,10 @@ class LineChecker:
         self._zone = zone
         self.rows = {(row["shift_id"], row["volunteer_id"]): row for row in rows}
         attendance_ids = list_attendance_ids(rows)
-        pending = [mark for mark in marks if is_pending(mark, attendance_ids)]
-        self._pending = {(mark["shift_id"], mark["volunteer_id"]) for mark in pending}
+        pending = [statement for statement in statements if is_pending(statement, attendance_ids)]
+        self._pending = {
+            (statement["shift_id"], statement["volunteer_id"]) for statement in pending
+        }
         # The (shift id, start, end) of each attendance, by volunteer id.
         self._served: dict[str, list[tuple[str, datetime, datetime]]] = defaultdict(list)
         for volunteer_id, shift_id, start, end in _list_served(rows, pending):
@@ -258,7 +260,7 @@ class LineChecker:
 
 
 def _list_served(
-    rows: Iterable[SignUp], pending: Iterable[Mark]
+    rows: Iterable[SignUp], pending: Iterable[Statement]
 ) -> Iterator[tuple[str, str, datetime, datetime]]:
     """Yield the volunteer, shift and times of each attendance, also of one that awaits approval."""
     for row in rows:
@@ -270,6 +272,11 @@ def _list_served(
             yield *seat, whole_minute(start), whole_minute(end)
         if row["open"]:
             yield *seat, whole_minute(max(row["open"]["at"], row["start"])), row["end"]
-    for mark in pending:
-        if mark["kind"] == "present":
-            yield mark["volunteer_id"], mark["shift_id"], mark["check_in_at"], mark["check_out_at"]
+    for statement in pending:
+        if statement["kind"] == "present":
+            yield (
+                statement["volunteer_id"],
+                statement["shift_id"],
+                statement["check_in_at"],
+                statement["check_out_at"],
+            )

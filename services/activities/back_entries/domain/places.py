@@ -1,14 +1,14 @@
 """Build the rows of the form on which an organiser records a shift's attendance afterwards.
 
-Each row is a *place*: one person at one shift. It combines her sign-up with her *mark*, which is
-what an earlier batch of back-entries said about her: present, absent or replaced. For example, a
-volunteer who checked in is "attended", one whose mark awaits approval is "pending", and one who was
-planned but has neither is "open", so that the organiser can tick her.
+Each row is a *place*: one person at one shift. It combines her sign-up with her *statement*, which
+is what an earlier batch of back-entries said about her: present, absent or replaced. For example, a
+volunteer who checked in is "attended", one whose statement awaits approval is "pending", and one
+who was planned but has neither is "open", so that the organiser can tick her.
 
-A place is "coming" until its shift is over. A mark's ``state`` is "submitted", "approved", "struck"
-(rejected alone) or "returned" (its whole batch was withdrawn, rejected or reversed). A replaced
-person's mark names her stand-in's mark in ``follows``. ``row`` is a sign-up, with the current
-check-in in ``open`` and finished attendances in ``intervals``.
+A place is "coming" until its shift is over. A statement's ``state`` is "submitted", "approved",
+"struck" (rejected alone) or "returned" (its whole batch was withdrawn, rejected or reversed). A
+replaced person's statement names her stand-in's statement in ``follows``. ``row`` is a sign-up,
+with the current check-in in ``open`` and finished attendances in ``intervals``.
 """
 
 from collections.abc import Collection, Iterable, Sequence
@@ -16,7 +16,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Literal
 
-from services.activities.back_entries.domain.records import Mark
+from services.activities.back_entries.domain.records import Statement
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
 from services.activities.sign_ups.domain.records import Interval, SignUp
 from services.activities.sign_ups.domain.roster_rows import valid_intervals
@@ -49,7 +49,7 @@ class Place:
     stand_in_id: str | None = None
     replaces_id: str | None = None
     intervals: Sequence[Interval] = ()
-    mark: Mark | None = None
+    statement: Statement | None = None
 
     @property
     def key(self) -> str:
@@ -75,11 +75,11 @@ def has_attendance(row: SignUp | None) -> bool:
     return row is not None and bool(row["open"] or valid_intervals(row))
 
 
-def is_pending(mark: Mark, attendance_ids: Collection[str]) -> bool:
-    """Return whether a mark awaits its decision, or its credit has yet to reach the roster."""
-    if mark["state"] == "approved" and mark["kind"] == "present":
-        return mark["attendance_id"] not in attendance_ids
-    return mark["state"] == "submitted"
+def is_pending(statement: Statement, attendance_ids: Collection[str]) -> bool:
+    """Return whether a statement awaits its decision, or its credit has yet to reach the roster."""
+    if statement["state"] == "approved" and statement["kind"] == "present":
+        return statement["attendance_id"] not in attendance_ids
+    return statement["state"] == "submitted"
 
 
 def list_attendance_ids(rows: Iterable[SignUp]) -> set[str]:
@@ -89,7 +89,7 @@ def list_attendance_ids(rows: Iterable[SignUp]) -> set[str]:
 def build_places(
     shift_id: str,
     rows: Sequence[SignUp],
-    marks: Sequence[Mark],
+    statements: Sequence[Statement],
     *,
     is_over: bool,
     trusts_no_shows: bool,
@@ -102,37 +102,45 @@ def build_places(
     """
     attendance_ids = list_attendance_ids(rows)
     rows_by_person = {row["volunteer_id"]: row for row in rows}
-    marks_by_person = _choose_marks(marks, attendance_ids)
-    marks_by_id = {mark["_id"]: mark for mark in marks}
-    # The marks of the people who were replaced, by the id of their stand-in's mark.
-    replaced = {mark["follows"]: mark for mark in marks if "follows" in mark}
+    statements_by_person = _choose_statements(statements, attendance_ids)
+    statements_by_id = {statement["_id"]: statement for statement in statements}
+    # The statements of the people who were replaced, by the id of their stand-in's statement.
+    replaced = {
+        statement["follows"]: statement for statement in statements if "follows" in statement
+    }
     places: list[Place | None] = []  # None for a person who is not shown
-    for volunteer_id in {**rows_by_person, **marks_by_person}:
+    for volunteer_id in {**rows_by_person, **statements_by_person}:
         row = rows_by_person.get(volunteer_id)
-        mark = marks_by_person.get(volunteer_id)
-        place = Place(shift_id, volunteer_id, "open", is_planned(row), mark=mark)
-        if mark and mark["_id"] in replaced:
-            place = replace(place, replaces_id=replaced[mark["_id"]]["volunteer_id"])
+        statement = statements_by_person.get(volunteer_id)
+        place = Place(shift_id, volunteer_id, "open", is_planned(row), statement=statement)
+        if statement and statement["_id"] in replaced:
+            place = replace(place, replaces_id=replaced[statement["_id"]]["volunteer_id"])
         if row and has_attendance(row):
             places.append(_as_attended(place, row))
         elif not is_over:
             places.append(replace(place, state="coming") if place.is_planned else None)
-        elif mark and is_pending(mark, attendance_ids):
-            places.append(_as_pending(place, mark))
-        elif mark:  # her batch was decided, but left her without attendance
-            stand_in = marks_by_id.get(mark.get("follows", ""))
-            reopened = _reopen(place, mark, stand_in)
-            is_reversed = mark["batch_id"] in reversed_batch_ids
+        elif statement and is_pending(statement, attendance_ids):
+            places.append(_as_pending(place, statement))
+        elif statement:  # her batch was decided, but left her without attendance
+            stand_in = statements_by_id.get(statement.get("follows", ""))
+            reopened = _reopen(place, statement, stand_in)
+            is_reversed = statement["batch_id"] in reversed_batch_ids
             places.append(_as_reversed(reopened) if reopened and is_reversed else reopened)
         elif row and place.is_planned:
             places.append(_as_rostered(place, row, trusts_no_shows))
     return [place for place in places if place]
 
 
-def _choose_marks(marks: Sequence[Mark], attendance_ids: Collection[str]) -> dict[str, Mark]:
-    """Return each person's pending mark, or else her latest, by volunteer id."""
-    ranked = sorted(marks, key=lambda mark: (is_pending(mark, attendance_ids), mark["at"]))
-    return {mark["volunteer_id"]: mark for mark in ranked}  # a person's last entry wins
+def _choose_statements(
+    statements: Sequence[Statement], attendance_ids: Collection[str]
+) -> dict[str, Statement]:
+    """Return each person's pending statement, or else her latest, by volunteer id."""
+    ranked = sorted(
+        statements, key=lambda statement: (is_pending(statement, attendance_ids), statement["at"])
+    )
+    return {
+        statement["volunteer_id"]: statement for statement in ranked
+    }  # a person's last entry wins
 
 
 def _as_attended(place: Place, row: SignUp) -> Place | None:
@@ -141,23 +149,23 @@ def _as_attended(place: Place, row: SignUp) -> Place | None:
     return replace(place, state="attended", intervals=valid_intervals(row))
 
 
-def _as_pending(place: Place, mark: Mark) -> Place | None:
-    if mark["kind"] == "replaced":
+def _as_pending(place: Place, statement: Statement) -> Place | None:
+    if statement["kind"] == "replaced":
         return None
-    return _as_marked(replace(place, state="pending"), mark)
+    return _as_stated(replace(place, state="pending"), statement)
 
 
-def _as_marked(place: Place, mark: Mark) -> Place:
+def _as_stated(place: Place, statement: Statement) -> Place:
     return replace(
         place,
-        came=mark["kind"] != "absent",
-        check_in_at=mark.get("check_in_at"),
-        check_out_at=mark.get("check_out_at"),
+        came=statement["kind"] != "absent",
+        check_in_at=statement.get("check_in_at"),
+        check_out_at=statement.get("check_out_at"),
     )
 
 
 def _as_rostered(place: Place, row: SignUp, trusts_no_shows: bool) -> Place:
-    """Prefill the place of a planned person without a mark. Any intervals of hers are void."""
+    """Prefill the place of a planned person without a statement. Any intervals of hers are void."""
     if row["status"] == "no_show" and (trusts_no_shows or row["intervals"]):
         return replace(place, came=False, note="absent")
     if row["intervals"]:
@@ -172,24 +180,26 @@ def _as_reversed(place: Place) -> Place:
     return replace(place, note="reversed", came=False, check_in_at=None, check_out_at=None)
 
 
-def _reopen(place: Place, mark: Mark, stand_in: Mark | None) -> Place | None:
+def _reopen(place: Place, statement: Statement, stand_in: Statement | None) -> Place | None:
     """Return the open place after a decision, or None if there is nothing to show.
 
-    ``stand_in`` is the mark of the person who replaced her. If Lan stood in for Mei and the batch
-    is returned, Mei's place comes back with Lan filled in, and Lan gets none unless she was
+    ``stand_in`` is the statement of the person who replaced her. If Lan stood in for Mei and the
+    batch is returned, Mei's place comes back with Lan filled in, and Lan gets none unless she was
     planned.
     """
-    if mark["state"] == "returned":  # the form starts from what was submitted
+    if statement["state"] == "returned":  # the form starts from what was submitted
         if stand_in:
-            return replace(_as_marked(place, stand_in), stand_in_id=stand_in["volunteer_id"])
-        if place.is_planned or (mark["kind"] == "present" and not place.replaces_id):
-            return _as_marked(place, mark)
+            return replace(_as_stated(place, stand_in), stand_in_id=stand_in["volunteer_id"])
+        if place.is_planned or (statement["kind"] == "present" and not place.replaces_id):
+            return _as_stated(place, statement)
         return None
     if not place.is_planned:
         return None
-    if mark["state"] == "struck":
+    if statement["state"] == "struck":
         return replace(place, came=False, note="struck")
-    if mark["kind"] == "replaced":
+    if statement["kind"] == "replaced":
         return None
     # An approved presence without attendance was reversed by itself, as after an objection.
-    return replace(place, came=False, note="absent" if mark["kind"] == "absent" else "reversed")
+    return replace(
+        place, came=False, note="absent" if statement["kind"] == "absent" else "reversed"
+    )

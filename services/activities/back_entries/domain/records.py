@@ -1,11 +1,13 @@
-"""Types of a submitted batch and its marks. All times are in UTC."""
+"""Types of a submitted batch and its statements. All times are in UTC."""
 
 from datetime import datetime
 from typing import Literal, NotRequired, TypedDict
 
-MarkKind = Literal["present", "absent", "replaced"]
-MarkState = Literal["submitted", "approved", "struck", "returned"]
-"""A mark is "returned" if its batch was withdrawn, rejected or reversed. It then fills the form."""
+StatementKind = Literal["present", "absent", "replaced"]
+StatementState = Literal["submitted", "approved", "struck", "returned"]
+"""A statement is "struck" if it alone was rejected. It is "returned" if its batch was withdrawn,
+rejected or reversed, and then fills the form.
+"""
 
 SENT = "sent"
 """The status of a batch until the hours service has answered."""
@@ -25,7 +27,7 @@ class MovedShift(TypedDict):
 
 
 class Corrected(TypedDict):
-    """The attendance that a mark corrects, with the times that it had."""
+    """The attendance that a statement corrects, with the times that it had."""
 
     attendance_id: str
     action: CorrectionAction
@@ -53,15 +55,15 @@ class SubmittedBatch(TypedDict):
     previous_guests: NotRequired[int]  # if it changed the number of people reached
 
 
-class Mark(TypedDict):
+class Statement(TypedDict):
     """A document of the ``attendance_marks`` collection: one person at one shift, in one batch."""
 
     _id: str  # of a present person, also the id of her back-entry
     batch_id: str
     shift_id: str
     volunteer_id: str
-    kind: MarkKind
-    state: MarkState
+    kind: StatementKind
+    state: StatementState
     at: datetime
     corrects: NotRequired[Corrected]
 
@@ -72,4 +74,4 @@ class Mark(TypedDict):
 
     # Absent or replaced.
     was: NotRequired[str]  # the sign-up's status, to which it returns with the batch
-    follows: NotRequired[str]  # the stand-in's mark
+    follows: NotRequired[str]  # the stand-in's statement

@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from pymongo.client_session import ClientSession
 
 from services.activities.attendance.domain.corrections import find_interval, revise_interval
-from services.activities.back_entries.domain.records import Mark, MovedShift, SubmittedBatch
+from services.activities.back_entries.domain.records import MovedShift, Statement, SubmittedBatch
 from services.activities.back_entries.domain.shift_moves import follow_move
 from services.activities.context import Context
 from services.activities.programme.domain import validation
@@ -54,7 +54,7 @@ def move_shifts(batch: SubmittedBatch, context: Context, session: ClientSession)
         store.activities.apply(activity, changes, context.clock(), announcement, session)
         for row in store.back_entries.list_sign_ups([move["shift_id"]], _NO_LIMIT, session):
             _move_sign_up(row, move, batch, context, session)
-        _move_returned_marks(move, context, session)
+        _move_returned_statements(move, context, session)
 
 
 def _build_activity_changes(activity: Activity, move: MovedShift, now: datetime) -> ActivityChanges:
@@ -99,29 +99,33 @@ def _move_sign_up(
             _revise(current, interval, corrected, batch, context, session)
 
 
-def _move_returned_marks(move: MovedShift, context: Context, session: ClientSession) -> None:
+def _move_returned_statements(move: MovedShift, context: Context, session: ClientSession) -> None:
     """Correct the times with which a withdrawn or rejected batch fills the attendance form."""
     repository = context.store.back_entries
-    marks = [
-        mark
-        for mark in repository.list_marks([move["shift_id"]], session)
-        if mark["state"] == "returned" and mark["kind"] == "present"
+    statements = [
+        statement
+        for statement in repository.list_statements([move["shift_id"]], session)
+        if statement["state"] == "returned" and statement["kind"] == "present"
     ]
-    for mark in marks:
-        interval = record_back_entry(mark["_id"], mark["check_in_at"], mark["check_out_at"])
-        mark["check_in_at"], mark["check_out_at"] = follow_move(interval, move, context.zone)
-    repository.save_marks(marks, session)
+    for statement in statements:
+        interval = record_back_entry(
+            statement["_id"], statement["check_in_at"], statement["check_out_at"]
+        )
+        statement["check_in_at"], statement["check_out_at"] = follow_move(
+            interval, move, context.zone
+        )
+    repository.save_statements(statements, session)
 
 
 def correct_roster(
-    marks: Iterable[Mark], batch: SubmittedBatch, context: Context, session: ClientSession
+    statements: Iterable[Statement], batch: SubmittedBatch, context: Context, session: ClientSession
 ) -> None:
-    """Revise or void the attendances that these newly approved marks correct."""
-    for mark in marks:
-        if "corrects" not in mark:
+    """Revise or void the attendances that these newly approved statements correct."""
+    for statement in statements:
+        if "corrects" not in statement:
             continue
-        attendance_id = mark["corrects"]["attendance_id"]
-        action = mark["corrects"]["action"]
+        attendance_id = statement["corrects"]["attendance_id"]
+        action = statement["corrects"]["action"]
         row = context.store.attendance.get_by_attendance_id(attendance_id, session)
         if row is None:
             continue
@@ -130,7 +134,7 @@ def correct_roster(
             if action == "remove":
                 _void_back_entry(row, interval, context, session)
         elif action in ("revise", "restore"):
-            corrected = with_times(interval, mark["check_in_at"], mark["check_out_at"])
+            corrected = with_times(interval, statement["check_in_at"], statement["check_out_at"])
             _revise(row, interval, {**corrected, "void": False}, batch, context, session)
         else:
             _revise(row, interval, {**interval, "void": True}, batch, context, session)

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 
 from services.activities.back_entries.domain.lines import MAX_LINES, PastShift, find_shift_refusal
 from services.activities.back_entries.domain.places import Place, build_places
-from services.activities.back_entries.domain.records import Mark, SubmittedBatch
+from services.activities.back_entries.domain.records import Statement, SubmittedBatch
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import find_ending, find_shift
 from services.activities.programme.domain.not_found import NoSuchShift
@@ -75,15 +75,15 @@ def build_sheet(
     shift_ids = [shift["shift_id"] for _, shift in shifts]
     batches = store.back_entries.list_batches(shift_ids)
     rows_by_shift: dict[str, list[SignUp]] = defaultdict(list)
-    marks_by_shift: dict[str, list[Mark]] = defaultdict(list)
+    statements_by_shift: dict[str, list[Statement]] = defaultdict(list)
     volunteer_ids = set()
     for row in rows:
         rows_by_shift[row["shift_id"]].append(row)
         volunteer_ids.add(row["volunteer_id"])
     if batches:
-        for mark in store.back_entries.list_marks(shift_ids):
-            marks_by_shift[mark["shift_id"]].append(mark)
-            volunteer_ids.add(mark["volunteer_id"])
+        for statement in store.back_entries.list_statements(shift_ids):
+            statements_by_shift[statement["shift_id"]].append(statement)
+            volunteer_ids.add(statement["volunteer_id"])
     people = store.people.get_many(volunteer_ids)
     shared_names = store.people.shareable_names(volunteer_ids, context.today)
 
@@ -104,7 +104,7 @@ def build_sheet(
         places = build_places(
             shift_id,
             rows_by_shift[shift_id],
-            marks_by_shift[shift_id],
+            statements_by_shift[shift_id],
             is_over=refusal is None,
             trusts_no_shows=trusts_no_shows or find_ending(activity, shift_id) is not None,
             reversed_batch_ids=reversed_ids,

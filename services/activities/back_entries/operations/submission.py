@@ -4,12 +4,13 @@ The sheet is the form on which an organiser records attendance afterwards. A lin
 one shift; a "written" line has a typed name instead of an id. Lines are stored as "marks", and
 those of the people present go to the hours service for approval.
 
-For example, "Lan came in place of Mei" gives Lan a "present" mark, and Mei a "replaced" mark that
-``follows`` Lan's. Its ``was`` keeps the status of Mei's sign-up, in case the batch is rejected.
+For example, "Lan came in place of Mei" gives Lan a "present" statement, and Mei a "replaced"
+statement that ``follows`` Lan's. Its ``was`` keeps the status of Mei's sign-up, in case the batch
+is rejected.
 
 ``Naming`` turns written names into lines with ids. It registers new people inside the transaction,
 and afterwards remembers whom the organiser chose for unclear names. A batch is SENT until the hours
-service answers. A mark is "returned" if its batch was withdrawn, rejected or reversed.
+service answers. A statement is "returned" if its batch was withdrawn, rejected or reversed.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -29,7 +30,7 @@ from services.activities.back_entries.domain.lines import (
     Problem,
     list_service_roles,
 )
-from services.activities.back_entries.domain.records import SENT, Mark, SubmittedBatch
+from services.activities.back_entries.domain.records import SENT, Statement, SubmittedBatch
 from services.activities.back_entries.domain.shift_moves import list_waiting_moves
 from services.activities.back_entries.operations.following import update_sign_ups
 from services.activities.back_entries.operations.naming import Naming, WrittenLine
@@ -178,8 +179,8 @@ class PreparedBatch:
                 log_look_up(ids, "search", filters, self._activity, by, self._context)
             raise
 
-    def _check(self) -> tuple[LineChecker, list[Mark], Checked]:
-        """Return the checker, these people's earlier marks and the valid lines, or raise."""
+    def _check(self) -> tuple[LineChecker, list[Statement], Checked]:
+        """Return the checker, these people's earlier statements and the valid lines, or raise."""
         context = self._context
         store = context.store
         ids = self._list_people_ids()
@@ -187,8 +188,8 @@ class PreparedBatch:
         since = min(past.shift["start"] for past in self._shifts.values())
         until = max(past.shift["end"] for past in self._shifts.values())
         rows = store.attendance.list_around([*ids], since, until)
-        marks = store.back_entries.list_marks_around(ids, self._shifts, since, until)
-        checker = LineChecker(self._shifts, people, rows, marks, context.clock(), context.zone)
+        statements = store.back_entries.list_statements_around(ids, self._shifts, since, until)
+        checker = LineChecker(self._shifts, people, rows, statements, context.clock(), context.zone)
         # A duplicate that was merged since the page was opened is no longer on any roster.
         usable = {key for key, person in people.items() if not person.get("merged_into")}
         checked = checker.check([line for line in self._lines if line.volunteer_id in usable])
@@ -209,7 +210,7 @@ class PreparedBatch:
             raise refusals.AlreadyRecorded
         if present_ids := {line.volunteer_id for line in checked.lines if not line.is_absent}:
             self._require_proof(present_ids)
-        return checker, marks, checked
+        return checker, statements, checked
 
     def _require_proof(self, present_ids: set[str]) -> None:
         """Require a reason or a photo. Somebody who approves her own hours must give a reason."""
@@ -235,11 +236,17 @@ class PreparedBatch:
         return submission.decides_alone and is_alone(submission.by, self._path, self._context)
 
     def _store(
-        self, lines: list[Line], checker: LineChecker, earlier: list[Mark], session: ClientSession
+        self,
+        lines: list[Line],
+        checker: LineChecker,
+        earlier: list[Statement],
+        session: ClientSession,
     ) -> SubmittedBatch:
         context = self._context
-        marks = self._build_marks(lines, checker)
-        present = [(line, mark) for line, mark in marks if mark["kind"] == "present"]
+        statements = self._build_statements(lines, checker)
+        present = [
+            (line, statement) for line, statement in statements if statement["kind"] == "present"
+        ]
         batch: SubmittedBatch = {
             "_id": self._id,
             "shift_ids": sorted({line.shift_id for line in lines}),
@@ -253,26 +260,30 @@ class PreparedBatch:
             "status": SENT if present else "approved",
             "revision": 0,
         }
-        new_marks = [mark for _, mark in marks]
-        _keep_first_status(new_marks, earlier)
+        new_statements = [statement for _, statement in statements]
+        _keep_first_status(new_statements, earlier)
         events = []
         if present:
             data = self._build_event(batch, present, checker)
             events.append(outbox_entry(BackEntriesSubmitted, self._id, data, at=batch["at"]))
         else:  # absences alone credit nothing, so nobody has to approve them
-            for mark in new_marks:
-                mark["state"] = "approved"
+            for statement in new_statements:
+                statement["state"] = "approved"
         context.store.back_entries.add_batch(batch, events, session)
-        context.store.back_entries.delete_marks(_list_superseded(earlier, new_marks), session)
-        context.store.back_entries.add_marks(new_marks, session)
-        update_sign_ups(new_marks, context, session)
+        context.store.back_entries.delete_statements(
+            _list_superseded(earlier, new_statements), session
+        )
+        context.store.back_entries.add_statements(new_statements, session)
+        update_sign_ups(new_statements, context, session)
         return batch
 
-    def _build_marks(self, lines: list[Line], checker: LineChecker) -> list[tuple[Line, Mark]]:
-        marks = []
+    def _build_statements(
+        self, lines: list[Line], checker: LineChecker
+    ) -> list[tuple[Line, Statement]]:
+        statements = []
         for position, line in enumerate(lines):
             key = id_from("mark", self._id, str(position))
-            mark: Mark = {
+            statement: Statement = {
                 "_id": key,
                 "batch_id": self._id,
                 "shift_id": line.shift_id,
@@ -282,32 +293,32 @@ class PreparedBatch:
                 "at": self._context.clock(),
             }
             if line.replaces_id:
-                replaced = mark.copy()
+                replaced = statement.copy()
                 replaced["_id"] = id_from("replaced", key)
                 replaced["volunteer_id"] = line.replaces_id
                 replaced["kind"] = "replaced"
                 replaced["was"] = checker.rows[line.shift_id, line.replaces_id]["status"]
                 replaced["follows"] = key
-                marks.append((line, replaced))
+                statements.append((line, replaced))
             if line.is_absent:
-                mark["was"] = checker.rows[line.shift_id, line.volunteer_id]["status"]
+                statement["was"] = checker.rows[line.shift_id, line.volunteer_id]["status"]
             else:
                 shift = self._shifts[line.shift_id].shift
-                mark["check_in_at"], mark["check_out_at"] = line.interval(shift)
+                statement["check_in_at"], statement["check_out_at"] = line.interval(shift)
                 # The hours service's answer overwrites this with the id under which it credits her.
-                mark["attendance_id"] = key
-            marks.append((line, mark))
-        return marks
+                statement["attendance_id"] = key
+            statements.append((line, statement))
+        return statements
 
     def _build_event(
-        self, batch: SubmittedBatch, present: list[tuple[Line, Mark]], checker: LineChecker
+        self, batch: SubmittedBatch, present: list[tuple[Line, Statement]], checker: LineChecker
     ) -> JsonDict:
         submission = self._submission
         lines = []
-        for line, mark in sorted(present, key=lambda pair: self._start_of(pair[0])):
+        for line, statement in sorted(present, key=lambda pair: self._start_of(pair[0])):
             # A stand-in takes the role of the person whom she replaces.
             row = checker.rows.get((line.shift_id, line.replaces_id or line.volunteer_id))
-            lines.append(build_line_data(mark["_id"], line, self._shifts[line.shift_id], row))
+            lines.append(build_line_data(statement["_id"], line, self._shifts[line.shift_id], row))
         return {
             "batch_id": batch["_id"],
             "title": self._activity["title"],
@@ -358,30 +369,33 @@ def find_common_path(shifts: Mapping[str, PastShift], by: Identity) -> str:
     return common
 
 
-def _keep_first_status(marks: Sequence[Mark], earlier: Sequence[Mark]) -> None:
-    """Make each mark return to the status from before any batch, not to an earlier batch's."""
+def _keep_first_status(statements: Sequence[Statement], earlier: Sequence[Statement]) -> None:
+    """Make each statement return to the status from before any batch, not to an earlier batch's."""
     first_statuses = {
-        (mark["shift_id"], mark["volunteer_id"]): mark["was"]
-        for mark in earlier
-        if mark["state"] == "approved" and "was" in mark
+        (statement["shift_id"], statement["volunteer_id"]): statement["was"]
+        for statement in earlier
+        if statement["state"] == "approved" and "was" in statement
     }
-    for mark in marks:
-        if "was" in mark:
-            mark["was"] = first_statuses.get((mark["shift_id"], mark["volunteer_id"]), mark["was"])
+    for statement in statements:
+        if "was" in statement:
+            statement["was"] = first_statuses.get(
+                (statement["shift_id"], statement["volunteer_id"]), statement["was"]
+            )
 
 
-def _list_superseded(earlier: Sequence[Mark], marks: Sequence[Mark]) -> list[str]:
-    """Return the ids of the marks that these replace.
+def _list_superseded(earlier: Sequence[Statement], statements: Sequence[Statement]) -> list[str]:
+    """Return the ids of the statements that these replace.
 
-    Those are the same person's marks that were not approved, and whatever a returned batch left in
-    the form for the same shifts. An approved mark stays, because its batch can still be reversed.
+    Those are the same person's statements that were not approved, and whatever a returned batch
+    left in the form for the same shifts. An approved statement stays, because its batch can still
+    be reversed.
     """
-    seats = {(mark["shift_id"], mark["volunteer_id"]) for mark in marks}
-    shift_ids = {mark["shift_id"] for mark in marks}
+    seats = {(statement["shift_id"], statement["volunteer_id"]) for statement in statements}
+    shift_ids = {statement["shift_id"] for statement in statements}
     ids = []
-    for mark in earlier:
-        is_same_seat = (mark["shift_id"], mark["volunteer_id"]) in seats
-        is_leftover = mark["state"] == "returned" and mark["shift_id"] in shift_ids
-        if (is_same_seat and mark["state"] != "approved") or is_leftover:
-            ids.append(mark["_id"])
+    for statement in earlier:
+        is_same_seat = (statement["shift_id"], statement["volunteer_id"]) in seats
+        is_leftover = statement["state"] == "returned" and statement["shift_id"] in shift_ids
+        if (is_same_seat and statement["state"] != "approved") or is_leftover:
+            ids.append(statement["_id"])
     return ids

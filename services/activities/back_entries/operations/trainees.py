@@ -100,9 +100,13 @@ class Trainees:
         store = self._context.store
         shift_id = self._activity["shifts"][0]["shift_id"]
         rows = store.sign_ups.get_many(id_from(shift_id, key) for key in self.people).values()
-        marks = store.back_entries.list_marks([shift_id])
+        statements = store.back_entries.list_statements([shift_id])
         listed_ids = {
-            *(mark["volunteer_id"] for mark in marks if mark["state"] in ("submitted", "approved")),
+            *(
+                statement["volunteer_id"]
+                for statement in statements
+                if statement["state"] in ("submitted", "approved")
+            ),
             *(
                 row["volunteer_id"]
                 for row in rows

@@ -9,8 +9,8 @@ Building a ``SheetView`` also adds the lines' problems to the form's errors.
 
 A place's form fields end in its key: ``came`` (the tick), ``by`` (a stand-in's name), ``from`` and
 ``to`` (times), ``later`` (leave undecided) and ``sure`` (confirm somebody who has since been
-suspended, left or died). Its ``mark`` is what an earlier batch said about it. A batch is SENT until
-the hours service answers, and ``decides_alone`` if its submitter also approves it.
+suspended, left or died). Its ``statement`` is what an earlier batch said about it. A batch is SENT
+until the hours service answers, and ``decides_alone`` if its submitter also approves it.
 """
 
 from collections import Counter
@@ -183,7 +183,7 @@ class SheetView:
         return sum(place.state == state for place in self.places)
 
     def sum_by_person(self) -> list[PersonTotal]:
-        """Add up the marks as the page shows them. Its script keeps the sums current."""
+        """Add up the ticks as the page shows them. Its script keeps the sums current."""
         times: Counter[str] = Counter()
         lengths: Counter[str] = Counter()
         for shift in self.shifts:
@@ -257,15 +257,15 @@ class SheetView:
             parts.append(t(f"替{replaced}", f"for {replaced}"))
         if place.state == "attended":
             parts.append(_describe_attendance(place))
-        if place.state == "pending" and place.mark:
+        if place.state == "pending" and place.statement:
             times = (place.check_in_at, place.check_out_at)
             if not place.came:
                 parts.append(t("未到", "Absent"))
             elif times[0] and times[1] and times != (shift["start"], shift["end"]):
                 parts.append(f"{clock(times[0])}–{end_time(times[0], times[1])}")
-            batch = self._batches[place.mark["batch_id"]]
+            batch = self._batches[place.statement["batch_id"]]
             is_on_its_way = batch["decides_alone"] and batch["status"] == SENT
-            if is_on_its_way or place.mark["state"] == "approved":
+            if is_on_its_way or place.statement["state"] == "approved":
                 self.is_crediting = True
                 if place.came:
                     parts.append(t("正在计入", "Being credited"))

@@ -23,7 +23,7 @@ from services.activities.sign_ups.domain.intervals import list_valid_intervals
 from services.activities.sign_ups.domain.records import SignUp
 from shared.contracts.activity_fields import is_withheld
 
-_NO_PLACE = frozenset(("无", "待定", "另行通知", "不详", "见通知", "-", "—", "/", "tbd", "tba"))
+_NO_LOCATION = frozenset(("无", "待定", "另行通知", "不详", "见通知", "-", "—", "/", "tbd", "tba"))
 # (name, earliest start, latest end). The first that holds the whole activity wins: 9:00 to 12:30 is
 # a morning, and 9:00 to 15:00 has no name.
 _DAY_PARTS = (
@@ -63,14 +63,14 @@ class Volunteers:
 
 @dataclass(frozen=True, slots=True)
 class Occasion:
-    """The name, hosts, time and place of an activity, or of several dates of one."""
+    """The name, hosts, time and location of an activity, or of several dates of one."""
 
     title: str
     host: str
     dates: Sequence[str] = ()  # sorted ISO days, or months or years if no more is known
     is_range: bool = False  # only the first and the last date are known
     day_part: str = ""
-    place: str = ""
+    location: str = ""
     co_hosts: Sequence[str] = ()
     lessons: int = 0
     is_duty: bool = False
@@ -126,7 +126,7 @@ def group_dates(activities: Iterable[Activity]) -> list[list[Activity]]:
 def describe_occasion(
     activities: Sequence[Activity], host: str, now: datetime, zone: tzinfo
 ) -> Occasion:
-    """State only what holds for all the dates. A shelter has neither a place nor co-hosts."""
+    """State only what holds for all the dates. A shelter has neither a location nor co-hosts."""
     first = activities[0]
     shifts = [shift for activity in activities for shift in list_held_shifts(activity, now)]
     # The first and last day, month or year of an imported activity without times; otherwise None.
@@ -134,7 +134,7 @@ def describe_occasion(
     addresses = {activity["address"].strip() for activity in activities}
     # An activity "is withheld" if it is held at a shelter, whose location is secret.
     is_secret = any(map(is_withheld, activities))
-    has_place = len(addresses) == 1 and first["address"].strip().casefold() not in _NO_PLACE
+    has_location = len(addresses) == 1 and first["address"].strip().casefold() not in _NO_LOCATION
     co_hosts = [
         name
         for name in first.get("co_hosts", ())
@@ -146,7 +146,7 @@ def describe_occasion(
         dates=sorted({*untimed}) if untimed else _list_days(shifts, zone),
         is_range=bool(untimed),
         day_part=first.get("day_part", "") if untimed else _find_day_part(shifts, zone),
-        place=first["address"].strip() if has_place and not is_secret else "",
+        location=first["address"].strip() if has_location and not is_secret else "",
         co_hosts=[] if is_secret else co_hosts,
         lessons=sum(shift["end"] <= now for row in activities for shift in lessons(row)),
         is_duty="duty_id" in first,

@@ -10,15 +10,15 @@ from typing import NamedTuple
 _HAN = re.compile("[\u3400-\u9fff]")
 _WIDE = {",": "，", ":": "：", ";": "；", "!": "！", "?": "？", "(": "（", ")": "）"}
 # Half-width punctuation: the colon of "主题:敬老", but not that of "9:30".
-_NARROW_MARK = re.compile(r"[;!?()]|(?<!\d)[,:]|[,:](?!\d)")
+_NARROW_PUNCTUATION = re.compile(r"[;!?()]|(?<!\d)[,:]|[,:](?!\d)")
 _QUOTATION = re.compile("“[^“”]*”|《[^《》]*》|「[^「」]*」|【[^【】]*】")
 _STRAIGHT_QUOTATION = re.compile(r'"([^"]*)"')
-_SINGLE_MARKS = str.maketrans("“”", "‘’")
-# The town or village at the start of a place or an office: 东河村 in 东河村文化礼堂.
+_SINGLE_QUOTES = str.maketrans("“”", "‘’")
+# The town or village at the start of a location or an office: 东河村 in 东河村文化礼堂.
 _AREA = re.compile("[\u3400-\u9fff]{2,6}?(?:村|社区|镇|乡|街道)")
-# What is left of 东河村的春天, 东河村民议事, 青山镇长跑 or 敬老院行 without the place.
+# What is left of 东河村的春天, 东河村民议事, 青山镇长跑 or 敬老院行 without the location.
 _NEEDS_ITS_START = re.compile(r"[的里之与和及民长级委、，·]|.?$|(?:活动|工作|服务)$")
-_MIN_PLACE = 3  # characters; fewer, such as 中心, are also common in other words
+_MIN_LOCATION = 3  # characters; fewer, such as 中心, are also common in other words
 # A verb for holding an event. 组织 is one in 组织义诊, but part of a noun in 组织生活会.
 _VERB = re.compile("组织开展|开展|举办|举行|召开|^组织(?!生活|建设|部|员)")
 # A remark in brackets at the end, such as （第二期）, "second session".
@@ -45,7 +45,7 @@ def widen_punctuation(text: str) -> str:
     if not _HAN.search(text):
         return text
     quoted = _STRAIGHT_QUOTATION.sub(r"“\1”", text)
-    return _NARROW_MARK.sub(lambda mark: _WIDE[mark[0]], quoted)
+    return _NARROW_PUNCTUATION.sub(lambda match: _WIDE[match[0]], quoted)
 
 
 def tidy_title(title: str, host: str) -> str:
@@ -65,7 +65,7 @@ def quote(text: str) -> str:
     ('“‘情暖夕阳’，爱在重阳”', '《民法典》')
     """
     text = _STRAIGHT_QUOTATION.sub(r"“\1”", text)
-    return text if is_quoted(text) else f"“{text.translate(_SINGLE_MARKS)}”"
+    return text if is_quoted(text) else f"“{text.translate(_SINGLE_QUOTES)}”"
 
 
 def _blank_quotations(text: str) -> str:
@@ -129,27 +129,27 @@ def build_predicate(title: str, host: str) -> Predicate:
     return Predicate(word, quote(name) if is_slogan else name, ending, note)
 
 
-def separate_place(predicate: Predicate, place: str) -> tuple[Predicate, str]:
-    """Return the predicate and the place, so that a sentence with both names the place once.
+def separate_location(predicate: Predicate, location: str) -> tuple[Predicate, str]:
+    """Return the predicate and the location, so that a sentence with both names the location once.
 
     >>> for title in ("敬老院包饺子", "青山镇义诊", "走进敬老院"):
-    ...     predicate, place = separate_place(build_predicate(title, "县妇联"), "青山镇敬老院")
-    ...     print(predicate, place or "-")
+    ...     predicate, location = separate_location(build_predicate(title, "县妇联"), "青山镇敬老院")
+    ...     print(predicate, location or "-")
     开展包饺子活动 青山镇敬老院
     开展义诊活动 青山镇敬老院
     开展走进敬老院活动 -
     """
-    if place in str(predicate):
+    if location in str(predicate):
         return predicate, ""
     name = predicate.name
-    if area := _AREA.match(place):
+    if area := _AREA.match(location):
         name = _remove_start(name, area[0])
-    endings = (place[start:] for start in range(len(place) - _MIN_PLACE + 1))
+    endings = (location[start:] for start in range(len(location) - _MIN_LOCATION + 1))
     venue = next((ending for ending in endings if ending in name), "")
     name = _remove_start(name, venue)
     if venue and venue in name:
         return predicate, ""
-    return predicate._replace(name=name), place
+    return predicate._replace(name=name), location
 
 
 def _remove_start(name: str, start: str) -> str:

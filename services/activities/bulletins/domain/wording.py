@@ -1,7 +1,7 @@
 """The sentences of a bulletin in Chinese and English. Each leaves out what is not known.
 
 A bulletin is an office's report on activities, and the ``issuer`` is that office. An ``Occasion``
-is one section's title, host, place and sorted ISO ``dates``; ``is_duty`` marks a recurring duty
+is one section's title, host, location and sorted ISO ``dates``; ``is_duty`` marks a recurring duty
 (值班). The ``overall_`` methods are for a bulletin with several sections. Dates in ``year`` are
 written without it.
 
@@ -126,11 +126,11 @@ class Chinese:
     def opening(self, occasion: Occasion, year: int, pattern: Pattern = "date_first") -> str:
         partners = "、".join(map(titles.widen_punctuation, occasion.co_hosts))
         hosts = occasion.host + (f"联合{partners}" if partners else "")
-        predicate, place = titles.separate_place(
+        predicate, location = titles.separate_location(
             titles.build_predicate(occasion.title, occasion.host),
-            titles.widen_punctuation(occasion.place).removeprefix("在").rstrip("。"),
+            titles.widen_punctuation(occasion.location).removeprefix("在").rstrip("。"),
         )
-        where = f"在{place}" if place else ""
+        where = f"在{location}" if location else ""
         dates = word_dates(occasion, year, "zh")
         when = f"于{dates}" if dates else ""
         days = len(occasion.dates)
@@ -266,10 +266,10 @@ class English:
     def opening(self, occasion: Occasion, year: int, pattern: Pattern = "date_first") -> str:
         days = len(occasion.dates)
         verb = "staffed" if occasion.is_duty else "held"
-        place = occasion.place.rstrip(".")
+        location = occasion.location.rstrip(".")
         details = ""
-        if place.casefold().removeprefix("the ") not in occasion.title.casefold():
-            details += f" at {place}"
+        if location.casefold().removeprefix("the ") not in occasion.title.casefold():
+            details += f" at {location}"
         if occasion.lessons > 1:
             details += f" in {occasion.lessons} lessons"
         elif days > 2 and (occasion.is_duty or has_gaps(occasion)):

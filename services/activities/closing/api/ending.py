@@ -9,8 +9,8 @@ from marshmallow import Schema, ValidationError, fields, validate, validates
 from services.activities.closing.domain.attendance import Times
 from services.activities.closing.operations.ending import (
     EndActivity,
+    check_ending,
     end_activity,
-    plan_ending,
     undo_ending,
 )
 from services.activities.closing.schemas import ResultsInput
@@ -134,9 +134,9 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, EndingPreviewAnswer())
     def preview(body: JsonDict, activity_id: str) -> JsonDict:
         """Preview the hours that ending an activity would credit. Nothing is saved."""
-        plan = plan_ending(_to_request(activity_id, body), context=context)
-        scope = plan.scope
-        hours = load_hours(plan.activity, plan.outcomes, scope.at, context)
+        checked = check_ending(_to_request(activity_id, body), context=context)
+        scope = checked.scope
+        hours = load_hours(checked.activity, checked.outcomes, scope.at, context)
         totals = ("people", "minutes", "held_minutes", "absent", "has_rules")
         return {
             "at": scope.at,
@@ -145,7 +145,7 @@ def blueprint(context: Context) -> Blueprint:
             "remaining_shift_ids": [shift["shift_id"] for shift in scope.remaining],
             "closes": scope.closes,
             **{name: getattr(hours, name) for name in totals},
-            "fingerprint": plan.fingerprint,
+            "fingerprint": checked.fingerprint,
             "items": [
                 {**asdict(line), "adjustments": [item._asdict() for item in line.adjustments]}
                 for line in hours.lines

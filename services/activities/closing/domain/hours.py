@@ -2,7 +2,6 @@
 
 Home visits and approved increases of a daily limit are known only to the ledger.
 
-A "claim" is one attendance as ``hour_counting`` takes it, with times in minutes since the epoch.
 Its ``start`` and ``end`` are clipped to the shift and its grace periods, and ``needed`` is the
 least attendance that earns anything. For example, 8:40 to 11:00 at a shift from 9:00 to 11:00
 without grace counts 120 minutes, with the adjustment ("outside", 20).
@@ -35,7 +34,9 @@ class Counted(NamedTuple):
 
 
 @dataclass(slots=True)
-class _Claim:
+class _Attendance:
+    """An attendance as ``hour_counting`` takes it, with times in minutes since the epoch."""
+
     attendance_id: str
     check_in: int
     start: int
@@ -50,30 +51,35 @@ class _Claim:
 
 
 class _Limits:
-    def day_of(self, claim: _Claim) -> date:
-        return claim.day
+    def day_of(self, attendance: _Attendance) -> date:
+        return attendance.day
 
-    def limit_of(self, claim: _Claim, day: date) -> int:
-        return claim.day_limit
+    def limit_of(self, attendance: _Attendance, day: date) -> int:
+        return attendance.day_limit
 
 
 def count_hours(rows: Iterable[SignUp], rules_for: RulesFor, zone: tzinfo) -> dict[str, Counted]:
     """Count one person's finished attendance, by attendance id."""
-    claims = [
-        _build_claim(row, interval, rules_for, zone)
+    attendances = [
+        _build_attendance(row, interval, rules_for, zone)
         for row in rows
         for interval in row["intervals"]
         if get_credit_type(row) == SERVICE and not interval["void"]
     ]
-    counts = hour_counting.count_all(claims, _Limits())
-    return {claim.attendance_id: _explain(claim, counts[claim.attendance_id]) for claim in claims}
+    counts = hour_counting.count_all(attendances, _Limits())
+    return {
+        attendance.attendance_id: _explain(attendance, counts[attendance.attendance_id])
+        for attendance in attendances
+    }
 
 
 def _minute(moment: datetime) -> int:
     return int(moment.timestamp() // 60)
 
 
-def _build_claim(row: SignUp, interval: Interval, rules_for: RulesFor, zone: tzinfo) -> _Claim:
+def _build_attendance(
+    row: SignUp, interval: Interval, rules_for: RulesFor, zone: tzinfo
+) -> _Attendance:
     rules = rules_for(row["organisation_path"], row["start"].astimezone(zone).date())
     if interval["checked_in_by"] == BACK_ENTRY:
         rules |= {"grace_before": 0, "grace_after": 0, "travel_minutes": 0, "rounding": "down"}
@@ -91,7 +97,7 @@ def _build_claim(row: SignUp, interval: Interval, rules_for: RulesFor, zone: tzi
         rules["break_minutes"],
         rules["travel_minutes"],
     )
-    return _Claim(
+    return _Attendance(
         interval["attendance_id"],
         check_in,
         start,
@@ -106,16 +112,16 @@ def _build_claim(row: SignUp, interval: Interval, rules_for: RulesFor, zone: tzi
     )
 
 
-def _explain(claim: _Claim, count: Count) -> Counted:
-    inside = claim.end - claim.start
+def _explain(attendance: _Attendance, count: Count) -> Counted:
+    inside = attendance.end - attendance.start
     if count.short:
-        return Counted(0, [Adjustment("short", claim.needed)])
+        return Counted(0, [Adjustment("short", attendance.needed)])
     is_rounded = count.minutes + count.held - count.travel != inside - count.overlap - count.rest
     amounts = {
-        "outside": claim.attended - inside,
+        "outside": attendance.attended - inside,
         "overlap": count.overlap,
         "rest": count.rest,
-        "rounded": claim.terms.step if is_rounded else 0,
+        "rounded": attendance.terms.step if is_rounded else 0,
         "travel": count.travel,
         "day_limit": count.held,
     }

@@ -3,7 +3,7 @@
 Photos are resized and stripped of metadata.
 
 The archive can be edited from the activity's start until it is closed, and for about 30 days more
-if ending it by hand closed it. A photo's ``place`` is its position from 0, and ``about`` its
+if ending it by hand closed it. A photo's ``position`` is its position from 0, and ``about`` its
 caption. ``is_retry`` is true if an earlier attempt of this same request has already written the
 record.
 """
@@ -168,8 +168,8 @@ def add_photo(message: AddPhoto, *, context: Context) -> Document:
         return existing
     data, (width, height) = resize_photo(message.data, closing_domain.LONGEST_SIDE)
     picture = {"digest": digest, "data": data, "width": width, "height": height}
-    # ``place`` is unique within an activity, which enforces the photo limit. If a concurrent upload
-    # takes it, the insert fails, and the next free one is tried.
+    # ``position`` is unique within an activity, which enforces the photo limit. If a concurrent
+    # upload takes it, the insert fails, and the next free one is tried.
     for _ in range(_ATTEMPTS):
         photo = _build_photo_record(message, picture, now, context)
         if context.store.photos.insert(photo):
@@ -190,13 +190,13 @@ def prepare_photos(
     if len(by_digest) > context.settings.photos:
         raise closing_domain.PhotosFull(field="photo", maximum=context.settings.photos)
     photos = []
-    for place, (digest, original) in enumerate(by_digest.items()):
+    for position, (digest, original) in enumerate(by_digest.items()):
         data, (width, height) = resize_photo(original, closing_domain.LONGEST_SIDE, field="photo")
         photos.append(
             {
                 "_id": id_from(activity_id, digest),
                 "activity_id": activity_id,
-                "place": place,
+                "place": position,
                 "about": "",
                 "added_by": by.volunteer_id,
                 "added_at": context.clock(),

@@ -80,7 +80,7 @@ class CheckedEnding:
     fingerprint: str
 
 
-def plan_ending(
+def check_ending(
     message: EndActivity, *, context: Context, session: ClientSession | None = None
 ) -> CheckedEnding:
     """Work out an ending without writing.
@@ -182,20 +182,22 @@ def _fingerprint(scope: rules.Scope, rows: Sequence[SignUp]) -> str:
 def end_activity(message: EndActivity, *, context: Context) -> Activity:
     """Check everyone out, mark the absent, close the activity if nothing remains, and return it.
 
-    Raises PreviewOutdated and the errors of ``plan_ending``.
+    Raises PreviewOutdated and the errors of ``check_ending``.
     """
 
     def work(session: ClientSession) -> Activity:
         activity = _load(message.activity_id, message.by, context, session)
         if is_retry(activity):
             return activity
-        plan = plan_ending(message, context=context, session=session)
-        if message.fingerprint not in (None, plan.fingerprint):
+        checked = check_ending(message, context=context, session=session)
+        if message.fingerprint not in (None, checked.fingerprint):
             raise rules.PreviewOutdated()
-        changes = rules.ending_changes(activity, plan.scope, plan.ending)
+        changes = rules.ending_changes(activity, checked.scope, checked.ending)
         changes |= archive_changes(activity, message.results, message.summary, None)
-        ended = _save(activity, changes, plan.outcomes, plan.ending["undo_until"], context, session)
-        return _close(ended, context, session) if plan.scope.closes else ended
+        ended = _save(
+            activity, changes, checked.outcomes, checked.ending["undo_until"], context, session
+        )
+        return _close(ended, context, session) if checked.scope.closes else ended
 
     return context.store.transaction(work)
 

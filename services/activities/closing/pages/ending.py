@@ -28,9 +28,9 @@ from services.activities.closing.operations.archive import AddPhoto, add_photo
 from services.activities.closing.operations.ending import (
     CheckedEnding,
     EndActivity,
+    check_ending,
     end_activity,
     list_expected,
-    plan_ending,
     undo_ending,
 )
 from services.activities.closing.pages.ending_form import digest_edits, read_request
@@ -194,29 +194,29 @@ def _render(
     if totals["stand"] and not form.sent and "all" not in request.args:
         return _show("closing/large.html", activity, form, totals=totals)
     try:
-        plan = _plan_unedited(key, message, form, context)
+        checked = _check_unedited(key, message, form, context)
     except rules.NotStarted:
         return _show("closing/not_started.html", activity, form)
     except (rules.AlreadyEnded, lifecycle.WrongStatus):
         return _show_hours(activity, form, context)
     values: Mapping[str, str] = request.form
-    if not form.sent and _is_ticked_on_entry(plan):
+    if not form.sent and _is_ticked_on_entry(checked):
         message = EndActivity(key, current(), _shift_id(), from_start=True)
         values = {"from_start": "on"}
         form.first["from_start"] = True
     # Apply the edits. If they are invalid, show the unedited plan, which is no preview of them.
     is_as_submitted = message is not None or not form.sent
     if message and (message.times or message.from_start):
-        edited = replace(message, at=plan.scope.at)
+        edited = replace(message, at=checked.scope.at)
         check = form if form.status == 200 else Form()  # keep the form's earlier error
-        is_as_submitted = check.attempt(lambda: plan_ending(edited, context=context))
+        is_as_submitted = check.attempt(lambda: check_ending(edited, context=context))
         if is_as_submitted:
-            plan = check.result
+            checked = check.result
     previewed = digest_edits(values) if is_as_submitted else ""
-    return _show_preview(plan, form, message, previewed, context)
+    return _show_preview(checked, form, message, previewed, context)
 
 
-def _is_ticked_on_entry(plan: CheckedEnding) -> bool:
+def _is_ticked_on_entry(checked: CheckedEnding) -> bool:
     """Return whether the activity was entered after it began, and its people ticked right then.
 
     Such a tick records when the list was typed, so the preview starts from the stated start.
@@ -224,13 +224,13 @@ def _is_ticked_on_entry(plan: CheckedEnding) -> bool:
     For example, an activity from 9:00 is entered at 10:00. This is true if somebody was ticked from
     10:00 on, and nobody at 10:15 or later.
     """
-    activity = plan.activity
-    entered = plan.activity["published_at"]
+    activity = checked.activity
+    entered = checked.activity["published_at"]
     if not (entered and _is_started_at_once(activity)):
         return False
     entry_delay = entered - required(activity["starts_at"])
-    is_late = entry_delay >= timedelta(minutes=1) and _count_late_ticks(plan, entry_delay) > 0
-    return is_late and not _count_late_ticks(plan, entry_delay + _LATE_ROLL_CALL)
+    is_late = entry_delay >= timedelta(minutes=1) and _count_late_ticks(checked, entry_delay) > 0
+    return is_late and not _count_late_ticks(checked, entry_delay + _LATE_ROLL_CALL)
 
 
 def _redirect_without_hours(activity: Activity, form: Form) -> Response:
@@ -240,21 +240,21 @@ def _redirect_without_hours(activity: Activity, form: Form) -> Response:
     return Response(status=303, headers={"Location": url})
 
 
-def _plan_unedited(
+def _check_unedited(
     activity_id: str, message: EndActivity | None, form: Form, context: Context
 ) -> CheckedEnding:
     """Plan at the submitted time, or now if that is invalid or attendance has changed since."""
     request_now = EndActivity(activity_id, current(), _shift_id())
     if message is None:
-        return plan_ending(request_now, context=context)
+        return check_ending(request_now, context=context)
     try:
-        plan = plan_ending(replace(request_now, at=message.at), context=context)
+        checked = check_ending(replace(request_now, at=message.at), context=context)
     except rules.EndOutsideShift as error:
         form.wrong("at", error.text(language()))
-        return plan_ending(request_now, context=context)
+        return check_ending(request_now, context=context)
     is_default = request.form.get("at") == request.form.get("at.was")  # the time was not edited
-    is_outdated = message.fingerprint != plan.fingerprint
-    return plan_ending(request_now, context=context) if is_default and is_outdated else plan
+    is_outdated = message.fingerprint != checked.fingerprint
+    return check_ending(request_now, context=context) if is_default and is_outdated else checked
 
 
 def _show(template: str, activity: Activity, form: Form, **values: Any) -> Response:
@@ -275,14 +275,18 @@ def _show(template: str, activity: Activity, form: Form, **values: Any) -> Respo
 
 
 def _show_preview(
-    plan: CheckedEnding, form: Form, message: EndActivity | None, previewed: str, context: Context
+    checked: CheckedEnding,
+    form: Form,
+    message: EndActivity | None,
+    previewed: str,
+    context: Context,
 ) -> Response:
     """Render the plan. ``previewed`` identifies the submitted edits, if it includes them."""
-    activity = plan.activity
-    scope = plan.scope
-    hours = load_hours(activity, plan.outcomes, scope.at, context)
+    activity = checked.activity
+    scope = checked.scope
+    hours = load_hours(activity, checked.outcomes, scope.at, context)
     rows = _build_rows(hours)
-    sign_ups = {row.before["_id"]: row.before for row in plan.outcomes}
+    sign_ups = {row.before["_id"]: row.before for row in checked.outcomes}
     for row in rows:
         remarks = answers_to(REMARK_ID, sign_ups[row.line.sign_up_id])
         row.notes.extend(t("备注：", "Remark: ") + remark["answer"] for remark in remarks)
@@ -301,14 +305,16 @@ def _show_preview(
         title=t("结束本场", "End this shift") if scope.remaining else t("结束活动", "End activity"),
         scope=scope,
         early_minutes=_minutes_between(scope.at, scope.planned_end),
-        fingerprint=plan.fingerprint,
+        fingerprint=checked.fingerprint,
         previewed=previewed,
         # She pressed End, but gets another preview because of her edits.
         is_recalculated=request.form.get("do") == "end" and form.status == 200,
         is_empty=is_empty,
         is_from_start=bool(message and message.from_start),
-        late_ticks=_count_late_ticks(plan, timedelta(minutes=1) if is_empty else _LATE_ROLL_CALL),
-        doubtful_start=_find_doubtful_start(plan, message, is_empty=is_empty),
+        late_ticks=_count_late_ticks(
+            checked, timedelta(minutes=1) if is_empty else _LATE_ROLL_CALL
+        ),
+        doubtful_start=_find_doubtful_start(checked, message, is_empty=is_empty),
         is_organiser=current().reaches("organiser", activity["organisation_path"]),
         can_restart=_is_started_at_once(activity) and context.clock() < scope.planned_end,
         action=_url(activity["_id"], "end"),
@@ -333,27 +339,27 @@ def _is_started_at_once(activity: Activity) -> bool:
 
 
 def _find_doubtful_start(
-    plan: CheckedEnding, message: EndActivity | None, *, is_empty: bool
+    checked: CheckedEnding, message: EndActivity | None, *, is_empty: bool
 ) -> datetime | None:
     """Return the shift's start if the work seems to have begun before it.
 
     The signs are a typed arrival before the start, or an ending within 15 minutes of the start if
     nobody earns anything or the activity was entered after it began.
     """
-    for outcome in plan.outcomes:
+    for outcome in checked.outcomes:
         times = message.times.get(outcome.before["_id"]) if message else None
         if times and times.check_in_at and times.check_in_at < outcome.before["start"]:
             return outcome.before["start"]
-    start = min(shift["start"] for shift in plan.scope.shifts)
-    is_brief = plan.scope.at - start < _LATE_ROLL_CALL
-    return start if is_brief and (is_empty or _is_started_at_once(plan.activity)) else None
+    start = min(shift["start"] for shift in checked.scope.shifts)
+    is_brief = checked.scope.at - start < _LATE_ROLL_CALL
+    return start if is_brief and (is_empty or _is_started_at_once(checked.activity)) else None
 
 
-def _count_late_ticks(plan: CheckedEnding, delay: timedelta) -> int:
+def _count_late_ticks(checked: CheckedEnding, delay: timedelta) -> int:
     """Count the people whom an organiser first checked in at least ``delay`` after the start."""
-    rows = [outcome.after for outcome in plan.outcomes]
+    rows = [outcome.after for outcome in checked.outcomes]
     return sum(
-        tick_delay(row, interval, plan.ending["by"]) >= delay
+        tick_delay(row, interval, checked.ending["by"]) >= delay
         for row in rows
         for interval in row["intervals"]
         if interval["check_in_at"] == first_check_in_time(row, row["intervals"])

@@ -194,7 +194,7 @@ def get_absent_sign_up(sign_up_id: str, by: Identity, *, context: Context) -> Si
     return row
 
 
-def mark_learner_present(sign_up_id: str, by: Identity, *, context: Context) -> SignUp:
+def record_learner_present(sign_up_id: str, by: Identity, *, context: Context) -> SignUp:
     """Record attendance for the whole lesson and return the sign-up.
 
     Raises NoSuchSignUp, OutOfScope, NotAbsent, OwnAttendance, DatedAfterDeath, Changed.

@@ -176,4 +176,4 @@ def remind_of_expiry(*, context: Context) -> None:
             event = outbox_entry(QualificationDue, person["_id"], data, at=now)
             # A renewed qualification is marked too, without a message, so that it is not read
             # again.
-            context.store.learners.mark_reminded(person["_id"], entry, [] if renewed else [event])
+            context.store.learners.set_reminded(person["_id"], entry, [] if renewed else [event])

@@ -24,7 +24,7 @@ def add_listed(sheet: Sheet, month: Month, context: Context) -> Sheet:
         return sheet
     shift_ids = [*{cell.shift_id for cell, _ in waiting}]
     # A batch is one submission of the form, so there are no marks without one.
-    marks = context.store.back_entries.list_marks(shift_ids) if sheet.batches else []
+    marks = context.store.back_entries.list_statements(shift_ids) if sheet.batches else []
     # The sort lets the latest mark of each place win.
     marked = {
         (mark["shift_id"], mark["volunteer_id"]): mark["at"]

@@ -102,7 +102,7 @@ def _record_scan(
         claim = _build_claim(reading.row, activity, method, context)
         at = record_reading(reading, scan, claim, is_presumed=bool(offered), context=context)
         reading = reading._replace(at=at)
-        store.kiosks.mark_used(kiosk["_id"], now)
+        store.kiosks.set_used(kiosk["_id"], now)
     # Until she answers, the roster flags the shifts whose hours depend on that answer.
     store.attendance.flag_unanswered(scans.list_at_stake(readings), is_unanswered=bool(offered))
     return _confirm(person, reading, offered, now)

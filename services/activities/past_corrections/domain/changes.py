@@ -115,7 +115,7 @@ class ShiftCorrection:
             return whole_shift
         return times if entry.is_check_in else inside
 
-    def plan(self, entry: Entry, edit: Edit, *, is_forced: bool = False) -> Change | None:
+    def find_change(self, entry: Entry, edit: Edit, *, is_forced: bool = False) -> Change | None:
         """Return the entry's change, if any. ``is_forced`` recounts an unchanged check-in."""
         interval = entry.interval
         came = entry.came if edit.came is None else edit.came

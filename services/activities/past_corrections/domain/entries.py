@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from services.activities.back_entries.domain.lines import PastShift
 from services.activities.back_entries.domain.places import is_pending, list_attendance_ids
-from services.activities.back_entries.domain.records import Mark, SubmittedBatch
+from services.activities.back_entries.domain.records import Statement, SubmittedBatch
 from services.activities.back_entries.domain.shift_moves import list_waiting_moves
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
 from services.activities.sign_ups.domain.intervals import list_valid_intervals
@@ -25,7 +25,7 @@ class Entry:
     volunteer_id: str
     came: bool
     interval: Interval | None = None
-    pending: Mark | None = None
+    pending: Statement | None = None
 
     @property
     def key(self) -> str:
@@ -71,29 +71,31 @@ class RecordedShift:
 def build_recorded_shift(
     past: PastShift,
     rows: Sequence[SignUp],
-    marks: Sequence[Mark],
+    statements: Sequence[Statement],
     batches: Sequence[SubmittedBatch],
 ) -> RecordedShift:
-    """Combine a shift's sign-ups and marks. A person whom nobody has recorded gets no entry."""
+    """Combine a shift's sign-ups and statements. An unrecorded person gets no entry."""
     shift_id = past.shift["shift_id"]
     attendance_ids = list_attendance_ids(rows)
-    pending = [mark for mark in marks if is_pending(mark, attendance_ids)]
+    pending = [statement for statement in statements if is_pending(statement, attendance_ids)]
     # A replaced back-entry stays valid on the roster until the ledger's event arrives.
     named_ids = {
-        mark["corrects"]["attendance_id"]
-        for mark in marks
-        if "corrects" in mark and (mark in pending or _has_replaced(mark))
+        statement["corrects"]["attendance_id"]
+        for statement in statements
+        if "corrects" in statement and (statement in pending or _has_replaced(statement))
     }
     intervals = {row["attendance_id"]: row for sign_up in rows for row in sign_up["intervals"]}
     entries = []
-    for mark in pending:
-        if mark["kind"] != "replaced":
+    for statement in pending:
+        if statement["kind"] != "replaced":
             corrected = (
-                intervals.get(mark["corrects"]["attendance_id"]) if "corrects" in mark else None
+                intervals.get(statement["corrects"]["attendance_id"])
+                if "corrects" in statement
+                else None
             )
-            came = corrected is not None and mark["corrects"]["action"] != "restore"
-            entries.append(Entry(shift_id, mark["volunteer_id"], came, corrected, mark))
-    pending_ids = {mark["volunteer_id"] for mark in pending}
+            came = corrected is not None and statement["corrects"]["action"] != "restore"
+            entries.append(Entry(shift_id, statement["volunteer_id"], came, corrected, statement))
+    pending_ids = {statement["volunteer_id"] for statement in pending}
     for row in rows:
         if get_credit_type(row) != SERVICE:
             continue
@@ -104,12 +106,12 @@ def build_recorded_shift(
         entries += [Entry(shift_id, volunteer_id, True, interval) for interval in valid]
         if row["open"] or volunteer_id in pending_ids:
             continue
-        removed = _list_removed(row, valid, marks)
+        removed = _list_removed(row, valid, statements)
         entries += [Entry(shift_id, volunteer_id, False, interval) for interval in removed]
         if not (valid or removed) and (row["intervals"] or row["status"] == "no_show"):
             last = row["intervals"][-1] if row["intervals"] else None
             entries.append(Entry(shift_id, volunteer_id, False, last))
-    batch_ids = {mark["batch_id"] for mark in pending}
+    batch_ids = {statement["batch_id"] for statement in pending}
     return RecordedShift(
         past,
         entries,
@@ -118,18 +120,24 @@ def build_recorded_shift(
     )
 
 
-def _has_replaced(mark: Mark) -> bool:
-    return mark["state"] == "approved" and mark["corrects"]["action"] == "replace"
+def _has_replaced(statement: Statement) -> bool:
+    return statement["state"] == "approved" and statement["corrects"]["action"] == "replace"
 
 
-def _list_removed(row: SignUp, valid: Sequence[Interval], marks: Sequence[Mark]) -> list[Interval]:
+def _list_removed(
+    row: SignUp, valid: Sequence[Interval], statements: Sequence[Statement]
+) -> list[Interval]:
     """Return the attendances that corrections removed, unless a later one has their time."""
     void = {item["attendance_id"]: item for item in row["intervals"] if item["void"]}
     removed: list[Interval] = []
-    for mark in sorted(marks, key=lambda mark: mark["at"], reverse=True):
-        if mark["state"] != "approved" or mark["kind"] != "absent" or "corrects" not in mark:
+    for statement in sorted(statements, key=lambda statement: statement["at"], reverse=True):
+        if (
+            statement["state"] != "approved"
+            or statement["kind"] != "absent"
+            or "corrects" not in statement
+        ):
             continue
-        interval = void.get(mark["corrects"]["attendance_id"])
+        interval = void.get(statement["corrects"]["attendance_id"])
         if interval is None:
             continue
         arrival = interval["check_in_at"]

@@ -1,1 +1,1 @@
-"""CorrectionPlan, save and undo a correction."""
+"""Propose, save and undo a correction."""

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 
 from services.activities.back_entries.domain.lines import MAX_LINES, find_shift_refusal
-from services.activities.back_entries.domain.records import Mark
+from services.activities.back_entries.domain.records import Statement
 from services.activities.back_entries.operations.sheets import describe_past
 from services.activities.context import Context
 from services.activities.past_corrections.domain.entries import RecordedShift, build_recorded_shift
@@ -39,13 +39,13 @@ def load_shifts(
         if find_shift_refusal(past, context.clock(), context.zone) is None
     ]
     shift_ids = [past.shift["shift_id"] for past in described]
-    # Read the marks before the sign-ups. A decision in between then locks an entry, and does not
-    # leave an outdated one open.
+    # Read the statements before the sign-ups. A decision in between then locks an entry, and does
+    # not leave an outdated one open.
     batches = repository.list_batches(shift_ids)
-    marks: dict[str, list[Mark]] = defaultdict(list)
+    statements: dict[str, list[Statement]] = defaultdict(list)
     if batches:
-        for mark in repository.list_marks(shift_ids):
-            marks[mark["shift_id"]].append(mark)
+        for statement in repository.list_statements(shift_ids):
+            statements[statement["shift_id"]].append(statement)
     sign_ups = repository.list_sign_ups(shift_ids, MAX_SIGN_UPS + 1)
     if len(sign_ups) > MAX_SIGN_UPS:
         return []
@@ -53,7 +53,7 @@ def load_shifts(
     for row in sign_ups:
         rows[row["shift_id"]].append(row)
     recorded = [
-        build_recorded_shift(past, rows[shift_id], marks[shift_id], batches)
+        build_recorded_shift(past, rows[shift_id], statements[shift_id], batches)
         for past, shift_id in zip(described, shift_ids, strict=True)
     ]
     return sorted(recorded, key=lambda shift: shift.past.shift["start"])

@@ -8,7 +8,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.back_entries.domain import refusals as line_refusals
 from services.activities.back_entries.domain.lines import MAX_LINES, find_shift_refusal
-from services.activities.back_entries.domain.records import SENT, Mark, SubmittedBatch
+from services.activities.back_entries.domain.records import SENT, Statement, SubmittedBatch
 from services.activities.back_entries.operations.corrections import move_shifts
 from services.activities.back_entries.operations.following import update_sign_ups
 from services.activities.back_entries.operations.sheets import describe_past
@@ -23,7 +23,7 @@ from services.activities.past_corrections.domain import refusals
 from services.activities.past_corrections.domain.changes import Change, Edit
 from services.activities.past_corrections.domain.entries import RecordedShift
 from services.activities.past_corrections.operations.loading import load_shifts
-from services.activities.past_corrections.operations.planning import Correction, CorrectionPlan
+from services.activities.past_corrections.operations.proposals import Correction, ProposedCorrection
 from services.activities.programme.domain.not_found import NoSuchShift
 from services.activities.programme.store.writer import Announcement
 from shared.contracts.activities import ActivityClosed
@@ -62,50 +62,54 @@ def require_shifts(
     raise line_refusals.TooManyLines(maximum=MAX_LINES)
 
 
-def decides_alone(plan: CorrectionPlan, context: Context) -> bool:
+def decides_alone(proposal: ProposedCorrection, context: Context) -> bool:
     """Return whether the caller approves the correction herself, as nobody else could."""
-    return is_alone(plan.correction.by, _find_path(plan), context)
+    return is_alone(proposal.correction.by, _find_path(proposal), context)
 
 
-def _find_path(plan: CorrectionPlan) -> str:
-    shifts = {key: shift.past for key, shift in plan.shifts.items()}
-    return find_common_path(shifts, plan.correction.by)
+def _find_path(proposal: ProposedCorrection) -> str:
+    shifts = {key: shift.past for key, shift in proposal.shifts.items()}
+    return find_common_path(shifts, proposal.correction.by)
 
 
-def find_note_refusal(plan: CorrectionPlan, context: Context) -> Refusal | None:
+def find_note_refusal(proposal: ProposedCorrection, context: Context) -> Refusal | None:
     """Return why the correction needs a note, if it does.
 
     A person without any earlier attendance needs proof, like every back-entry. A coordinator who
     decides alone also says why her own hours grow.
     """
-    if plan.correction.is_undo:
+    if proposal.correction.is_undo:
         return None
     attended = {
-        entry.key for shift in plan.shifts.values() for entry in shift.entries if entry.interval
+        entry.key for shift in proposal.shifts.values() for entry in shift.entries if entry.interval
     }
-    if any(change.line.key not in attended for change in plan.changes):
+    if any(change.line.key not in attended for change in proposal.changes):
         return refusals.NoteNeeded(field="reason")
-    own = [row for row in plan.changes if row.line.volunteer_id == plan.correction.by.volunteer_id]
-    if any(_may_gain(change, plan) for change in own) and decides_alone(plan, context):
+    own = [
+        row
+        for row in proposal.changes
+        if row.line.volunteer_id == proposal.correction.by.volunteer_id
+    ]
+    if any(_may_gain(change, proposal) for change in own) and decides_alone(proposal, context):
         return refusals.OwnNoteNeeded(field="reason")
     return None
 
 
-def _may_gain(change: Change, plan: CorrectionPlan) -> bool:
+def _may_gain(change: Change, proposal: ProposedCorrection) -> bool:
     """Return whether a line has more time, or a longer shift lets more of a check-in count."""
-    is_longer = plan.rules[change.line.shift_id].is_longer
+    is_longer = proposal.rules[change.line.shift_id].is_longer
     return not change.line.is_absent and (change.adds_time or is_longer)
 
 
-def check_plan(plan: CorrectionPlan) -> None:
+def check_proposal(proposal: ProposedCorrection) -> None:
     """Raise ChangedMeanwhile, LinesRefused, NothingChanged or TooManyLines."""
-    if plan.is_outdated:
+    if proposal.is_outdated:
         raise refusals.ChangedMeanwhile
-    if plan.problems:
-        raise LinesRefused(plan.problems)
-    if plan.is_empty:
+    if proposal.problems:
+        raise LinesRefused(proposal.problems)
+    if proposal.is_empty:
         raise refusals.NothingChanged
-    if len(plan.changes) > MAX_LINES:
+    if len(proposal.changes) > MAX_LINES:
         raise line_refusals.TooManyLines(maximum=MAX_LINES)
 
 
@@ -114,86 +118,89 @@ def find_saved(context: Context) -> SubmittedBatch | None:
     return context.store.back_entries.get_batch(command_id())
 
 
-def save_correction(plan: CorrectionPlan, *, context: Context) -> SubmittedBatch:
-    """Store and return the plan's batch. A retry returns the original.
+def save_correction(proposal: ProposedCorrection, *, context: Context) -> SubmittedBatch:
+    """Store and return the proposal's batch. A retry returns the original.
 
-    Raises NoteNeeded, OwnNoteNeeded, AwaitsDecision and the errors of ``check_plan``.
+    Raises NoteNeeded, OwnNoteNeeded, AwaitsDecision and the errors of ``check_proposal``.
     """
     store = context.store
     batch_id = command_id()
     if original := store.back_entries.get_batch(batch_id):
         return original
-    check_plan(plan)
-    refusal = find_note_refusal(plan, context)
-    if refusal and len(plan.correction.reason) < _MIN_REASON_LENGTH:
+    check_proposal(proposal)
+    refusal = find_note_refusal(proposal, context)
+    if refusal and len(proposal.correction.reason) < _MIN_REASON_LENGTH:
         raise refusal
-    people_ids = {change.line.volunteer_id for change in plan.changes}
-    for move in plan.moves:
-        people_ids.update(plan.shifts[move["shift_id"]].sign_ups)
+    people_ids = {change.line.volunteer_id for change in proposal.changes}
+    for move in proposal.moves:
+        people_ids.update(proposal.shifts[move["shift_id"]].sign_ups)
 
     def write(session: ClientSession) -> SubmittedBatch:
         # The caller's lock also orders her own two requests if the correction names nobody.
-        store.back_entries.lock_people({*people_ids, plan.correction.by.volunteer_id}, session)
+        store.back_entries.lock_people({*people_ids, proposal.correction.by.volunteer_id}, session)
         # With the locks held, plain reads see every batch that names one of these people.
         if original := store.back_entries.get_batch(batch_id):
             return original
-        shifts = require_shifts(plan.shifts, plan.correction.by, context)
-        current = CorrectionPlan(shifts, plan.correction, context, plan.naming)
+        shifts = require_shifts(proposal.shifts, proposal.correction.by, context)
+        current = ProposedCorrection(shifts, proposal.correction, context, proposal.naming)
         if any(
             isinstance(row.reason, refusals.AwaitsDecision) for row in current.problems.values()
         ):
             raise refusals.AwaitsDecision
-        if current.fingerprint != plan.fingerprint or current.problems:
+        if current.fingerprint != proposal.fingerprint or current.problems:
             raise refusals.ChangedMeanwhile
-        plan.naming.register(session)
+        proposal.naming.register(session)
         return _store(batch_id, current, context, session)
 
     batch = store.transaction(write)
-    plan.naming.remember()
+    proposal.naming.remember()
     return batch
 
 
 def _store(
-    batch_id: str, plan: CorrectionPlan, context: Context, session: ClientSession
+    batch_id: str, proposal: ProposedCorrection, context: Context, session: ClientSession
 ) -> SubmittedBatch:
     now = context.clock()
-    marks = [
-        _build_mark(batch_id, position, change, now) for position, change in enumerate(plan.changes)
+    statements = [
+        _build_statement(batch_id, position, change, now)
+        for position, change in enumerate(proposal.changes)
     ]
-    path = _find_path(plan)
-    shift_ids = {mark["shift_id"] for mark in marks} | {move["shift_id"] for move in plan.moves}
+    path = _find_path(proposal)
+    shift_ids = {statement["shift_id"] for statement in statements} | {
+        move["shift_id"] for move in proposal.moves
+    }
     batch: SubmittedBatch = {
         "_id": batch_id,
-        "shift_ids": sorted(shift_ids or plan.shifts),
+        "shift_ids": sorted(shift_ids or proposal.shifts),
         "organisation_id": path.strip("/").rpartition("/")[2],
-        "submitted_by": plan.correction.by.volunteer_id,
+        "submitted_by": proposal.correction.by.volunteer_id,
         "at": now,
-        "present": sum(mark["kind"] == "present" for mark in marks),
-        "absent": sum(mark["kind"] == "absent" for mark in marks),
-        "decides_alone": bool(marks) and decides_alone(plan, context),
+        "present": sum(statement["kind"] == "present" for statement in statements),
+        "absent": sum(statement["kind"] == "absent" for statement in statements),
+        "decides_alone": bool(statements) and decides_alone(proposal, context),
         # A correction that changes nobody's attendance needs no approval.
-        "status": SENT if marks else "approved",
+        "status": SENT if statements else "approved",
         "revision": 0,
-        "moved_shifts": plan.moves,
-        "reason": redact(plan.correction.reason) or CORRECTED_REASON,
+        "moved_shifts": proposal.moves,
+        "reason": redact(proposal.correction.reason) or CORRECTED_REASON,
     }
-    if plan.guests is not None:
-        batch["previous_guests"] = _save_guests(plan, plan.guests, context, session)
-    if not marks:
+    if proposal.guests is not None:
+        batch["previous_guests"] = _save_guests(proposal, proposal.guests, context, session)
+    if not statements:
         context.store.back_entries.add_batch(batch, [], session)
         move_shifts(batch, context, session)
         return batch
-    data = _build_event(batch, path, marks, plan)
+    data = _build_event(batch, path, statements, proposal)
     event = outbox_entry(BackEntriesSubmitted, batch_id, data, at=now)
     context.store.back_entries.add_batch(batch, [event], session)
-    context.store.back_entries.add_marks(marks, session)
-    update_sign_ups(marks, context, session)
+    context.store.back_entries.add_statements(statements, session)
+    update_sign_ups(statements, context, session)
     return batch
 
 
-def _build_mark(batch_id: str, position: int, change: Change, now: datetime) -> Mark:
+def _build_statement(batch_id: str, position: int, change: Change, now: datetime) -> Statement:
     key = id_from("mark", batch_id, str(position))
-    mark: Mark = {
+    statement: Statement = {
         "_id": key,
         "batch_id": batch_id,
         "shift_id": change.line.shift_id,
@@ -203,19 +210,19 @@ def _build_mark(batch_id: str, position: int, change: Change, now: datetime) -> 
         "at": now,
     }
     if change.corrects:
-        mark["corrects"] = change.corrects
+        statement["corrects"] = change.corrects
     if not change.line.is_absent:
-        mark["check_in_at"], mark["check_out_at"] = change.times
+        statement["check_in_at"], statement["check_out_at"] = change.times
         # A revised check-in keeps its id, which is the key of its line.
-        mark["attendance_id"] = key if change.is_back_entry else change.line.key
-    return mark
+        statement["attendance_id"] = key if change.is_back_entry else change.line.key
+    return statement
 
 
 def _save_guests(
-    plan: CorrectionPlan, guests: int, context: Context, session: ClientSession
+    proposal: ProposedCorrection, guests: int, context: Context, session: ClientSession
 ) -> int:
     """Store the number of people reached, which needs no approval. Return the previous one."""
-    activity_id = next(iter(plan.shifts.values())).past.activity["_id"]
+    activity_id = next(iter(proposal.shifts.values())).past.activity["_id"]
     activity = context.store.activities.require(activity_id, session)
     results = activity.get("results") or {"guests": 0, "goods": {}, "fen": 0}
     changes = archive_changes(activity, {**results, "guests": guests}, None, None)
@@ -225,18 +232,18 @@ def _save_guests(
 
 
 def _build_event(
-    batch: SubmittedBatch, path: str, marks: Sequence[Mark], plan: CorrectionPlan
+    batch: SubmittedBatch, path: str, statements: Sequence[Statement], proposal: ProposedCorrection
 ) -> JsonDict:
     lines = []
-    for mark, change in zip(marks, plan.changes, strict=True):
-        recorded = plan.shifts[mark["shift_id"]]
-        past = recorded.past._replace(shift=plan.rules[mark["shift_id"]].shift)
-        row = recorded.sign_ups.get(mark["volunteer_id"])
-        line = build_line_data(mark["_id"], change.line, past, row)
+    for statement, change in zip(statements, proposal.changes, strict=True):
+        recorded = proposal.shifts[statement["shift_id"]]
+        past = recorded.past._replace(shift=proposal.rules[statement["shift_id"]].shift)
+        row = recorded.sign_ups.get(statement["volunteer_id"])
+        line = build_line_data(statement["_id"], change.line, past, row)
         if change.corrects:
             line["corrects"] = _with_iso_times({**change.corrects})
         lines.append(line)
-    by = plan.correction.by
+    by = proposal.correction.by
     return {
         "batch_id": batch["_id"],
         "title": lines[0]["activity_title"],
@@ -249,7 +256,7 @@ def _build_event(
         "decides_alone": batch["decides_alone"],
         "absent": batch["absent"],
         "lines": lines,
-        "moved_shifts": [_with_iso_times({**move}) for move in plan.moves],
+        "moved_shifts": [_with_iso_times({**move}) for move in proposal.moves],
     }
 
 
@@ -275,12 +282,12 @@ def undo_correction(batch_id: str, by: Identity, *, context: Context) -> Submitt
     is_pending = any(batch in shift.pending_batches for shift in shifts)
     if batch["status"] != "approved" or is_pending:
         raise refusals.NotInEffect
-    marks = [
-        mark
-        for mark in repository.list_marks(batch["shift_ids"])
-        if mark["batch_id"] == batch_id and mark["state"] == "approved"
+    statements = [
+        statement
+        for statement in repository.list_statements(batch["shift_ids"])
+        if statement["batch_id"] == batch_id and statement["state"] == "approved"
     ]
-    if not _is_unchanged(batch, marks, shifts):
+    if not _is_unchanged(batch, statements, shifts):
         raise refusals.CorrectedSince
     correction = Correction(
         by,
@@ -288,28 +295,28 @@ def undo_correction(batch_id: str, by: Identity, *, context: Context) -> Submitt
             move["shift_id"]: (move["previous_start"], move["previous_end"])
             for move in batch["moved_shifts"]
         },
-        edits=dict(map(_reverse_mark, marks)),
+        edits=dict(map(_reverse_statement, statements)),
         guests=batch.get("previous_guests"),
         reason=CORRECTION_UNDONE,
         is_undo=True,
     )
-    plan = CorrectionPlan(shifts, correction, context)
-    if plan.problems:
-        raise next(iter(plan.problems.values())).reason
-    return save_correction(plan, context=context)
+    proposal = ProposedCorrection(shifts, correction, context)
+    if proposal.problems:
+        raise next(iter(proposal.problems.values())).reason
+    return save_correction(proposal, context=context)
 
 
-def _reverse_mark(mark: Mark) -> tuple[str, Edit]:
-    """Return the key of the entry that a mark left, and the edit that takes it back."""
-    if "corrects" not in mark or mark["corrects"]["action"] == "restore":
-        return mark["attendance_id"], Edit(came=False)
-    before = mark["corrects"]
-    key = mark.get("attendance_id", before["attendance_id"])
+def _reverse_statement(statement: Statement) -> tuple[str, Edit]:
+    """Return the key of the entry that a statement left, and the edit that takes it back."""
+    if "corrects" not in statement or statement["corrects"]["action"] == "restore":
+        return statement["attendance_id"], Edit(came=False)
+    before = statement["corrects"]
+    key = statement.get("attendance_id", before["attendance_id"])
     return key, Edit(True, before["check_in_at"], before["check_out_at"])
 
 
 def _is_unchanged(
-    batch: SubmittedBatch, marks: Sequence[Mark], shifts: Sequence[RecordedShift]
+    batch: SubmittedBatch, statements: Sequence[Statement], shifts: Sequence[RecordedShift]
 ) -> bool:
     """Return whether the shifts and entries are still as the batch left them."""
     times = {row.shift_id: (row.past.shift["start"], row.past.shift["end"]) for row in shifts}
@@ -318,10 +325,14 @@ def _is_unchanged(
     ):
         return False
     entries = {entry.key: entry for shift in shifts for entry in shift.entries}
-    for mark in marks:
-        entry = entries.get(_reverse_mark(mark)[0])
-        if entry is None or entry.interval is None or entry.came != (mark["kind"] == "present"):
+    for statement in statements:
+        entry = entries.get(_reverse_statement(statement)[0])
+        if (
+            entry is None
+            or entry.interval is None
+            or entry.came != (statement["kind"] == "present")
+        ):
             return False
-        if entry.came and any(entry.interval[name] != mark[name] for name in _TIME_FIELDS):
+        if entry.came and any(entry.interval[name] != statement[name] for name in _TIME_FIELDS):
             return False
     return True

@@ -35,7 +35,7 @@ from services.activities.past_corrections.domain.changes import Edit
 from services.activities.past_corrections.domain.entries import Entry, RecordedShift
 from services.activities.past_corrections.domain.refusals import ChangedMeanwhile
 from services.activities.past_corrections.operations import saving
-from services.activities.past_corrections.operations.planning import Correction, CorrectionPlan
+from services.activities.past_corrections.operations.proposals import Correction, ProposedCorrection
 from services.activities.programme.domain.records import Shift
 from shared.ids import id_from
 from shared.office.back_entry_links import BATCHES_URL
@@ -90,11 +90,11 @@ class CorrectionForm(SheetForm):
         self.url = url
         self.has_guests = has_guests
         self.asks_for_review = False
-        self.plan = CorrectionPlan(
+        self.proposal = ProposedCorrection(
             shifts, self._read(shifts) if self.sent else Correction(current()), context
         )
-        self.outcomes = self.plan.naming.outcomes
-        self.problems = self.plan.problems | self.problems
+        self.outcomes = self.proposal.naming.outcomes
+        self.problems = self.proposal.problems | self.problems
 
     def typed(self, name: str) -> str | None:
         """Return the field's value if the user has changed it."""
@@ -116,14 +116,16 @@ class CorrectionForm(SheetForm):
         if self.status != 200 or not self.attempt(self._check):
             return None
         # Nothing is saved whose effect the page has not shown.
-        self.asks_for_review = self.value("previewed") != self.plan.fingerprint
+        self.asks_for_review = self.value("previewed") != self.proposal.fingerprint
         if self.asks_for_review:
             return None
-        if self.attempt(lambda: saving.save_correction(self.plan, context=context)):
+        if self.attempt(lambda: saving.save_correction(self.proposal, context=context)):
             return self._confirm(self.result)
         if self.status == HTTPStatus.CONFLICT:  # show what another request has just saved
-            shifts = saving.require_shifts(self.plan.shifts, current(), context)
-            self.plan = CorrectionPlan(shifts, self.plan.correction, context, self.plan.naming)
+            shifts = saving.require_shifts(self.proposal.shifts, current(), context)
+            self.proposal = ProposedCorrection(
+                shifts, self.proposal.correction, context, self.proposal.naming
+            )
         if "reason" in self.errors:  # the sheet on a duty's month has a field with that id
             self.errors["note"] = self.errors.pop("reason")
         return None
@@ -131,7 +133,7 @@ class CorrectionForm(SheetForm):
     def _check(self) -> None:
         if self.problems:
             raise LinesRefused(self.problems)
-        saving.check_plan(self.plan)
+        saving.check_proposal(self.proposal)
 
     def _confirm(self, batch: SubmittedBatch, *, is_undo: bool = False) -> Response:
         url = f"{self.url}#content"  # or the browser keeps the form's anchor, below the notice

@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from services.activities.back_entries.domain.places import has_attendance
-from services.activities.back_entries.domain.records import SENT, Mark, SubmittedBatch
+from services.activities.back_entries.domain.records import SENT, Statement, SubmittedBatch
 from services.activities.back_entries.domain.shift_moves import SCAN_METHODS, Times
 from services.activities.back_entries.pages.sheet_form import has_several_days
 from services.activities.back_entries.pages.sheet_view import NameView, SheetView
@@ -104,14 +104,14 @@ class CorrectionView(SheetView):
     def __init__(self, form: CorrectionForm, context: Context, *, is_month: bool) -> None:
         super().__init__(None, form, context)
         self.form = form
-        plan = form.plan
-        self._plan = plan
-        self._effect = measure_effect(plan, context)
+        proposal = form.proposal
+        self._proposal = proposal
+        self._effect = measure_effect(proposal, context)
         self.is_month = is_month
-        self._changes = {change.line.key: change for change in plan.changes}
-        recorded = [*plan.shifts.values()]
+        self._changes = {change.line.key: change for change in proposal.changes}
+        recorded = [*proposal.shifts.values()]
         ids = {entry.volunteer_id for shift in recorded for entry in shift.entries}
-        self._people: dict[str, Record] = {**plan.people, **context.store.people.get_many(ids)}
+        self._people: dict[str, Record] = {**proposal.people, **context.store.people.get_many(ids)}
         self._namesakes = Namesakes(self._people.values())
         self._villages = context.store.copies.organisations(
             {person["organisation_id"] for person in self._people.values()}
@@ -129,9 +129,9 @@ class CorrectionView(SheetView):
         if form.has_guests:
             results = recorded[0].past.activity.get("results") or {}
             self.guests = self._build_input("guests", "text", str(results.get("guests") or ""))
-        self.has_changes = bool(not plan.is_empty or form.problems or form.errors)
-        self.needs_note = saving.find_note_refusal(plan, context) is not None
-        self.needs_approval = bool(plan.changes) and not saving.decides_alone(plan, context)
+        self.has_changes = bool(not proposal.is_empty or form.problems or form.errors)
+        self.needs_note = saving.find_note_refusal(proposal, context) is not None
+        self.needs_approval = bool(proposal.changes) and not saving.decides_alone(proposal, context)
 
     @property
     def headline(self) -> str:
@@ -151,7 +151,7 @@ class CorrectionView(SheetView):
     @property
     def consequence_paths(self) -> list[str]:
         """The hours service's fragments about the certificates and hand-overs that are affected."""
-        ids = [change.line.key for change in self._plan.changes if change.corrects]
+        ids = [change.line.key for change in self._proposal.changes if change.corrects]
         return [
             f"{CONSEQUENCES_PATH}?ids={'.'.join(ids[first : first + MAX_CONSEQUENCE_IDS])}"
             for first in range(0, len(ids), MAX_CONSEQUENCE_IDS)
@@ -177,7 +177,7 @@ class CorrectionView(SheetView):
         entry_keys = {entry.key for entry in entries}
         added = [
             self._build_added(change)
-            for change in self._plan.changes
+            for change in self._proposal.changes
             if change.line.shift_id == shift_id and change.line.key not in entry_keys
         ]
         listed_ids = {entry.volunteer_id for entry in entries}
@@ -220,7 +220,7 @@ class CorrectionView(SheetView):
     def _build_added(self, change: Change) -> RowView:
         key = change.line.key
         row = self._start_row(key, change.line.volunteer_id)
-        _compare_times(row, None, change.times, self._plan.rules[change.line.shift_id].shift)
+        _compare_times(row, None, change.times, self._proposal.rules[change.line.shift_id].shift)
         row.hours = Comparison(_format_hours(self._effect.minutes.get(key, 0)))
         row.note = t("新增", "Added")
         return row
@@ -243,7 +243,7 @@ class CorrectionView(SheetView):
             return row
         change = self._changes.get(key)
         row.came = not change.line.is_absent if change else entry.came
-        rules = self._plan.rules[recorded.shift_id]
+        rules = self._proposal.rules[recorded.shift_id]
         if row.came:
             _compare_times(row, before, change.times if change else before, rules.shift)
         if key in self._effect.minutes and self._effect.minutes[key] != credited:
@@ -264,15 +264,15 @@ class CorrectionView(SheetView):
         return row
 
     def _show_pending(
-        self, row: RowView, mark: Mark, before: Times | None, recorded: RecordedShift
+        self, row: RowView, statement: Statement, before: Times | None, recorded: RecordedShift
     ) -> None:
         """Show the line's times beside the hours that count until it is in effect."""
-        row.came = mark["kind"] == "present"
+        row.came = statement["kind"] == "present"
         if row.came:
-            times = (mark["check_in_at"], mark["check_out_at"])
+            times = (statement["check_in_at"], statement["check_out_at"])
             _compare_times(row, before, times, recorded.past.shift)
-        batch = next(row for row in recorded.pending_batches if row["_id"] == mark["batch_id"])
-        is_waiting = mark["state"] == "submitted" and _is_waiting(batch)
+        batch = next(row for row in recorded.pending_batches if row["_id"] == statement["batch_id"])
+        is_waiting = statement["state"] == "submitted" and _is_waiting(batch)
         row.status = (
             t("待审核", "Awaiting approval") if is_waiting else t("正在计入", "Being credited")
         )

@@ -57,7 +57,7 @@ def announce_after_undone_death(
     person = store.people.require(volunteer_id, session)
     if not has_missed_messages(person):
         return
-    store.people.mark_reopened(person, session)
+    store.people.set_reopened(person, session)
     for row in store.merged_sign_ups.list_for_people([volunteer_id], session):
         if (
             row["end"] > transaction.now

@@ -258,7 +258,7 @@ class PlaceCounter(TypedDict, total=False):
     taken_before: int  # the highest ``taken`` that has fallen since ``report_cover`` last ran
     cover: Any  # what the person in charge was notified of: a Cover of sign_ups/domain/cover.py
     is_watched: bool  # True while there is ``taken_before`` or ``cover``
-    claimed: bool  # not stored: ``claim`` sets it if it took a place
+    got_place: bool  # not stored: ``take_or_queue`` sets it if it took a place
 
 
 def required(value: T | None) -> T:

@@ -122,7 +122,7 @@ class Activities(ActivityWriter):
             self.rows.find_one({"shifts.shift_id": shift_id}, {"outbox": 0}, session=session),
         )
 
-    def mark_from_tour(self, activity_id: str) -> None:
+    def flag_from_tour(self, activity_id: str) -> None:
         """Note that the example's guided tour created this activity."""
         self.annotate({"_id": activity_id}, {"$set": {"is_from_tour": True}})
 

@@ -36,7 +36,7 @@ _COUNTS: Final = ("taken", "waiting", "applied", "queued")
 _NOTE_DROP: Document = {"taken_before": {"$max": ["$taken_before", "$taken"]}, "is_watched": True}
 
 
-def _can_claim(counter: PlaceCounter, count: int) -> bool:
+def _can_take(counter: PlaceCounter, count: int) -> bool:
     return counter["taken"] + count <= counter["places"] and not counter["waiting"]
 
 
@@ -90,18 +90,18 @@ class Places:
     def remove(self, place_ids: Iterable[str], session: ClientSession) -> None:
         self.rows.delete_many({"_id": {"$in": list(place_ids)}}, session=session)
 
-    def can_claim_all(self, place_ids: Iterable[str], session: ClientSession) -> bool:
+    def can_take_all(self, place_ids: Iterable[str], session: ClientSession) -> bool:
         """Return whether each role has nobody waiting, and a free place each time it is listed."""
         needed = Counter(place_ids)
         counters = self.rows.find({"_id": {"$in": [*needed]}}, session=session)
-        return all(_can_claim(row, needed[row["_id"]]) for row in counters)
+        return all(_can_take(row, needed[row["_id"]]) for row in counters)
 
-    def claim(
+    def take_or_queue(
         self, place_id: str, session: ClientSession, *, allow_accept: bool = True
     ) -> PlaceCounter:
-        """Apply ``PlaceCounters.claim`` at once."""
+        """Apply ``PlaceCounters.take_or_queue`` at once."""
         counters = PlaceCounters(self, session)
-        counter = counters.claim(place_id, allow_accept=allow_accept)
+        counter = counters.take_or_queue(place_id, allow_accept=allow_accept)
         counters.flush()
         return counter
 
@@ -168,7 +168,7 @@ class Places:
             update["$set"] = {"cover": cover}
         self.rows.update_one({"_id": place_id}, update, session=session)
 
-    def mark_started(self, place_id: str, session: ClientSession) -> None:
+    def set_started(self, place_id: str, session: ClientSession) -> None:
         """Exclude a counter from ``list_promotable``, as nobody is promoted after the start."""
         self.rows.update_one({"_id": place_id}, {"$set": {"started": True}}, session=session)
 
@@ -203,18 +203,18 @@ class PlaceCounters:
         self.changed[place_id] = cast(PlaceCounter, {**counter, **counts})
         return self.changed[place_id]
 
-    def can_claim_all(self, place_ids: Iterable[str]) -> bool:
+    def can_take_all(self, place_ids: Iterable[str]) -> bool:
         """Return whether each role has nobody waiting, and a free place each time it is listed."""
-        return all(_can_claim(self.get(key), count) for key, count in Counter(place_ids).items())
+        return all(_can_take(self.get(key), count) for key, count in Counter(place_ids).items())
 
-    def claim(self, place_id: str, *, allow_accept: bool = True) -> PlaceCounter:
+    def take_or_queue(self, place_id: str, *, allow_accept: bool = True) -> PlaceCounter:
         """Take a place, or the next waitlist number if the role is full or others are waiting.
 
-        Returns the updated counter; its ``claimed`` field is True if a place was taken.
+        Returns the updated counter; its ``got_place`` field is True if a place was taken.
         """
-        if allow_accept and _can_claim(self.get(place_id), 1):
-            return self.adjust_counts(place_id, taken=1) | {"claimed": True}
-        return self.adjust_counts(place_id, waiting=1, queued=1) | {"claimed": False}
+        if allow_accept and _can_take(self.get(place_id), 1):
+            return self.adjust_counts(place_id, taken=1) | {"got_place": True}
+        return self.adjust_counts(place_id, waiting=1, queued=1) | {"got_place": False}
 
     def flush(self) -> None:
         writes = [

@@ -281,7 +281,7 @@ class People(TypedReplica[VolunteerReplica]):
                 change = {"$max": {"death_revision": state["revision"]}}
                 self.rows.update_one({"_id": state["volunteer_id"]}, change)
 
-    def mark_reopened(self, person: VolunteerReplica, session: ClientSession) -> None:
+    def set_reopened(self, person: VolunteerReplica, session: ClientSession) -> None:
         """Record that she was told of her sign-ups after a mistaken death was undone.
 
         That message is due while ``death_revision`` is greater than ``reopened_revision``.
@@ -311,7 +311,7 @@ class People(TypedReplica[VolunteerReplica]):
         same_key = {"_id": person["_id"], "calendar_turn": person.get("calendar_turn")}
         self.rows.update_one(same_key, {"$set": {"calendar_fetch": fetch}})
 
-    def mark_code_presenter(self, volunteer_id: str, shift_id: str) -> None:
+    def flag_code_presenter(self, volunteer_id: str, shift_id: str) -> None:
         """Record that the volunteer displayed a shift's check-in code.
 
         A concurrent sign-up conflicts with this write, retries and sees it.

@@ -23,10 +23,10 @@ STAND_IN = "stand_in"
 """The roster flag of someone who took, or applied for, an offered place."""
 # The states of an offer that is not yet taken. "applied": a taker awaits the organiser's approval.
 OPEN_STEPS = ("offered", "applied")
-MAX_CLAIMS = 10  # the most people on the waitlist who get a first claim
+MAX_TURNS = 10  # the most people on the waitlist who get a first claim
 MAX_OFFERS = 3  # each one notifies the waitlist, possibly by SMS
 _TURN = timedelta(minutes=15)
-_LONGEST_CLAIMS = timedelta(hours=1)
+_LONGEST_TURNS = timedelta(hours=1)
 
 
 class NotOfferable(Conflict):
@@ -106,7 +106,7 @@ def get_offer_id(taker: SignUp) -> str | None:
 def build_offer(
     row: SignUp, new_id: str, generation: int, queues: Sequence[int], now: datetime
 ) -> StandInOffer:
-    """Build an offer. The claims take at most half the time left. Raises OfferedTooOften."""
+    """Build an offer. The turns take at most half the time left. Raises OfferedTooOften."""
     # ``times`` counts her offers of this place. It restarts for another profile or generation.
     earlier = row.get("stand_in_offer")
     if earlier and not (
@@ -115,20 +115,20 @@ def build_offer(
         earlier = None
     if earlier and earlier["times"] >= MAX_OFFERS:
         raise OfferedTooOften(limit=MAX_OFFERS)
-    claims = min(_TURN * len(queues), _LONGEST_CLAIMS, (row["start"] - now) / 2)
+    turns = min(_TURN * len(queues), _LONGEST_TURNS, (row["start"] - now) / 2)
     return {
         "offer_id": new_id,
         "generation": generation,
         "offered_by": row["volunteer_id"],
         "bound_at": _bound_at(row),
         "offered_at": now,
-        "open_at": _whole_minute(now + claims),
+        "open_at": _whole_minute(now + turns),
         "queues": [*queues],
         "times": earlier["times"] + 1 if earlier else 1,
     }
 
 
-def claim_time(giver: SignUp, taker: SignUp | None) -> datetime:
+def may_take_at(giver: SignUp, taker: SignUp | None) -> datetime:
     """Return when someone with this sign-up for the shift, or with none, may take the place."""
     offer = giver["stand_in_offer"]
     is_waiting = taker and taker["status"] == "waitlisted" and taker["role_id"] == giver["role_id"]

@@ -1,10 +1,7 @@
 """Edit a sign-up form or the responses to it, and find the children a volunteer may sign up.
 
-*Responses* are the answers and the emergency contact. An edited question or option *claims* an id
-by sending it back, and so stays linked to its answers when it is reworded.
-
-A *power* is any access to another person's data, such as a child's. Only an unrestricted session
-that was signed in with a password *opens* powers.
+An edited question or option is sent back with its id, and so stays linked to its answers when it is
+reworded.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -84,22 +81,22 @@ def build_questions(rows: Sequence[Mapping[str, Any]], form: SignUpForm) -> list
     question without options takes a written answer.
     """
     existing = {question["question_id"]: question for question in form["questions"]}
-    claims: dict[str, str | None] = {}
+    sent_ids: dict[str, str | None] = {}
     for row in rows:
         text = " ".join(row["text"].split())
-        if text in claims:
+        if text in sent_ids:
             raise questions.DuplicateQuestion(question=text)
-        claimed = existing.get(row["question_id"])
-        is_same_kind = claimed and bool(claimed["options"]) == bool(row["options"])
-        claims[text] = row["question_id"] if is_same_kind else None
-    ids = _assign_ids("question", claims, {old["text"]: key for key, old in existing.items()})
+        edited = existing.get(row["question_id"])
+        is_same_kind = edited and bool(edited["options"]) == bool(row["options"])
+        sent_ids[text] = row["question_id"] if is_same_kind else None
+    ids = _assign_ids("question", sent_ids, {old["text"]: key for key, old in existing.items()})
     built: list[SignUpQuestion] = []
-    for row, text, key in zip(rows, claims, ids, strict=True):
+    for row, text, key in zip(rows, sent_ids, ids, strict=True):
         texts = [" ".join(option.split()) for option in row["options"]]
-        claimed_ids = row["option_ids"] or [None] * len(texts)
-        if len(claimed_ids) != len(texts):
+        option_ids = row["option_ids"] or [None] * len(texts)
+        if len(option_ids) != len(texts):
             raise questions.OptionIdsUnmatched(question=text)
-        options = dict(zip(texts, claimed_ids, strict=True))
+        options = dict(zip(texts, option_ids, strict=True))
         built.append(
             {
                 "question_id": key,
@@ -115,19 +112,19 @@ def build_questions(rows: Sequence[Mapping[str, Any]], form: SignUpForm) -> list
 
 
 def _assign_ids(
-    kind: str, claims: Mapping[str, str | None], existing: Mapping[str, str]
+    kind: str, sent_ids: Mapping[str, str | None], existing: Mapping[str, str]
 ) -> list[str]:
-    """Return an id for each text: that of the same text, else the one it claims, else a new one.
+    """Return an id for each text: that of the same text, else the one sent with it, else a new one.
 
     Similar wording never decides. ``existing`` has the current ids by text.
     """
-    ids = {text: existing[text] for text in claims if text in existing}
-    for text, claimed in claims.items():
-        if claimed and claimed in existing.values() and claimed not in ids.values():
-            ids.setdefault(text, claimed)
-    for text in claims:
+    ids = {text: existing[text] for text in sent_ids if text in existing}
+    for text, sent_id in sent_ids.items():
+        if sent_id and sent_id in existing.values() and sent_id not in ids.values():
+            ids.setdefault(text, sent_id)
+    for text in sent_ids:
         ids.setdefault(text, _new_id(kind, text, {*existing.values(), *ids.values()}))
-    return [ids[text] for text in claims]
+    return [ids[text] for text in sent_ids]
 
 
 def _new_id(kind: str, text: str, taken: Collection[str]) -> str:

@@ -73,7 +73,7 @@ def allocate_place(
             return Placement("applied", marks=(STAND_IN,))
         case "door" | "door_applies":
             _leave_queue(old, counters)
-            if mode == "door" and counters.can_claim_all([place_id]):
+            if mode == "door" and counters.can_take_all([place_id]):
                 counters.adjust_counts(place_id, taken=1)
                 return Placement("accepted", marks=("walk_in",))
             counters.adjust_counts(place_id, applied=1)
@@ -82,10 +82,10 @@ def allocate_place(
             counters.adjust_counts(place_id, applied=1)
             return Placement("applied")
         case "first_come" | "waitlist":
-            # ``claim`` gives a place only if one is free and nobody is waiting. Otherwise it adds
-            # the person to the end of the waitlist.
-            counter = counters.claim(place_id, allow_accept=mode == "first_come")
-            if counter["claimed"]:
+            # ``take_or_queue`` gives a place only if one is free and nobody is waiting. Otherwise
+            # it adds the person to the end of the waitlist.
+            counter = counters.take_or_queue(place_id, allow_accept=mode == "first_come")
+            if counter["got_place"]:
                 return Placement("accepted")
             return Placement("waitlisted", counter["queued"], counter["waiting"])
 

@@ -51,7 +51,7 @@ def restore_sign_ups(sign_up_ids: Iterable[str], transaction: TransactionContext
         if get_credit_type(row) == TRAINING
     ]
     # If any lesson is full, all of them go to the waitlist.
-    course_free = transaction.store.places.can_claim_all(lesson_places, transaction.session)
+    course_free = transaction.store.places.can_take_all(lesson_places, transaction.session)
     placements = [
         (row, placement)
         for row in rows
@@ -122,7 +122,7 @@ def _try_restore(
         return None
     # A volunteer who no longer meets the requirements is restored, but is not given a place.
     is_eligible = load_requirements(activity, transaction).are_met(person, row)
-    placement = _reclaim_place(row, transaction, allow_accept=allow_accept and is_eligible)
+    placement = _retake_place(row, transaction, allow_accept=allow_accept and is_eligible)
     busy = person["busy"]
     if placement.status == "accepted":
         busy = rules.add_busy_time(busy, row, now)
@@ -131,9 +131,7 @@ def _try_restore(
     return placement
 
 
-def _reclaim_place(
-    row: SignUp, transaction: TransactionContext, *, allow_accept: bool
-) -> Placement:
+def _retake_place(row: SignUp, transaction: TransactionContext, *, allow_accept: bool) -> Placement:
     """Make an application pending again, or else take a place or join the end of the waitlist.
 
     A place is given only if one is free and nobody is waiting. The counter's ``queued`` is the new
@@ -143,9 +141,9 @@ def _reclaim_place(
     if required(row["ended"])["was"] == "applied":
         transaction.store.places.adjust_counts(place_id, transaction.session, applied=1)
         return Placement("applied")
-    counter = transaction.store.places.claim(
+    counter = transaction.store.places.take_or_queue(
         place_id, transaction.session, allow_accept=allow_accept
     )
-    if counter["claimed"]:
+    if counter["got_place"]:
         return Placement("accepted")
     return Placement("waitlisted", counter["queued"], counter["waiting"])

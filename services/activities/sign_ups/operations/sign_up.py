@@ -536,4 +536,4 @@ def _choose_placement_mode(
     for lesson in requests:
         role = eligibility.choose_role(find_shift(activity, lesson.shift_id), lesson.role_id)
         place_ids.append(records.counter_id(lesson.shift_id, role["role_id"]))
-    return "first_come" if bookings.counters.can_claim_all(place_ids) else "waitlist"
+    return "first_come" if bookings.counters.can_take_all(place_ids) else "waitlist"

@@ -63,7 +63,7 @@ def promote_next(place_id: str, transaction: TransactionContext) -> bool:
     shift = find_shift(activity, counter["shift_id"])
     if shift["start"] <= now:
         # Nobody is promoted after the start, so take this counter out of the periodic sweep.
-        store.places.mark_started(place_id, session)
+        store.places.set_started(place_id, session)
         return False
     if activity["status"] != "published" or shift["cancelled"] is not None:
         return False
@@ -222,7 +222,7 @@ def return_to_waitlist(row: SignUp, activity: Activity, transaction: Transaction
     session = transaction.session
     place_id = records.counter_id(row["shift_id"], row["role_id"])
     store.places.adjust_counts(place_id, session, taken=-1)
-    counter = store.places.claim(place_id, session, allow_accept=False)
+    counter = store.places.take_or_queue(place_id, session, allow_accept=False)
     fields: SignUpChanges = {"status": "waitlisted", "queue": counter["queued"]}
     fields |= families.guardian_fields(row)
     notice = placement_notice(

@@ -108,7 +108,7 @@ def _publish(visit: Visit, script: Script, by: Identity, context: Context) -> No
     activity = publish_draft(
         PublishDraft({**script.fields, "shifts": [shift]}, by), context=context
     )
-    context.store.activities.mark_from_tour(activity["_id"])
+    context.store.activities.flag_from_tour(activity["_id"])
     if required(tour_progress(visit, context=context).activity)["_id"] != activity["_id"]:
         _end(activity, script, by, context)  # another browser was quicker
 

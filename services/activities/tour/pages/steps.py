@@ -80,7 +80,7 @@ def adopt_activity(context: Context, activity_id: str) -> None:
     """Let the tour follow a new activity, if its form was sent from the tour's screen."""
     tour = current_tour()
     if tour and tour.screen:
-        context.store.activities.mark_from_tour(activity_id)
+        context.store.activities.flag_from_tour(activity_id)
 
 
 def propose_activity(context: Context) -> JsonDict:

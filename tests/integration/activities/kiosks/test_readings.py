@@ -259,6 +259,6 @@ def test_choice_does_not_get_round_the_rules_for_codes(service: ActivitiesServic
     day.wait(180)
     body = {"token": day.code()["url"], "choice": "continue"}
     assert service.request("POST", "/check-outs", body, by=day.her).status_code == 409
-    service.store.attendance.mark_code_presenter(day.rows()[1]["_id"])
+    service.store.attendance.flag_code_presenter(day.rows()[1]["_id"])
     assert service.request("POST", "/check-ins", body, by=day.her).status_code == 403
     assert day.times() == "0- |"

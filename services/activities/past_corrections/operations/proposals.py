@@ -46,10 +46,10 @@ class Correction:
     is_undo: bool = False  # it names every time, so that no other attendance follows a shift
 
 
-class CorrectionPlan:
+class ProposedCorrection:
     """The changes of a correction, and its ``problems`` by the key of a shift or line.
 
-    Creating a plan writes only the access log. ``naming`` reuses an earlier plan's look-up.
+    Creating a proposal writes only the access log. ``naming`` reuses an earlier proposal's look-up.
     """
 
     def __init__(
@@ -65,7 +65,7 @@ class CorrectionPlan:
         self.problems: dict[str, Problem] = {}
         self.rules = {shift.shift_id: self._build_rules(shift) for shift in shifts}
         self.moves = [rules.move for rules in self.rules.values() if rules.move]
-        self.changes = [change for shift in shifts for change in self._plan_shift(shift)]
+        self.changes = [change for shift in shifts for change in self._list_changes(shift)]
         first = shifts[0]
         self.naming = naming or Naming(
             correction.written, first.past.activity, first.shift_id, correction.by, context
@@ -120,7 +120,7 @@ class CorrectionPlan:
         follows_move = not self.correction.is_undo
         return ShiftCorrection(shift, move, own_id, context.zone, follows_move)
 
-    def _plan_shift(self, recorded: RecordedShift) -> list[Change]:
+    def _list_changes(self, recorded: RecordedShift) -> list[Change]:
         rules = self.rules[recorded.shift_id]
         edits = []
         for entry in recorded.entries:
@@ -129,11 +129,11 @@ class CorrectionPlan:
                 edits.append((entry, edit or Edit()))
             elif edit:
                 self.problems[entry.key] = Problem(refusals.AwaitsDecision())
-        changes = [rules.plan(entry, edit) for entry, edit in edits]
+        changes = [rules.find_change(entry, edit) for entry, edit in edits]
         if rules.is_longer and not any(changes):
             # An organiser alone may correct a check-in to any time of its shift. So lengthening a
             # shift that has check-ins needs a line for the second person to decide.
-            changes = [rules.plan(entry, edit, is_forced=True) for entry, edit in edits]
+            changes = [rules.find_change(entry, edit, is_forced=True) for entry, edit in edits]
         return [change for change in changes if change]
 
     def _add_people(self) -> None:
@@ -172,9 +172,11 @@ class CorrectionPlan:
             key: PastShift(self.shifts[key].past.activity, self.rules[key].shift, True)
             for key in shift_ids
         }
-        marks = store.back_entries.list_marks_around(ids, shift_ids, since, until)
+        statements = store.back_entries.list_statements_around(ids, shift_ids, since, until)
         rows = [self._without_corrected(row) for row in self.nearby_rows]
-        checker = LineChecker(corrected, self.people, rows, marks, context.clock(), context.zone)
+        checker = LineChecker(
+            corrected, self.people, rows, statements, context.clock(), context.zone
+        )
         problems = checker.check(lines).problems
         self.problems |= problems
         # A refusal tells the caller something about a person, so it is logged.
