@@ -1,8 +1,4 @@
-"""The ``attendance_batches`` and ``attendance_marks`` collections; see domain/records.py.
-
-A batch is attendance that an organiser entered afterwards, for approval in the hours service. Each
-of its statements says that one person was present, absent or replaced at one shift.
-"""
+"""The ``attendance_batches`` and ``attendance_marks`` collections; see domain/records.py."""
 
 from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime

@@ -1,7 +1,6 @@
 """Screen, suggest and invite people for a role of a shift, and decline an invitation.
 
 Listing suggested or invited people is logged. Accepting an invitation is an ordinary sign-up.
-To *screen* a person is to look for a reason not to invite her, such as a clash; see ``Screening``.
 """
 
 from collections.abc import Sequence

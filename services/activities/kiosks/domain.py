@@ -5,9 +5,6 @@ There are three secrets:
 - the *pairing code*, which staff type into the tablet once;
 - the *token*, which the tablet gets in return and sends with each request;
 - a *kiosk code*, which belongs to one volunteer, who types or scans it.
-
-An account's *generation* is a version number. Raising it, as when its owner signs out everywhere,
-ends the kiosk code that was issued before.
 """
 
 import hashlib

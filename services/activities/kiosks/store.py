@@ -1,7 +1,6 @@
 """The collections ``kiosks``, ``kiosk_codes`` and ``kiosk_attempts``.
 
-A *kiosk* is a venue's check-in tablet, and a *kiosk code* is the digits that identify a volunteer
-to it. Each code is stored twice: encrypted, to show it again, and hashed, to find its owner.
+Each code is stored twice: encrypted, to show it again, and hashed, to find its owner.
 """
 
 from collections.abc import Iterable, Sequence

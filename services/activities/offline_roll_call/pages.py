@@ -1,8 +1,7 @@
 """The JSON endpoints of the offline roll call, and a volunteer's QR code for the day.
 
-The day's page downloads the roster from ``prepare`` into the device's storage. Each check-in or
-check-out that the organiser then records there is a *tap*. The device sends the taps to ``sync``,
-with the signed token (``prepared``) that came with the roster.
+The day's page downloads the roster from ``prepare`` into the device's storage. The device sends the
+taps to ``sync``, with the signed token (``prepared``) that came with the roster.
 """
 
 from collections.abc import Mapping

@@ -4,17 +4,12 @@ A person has one sign-up (row) per shift. Where both profiles have one, the bett
 the responses, family and attendance of both are kept. sign_ups/domain/originals.py decides who owns
 what was changed while they were merged.
 
-- The *holder* is the profile that is kept. The combined row belongs to it.
-- A *part* is the sign-up that one profile would have alone, and its *origin* is that profile's id.
-- A *place* is a status with its role; *responses* are the answers and the emergency contact.
-
 For example, profile A is waitlisted and its duplicate B is accepted. ``combine`` gives A one
 accepted row, and ``split`` turns that back into a waitlisted part for A and an accepted one for B.
 
 A combined row stores each profile's place and responses in ``originals``. ``merged_from`` names the
 profile whose place it shows, and ``attendance_origins`` the profile of each attendance id. Both
-leave out the holder. On any row, ``open`` is a check-in without a check-out, ``queue`` the waitlist
-number, and ``bound_at`` the time when she got the place or was last notified of a change.
+leave out the holder.
 """
 
 from collections.abc import Collection, Mapping

@@ -1,8 +1,6 @@
 """The header, actions and tabs that the staff pages of one activity share (record.html).
 
-An activity is *ended* once its last shift is over, and *closed* once staff have reviewed it. To
-*void* it is to annul it afterwards. A duty (值班) stores each day as an activity with a
-``duty_id``, whose ``staffed_shift_ids`` are the shifts that somebody attended.
+An activity has ended once its last shift is over, and is closed once staff have reviewed it.
 """
 
 from collections.abc import Iterable

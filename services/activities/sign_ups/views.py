@@ -1,8 +1,7 @@
 """Serialise sign-ups, and load an activity's details with the caller's own sign-ups.
 
-The module also lists who has accepted an activity's service agreement. An *acceptance* is one
-person's consent to one version of its text, and a *signer* is a person who has accepted it or is
-expected to.
+The module also lists who has accepted an activity's service agreement. A *signer* is a person who
+has accepted it or is expected to.
 """
 
 from collections.abc import Mapping, Sequence

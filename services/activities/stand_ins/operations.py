@@ -3,19 +3,14 @@
 One transaction ends the giver's sign-up and makes the taker's by the ordinary rules, so a refusal
 leaves the place with the giver, and of two takers one gets it.
 
-The *giver* is the volunteer who cannot come, and the *taker* replaces her. The first people on the
-waitlist (the *claimants*) become entitled to the place one after another; from ``open_at`` anyone
-may take it. With two claimants, an offer at 9:00 and ``open_at`` at 9:30, the first may take it
-from 9:00 and the second from 9:15.
+sign_ups/domain/stand_ins.py says when each person on the waitlist may take the place, and what
+closes an offer.
 
-An offer is tied to the *generation* of the giver's account, a number that rises to revoke all her
-links (shared/security/generations.py). ``list_party`` returns a sign-up followed by those of its
-family, so ``list_party(...)[1:]`` asks whether family members come too.
+``list_party`` returns a sign-up followed by those of its family, so ``list_party(...)[1:]`` asks
+whether family members come too.
 
-The offer is stored on the giver's sign-up, with a copy of its ``bound_at``: the time when she got
-the place or was last notified of a change. The offer is valid only while the two match, so
-rescheduling the shift closes it. ``is_open`` also requires that the shift has not started and that
-the generation is current, which ``is_offered`` does not.
+Unlike ``is_offered``, ``is_open`` requires that the shift has not started and that the giver's
+account has the same generation.
 """
 
 import secrets

@@ -8,8 +8,7 @@ The counts are added to *series*: running totals by organisation, year and day
 organisation's path in that year. A shift at "2026/county/town/" on 5 March adds to the *slot*
 "0305" of the 2026 series of both the town and the county.
 
-A *holder* is a sign-up that occupies one of a role's places. A shift is *short* if it needs more
-people.
+A *holder* is a sign-up that occupies one of a role's places.
 """
 
 from collections import Counter

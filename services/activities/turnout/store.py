@@ -1,12 +1,10 @@
 """The ``shift_turnout`` collection: one ``CountedShift`` per shift, written with the series.
 
-The *series* are running totals by organisation, year and day (shared/office/overview/series.py).
-Each document records what its shift last added to them. When a shift goes from 3 people to 4,
+Each document records what its shift last added to the series. When a shift goes from 3 people to 4,
 ``refresh`` subtracts the stored counts and adds the new ones.
 
 The field ``place`` is a year and an organisation's path, such as "2026/county/town/". The
-``places`` collection is unrelated: it counts the places taken in each role. *Holders* are the
-sign-ups that occupy those places.
+``places`` collection is unrelated: it counts the places taken in each role.
 """
 
 from collections.abc import Iterable, Iterator

@@ -1,8 +1,7 @@
 """Read fill rates and no-shows from the series.
 
-The *series* are running totals by organisation, year and day, in which the *slot* "0305" is 5 March
-(shared/office/overview/series.py). A *reading* is one rate with its two counts, such as 8 places
-filled out of 10 needed. *Units* are the organisations by which the overview is broken down.
+A *reading* is one rate with its two counts, such as 8 places filled out of 10 needed. *Units* are
+the organisations by which the overview is broken down.
 """
 
 from collections.abc import Iterable

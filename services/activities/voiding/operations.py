@@ -3,8 +3,8 @@
 Sign-ups, hours and registers follow through the activity's event. Its handler compares only the
 current state, so interrupted runs resume and redelivery changes nothing.
 
-To *void* is to annul an activity that was recorded twice or never held. Its status becomes
-"cancelled", its earlier state is saved in ``voided``, and its attendance no longer counts.
+A voided activity's status becomes "cancelled", its earlier state is saved in ``voided``, and its
+attendance no longer counts.
 """
 
 from collections.abc import Sequence
@@ -39,7 +39,7 @@ from shared.storage.repeats import is_retry
 class VoidActivity:
     """A request to void an activity or, with ``undo``, to restore it.
 
-    ``consent`` is the caller's confirmation of the *impact*: the people and hours affected. The
+    ``consent`` is the caller's confirmation of the impact: the people and hours affected. The
     default accepts any impact; otherwise ImpactNotConfirmed is raised if it is not the one shown.
     """
 

@@ -3,11 +3,6 @@
 Large events check in thousands within minutes, so the normal path verifies the code in memory and
 puts every rule in the write's filter. The sign-up is read only to explain a refusal.
 
-A claim is what the volunteer sent, and a ``Proof`` is the verified claim. ``by_code`` means that
-she used the shift's code, and ``by_digits`` that she typed it, so that the limit on wrong guesses
-applies. ``at_kiosk`` means that she showed her own code instead. ``marks`` are flags for the
-roster.
-
 A sign-up's ``open`` is its current check-in, or None, and its ``intervals`` are the finished
 attendances. A ``void`` interval no longer counts. ``pairs_a_day`` is the daily check-in limit. The
 "command" is the request's idempotency id, which the write stores in the sign-up.

@@ -6,11 +6,6 @@ Concurrent check-outs share the read and the round trip of their writes.
 one request's ``item`` with its context. ``call.run`` uses that context, so that ``is_retry`` sees
 that request's idempotency key.
 
-A claim is what the volunteer sent, and a ``Proof`` is the verified claim. ``by_code`` means that
-she used the shift's code, and ``by_digits`` that she typed it, so that the limit on wrong guesses
-applies. ``at_kiosk`` means that she showed her own code instead. ``marks`` are flags for the
-roster.
-
 A sign-up's ``open`` is its current check-in, or None, and its ``intervals`` are the finished
 attendances. A ``void`` interval no longer counts.
 """

@@ -1,26 +1,11 @@
 """Store the check-ins and check-outs that a volunteer's scan or typed code stands for.
 
-attendance/domain/scans.py lists a scan's possible meanings (*readings*), each with the writes that
-it needs (*moves*), and has examples. A reading with one ordinary move goes to ``check_in`` or
-``check_out``. Any other, such as leaving one shift and entering the next, is one transaction.
-
-Besides "in" and "out", a move is one of these:
-
-unsure   a check-in of somebody who may really be leaving
-resume   a check-in that takes back a check-out
-bridge   the same for a shift's last minutes, as she stays for the next; it ends with the shift
-hold     her open check-in becomes such a bridge
-stayed   a check-in backdated to the shift's start, because she says that she stayed on
-lapse    the automatic check-out of a check-in that she forgot
-retract  the removal of a *presumed* check-in: one recorded by default, before she answered
+attendance/domain/scans.py works out the scan's readings, and has examples. A reading with one
+ordinary move goes to ``check_in`` or ``check_out``. Any other, such as leaving one shift and
+entering the next, is one transaction.
 
 The first reading is the default. ``flag_unanswered`` shows the organiser the sign-ups whose hours
 depend on a missing answer.
-
-A claim is what the volunteer sent, and a ``Proof`` is the verified claim. ``by_code`` means that
-she used the shift's code, and ``by_digits`` that she typed it, so that the limit on wrong guesses
-applies. ``at_kiosk`` means that she showed her own code instead. ``marks`` are flags for the
-roster.
 """
 
 from collections.abc import Sequence

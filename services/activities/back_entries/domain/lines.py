@@ -3,8 +3,8 @@
 A "line" says that one person attended or missed one shift, such as "Lan came on 4 May in place of
 Mei". Lan is then the stand-in, and ``replaces_id`` is Mei's id. A "seat" is a shift and a person.
 
-A "mark" is the stored form of a line that was submitted earlier. While it awaits approval it counts
-like recorded attendance, so that the same time cannot be submitted twice.
+A line that was submitted earlier is a statement. While it awaits approval it counts like recorded
+attendance, so that the same time cannot be submitted twice.
 
 A ``row`` is a sign-up. A person is "planned" if she held a place before anything was back-entered;
 only then can she be absent or replaced. Only roles of the credit type SERVICE earn hours.

@@ -1,14 +1,11 @@
 """Build the rows of the form on which an organiser records a shift's attendance afterwards.
 
-Each row is a *place*: one person at one shift. It combines her sign-up with her *statement*, which
-is what an earlier batch of back-entries said about her: present, absent or replaced. For example, a
-volunteer who checked in is "attended", one whose statement awaits approval is "pending", and one
-who was planned but has neither is "open", so that the organiser can tick her.
+Each row is one person at one shift. It combines her sign-up with the statement of an earlier batch
+about her. For example, a volunteer who checked in is "attended", one whose statement awaits
+approval is "pending", and one who was planned but has neither is "open", so that the organiser can
+tick her.
 
-A place is "coming" until its shift is over. A statement's ``state`` is "submitted", "approved",
-"struck" (rejected alone) or "returned" (its whole batch was withdrawn, rejected or reversed). A
-replaced person's statement names her stand-in's statement in ``follows``. ``row`` is a sign-up,
-with the current check-in in ``open`` and finished attendances in ``intervals``.
+A place is "coming" until its shift is over.
 """
 
 from collections.abc import Collection, Iterable, Sequence

@@ -1,9 +1,6 @@
 """Apply the hours service's decision on a batch to its statements and to the roster.
 
-A batch is attendance that an organiser entered afterwards and submitted for approval. Each of its
-statements says that one person was present, absent or replaced at one shift. A statement is
-"struck" if it alone was rejected, and "returned" if the batch was withdrawn, rejected or reversed.
-The sign-up then goes back to the status in the statement's ``was``, if it has one.
+If a statement is struck or returned, the sign-up goes back to the status that it had before.
 
 An absence is recorded only once its batch is approved, so a withdrawn batch accuses nobody.
 """

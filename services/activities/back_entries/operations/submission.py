@@ -1,16 +1,11 @@
 """Submit the lines of a sheet as one batch. All of it is stored in one transaction, or nothing.
 
-The sheet is the form on which an organiser records attendance afterwards. A line is one person at
-one shift; a "written" line has a typed name instead of an id. Lines are stored as "marks", and
-those of the people present go to the hours service for approval.
+Each line is stored as a statement, and those of the people present go to the hours service for
+approval.
 
 For example, "Lan came in place of Mei" gives Lan a "present" statement, and Mei a "replaced"
 statement that ``follows`` Lan's. Its ``was`` keeps the status of Mei's sign-up, in case the batch
 is rejected.
-
-``Naming`` turns written names into lines with ids. It registers new people inside the transaction,
-and afterwards remembers whom the organiser chose for unclear names. A batch is SENT until the hours
-service answers. A statement is "returned" if its batch was withdrawn, rejected or reversed.
 """
 
 from collections.abc import Callable, Mapping, Sequence

@@ -1,7 +1,6 @@
 """Show, replace and end a kiosk code, for its owner or a coordinator, whose access is logged.
 
-A *kiosk code* is the ten digits with which a volunteer checks in on a venue's tablet. It is stored
-with her account's *generation*, a version number, and ``has_ended`` once that has been raised.
+A code is stored with her account's generation, and ends once that has been raised.
 """
 
 from typing import TypedDict

@@ -1,14 +1,10 @@
 """Add, pair, list and revoke kiosks.
 
-A *kiosk* is a check-in tablet. Staff add it here and type its pairing code into the tablet, which
-receives a lasting token in return.
-
 A kiosk names only its venue. Its status and staff therefore follow the venue through a move, a
 village merger or a closure.
 
-A venue is a *case* of the kind PLACE: a record that is replicated from the registers service into
-``store.copies``. Pairing codes and tokens are stored only as hashes. A pairing code is derived from
-the kiosk's id and the current secret, ``code_keys[0]``, so it can be shown again.
+Pairing codes and tokens are stored only as hashes. A pairing code is derived from the kiosk's id
+and the current secret, ``code_keys[0]``, so it can be shown again.
 """
 
 from collections.abc import Sequence

@@ -1,9 +1,7 @@
 """Check the owner of a code in or out at a kiosk, and ask if the scan has two readings.
 
-A kiosk is a venue's check-in tablet. A *scan* is one entry of a ten-digit kiosk code or a personal
-QR code. A *reading* is one thing that it may mean, such as arriving or leaving, and its *moves* are
-the attendance changes to store. Of several readings, the first is recorded as *presumed* and the
-volunteer is asked. Her answer arrives as another scan, with a ``choice``.
+Of several readings, the first is recorded as presumed and the volunteer is asked. Her answer
+arrives as another scan, with a ``choice``.
 """
 
 from contextlib import nullcontext, suppress
@@ -137,7 +135,7 @@ def _identify(code: str, context: Context, *, is_kiosk_code: bool) -> VolunteerR
 def _find_kiosk_code_owner(code: str, context: Context) -> str | None:
     """Return the id of the code's owner, or None if the code is unknown or has ended.
 
-    An account's *generation* is a number that rises to revoke its codes. If the replica of those
+    Raising an account's generation revokes its codes. If the replica of those
     numbers is out of date, a revoked code might pass, so KioskCodesPaused is raised for all.
     """
     store = context.store

@@ -3,8 +3,7 @@
 The outcome of a scan is a notice after a redirect, so no page holds a code or can be resubmitted.
 A question crosses the redirect in a cookie, which the page that asks it deletes.
 
-A kiosk is a venue's shared check-in tablet. Pairing gives it a *token*, which is its credential. If
-a scan has several meanings, such as leaving or staying for the next shift, the likeliest is
+If a scan has several meanings, such as leaving or staying for the next shift, the likeliest is
 recorded and the volunteer is asked. The *ticket* carries that question until she answers.
 """
 

@@ -4,7 +4,7 @@ A code is a volunteer id and local date, signed together with the account's gene
 roster holds only hashes of the codes, so the phone can recognise them but not generate them. A code
 only identifies the volunteer; the organiser records the attendance.
 
-The *generation* is the account's version number. Raising it ends the codes that were signed before.
+Raising the account's generation ends the codes that were signed before.
 """
 
 import base64

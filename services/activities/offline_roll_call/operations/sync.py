@@ -1,8 +1,7 @@
 """Sync the check-ins and check-outs ("taps") that an organiser's phone recorded offline.
 
 Each tap is applied as a roll-call entry at its corrected time and has its own outcome. Its
-idempotency key is saved in the same write, so resending it changes nothing. A *visit* is a single
-tap, or a check-in paired with its check-out. A *walk-in* is somebody who came without a place.
+idempotency key is saved in the same write, so resending it changes nothing.
 """
 
 from collections.abc import Sequence

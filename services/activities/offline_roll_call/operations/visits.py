@@ -1,7 +1,5 @@
 """Apply a visit recorded offline: a check-in, a check-out or both.
 
-A *tap* is one check-in or check-out that an organiser's phone stored without a connection. On the
-sign-up (``row``), ``open`` is a check-in without a check-out, and ``intervals`` are completed ones.
 The server may have checked the volunteer out meanwhile: if it did so at 12:00 and the tap says
 11:30, the tap corrects that interval.
 

@@ -1,7 +1,6 @@
 """Move sign-ups and course results from a duplicate volunteer profile to the one that is kept.
 
-Undoing the merge moves them back. The *origin* is the duplicate, and the *holder* the profile that
-should have its data now. Each shift is one transaction, and a rerun finishes the rest.
+Undoing the merge moves them back. Each shift is one transaction, and a rerun finishes the rest.
 
 A merge's ``chain`` lists the profiles that the origin is merged into, nearest first. If A is merged
 into B and B into C, A's chain is (B, C) and its holder is C. After an undo the chain is empty, and
@@ -120,7 +119,7 @@ def _move_together(moves: list[_Move], context: Context, session: ClientSession)
 def _move_sign_up(move: _Move, context: Context, transaction: TransactionContext) -> list[SignUp]:
     """Move the origin's part of a sign-up to its holder; return the sign-ups to announce.
 
-    A *part* is what one profile brought to a sign-up. Parts move from the ``source`` sign-up to the
+    Parts move from the ``source`` sign-up to the
     ``target``, the holder's sign-up for the same shift, which may not exist yet. Both are then
     rebuilt from their parts, and a source without any is deleted.
     """

@@ -1,8 +1,7 @@
 """Links from an activity to its plan items, projects and venue.
 
-All three are *cases*: records that this service replicates from the registers service. Their kinds
-are "task", "project" and "place". A *shelter* is a venue whose location is withheld. The *lineage*
-of some organisations is the ids of those at and above them, and of any merged into those.
+As cases, their kinds are "task", "project" and "place". The *lineage* of some organisations is the
+ids of those at and above them, and of any merged into those.
 """
 
 from collections.abc import Iterable

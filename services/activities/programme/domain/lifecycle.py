@@ -2,9 +2,9 @@
 
 An activity is published, then cancelled or ended, then closed. An undo has a time limit.
 
-An *ending* records that staff ended shifts by hand, as at 10:30 instead of the planned 11:00. It
-can also close the activity, and has its own undo. An edit's undo uses the old values, which the
-activity stores in ``before``. The *archive* is the activity's summary and photos.
+Staff can end shifts by hand, as at 10:30 instead of the planned 11:00. Such an ending can also
+close the activity, and has its own undo. An edit's undo uses the old values, which the activity
+stores in ``before``.
 
 An ending has ``at`` (the actual end), ``planned_ends`` (by shift id), ``undo_until`` and ``closed``
 (it also closed the activity). A shift's ``cancelled`` is the reason, or None. ``closes_at`` is the

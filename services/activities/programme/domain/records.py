@@ -3,8 +3,7 @@
 ``Activity`` is not total, because queries project subsets of its keys and updates hold only the
 changed ones. A stored document has every key that is not listed as optional.
 
-A *duty* (值班) is a weekly pattern of shifts, and each of its *days* is an activity. To *void* an
-activity is to annul it afterwards. An *archived* activity is a past one that was imported.
+An *archived* activity is a past one that was imported.
 """
 
 from collections.abc import Iterable, Mapping

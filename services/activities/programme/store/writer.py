@@ -2,7 +2,7 @@
 
 Every revision of an activity that is not a draft has an event: the caller's ``Announcement``, or
 else a minimal ActivityRevised. Its search entry changes in the same transaction. No write, not even
-a copy or an undo, stores the location of a *shelter*, which is a venue with a secret address.
+a copy or an undo, stores a shelter's location.
 """
 
 from collections.abc import Callable, Mapping, Sequence

@@ -1,8 +1,4 @@
-"""Replicas of organisations, teams and cases, built from other services' events.
-
-A *case* is a plan item, project or venue that activities link to. Its type is in
-replicas/domain.py, and the other two are in shared/replicas/records.py.
-"""
+"""Replicas of organisations, teams and cases, built from other services' events."""
 
 from collections.abc import Iterable
 from typing import cast

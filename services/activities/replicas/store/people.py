@@ -3,9 +3,6 @@
 The document is also a per-person lock. Every transaction that signs up, promotes or bars the
 volunteer writes it, so they are serialised and accepted shifts cannot overlap. Incrementing
 ``turn`` takes that lock. ``busy`` lists the times of her accepted shifts.
-
-A *pair* is a profile on an office's list and an account that may be the same person's, which the
-profile names in ``claimant_ids``. On such a list of texts, ``"$gt": ""`` means "is not empty".
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence

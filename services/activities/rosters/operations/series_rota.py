@@ -1,7 +1,4 @@
-"""The rota of a series: one row per person, one column per shift.
-
-A series is an activity that is repeated weekly, and each *week* is an activity of its own.
-"""
+"""The rota of a series: one row per person, one column per shift."""
 
 from dataclasses import dataclass
 from datetime import datetime

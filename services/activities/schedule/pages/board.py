@@ -1,7 +1,6 @@
 """The schedule by day, week and month.
 
-The *board* is the grid, with one *card* per shift, and *chips* are its filter buttons. A *short*
-shift needs more people. ``?shift=`` opens one shift in a side panel.
+``?shift=`` opens one shift in a side panel.
 
 A ``Selection`` is the period and filters in the URL. A ``Scope`` has the caller's organisations by
 path: ``tops`` are her highest ones, and ``roots`` those that the page shows, whose children are the

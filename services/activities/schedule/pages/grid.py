@@ -1,7 +1,7 @@
 """Arrange a period's shifts by day, and in rows by organisation or team.
 
-A *card* is one shift, which is *short* if it needs more people. The *roots* are the organisations
-on display, such as a county, and their *children* are those directly below, such as its towns.
+The *roots* are the organisations on display, such as a county, and their *children* are those
+directly below, such as its towns.
 """
 
 from collections import defaultdict

@@ -1,8 +1,8 @@
 """Decide when to notify the person in charge that a role has lost people, or is filled again.
 
-A *vacancy* arises when accepted volunteers drop out. An *offer* is a place that a volunteer has
-offered to a stand-in. The role's capacity counter stores what was last reported about both, as its
-``cover``. Comparing that with the present state finds every change, whatever caused it.
+A *vacancy* arises when accepted volunteers drop out. The role's counter stores what was last
+reported about vacancies and offers, as its ``cover``. Comparing that with the present state finds
+every change, whatever caused it.
 """
 
 from collections.abc import Mapping

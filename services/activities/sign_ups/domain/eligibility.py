@@ -4,7 +4,7 @@ Work must suit a volunteer's age, ability and health (Regulations, article 15), 
 a qualification (article 16). Each activity sets its own limits.
 
 An error's ``for_staff`` is its Chinese and English wording for an organiser who acts for the
-volunteer. A *walk-in* is somebody who comes to a shift without a place.
+volunteer.
 """
 
 from collections.abc import Iterator

@@ -1,8 +1,7 @@
 """Rules for signing up to a course's lessons, and the qualifications that a volunteer holds.
 
-A *lesson* is a shift with a training role, and a learner has one sign-up (row) per lesson. A
-*walk-in* came to a lesson without enrolling. A course's ``share`` is the percentage of lessons
-needed to pass.
+A learner has one sign-up per lesson. A course's ``share`` is the percentage of lessons needed to
+pass.
 
 A volunteer's ``earned`` lists her course results, each with its ``qualification`` (or None) and
 ``until``, its last valid day. A result is ``void`` if it no longer counts as a pass, and

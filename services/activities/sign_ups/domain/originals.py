@@ -10,7 +10,6 @@ it is separated:
 - a cancelled shift applies to every place;
 - an organiser's decision or a promotion applies to the best place.
 
-The holder is the profile that was kept, and *responses* are the answers and emergency contact.
 Suppose that B (accepted) is merged into A (waitlisted), and A then withdraws. Both places end, but
 B's gets ``ended_for`` A, so that undoing the merge can restore it.
 

@@ -3,8 +3,8 @@
 Questions and options keep their ids when they are reworded. An answer stores the wording that was
 answered, so editing the form never changes what someone answered.
 
-*Responses* are the answers and the emergency contact. After two profiles are merged, a sign-up can
-have two answers to one question, such as sizes M and L. The volunteer *settles* it by giving one.
+After two profiles are merged, a sign-up can have two answers to one question, such as sizes M and
+L. The volunteer *settles* it by giving one.
 """
 
 from collections.abc import Collection, Mapping

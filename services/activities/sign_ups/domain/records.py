@@ -2,13 +2,6 @@
 
 ``SignUp`` is not total, because queries project subsets of its keys and updates hold only the
 changed ones. A stored document has every key that is not listed as optional.
-
-- A *termination* (``ended``) is a sign-up's withdrawal, refusal or cancellation.
-- An *ending* (``EndingTrace``) is staff ending a shift by hand, which checks people out.
-- A *bridge* is a check-in that lasts until its shift ends, as the volunteer stays for the next.
-- A *voiding* annuls an activity afterwards, with its attendance.
-- A *merge* joins two profiles of one person. An *origin* is the profile that something came from,
-  and to which it returns if the merge is undone.
 """
 
 from datetime import datetime

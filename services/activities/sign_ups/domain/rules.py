@@ -4,7 +4,6 @@ first come          → accepted | waitlisted → accepted (promoted)
 organiser chooses   → applied → accepted | declined
 from any of them    → withdrawn (by the volunteer) | cancelled (with the activity or shift)
 
-*Busy times* are the times of a volunteer's accepted shifts, kept on her replica to find clashes.
 To *release* a sign-up is to end it and free its place.
 """
 

@@ -1,13 +1,12 @@
 """Rules for offering a place to a stand-in.
 
-The *giver* is an accepted volunteer who cannot come, and the *taker* replaces her. The waitlist has
-first *claim*, in order. If two are waiting at 9:00, the first may take the place at once, the
-second from 9:15, and anybody from 9:30. ``queues`` are their waitlist numbers.
+The people on the waitlist come first, in order. If two are waiting at 9:00, the first may take the
+place at once, the second from 9:15, and anybody from 9:30. ``queues`` are their waitlist numbers.
 
 The offer is stored on the giver's sign-up with a copy of ``bound_at``, the time when she got the
 place or was last notified of a change. It is valid only while the sign-up still matches. So a
 check-in, a withdrawal, a move, a notified change or a merge into another profile closes it without
-writing to it. So does raising her account's *generation*, which revokes all her links. Only undoing
+writing to it. So does raising her account's generation, which revokes all her links. Only undoing
 the shift's cancellation renews an offer.
 """
 

@@ -1,9 +1,8 @@
 """Notify the person in charge of late vacancies, and of offers that ended without a handover.
 
-A *vacancy* arises when an accepted volunteer drops out. An *offer* is a place that she has offered
-to a stand-in, and a *handover* is somebody taking it. Either marks the role's capacity counter as
-*watched*. The counter's ``cover`` is what has been reported, and ``taken_before`` is present after
-a drop-out that is not yet reviewed. The rules, with an example, are in sign_ups/domain/cover.py.
+A drop-out or an offer flags the role's counter as watched. The counter's ``cover`` is what has been
+reported, and ``taken_before`` is present after a drop-out that is not yet reviewed. The rules, with
+an example, are in sign_ups/domain/cover.py.
 """
 
 from collections import defaultdict

@@ -1,7 +1,7 @@
 """End a giver's sign-up in the transaction that gives the place to a stand-in.
 
-The *giver* is an accepted volunteer who has offered her place. The person in charge is notified of
-each *step* of the offer: "offered", "applied" (a stand-in awaits approval), "taken" or "withdrawn".
+The person in charge is notified of each *step* of the offer: "offered", "applied" (a stand-in
+awaits approval), "taken" or "withdrawn".
 """
 
 from services.activities.programme.domain.payloads import format_timestamp

@@ -6,10 +6,8 @@ The mode decides how it is allocated: "first_come" (accept, or waitlist if full)
 and "stand_in_applies" asks for that. "door" takes a free place for somebody who joins on site, and
 is otherwise like "door_applies", which leaves her sign-up pending.
 
-Each role of a shift has a *counter*: ``places`` is its capacity, and ``taken``, ``waiting`` and
-``applied`` count its accepted, waitlisted and pending sign-ups. ``queued`` is the last waitlist
-number given out. Changes to ``counters`` stay in memory until the caller flushes them, so the
-caller must discard them after an error.
+Changes to ``counters`` stay in memory until the caller flushes them, so the caller must discard
+them after an error.
 """
 
 from dataclasses import dataclass

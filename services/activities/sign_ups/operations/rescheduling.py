@@ -4,18 +4,13 @@ Each sign-up stores the ``activity_revision`` it reflects, so an interrupted run
 repeated one changes nothing.
 
 A sign-up holds copies of its shift's details, and its *target* is the values that they should have
-now. A *date* is one activity of a weekly series. *Busy times* are the times of a volunteer's
-accepted shifts, kept on her replica. Moving a shift from 9:00 to 10:00 first moves the busy times,
-and then updates each sign-up and notifies its volunteer.
+now. Moving a shift from 9:00 to 10:00 first moves the busy times, and then updates each sign-up and
+notifies its volunteer.
 
-A learner has a sign-up for each *lesson* of a course, but gets one message. So
+A learner has a sign-up for each lesson of a course, but gets one message. So
 ``lessons_per_notification`` maps the id of her first sign-up to the number of lessons, and the
 other ids to 0, which means no message. An event marked ``summarised`` is published without a
-message, because another message covers it. A *duty* is a standing rota, whose days are activities.
-
-A cancelled sign-up keeps its previous status in ``ended["was"]``. ``bound_at`` is when the
-volunteer got her place or was last notified of a change; setting it restarts her grace period for
-cancelling.
+message, because another message covers it.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

@@ -4,11 +4,6 @@ Each date has its own outcome. A person gets one notification per resulting stat
 
 A *date* is the same shift in one week of the series. If one of four dates clashes with another
 shift, its error is remembered, the transaction is aborted, and a new one books the other three.
-
-A sign-up's id is ``id_from(shift id, volunteer id)``. ``is_retry`` is true for one that an earlier
-attempt of the same request wrote. A sign-up is *restorable* if it has ended but could come back, as
-when a cancelled shift is reinstated; to *give it up* is to rule that out. A *party* is a volunteer
-with the family members whose sign-ups end with hers.
 """
 
 from collections import Counter

@@ -4,12 +4,6 @@ A volunteer who has a clash or is ineligible is skipped but keeps their position
 checks again. A course is joined for all its remaining lessons or not at all.
 A family is skipped in the same way until there is room for all of it, and a young child until a
 guardian has a place.
-
-A ``place_id`` names the *counter* of one role in one shift. Its ``places`` is the capacity,
-``taken`` and ``waiting`` count the accepted and the waitlisted, and ``queued`` is the last waitlist
-number given out. A person's ``busy`` holds the times of her accepted shifts. A sign-up's
-``bound_at`` is when she got the place or was last notified of a change, and ``unmet`` lists the
-requirements that she no longer meets.
 """
 
 from collections.abc import Iterator, Sequence

@@ -3,13 +3,11 @@
 That write also checks the volunteer out and notifies them. The freed place goes to the waitlist in
 the same transaction.
 
-To *release* is to end an active sign-up and free its place. To *give up* is to make an ended one
-final: a learner who leaves a course must not get a cancelled lesson back when it is reinstated.
+To *give up* is to make an ended one final: a learner who leaves a course must not get a cancelled
+lesson back when it is reinstated.
 
-``Termination(status, by, reason, name)`` holds the new status, who or what ended the sign-up, and
-the organiser's reason and name. ``by`` decides whether it is *restorable*: a sign-up ended by
-SUSPENSION or with its shift can come back, but one ended by VOLUNTEER or FAMILY cannot. ``dates``
-is the number of a series' dates that the message covers; 0 sends none.
+A sign-up ended by SUSPENSION or with its shift can be restored, but one ended by VOLUNTEER or
+FAMILY cannot. ``dates`` is the number of a series' dates that the message covers; 0 sends none.
 """
 
 from collections.abc import Sequence

@@ -1,9 +1,4 @@
-"""The texts of activities' agreements, and the ``agreement_acceptances`` collection.
-
-An *acceptance* is one person's consent to one version of an activity's service agreement. It has
-*lapsed* if it no longer counts, as when a guardian gave it and the child has since turned 18.
-A *paper* is an acceptance that an organiser recorded from a signed sheet.
-"""
+"""The texts of activities' agreements, and the ``agreement_acceptances`` collection."""
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime, tzinfo

@@ -5,9 +5,6 @@ is not theirs to decide: it follows from comparing the sign-up before and after.
 
 For example, a new ``status`` raises the revision and publishes an event even without a notice,
 whereas new ``answers`` do neither. A *copy* is what a consumer of these events stores.
-
-A sign-up's ``open`` is its check-in that has no check-out yet. Its ``intervals`` are the completed
-attendances, each with a revision of its own.
 """
 
 from collections.abc import Iterator, Mapping

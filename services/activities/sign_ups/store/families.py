@@ -1,7 +1,7 @@
 """Queries for the sign-ups of children who come with a guardian.
 
-A *live* sign-up is accepted, waitlisted or pending. ``"$gt": ""`` matches any id, and so leaves out
-the sign-ups whose ``guardian_id`` is None or absent.
+``"$gt": ""`` matches any id, and so leaves out the sign-ups whose ``guardian_id`` is None or
+absent.
 """
 
 from collections.abc import Iterable, Iterator

@@ -3,11 +3,6 @@
 To *lead* an activity is to be its person in charge. ``holder_id`` is the caller's volunteer id, or
 None if she cannot act as one, as with an API key. Each day of a standing duty is an activity. All
 but one are *folded*, so that lists show the duty once.
-
-On a sign-up, ``open`` is a check-in without a check-out, ``intervals`` are the completed
-attendances, and ``closes_at`` is when check-out closes. ``marks`` are roster flags: FORGOTTEN for
-an automatic check-out, and "corrected" once the times were edited. ``unrecorded`` says why missing
-attendance is no absence, for example that nobody has recorded the shift yet.
 """
 
 from collections.abc import Iterable, Sequence

@@ -1,8 +1,8 @@
 """Propagate changes of an activity or volunteer to their sign-ups in bulk.
 
-A sign-up holds copies of their fields, as of ``activity_revision`` and ``person_revision``.
-A *live* one is accepted, waitlisted or pending. One that was cancelled with its shift keeps its
-earlier status in ``ended.was``, and gets it back if the shift is restored.
+A sign-up holds copies of their fields, as of ``activity_revision`` and ``person_revision``. A
+sign-up that was cancelled with its shift keeps its earlier status in ``ended.was``, and gets it
+back if the shift is restored.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence

@@ -3,9 +3,7 @@
 It holds everything that a check-in needs and a roster shows, so both touch one document. The cost
 of reading a volunteer's own sign-ups does not depend on the activity's size.
 
-The fields are described on ``SignUp`` in sign_ups/domain/records.py. An *offer* is a volunteer's
-request for a stand-in, and the *giver* is the volunteer who offers her place. A *family* is the
-sign-ups for one shift that share a ``guardian_id``.
+The fields are described on ``SignUp`` in sign_ups/domain/records.py.
 """
 
 from collections.abc import Collection, Iterable, Sequence

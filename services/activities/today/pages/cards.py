@@ -1,7 +1,7 @@
 """Render the cards "On now" and "Short of people" for Today, the office's start page.
 
-A shift is *short* if it has fewer people than it needs. A caller sees the shifts of the
-organisations in which she is an organiser, and of any activity that she is in charge of.
+A caller sees the shifts of the organisations in which she is an organiser, and of any activity that
+she is in charge of.
 """
 
 from collections.abc import Iterable

@@ -1,9 +1,7 @@
 """Take the guided tour's steps, and end its activity, through the ordinary operations.
 
-In the tour, a visitor plays an example organiser and an example volunteer. A *visit* is one
-browser's run through it, and all browsers share the two accounts. progress.py works out the
-*stage*, which decides the next step: at "check_in", for example, ``take_step`` checks the volunteer
-in.
+All browsers share the two example accounts. progress.py works out the *stage*, which decides the
+next step: at "check_in", for example, ``take_step`` checks the volunteer in.
 """
 
 from dataclasses import dataclass

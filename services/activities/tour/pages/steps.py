@@ -1,7 +1,6 @@
 """Handle the guided tour's buttons, and prefill the form that the tour shows.
 
-The tour has two *screens*: frames in which one browser is signed in as an example organiser and an
-example volunteer (shared/pages/tour_screens.py). A button's request runs as one of these accounts.
+A button's request runs as the example account of its screen (shared/pages/tour_screens.py).
 ``leave_screen`` then addresses the response, with its cookies, to the visitor instead of the frame.
 """
 
