@@ -133,8 +133,8 @@ def separate_location(predicate: Predicate, location: str) -> tuple[Predicate, s
     """Return the predicate and the location, so that a sentence with both names the location once.
 
     >>> for title in ("敬老院包饺子", "青山镇义诊", "走进敬老院"):
-    ...     predicate, location = separate_location(build_predicate(title, "县妇联"), "青山镇敬老院")
-    ...     print(predicate, location or "-")
+    ...     predicate, rest = separate_location(build_predicate(title, "县妇联"), "青山镇敬老院")
+    ...     print(predicate, rest or "-")
     开展包饺子活动 青山镇敬老院
     开展义诊活动 青山镇敬老院
     开展走进敬老院活动 -

@@ -202,11 +202,11 @@ def test_english_nests_a_titles_own_quotation_marks():
     ],
 )
 def test_a_place_is_named_once(title, place, words):
-    assert Chinese().opening(Occasion(title, HOST, place=place), 2026) == f"{HOST}{words}。"
+    assert Chinese().opening(Occasion(title, HOST, location=place), 2026) == f"{HOST}{words}。"
 
 
 def test_consecutive_sections_differ_in_pattern_but_not_in_facts():
-    occasion = Occasion("义诊", "甲", ["2026-12-30"], place="广场")
+    occasion = Occasion("义诊", "甲", ["2026-12-30"], location="广场")
     turnout = Turnout(ELEVEN, minutes=120)
     patterns = choose_patterns([occasion] * 3)
     assert [
