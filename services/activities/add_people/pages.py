@@ -3,11 +3,6 @@
 Each line, such as "Mary Li f 62", is shown again with radio buttons for whom it means. The form
 sends the line as ``row.<n>`` and the choice as ``who.<n>``: a volunteer's id, "new", "skip", or ""
 to match the line's text again.
-
-An outcome's status is "done", "repeated" (already listed), "choose" (among ``candidates``),
-"unknown" (no match, and too few details for a new person) or "refused". Its ``details`` are the
-name, sex, age and phone parsed from the line, or None if it was not parsed. An ``obstacle`` is the
-reason why those details cannot register a new person.
 """
 
 from collections.abc import Sequence

@@ -3,10 +3,6 @@
 A learner passes by attending a set share of the lessons and may then earn a qualification. Lessons
 held before the learner joined count towards the total but are not marked as absences.
 
-A lesson is an uncancelled shift with a TRAINING role, and ``row`` is a learner's sign-up for it. A
-sign-up's ``open`` is its current check-in, or None, and its ``intervals`` are the finished
-attendances. A ``void`` interval no longer counts.
-
 Two thresholds apply: ``min_percent`` of a lesson's minutes to have attended it, and the share of
 lessons in the course's ``terms`` to pass. The terms also name the ``qualification``, if any, and
 the ``months`` for which it is valid. Without months, it never expires.

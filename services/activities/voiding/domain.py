@@ -3,11 +3,6 @@
 A voided activity is a cancelled one of which not even the past shifts count. Nothing is deleted:
 the activity and its sign-ups store their previous state in ``voided``, and each attendance gets a
 new revision.
-
-A sign-up's ``intervals`` are its completed attendances, and ``open`` is a check-in without a
-check-out. ``checked_in_by`` is a method, not a person; BACK_ENTRY means hours that were entered
-afterwards and approved in the hours service. ``is_reversed`` means that the ledger has taken back
-an attendance's credit.
 """
 
 from dataclasses import dataclass

@@ -1,13 +1,7 @@
 """Edit and accept an activity's service agreement, and report who has accepted it.
 
-Each edit adds a version, which the people signed up must accept again. A "paper" is an acceptance
-that was signed on paper and recorded by an organiser. A "date" or "week" is one activity of a
-repeating series: accepting for 4 May also covers a sign-up for 11 May, if its text is the same.
-
-An activity's ``agreements`` are its texts from version 1, with "" where the agreement was removed.
-BOUND_STATUSES are those of the sign-ups that need an acceptance: applied, accepted, waitlisted and
-no_show. ``update_requests`` messages the people who now owe one, and closes settled requests.
-``is_retry`` is true if an earlier attempt of this same request has already written the record.
+Each edit adds a version, which the people signed up must accept again. In a series, accepting for 4
+May also covers a sign-up for 11 May, if its text is the same.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Sequence

@@ -3,8 +3,7 @@
 A person "owes" an acceptance while signed up for a coming activity without a valid acceptance of
 its current agreement. A "request" is the message that asks for it, and its "topic" is the series
 and the text. Signing up for ten Saturdays with one text therefore causes one message. For a minor,
-the guardians get one too. An acceptance has "lapsed" if it no longer counts, as when a guardian
-gave it and the volunteer has since turned 18.
+the guardians get one too.
 
 What is owed is derived from the current sign-ups, profiles and acceptances, so it does not matter
 how it came about, and events may repeat or arrive in any order. A recipient's replica holds the

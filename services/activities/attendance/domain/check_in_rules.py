@@ -5,8 +5,6 @@ why that write was refused. A test keeps the two consistent.
 
 A "pair" is one check-in with its check-out; their number per day is limited.
 
-``row`` is a sign-up. Its ``open`` is the current check-in or None, ``opens_at`` is when check-in
-opens, ``pairs`` counts check-ins by local date, and ``tries`` is the {count, since} of wrong codes.
 The store's filter is ``CheckInUpdate.filter`` in attendance/store/updates.py.
 
 An error's ``for_staff`` is its (Chinese, English) text when an organiser acts for the volunteer.

@@ -9,7 +9,7 @@ witnesses are the staff who vouch for its arrival and departure. If one of them 
 volunteer, as after a merge of duplicate profiles, somebody else must confirm the interval.
 
 ``checked_in_by`` and ``checked_out_by`` are methods, such as "qr", while ``recorded_by`` and the
-argument ``by`` are a person's id. ``row["open"]`` is a check-in without a check-out yet.
+argument ``by`` are a person's id.
 """
 
 from collections.abc import Collection

@@ -1,10 +1,4 @@
-"""Roll-call entries and their outcomes, and the rules for undoing one recorded by mistake.
-
-In a roll call, an organiser checks volunteers in or out. ``row`` is a sign-up. A sign-up's ``open``
-is its current check-in, or None, and its ``intervals`` are the finished attendances. A ``void``
-interval no longer counts. A check-in's ``by`` and an interval's ``checked_out_by`` are methods, not
-people.
-"""
+"""Roll-call entries and their outcomes, and the rules for undoing one recorded by mistake."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta

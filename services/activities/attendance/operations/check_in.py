@@ -3,9 +3,8 @@
 Large events check in thousands within minutes, so the normal path verifies the code in memory and
 puts every rule in the write's filter. The sign-up is read only to explain a refusal.
 
-A sign-up's ``open`` is its current check-in, or None, and its ``intervals`` are the finished
-attendances. A ``void`` interval no longer counts. ``pairs_a_day`` is the daily check-in limit. The
-"command" is the request's idempotency id, which the write stores in the sign-up.
+``pairs_a_day`` is the daily check-in limit. The "command" is the request's idempotency id, which
+the write stores in the sign-up.
 """
 
 from datetime import datetime

@@ -5,9 +5,6 @@ Concurrent check-outs share the read and the round trip of their writes.
 ``batches.submit`` returns this request's result from the batch, or raises its error. A ``Call`` is
 one request's ``item`` with its context. ``call.run`` uses that context, so that ``is_retry`` sees
 that request's idempotency key.
-
-A sign-up's ``open`` is its current check-in, or None, and its ``intervals`` are the finished
-attendances. A ``void`` interval no longer counts.
 """
 
 from collections.abc import Sequence

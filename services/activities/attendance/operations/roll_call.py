@@ -8,11 +8,6 @@ a check-out, the interval is voided and the check-in reopened at its original ti
 automatic check-out is capped at the undone one's time, so undoing never adds minutes.
 
 A search for a walk-in is recorded in the access log, and in those of the people found.
-
-A walk-in is somebody who came without signing up. ``row`` is a sign-up. A sign-up's ``open`` is its
-current check-in, or None, and its ``intervals`` are the finished attendances. A ``void`` interval
-no longer counts. ``is_retry`` is true if an earlier attempt of this same request has already
-written the record.
 """
 
 from collections.abc import Sequence

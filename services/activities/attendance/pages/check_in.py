@@ -2,9 +2,8 @@
 
 GET requests change nothing: the volunteer confirms each step with a button.
 
-A code does not say whether she is arriving or leaving. ``read_scan`` returns its possible meanings
-("readings"), the default first, and with several the page asks her to choose. ``row`` is a sign-up,
-whose ``open`` is the current check-in or None.
+A code does not say whether she is arriving or leaving. If the scan has several readings, the page
+asks her to choose.
 
 ``allow("volunteer")`` admits anyone who is signed in. ``provisional`` also admits a user whose
 password was set with an unconfirmed code, so it is only for actions that give an impersonator

@@ -6,8 +6,8 @@ Mei". Lan is then the stand-in, and ``replaces_id`` is Mei's id. A "seat" is a s
 A line that was submitted earlier is a statement. While it awaits approval it counts like recorded
 attendance, so that the same time cannot be submitted twice.
 
-A ``row`` is a sign-up. A person is "planned" if she held a place before anything was back-entered;
-only then can she be absent or replaced. Only roles of the credit type SERVICE earn hours.
+A A person is "planned" if she held a place before anything was back-entered; only then can she be
+absent or replaced. Only roles of the credit type SERVICE earn hours.
 """
 
 from collections import defaultdict

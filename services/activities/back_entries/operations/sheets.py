@@ -1,9 +1,8 @@
 """Load the sheet of some shifts: their places, and the batches that were submitted for them.
 
 The sheet is the form on which an organiser records attendance afterwards. A "place" is one row of
-it: one person at one shift. A batch is one submission, and its "marks" say who was present, absent
-or replaced. With ``trusts_no_shows``, a no-show starts unticked. Otherwise that person is only
-noted as not having scanned, and may have signed on paper.
+it: one person at one shift. With ``trusts_no_shows``, a no-show starts unticked. Otherwise that
+person is only noted as not having scanned, and may have signed on paper.
 """
 
 from collections import defaultdict

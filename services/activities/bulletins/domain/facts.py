@@ -3,10 +3,6 @@
 A bulletin (简报) is an office's report on activities. A duty (值班) repeats on set weekdays, and
 each of its days is an activity with a ``duty_id``, which is also its ``series``. An imported
 activity may have no shifts, and ``head_counts`` ({start, count}) instead of sign-ups.
-
-A sign-up's ``open`` is its current check-in, or None, and its ``intervals`` are the finished
-attendances. A ``void`` interval no longer counts. A role's credit type is SERVICE for volunteers,
-and TRAINING for the learners of a course.
 """
 
 from collections import Counter

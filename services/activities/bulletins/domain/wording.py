@@ -1,9 +1,8 @@
 """The sentences of a bulletin in Chinese and English. Each leaves out what is not known.
 
-A bulletin is an office's report on activities, and the ``issuer`` is that office. An ``Occasion``
-is one section's title, host, location and sorted ISO ``dates``; ``is_duty`` marks a recurring duty
-(值班). The ``overall_`` methods are for a bulletin with several sections. Dates in ``year`` are
-written without it.
+An ``Occasion`` is one section's title, host, location and sorted ISO ``dates``; ``is_duty`` marks a
+recurring duty (值班). The ``overall_`` methods are for a bulletin with several sections. Dates in
+``year`` are written without it.
 
 In a ``Turnout``, ``guests`` are the people reached, and 100 ``fen`` are one yuan. ``head_count`` is
 set only if some attendances have no names. It then includes the named ones, and is stated instead

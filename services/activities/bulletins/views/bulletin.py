@@ -1,8 +1,8 @@
 """Write a bulletin from its activities' records and the office's choices.
 
-A bulletin (简报) is an office's report on activities. Every value, such as the headline, is first
-"proposed" from the records; the "choices" are what the office typed instead. A "subject" holds the
-facts for one section. ``Paper`` is the content to print, and notes are hints for the writer only.
+Every value, such as the headline, is first "proposed" from the records; the "choices" are what the
+office typed instead. A "subject" holds the facts for one section. ``Paper`` is the content to
+print, and notes are hints for the writer only.
 
 A shelter's location is secret, so nothing in the text may point to it.
 

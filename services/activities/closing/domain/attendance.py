@@ -1,7 +1,6 @@
 """Complete one sign-up's attendance when its shift is ended, and restore it on an undo.
 
-An "ending" is an organiser's ending of shifts by hand. ``row`` is a sign-up, and an interval is one
-check-in with its check-out. A "tick" is a check-in that an organiser made by roll call.
+A "tick" is a check-in that an organiser made by roll call.
 
 Each interval that an ending writes keeps a trace of its earlier state, under the key ``ending``.
 The trace's ``was`` decides what an undo does:
@@ -11,10 +10,6 @@ missing  the organiser added somebody who never checked in: void the interval
 closed   the volunteer had already checked out: restore the earlier times
 
 An undo publishes a new revision, so the ledger reverses its credit and edits nothing.
-
-``row["open"]`` is a check-in without a check-out, and ``marks`` are the roster's flags. An
-interval's "recorders" are the staff who vouch for its times. It "is reversed" if its credit was
-taken back in the ledger. A back-entry is attendance that was entered and approved afterwards.
 """
 
 from collections.abc import Callable, Iterable, Sequence

@@ -2,9 +2,8 @@
 
 Home visits and approved increases of a daily limit are known only to the ledger.
 
-Its ``start`` and ``end`` are clipped to the shift and its grace periods, and ``needed`` is the
-least attendance that earns anything. For example, 8:40 to 11:00 at a shift from 9:00 to 11:00
-without grace counts 120 minutes, with the adjustment ("outside", 20).
+An attendance is clipped to the shift and its grace periods. For example, 8:40 to 11:00 at a shift
+from 9:00 to 11:00 without grace counts 120 minutes, with the adjustment ("outside", 20).
 """
 
 from collections.abc import Callable, Iterable

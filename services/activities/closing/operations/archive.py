@@ -3,9 +3,8 @@
 Photos are resized and stripped of metadata.
 
 The archive can be edited from the activity's start until it is closed, and for about 30 days more
-if ending it by hand closed it. A photo's ``position`` is its position from 0, and ``about`` its
-caption. ``is_retry`` is true if an earlier attempt of this same request has already written the
-record.
+if ending it by hand closed it. A photo stores its position from 0 as ``place``, and its caption as
+``about``.
 """
 
 import hashlib
@@ -168,7 +167,7 @@ def add_photo(message: AddPhoto, *, context: Context) -> Document:
         return existing
     data, (width, height) = resize_photo(message.data, closing_domain.LONGEST_SIDE)
     picture = {"digest": digest, "data": data, "width": width, "height": height}
-    # ``position`` is unique within an activity, which enforces the photo limit. If a concurrent
+    # ``place`` is unique within an activity, which enforces the photo limit. If a concurrent
     # upload takes it, the insert fails, and the next free one is tried.
     for _ in range(_ATTEMPTS):
         photo = _build_photo_record(message, picture, now, context)

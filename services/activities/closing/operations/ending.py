@@ -2,12 +2,6 @@
 
 Each is one transaction, so a restart leaves all of it or nothing, and of two concurrent endings one
 is refused. The absent are notified only once the ending can no longer be undone.
-
-An ending checks out everybody who is still checked in. Its ``Scope`` has the shifts that it covers,
-the check-out time ``at``, and whether it also ``closes`` the activity, which only an organiser may
-do. An ``Outcome`` is a sign-up ``before`` and ``after``, with the attendance intervals that were
-``written``. ``is_retry`` is true if an earlier attempt of this same request has already written the
-record.
 """
 
 from collections.abc import Mapping, Sequence

@@ -1,15 +1,9 @@
 """Each person's times and hours, before an ending or after it.
 
-An "ending" is an organiser's ending of shifts by hand, and an ``Outcome`` is one sign-up before and
-after it. Minutes that the ledger has credited are shown as stored; the others are calculated here.
+Minutes that the ledger has credited are shown as stored; the others are calculated here.
 
 Hours are "held" while they cannot be credited: the volunteer's identity is not confirmed, or she is
 her "own witness", meaning that one of her own profiles recorded the attendance.
-
-A sign-up's ``open`` is its current check-in, or None, and its ``intervals`` are the finished
-attendances. A ``void`` interval no longer counts. An interval gains ``credited``, in minutes, once
-the ledger reports them. ``Outcome.written`` are the intervals that the ending changes, whose stored
-credit is therefore outdated.
 """
 
 from collections import defaultdict

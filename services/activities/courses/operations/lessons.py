@@ -2,11 +2,6 @@
 
 Training earns no service hours, so marking a learner present needs no back-entry or evidence. The
 organiser's id is recorded.
-
-A lesson is a shift of a course, and a learner has one sign-up (``row``) for each. ``Bookings``
-collects a transaction's writes until ``flush``. A person's ``busy`` lists the times of her accepted
-sign-ups. ``is_retry`` is true if an earlier attempt of this same request has already written the
-record.
 """
 
 from collections import defaultdict

@@ -2,10 +2,6 @@
 
 The fields are those of the stored activity (see ``records.Activity``). Shifts and roles may not
 have ids yet.
-
-A shift's ``cancelled`` is the reason, or None. ``origin`` links a repeated shift or role to its
-original, so that an edit of the series finds it. A role's ``places`` is its capacity, and
-``minimum`` the people that it needs. ``opens_at`` and ``closes_at`` are the sign-up window.
 """
 
 from collections.abc import Callable, Sequence

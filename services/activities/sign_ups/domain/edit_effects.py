@@ -3,8 +3,7 @@
 ``target`` holds the field values that a sign-up should have after the edit. A volunteer's *busy
 times* are copies of the times of her accepted shifts, which are used to find clashes.
 
-On a sign-up, ``open`` is a check-in without a check-out, and ``opens_at`` the time when check-in
-opens. ``withdrawal_minutes`` is the cancellation deadline before the start, so more means earlier.
+``withdrawal_minutes`` is the cancellation deadline before the start, so more means earlier.
 """
 
 from collections.abc import Sequence

@@ -3,9 +3,7 @@
 Phone numbers are masked for anyone who does not run the activity, because personal information may
 not be disclosed without consent (Regulations, article 20).
 
-Labels are (Chinese, English). On a sign-up, ``open`` is a check-in without a check-out,
-``intervals`` are the completed ones, and ``marks`` the stored flags. ``gives`` is what the role
-earns: service, training or nothing.
+Labels are (Chinese, English).
 """
 
 from collections.abc import Mapping, Sequence

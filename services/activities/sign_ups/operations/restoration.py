@@ -2,10 +2,6 @@
 
 A placement is the status that a sign-up gets back: accepted, pending, or waitlisted with a position
 if the role has filled up meanwhile.
-
-An ended sign-up keeps its previous status in ``ended["was"]``, where "applied" means pending. A
-sign-up whose credit type is TRAINING is for one lesson of a course. ``busy`` holds the times of a
-volunteer's accepted shifts.
 """
 
 from collections.abc import Iterable

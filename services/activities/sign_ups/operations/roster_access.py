@@ -3,9 +3,8 @@
 People in charge, team leaders and organisers may read the rosters in their scope. A team's roster
 spans other people's activities, so its coming shifts are limited by ``whereabouts``.
 
-``identity.reaches(role, path)`` asks whether the caller has at least that role in the organisation
-or above it. ``identity.key`` is set if a program calls with an API key. A roster's ``scope`` is
-only the path under which the access is logged: the query alone limits the rows.
+A roster's ``scope`` is only the path under which the access is logged: the query alone limits the
+rows.
 """
 
 from collections.abc import Callable

@@ -1,8 +1,6 @@
 """The one thing that a volunteer has to do next, for the card at the top of the front page.
 
-A sign-up's ``open`` is its check-in that has no check-out yet, and ``intervals`` are its completed
-attendances, of which the ``void`` ones were struck out. ``has_attended`` means that the volunteer
-has checked out at least once.
+``has_attended`` means that the volunteer has checked out at least once.
 """
 
 from collections.abc import Sequence

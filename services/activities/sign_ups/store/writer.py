@@ -5,8 +5,6 @@ Only check-in and check-out have updates of their own, in attendance/store/.
 A ``Change`` (changes.py) holds a sign-up as it was read (``row``) and as it will be (``after``).
 ``save`` and ``apply`` write it with optimistic locking. ``annotate`` writes without a revision or
 an event, and so only to fields that no event publishes.
-
-On a sign-up, ``open`` is the current check-in, and ``intervals`` are the finished attendances.
 """
 
 from collections.abc import Iterable, Sequence
