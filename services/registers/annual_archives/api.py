@@ -2,10 +2,8 @@
 
 This module is in the API layer because the registers that it reads are defined there.
 
-An ``Entry`` is one item, whose content ``load`` builds later. Its ``key`` must never change,
-because its file number depends on it. ``series`` is its section of the archive, and a ``day`` such
-as "20260000" stands for the whole year. A ``Notice`` is a warning for the person who exports. The
-archive itself is always in Chinese.
+An entry's ``key`` must never change, because its file number depends on it. A ``day`` such as
+"20260000" stands for the whole year. The archive itself is always in Chinese.
 """
 
 from collections.abc import Iterator

@@ -2,13 +2,12 @@
 
 Only the cases that the person who started the export may read are included.
 
-Each case becomes an ``Entry`` in a *series*, which is a section of the archive such as "awards". An
-ordinary case's content is loaded later, through ``load``. A confidential case is listed only by its
-type, number and year of closing.
+An ordinary case's content is loaded later, through ``load``. A confidential case is listed only by
+its type, number and year of closing.
 
 An entry's ``key`` must never change, because its file number depends on it. ``restricted`` means
 that not every coordinator may know of the case, so its absence from an export is never reported. A
-``day`` such as "20260000" gives only the year. ``label()[0]`` is a type's Chinese name.
+``day`` such as "20260000" gives only the year.
 """
 
 from collections.abc import Iterator, Sequence

@@ -3,12 +3,8 @@
 Each batch is one transaction. Batches run one at a time, because attendance and hours events arrive
 together and touch the same rows and rollups. If two workers conflict, the later one retries.
 
-A *fact row* (``Line``) is one countable event, such as a session held (see domain/rows.py).
-*Rollups* and *series* are sums of these rows, which are updated in the same transaction.
-
-A ``Rewrite`` takes the stored row, or None, and an event, and returns the new row. ``Hold`` has an
-event delivered again later. In a profile merge, ``origin`` is the duplicate, ``holder`` the profile
-that now has its records, and ``holders`` all that may have them.
+In a profile merge, ``origin`` is the duplicate, ``holder`` the profile that now has its records,
+and ``holders`` all that may have them.
 """
 
 from collections.abc import Callable, Iterable, Sequence

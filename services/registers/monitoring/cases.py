@@ -1,11 +1,8 @@
 """The case type of monitored indicators, and the entry of one year's values.
 
-A monitored indicator is one goal of a multi-year plan, such as "screening rate at least 70% by
-2030". Its yearly values are entered by hand, or read from the indicator named in ``source``.
-
-``area`` is the plan's subject area, such as health, not a place. A ``Span`` is its first and last
-year. Without a ``target``, the goal is to improve on the ``baseline``. ``INDICATORS`` has the
-built-in indicators.
+For example, "screening rate at least 70% by 2030" lies in the ``area`` of health. Its yearly values
+are entered by hand, or read from the indicator named in ``source``. Without a ``target``, the goal
+is to improve on the ``baseline``.
 """
 
 from collections.abc import Mapping

@@ -1,9 +1,7 @@
 """Read a monitored value, and judge it against its target.
 
-A monitored indicator is one goal of a multi-year plan, such as "screening rate at least 70% by
-2030". Its record always has a ``target``, a ``baseline`` (the value before the plan), or both.
-``area`` is the subject area. ``source`` is the key of a statistical indicator that supplies the
-values, or "" if they are entered in ``yearly_values``.
+A record always has a ``target``, a ``baseline`` or both. Its ``source`` is the key of the indicator
+that supplies the values, or "" if they are entered in ``yearly_values``.
 """
 
 import re

@@ -1,9 +1,4 @@
-"""The monitoring table, the form for one year's values, and each indicator's pages.
-
-A monitored indicator is one goal of a multi-year plan. Its yearly values are entered by hand,
-unless its ``source`` names a statistical indicator that supplies them. A ``Span`` is a plan's first
-year and its last, or None for a single year. ``home`` is the selected organisation.
-"""
+"""The monitoring table, the form for one year's values, and each indicator's pages."""
 
 from collections.abc import Sequence
 from typing import Any

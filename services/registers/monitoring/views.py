@@ -2,9 +2,8 @@
 
 A record's values are entered by hand, or read from the indicator that its ``source`` names.
 
-A monitored indicator is one goal of a multi-year plan, whose years are its ``Span``. ``home`` is
-the plan's organisation, and ``area`` a subject area. ``direction`` is "rise" or "fall", whichever
-is better. A result's ``is_met`` is None if the year cannot be judged.
+``direction`` is "rise" or "fall", whichever is better. A result's ``is_met`` is None if the year
+cannot be judged.
 """
 
 from collections.abc import Sequence

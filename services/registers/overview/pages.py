@@ -1,7 +1,7 @@
 """The overview page (/office/overview), and the strip of figures at the top of Today.
 
-The routes under /registers/parts/ return pieces of a page. The overview *gathers* its measures from
-the services, and this service *contributes* hours, active volunteers and retention.
+The routes under /registers/parts/ return pieces of a page. The overview gathers its measures from
+the services, and this service contributes hours, active volunteers and retention.
 """
 
 from datetime import date

@@ -10,9 +10,7 @@ Besides its case fields, a plan item may have ``position``, ``line`` (its place 
 the ids of the items that it descends from, nearest first. In plans and drafts, ``commands`` holds
 the latest command ids, by which a retry is recognised.
 
-Items are stored in the collection TASKS, and a cancelled one has the status "void". A ``Span`` is
-(year, end_year), with None as the end of an annual plan. FIELD is a document's outbox of events,
-which reads leave out.
+A cancelled item has the status "void".
 """
 
 from collections import Counter

@@ -157,8 +157,8 @@ def reword_sentence(report: EditableReport, edit: SentenceEdit) -> Document:
 def _pieces(report: EditableReport, edit: SentenceEdit) -> list[Piece]:
     """Return the text to store, or [] to keep generating it.
 
-    ``rounded`` makes the figures approximate, as in 1300多. A *template* is the editable text, with
-    {{label}} for each figure. An *echo* is the current text sent back, as a template or with its
+    ``rounded`` makes the figures approximate, as in 1300多. A template is the editable text, with
+    {{label}} for each figure. An echo is the current text sent back, as a template or with its
     numbers filled in. If it comes with a move or a change of ``left``, the stored text stays, so
     that its live figures do not become plain digits.
     """

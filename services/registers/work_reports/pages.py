@@ -1,10 +1,4 @@
-"""Work report routes (/desk/report): view, edit, submit and download.
-
-The text is generated from statistics. ``report.record`` holds the coordinator's edits and, under
-``sent``, the submitted snapshot. A form's ``sent`` only means that it was posted. ``left`` means
-left out of the report. Forms call a paragraph a *sentence*, and a ``Clause`` is one figure's
-definition and wording. ``report.is_own`` is true for a coordinator of that very organisation.
-"""
+"""Work report routes (/desk/report): view, edit, submit and download."""
 
 import re
 from datetime import date

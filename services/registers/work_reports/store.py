@@ -15,15 +15,9 @@ photos  [{photo_id, caption, file}], with the images in the service's attachment
 sent   None, or the submitted snapshot: {at, by, sentences, paper, months, organisations}
 commands  recent command ids, for idempotency
 
-``Items`` reads the *fact rows* behind the statistics. In a session's row, ``ids`` holds the
-activity's id first, and then the ids that it is linked to, such as a plan item's. An activity that
-also counts as a course has an extra course row of kind LOGGED. The parameters ``held``, ``match``,
-``sessions`` and ``attendances`` are MongoDB filters for the report's rows.
-
-A row's ``what`` is its type, and SCHEDULED matches the types "session" and "course". ``kind`` is
-otherwise the activity's category, and ``people`` the number reached. DUTIES is a reserved id in the
-``ids`` of every shift of a standing duty (值班). The hinted indexes other than "largest" belong to
-figures/store.
+``Items`` reads the fact rows (see figures/domain/rows.py). Its parameters ``held``, ``match``,
+``sessions`` and ``attendances`` are MongoDB filters for the report's rows. The hinted indexes other
+than "largest" belong to figures/store.
 """
 
 from collections.abc import Collection, Iterable

@@ -1,12 +1,7 @@
 """The case type of the indicators that an office defines for itself and those below it.
 
-An indicator is something to count, such as women screened. A ratio divides two others, its *parts*.
 ``is_used`` is set once a value or a ratio relies on an indicator, and fixes its unit and kind. One
 with a ``register_id`` is computed from a custom register, which alone may change those.
-
-``INDICATORS`` has the built-in *presets* by key, and ``INDICATOR`` is this case type. An
-``Indicator``'s ``words`` (names) and ``suffixes`` (units) are (Chinese, English) pairs; a preset
-has no ``organisation_id``.
 """
 
 import unicodedata

@@ -10,8 +10,7 @@ includes_merged  a successor's running total that is also for the organisations 
 Entries of earlier releases have none of these.
 
 ``fact`` is the indicator's key. ``is_total`` means that the value includes the organisations below,
-and ``first`` and ``day`` are the ends of its period. A *successor* is an organisation into which
-others were merged.
+and ``first`` and ``day`` are the ends of its period.
 
 ``is_reduced`` is the user's confirmation that a running total really fell. An entry without a
 meaning is added to the others until someone clarifies it.

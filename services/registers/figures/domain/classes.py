@@ -4,8 +4,6 @@ A class stays one of the sessions held. Its two further rows make it one course 
 people reached as its learners. An activity with lessons is a course already. If it has only one
 lesson, as a training session that was recorded afterwards does, the people reached were at that
 lesson too, and count as its learners beside those who are named.
-
-The rows are *fact rows*: the countable records behind statistics, whose type is ``what``.
 """
 
 import re

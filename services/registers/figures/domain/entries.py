@@ -1,19 +1,13 @@
 """Combine an indicator's entries over time and over the organisation tree, counting nothing twice.
 
-An entry with a ``first`` day gives the whole figure for the span from that day: a running total,
-or the answer for a period. It replaces the organisation's other stated entries in that span. A
-*total* also replaces everything below the organisation, and what is counted from the records.
-
-An entry's *meaning* is an amount (30 women trained in May), a running total (80 so far this year),
-or a *stock*: a level on one day (12 centres exist), of which only the latest counts.
+An entry with a ``first`` day gives the whole figure for the span from that day: a running total, or
+the answer for a period. It replaces the organisation's other stated entries in that span. A total
+also replaces everything below the organisation, and what is counted from the records.
 
 An entry without a meaning comes from an earlier release. It is added in the period of its day.
 
-Amounts are first cut into *pieces* that can simply be added. Running totals of 30 in June and 80 in
+Amounts are first cut into pieces that can simply be added. Running totals of 30 in June and 80 in
 December become 30 for January to June and 50 for July to December.
-
-A *path* such as "/town/village/" starts with that of every organisation above. A *fact row*
-(``Line``) is an entry as stored. In it, ``kind`` is the indicator's key and ``fen`` is 0.01 yuan.
 """
 
 from collections import defaultdict

@@ -5,9 +5,7 @@
 ``timing``      in: dated within the period · standing: valid on its last day
 ``denominator`` a key of DENOMINATORS if the figure is a percentage, else ""
 
-A *fact row* is one countable record, such as a session held. Its ``what`` is its type, ``ids`` its
-linked records and ``fen`` money in 0.01 yuan. ``Figure("sum:fen", {"what": "gift"})`` is the money
-given as gifts. A *rollup* holds precomputed monthly totals.
+For example, ``Figure("sum:fen", {"what": "gift"})`` is the money given as gifts, in 0.01 yuan.
 
 ``Sums`` are a linked record's fact rows, summed by row type and by past or future:
 {_id: {what, ahead}, rows, people, minutes, fen, goods: [one per row], who: distinct people}.

@@ -3,21 +3,13 @@
 A series is the sum of what each history adds to it. A change therefore subtracts the old history
 and adds the new one, whatever caused it and in whichever order it arrives.
 
-A *day* is a fact row's date, followed by "+" unless the row was imported, so that imported hours of
-the same date come first.
+A history lists her days by location: a year and an organisation's path. A location counts in that
+organisation's series and in those above it. One shift of two hours gives the history
+``{"2026/county/town/": {"2026-03-05+": [1, 1, 120]}}``. The "+" is missing for imported hours, so
+that they sort before an attendance of the same date.
 
-Other terms:
-
-- A *fact row* is one record of attendance or of imported hours.
-- A *series* holds one organisation's precomputed counts for a year, by *slot*: "0305" is 5 March.
-- A *place* is a year and an organisation's path, as "2026/county id/town id/". Its *targets* are
-  the series in which it counts: its own and those above it.
-- A *tally* collects the changes to make, by target, name of the count and slot.
-
-One shift of two hours gives the history ``{"2026/a/b/": {"2026-03-05+": [1, 1, 120]}}``.
-
-Imported hours may be dated only "2026-03" or "2026", which gives the slots "0399" and "9999"
-(WHOLE_YEAR). A ``Cell`` is (target, name, slot). The counts "year", "half" and "month" are distinct
+A series counts by slot, such as "0305" for 5 March. Imported hours may be dated only "2026-03" or
+"2026", which gives the slots "0399" and "9999". The counts "year", "half" and "month" are distinct
 volunteers: each adds 1 at her first slot in that period, so summing the slots counts her once. The
 first half-year needs no count of its own, because it is the start of "year".
 """

@@ -9,10 +9,6 @@ ratio    one indicator divided by another; computed from their sums and never en
 
 Values are Decimals. None is no answer, and 0 is an answer. ``entries`` combines them over time
 and over the organisation tree.
-
-A ``Figure`` is a query over *fact rows*, the countable records behind statistics. It has an
-aggregate, such as "rows" (a count) or "sum:fen" (money in 0.01 yuan), and filters, in which
-``what`` is the row type. An entered value is a row of the type "reported".
 """
 
 from collections.abc import Iterable

@@ -5,16 +5,9 @@ A successor's own running total or stock includes the units that had merged into
 
 For example, a town enters a total of 100, which includes a village's 20. The village then merges
 into a village of another town. The first town's total now counts as 80. A total that the second
-town entered before the merger *excludes* the village, whose 20 are added to it.
+town entered before the merger excludes the village, whose 20 are added to it.
 
-An ``Entry`` is one reported value of an indicator (see entries.py). A *total* covers the
-organisation and all below it; a *stock* is a level on one day, such as 12 centres. A *return* is an
-answer to a higher office's notice. A merged unit lies below its successor in the tree.
-
-In an entry, ``day`` is the last day that it is for, and ``at`` the instant when it was entered.
-``covers(path)`` is true within its subtree, outside ``excludes``. ``is_stated`` is false for values
-counted from records, and for old entries without a meaning. A unit's ``history`` is oldest first,
-and ``ancestors`` has ids from the top down.
+A merged unit lies below its successor in the tree.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence

@@ -1,18 +1,12 @@
 """Fact rows for expenses, venues, visits, gifts, awards, organisations and teams.
 
-A model venue is one officially recognised as exemplary.
+A model venue is one officially recognised as exemplary. It has two rows: one of its type, and one
+of the kind "<type>_model".
 
 A gift's cash is in its "gift" row and the value of its goods in a "goods" row, so the two are never
 added up. ``who`` is a random id of the recipient.
 
-"Unit" means an organisation or a team, and ``what`` says which. ``day`` is its founding date and
-``until`` its closing date.
-
-A fact row is one countable event; rows.py describes its keys. For example, a county-level model
-venue has two rows: one of its type, and one of the kind "<type>_model".
-
-In a row, ``what`` is the type, ``day`` the date on which it counts, ``ids`` its linked records and
-``fen`` money in 0.01 yuan. ``stated`` is a founding date as given, perhaps only a year.
+The row of an organisation or a team counts from its founding date until its closing date.
 """
 
 from collections.abc import Mapping

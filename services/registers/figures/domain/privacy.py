@@ -1,9 +1,6 @@
 """Privacy rules for statistics: a small count in one village could identify a help seeker.
 
 A help seeker is someone who asked the federation for advice or legal aid.
-
-A *desk* is the group of coordinators who handle an organisation's confidential cases. Everyone else
-is an *outsider*, and gets only totals that were frozen after a half-year ended.
 """
 
 from collections import Counter

@@ -4,8 +4,6 @@ An activity has one session row per shift, and a course one row at its last less
 one row per volunteer and shift, or per learner and course. Imported hours have one row per entry,
 which is an attendance if it has a full date.
 
-A part is one check-in to check-out interval within a row.
-
 The activities service reports attendance and the hours service reports credited minutes. ``parts``
 stores the latest of both for each attendance interval:
 
@@ -16,11 +14,6 @@ ledger_day                          from the credit, except in events of earlier
 Service counts exactly as in the ledger: once credited, and until reversed or voided.
 
 Service rows follow the ledger's events. Learner and honour rows keep their ids and change ``who``.
-
-A *fact row* (``Line``) is one countable record. Its ``what`` is its type, with "presence" for an
-attendance; a row without one is stored but not counted. ``ids`` starts with the activity's id,
-``who`` is the volunteer, and ``ends`` the instant from which the row counts. A *duty* is a standing
-rota (值班), and DUTIES is the reserved id that links all of its days.
 """
 
 from collections.abc import Mapping

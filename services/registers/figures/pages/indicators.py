@@ -1,12 +1,7 @@
 """The indicators of an organisation with their values (/desk/indicators), and their definitions.
 
-An indicator is a named statistic, such as women trained. *Presets* are built in; an office defines
-others as cases. A *reading* is the value for one organisation and period, and a ratio's *parts* are
-its numerator and denominator.
-
-A preset has no ``organisation_id``. An indicator with a ``register_id`` is counted from a custom
-register, so nobody enters its values. A ``FigureScope`` reads figures for one organisation, period
-and caller. The URL parameter ``fact`` is an indicator's key.
+An indicator with a ``register_id`` is counted from a custom register, so nobody enters its values.
+The URL parameter ``fact`` is an indicator's key.
 """
 
 from collections.abc import Sequence

@@ -1,8 +1,7 @@
 """The pages of reported figures (/desk/reported), and the question about unclear entries.
 
-An entry's *meaning* says whether it is a separate amount, a running total or a stock (a level on
-one day). Entries stored without one can be *unclear*: 30 in March and 80 in June make 110 as
-amounts, but 80 as running totals. They are added up until a coordinator says which is meant.
+Entries stored without a meaning can be unclear: 30 in March and 80 in June make 110 as amounts, but
+80 as running totals. They are added up until a coordinator says which is meant.
 
 The stored field ``fact`` holds the indicator's key.
 """

@@ -5,10 +5,8 @@ _id, scope and links as in ``Sheet``; slots = {slot: {name: amount}}
 Sheets follow the present tree. An earlier year's tree is reached by adding and subtracting the
 sheets of the organisations that have moved since.
 
-A *sheet* holds the sums of the sessions and courses held in one organisation's subtree: for a year
-with a *slot* per month, or for a month with a slot per day. Its *links* are ALL, or the plan items
-and projects that the rows belong to. For example, a query from 1 January to 10 March of a past year
-reads January and February from the year's sheet, and ten slots from March's sheet.
+For example, a query from 1 January to 10 March of a past year reads January and February from the
+year's sheet, which has a slot per month, and ten daily slots from March's sheet.
 """
 
 from collections import defaultdict

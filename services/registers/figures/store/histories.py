@@ -1,12 +1,8 @@
 """The ``service_histories`` collection, which is written with the fact rows and the series.
 
-_id = the volunteer; days (see domain/histories.py); places, the keys of days, for the index
+_id = the volunteer; days (see domain/histories.py); places, her locations, for the index
 
 Two transactions about one volunteer conflict on her history, so she is never counted twice.
-
-A *history* lists one volunteer's days of service by *place*, which locates the service in one
-year's organisation tree. The *series* are each organisation's sums of these histories, such as its
-number of distinct volunteers. A *tally* collects the changes to add to the series.
 """
 
 from collections import defaultdict

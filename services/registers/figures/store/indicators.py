@@ -3,13 +3,11 @@
 title, english, unit, kind, numerator, denominator, confidential: see ``Indicator``
 is_used   values have been written, so the unit and kind are fixed
 
-*Presets* are the built-in ``INDICATORS``, which are not stored. A *source* is a record that
-supplies values, such as the answer to a notice. Its rows have the ids "<source id>-<indicator
-key>".
+The presets are not stored. A record that supplies values, such as the answer to a notice, is their
+source, and its rows have the ids "<source id>-<indicator key>".
 
-A value's row has ``what`` "reported" and the indicator's key as ``kind``. Its ``meaning`` is
-"amount" (for a period), "running" (since 1 January) or "stock" (on one day). An office's indicator
-has its record's id as its key. CONFIDENTIAL has the keys of the confidential presets.
+A value's row has ``what`` "reported" and the indicator's key as ``kind``. An office's indicator has
+its record's id as its key.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

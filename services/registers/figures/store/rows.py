@@ -5,13 +5,6 @@ months  _id = what|kind|path|day; what, kind, path, day (first of the month), an
 
 A county's year has 184,000 attendance rows but only 10,000 monthly sums. Sessions and courses
 are summed in held.py, and distinct volunteers in histories.py.
-
-A *fact row* is one countable record, and ``what`` is its type. ``ids`` has its activity's id first,
-then linked plan items, projects, teams and venue. ``who`` is the volunteer, and ``fen`` is 0.01
-yuan. ``day`` may be only a month or year. Sessions, courses and learners (TIMED_TYPES) count from
-the instant ``ends``. Teams, organisations and venues (FOUNDED_TYPES) exist up to ``until``, except
-in their ``gaps``. An attendance row keeps its type in ``for``, and has a ``what`` only while it
-counts.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

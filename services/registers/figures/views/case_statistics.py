@@ -7,9 +7,7 @@ Which parts an answer has depends on the caller and the question, never on the c
 A fact is one case's contribution to an indicator, such as calls received. A released, or
 frozen, total is computed once after its half-year ends and never updated.
 
-A *desk* is the coordinators who handle one organisation's cases, and an *area* is a county or city
-(RELEASED_LEVELS). In a frozen total, ``half`` is the half-year's first day, and ``is_own`` means
-that the area's own desk handled the cases, not one below it.
+In a frozen total, ``half`` is the half-year's first day.
 """
 
 from collections import Counter, defaultdict

@@ -3,20 +3,7 @@
     scope = FigureScope(organisation, period, by, context)
     scope.compute(Figure(filters={"what": "session"}))  # the number of sessions held
 
-A ``Figure`` defines a statistic: which fact rows it matches, and how it aggregates them. A figure
-of the row type "reported" is the value of an indicator, which the ``indicators`` module reads. A
-*linked id* is that of a plan item, project, venue or team to which activities belong.
-
 A scope caches what it has read. Use ``compute_many`` for several figures, so they share queries.
-
-A *fact row* is one countable record, with its type in ``what``. The timing "in" counts rows dated
-within the period, and "standing" those valid on its last day. Three kinds of precomputed sums spare
-reading the rows: monthly *rollups* (``rollup_for``), yearly *series* of attendance (``count_for``),
-and the *held*, or running, sums of sessions and courses (SCHEDULED_TYPES).
-
-SCHOOLS and DUTIES are reserved linked ids for all parents' schools and all standing rotas. ALL
-selects held sums whatever their links. VALUE and RATIO are the aggregates of an office's own
-indicators.
 """
 
 import re

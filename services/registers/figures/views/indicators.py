@@ -4,17 +4,11 @@
     readings = read_indicators(indicators.values(), villages, period, by, context)
     readings[village["_id"]]["screened"].value
 
-A value has two sources. *Entries* are numbers that people reported. *Records* are counted by the
+A value has two sources. Entries are numbers that people reported. Records are counted by the
 system, from fact rows, custom registers and confidential cases. ``_Year`` loads both for one year,
 and ``domain.entries`` combines them.
 
 Write values with ``context.store.indicators.put_values``.
-
-Records are passed on as entries too, with the meaning RECORDED. A *total* is an entry that includes
-the organisations below, and a *stock* is a level on one day. To *fit* an entry is to adjust it for
-mergers since it was entered. CONFIDENTIAL has the keys of the built-in indicators about help
-requests. Their cases are counted live for the *desk* that handles them; others get only the totals
-of counties and cities, *frozen* after each half-year.
 """
 
 from collections import defaultdict

@@ -1,12 +1,10 @@
 """Read a notice, answer it, and send an answer back.
 
-A *return* is one recipient's record of a notice, and holds its answer. The answer is the *own
-part*, which the recipient enters, plus the answers *collected* from organisations below it: a town
-that enters 5, and whose villages answered 20, sends 25.
+An answer is the part that the recipient enters, plus the answers collected from below: a town that
+enters 5, and whose villages answered 20, sends 25.
 
-``asks`` is what the notice requests, with ``first`` as the start of its period. A return with a
-``task_id`` is about an assigned plan item. ``is_awaited`` keeps it on the recipient's to-do list.
-``is_retry`` is true if this same command has already been applied to the record.
+A return with a ``task_id`` is about an assigned plan item. ``is_awaited`` keeps it on the
+recipient's to-do list.
 """
 
 from collections.abc import Mapping, Sequence

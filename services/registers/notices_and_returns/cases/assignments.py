@@ -1,10 +1,7 @@
 """Assigned plan items as notices: assigning sends one, and finishing the item answers it.
 
-Each assignee gets a *copy* of the item in its own plan, and a *return* (its record of the notice)
-whose ``task_id`` names that copy.
-
-The notice's own ``task_id`` names the original item. An item is "open", "done" or "void"
-(cancelled). In its progress, ``wanted`` is a target and ``reached`` the value so far.
+Each assignee gets a copy of the item in its own plan, and a return whose ``task_id`` names that
+copy. The notice's own ``task_id`` names the original item.
 """
 
 from collections.abc import Sequence

@@ -1,11 +1,11 @@
 """Hand the answer of an organisation that has moved to the one that now lies above it.
 
-A *collector* is a return that adds the answers of lower organisations to its own. If a village
-moves from town A to town B, then B collects its answer, unless A has already answered for it.
+If a village moves from town A to town B, then B collects its answer, unless A has already answered
+for it.
 
-A *return* is one recipient's record of a notice. Its ``collects`` has the ids of returns, whereas
-an answer's ``covers`` has the ids of organisations. Raising ``revision`` marks the return's answer
-as outdated, and ``is_awaited`` puts it back on the recipient's to-do list.
+A return's ``collects`` has the ids of returns, whereas an answer's ``covers`` has the ids of
+organisations. Raising ``revision`` outdates the return's answer, and ``is_awaited`` puts it back on
+the recipient's to-do list.
 """
 
 from functools import partial

@@ -1,15 +1,10 @@
 """Send a notice, pass it on, remind its recipients, extend it and withdraw it.
 
-Each recipient gets a *return*, the record that holds its answer. ``asks`` is what the notice
-requests: indicators, a table, files or a work report. When a town *passes on* a county's notice to
-its villages, that creates a new notice, and the town's return *collects* the villages' returns:
-their figures and rows are added to the town's answer.
+When a town passes on a county's notice to its villages, that creates a new notice, and the town's
+return collects the villages' returns: their figures and rows are added to the town's answer.
 
-In a return, ``original_id`` is the notice with which all passing on began, ``passed_on_id`` the
-recipient's own notice, and ``task_id`` an assigned plan item. ``is_awaited`` puts it on the
-recipient's to-do list, and raising ``revision`` outdates its answer. In a passed-on notice,
-``above`` lists the earlier notices from the original on, and ``return_id`` is the sender's own
-return. A new notice's id is the command id, so a retry finds it.
+In a passed-on notice, ``above`` lists the earlier notices from the original on, and ``return_id``
+is the sender's own return. A new notice's id is the command id, so a retry finds it.
 """
 
 from collections.abc import Callable, Sequence

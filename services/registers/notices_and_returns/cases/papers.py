@@ -1,9 +1,7 @@
 """A notice as an official document (通知). A recipient's copy names no other recipient.
 
-A *return* is one recipient's record of a notice, and ``asks`` is what the notice requests. A notice
-with a ``task_id`` assigns a plan item; a return's ``task_id`` is the recipient's copy of it. A
-notice that is passed on lists the earlier ones in ``above``, the original first, and its text ends
-with theirs. A ``Passage`` is (text, heading level), with 0 for a paragraph.
+A notice with a ``task_id`` assigns a plan item. A notice that is passed on lists the earlier ones
+in ``above``, the original first, and its text ends with theirs.
 """
 
 from collections import defaultdict

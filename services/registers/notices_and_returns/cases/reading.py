@@ -1,9 +1,5 @@
 """Load notices and returns for a caller: one of them, a list, or a file.
 
-A *return* is one recipient's record of a notice. A ``Standing`` is a return with its organisation
-and displayed state. ``collected`` sums the answers from below, and the *own part* is what the
-recipient adds to them.
-
 Access is checked on the record that the caller names. Whoever may read a return may also see its
 notice, history and files, so those are then read as SYSTEM.
 """

@@ -1,8 +1,4 @@
-"""The case types of notices and returns. Only this feature's use cases write them.
-
-A notice (通知) goes from an office to organisations below it. Each recipient gets a return (报送),
-which holds its answer. domain/records.py describes the stored keys.
-"""
+"""The case types of notices and returns. Only this feature's use cases write them."""
 
 from services.registers.case_forms.cases.options import ORGANISATION_FIELD
 from services.registers.notices_and_returns import store

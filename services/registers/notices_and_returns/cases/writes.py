@@ -1,13 +1,10 @@
 """The steps that the use cases of notices and returns share, within one transaction.
 
-A *return* is one recipient's record of a notice; domain/records.py describes its keys. A
-*collector* is a return that adds lower organisations' answers to its own. To *count* an answer is
-to write its figures as indicator values, which the work report reads. To *restate* it is to adjust
-those values, but not the answer, after organisations have moved (see domain/shares.py).
+An answer's figures are also written as indicator values, which the work report reads. After
+organisations have moved, those values are restated, but the answer is not (see domain/shares.py).
 
-A return's ``collects`` lists the returns that it adds up, and ``original_id`` is the notice with
-which all passing on began. ``is_awaited`` puts it on the recipient's to-do list. Its answer is
-outdated once their ``revision`` values differ. ``task_id`` marks an assigned plan item.
+A return's ``collects`` lists the returns that it adds up. Its answer is outdated once its
+``revision`` differs from the return's.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

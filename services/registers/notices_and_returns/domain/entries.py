@@ -1,8 +1,8 @@
 """Read the numbers and rows that a recipient types, collecting every mistake.
 
-``asks`` is what a notice requests. Its table has exactly one row, unless ``has_many_rows``. Rows
-are lists of texts in the order of the columns, and numbers are returned as exact decimal text.
-Errors name their input, as in "figures.<indicator key>" or "rows.<row>.<column>".
+A notice's table has exactly one row, unless ``has_many_rows``. Rows are lists of texts in the order
+of the columns, and numbers are returned as exact decimal text. Errors name their input, as in
+"figures.<indicator key>" or "rows.<row>.<column>".
 """
 
 import re

@@ -1,9 +1,7 @@
 """The stored records of notices and returns. Numbers are exact decimals, stored as text.
 
-A notice goes from an office to organisations below it, and each recipient gets a *return*, which
-holds its answer. A town may *pass on* a county's notice to its villages, and then *collects* their
-answers. If they answer 20 and the town enters 5 as its *own part*, its answer has 25 in
-``figures``, 5 in ``own_figures``, and the villages' 20 in ``parts``.
+For example, a town passes a county's notice on to its villages. If they answer 20 and the town
+enters 5, its answer has 25 in ``figures``, 5 in ``own_figures``, and the villages' 20 in ``parts``.
 """
 
 from datetime import datetime

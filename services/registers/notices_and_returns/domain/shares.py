@@ -2,7 +2,7 @@
 
 The report takes a total in place of everything below its organisation. After a move, a total may
 include a village that lies elsewhere, or lack one that lies below. So each total is restated for
-the organisation's present area, from the *shares*: each answer less the answers that it includes.
+the organisation's present area, from the shares: each answer less the answers that it includes.
 
 For example, town A answers 25, including a village's 20, so their shares are 5 and 20. If the
 village then moves to town B, which answered 30, the report counts 5 for A and 50 for B.

@@ -1,7 +1,7 @@
 """The state of a return as its sender and its recipient see it.
 
-A return is one recipient's record of a notice. Its ``State`` is derived from the stored status, the
-read receipts and whether the organisation is still active.
+The state is derived from the stored status, the read receipts and whether the organisation is still
+active.
 
 A return with a ``task_id`` is about an assigned plan item, and its answers report progress while
 their ``item_status`` is "open". One with a ``report`` is answered by a work report.

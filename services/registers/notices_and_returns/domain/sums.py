@@ -3,8 +3,7 @@
 An answer's ``covers`` lists the other organisations that it is for. If a town's answer covers a
 village that has answered too, only the town's is added.
 
-A *return* is one recipient's record of a notice. Figures are keyed by indicator, and stored as
-decimal text. ``Cells`` is a table's rows, each with one text per column of the notice.
+Figures are keyed by indicator, and stored as decimal text.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

@@ -1,9 +1,6 @@
 """Read the forms of notices and answers into the API's schemas, and list their options.
 
-``opened`` is a recipient's record of a notice, with the indicators to enter (``questions``) and
-prefilled rows. Inputs are named "figures.<indicator key>" and "rows.<row>.<column>". ``form.first``
-has the initial values, and ``form.sent`` says that the form was submitted. A *dispatch* is a
-notice's recipients, due day, text and files.
+Inputs are named "figures.<indicator key>" and "rows.<row>.<column>".
 """
 
 from dataclasses import dataclass

@@ -1,14 +1,7 @@
 """The recipient's pages: the list of received notices, answering one, and passing it on.
 
-A *return* is the recipient's record of a notice. Its form asks for the *own part*, to which the
-answers *collected* from lower organisations are added. ``counted`` is the value that the system's
-records give, for comparison.
-
-A return with a ``task_id`` is about an assigned plan item. Its answer is *outdated* if a collected
-one has changed since. ``answerer`` is "own" for the recipient, "on_behalf" for a higher office
-where the recipient has no coordinator, and otherwise None. A question's ``source`` says where its
-prefilled value comes from. A merged unit's ``change`` is 1 if it joined since the last answer, and
--1 if it left.
+The form asks for the recipient's own part, to which the answers collected from below are added.
+Beside each input it shows what the system's records give, for comparison.
 """
 
 from dataclasses import dataclass

@@ -1,11 +1,4 @@
-"""The sender's pages: the list of sent notices, a new notice, and one notice's returns.
-
-A *return* is one recipient's record of a notice. A ``Tally`` has a ``Line`` for each, and the sums.
-A line's ``standing`` is the return with its state. ``is_missing`` means that the sender is still
-waiting, and ``included_in`` is the organisation whose answer includes this one. A ``Grid`` has the
-values, in the order of the lines. ``asks`` is what the notice requests, and a ``task_id`` marks an
-assigned plan item.
-"""
+"""The sender's pages: the list of sent notices, a new notice, and one notice's returns."""
 
 from dataclasses import dataclass
 

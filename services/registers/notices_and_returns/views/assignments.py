@@ -1,8 +1,7 @@
 """The state and progress of each organisation that a plan item was assigned to.
 
-Each assignee has its own *copy* of the item, and a *return* (``record``): its record of the notice
-that assigned it, with read receipts (``readers``) and a due day. ``store.copies`` is unrelated: it
-holds the replicas of organisations. The state "ended" means that the assignee has closed.
+Each assignee has its own copy of the item, and a return for the notice that assigned it, with read
+receipts and a due day. The state "ended" means that the assignee has closed.
 """
 
 from collections.abc import Sequence

@@ -1,9 +1,4 @@
-"""The words and numbers that pages, downloads and tasks use for notices and returns.
-
-A *return* is one recipient's record of a notice, and a ``Standing`` adds its state and current
-answer. ``Asks`` is what the notice requests. An indicator's ``words``, ``unit_words`` and
-``suffixes`` are (Chinese, English) pairs. A *preset* is built in, and has no ``organisation_id``.
-"""
+"""The words and numbers that pages, downloads and tasks use for notices and returns."""
 
 from decimal import Decimal
 from typing import NamedTuple

@@ -1,20 +1,17 @@
 """Work out how mergers of organisations change the answer that a recipient of a notice enters.
 
-A recipient's answer is the sum of the answers that it *collects* from lower organisations and of
-its *own part*, which it enters itself. A merger changes the area that the own part is for.
+A merger changes the area that the recipient's own part is for. A merged organisation lies below its
+successor in the tree.
 
-For example, village A answers 10 and village B answers 4. Then B merges into A. B has *joined* A's
-own part with a *share* of 4, so the form suggests 14 for A's next answer (see ``questions``). If A
-sends that and the merger is then revoked, B has *left*, and its share is subtracted again.
+For example, village A answers 10 and village B answers 4. Then B merges into A. B has joined A's
+own part with a share of 4, so the form suggests 14 for A's next answer (see ``questions``). If A
+sends that and the merger is then revoked, B has left, and its share is subtracted again.
 
-A *unit* is an organisation that a merger has affected. The *related* returns are those of the
-original notice and of every copy that was passed on from it.
+The related returns are those of the original notice and of every copy that was passed on from it.
 
-A *return* is one recipient's record of a notice, and its ``collects`` has the ids of other returns.
-In an answer, ``covers`` lists the other organisations that it is for, and ``parts`` has the
-collected figures by organisation. ``is_own_part`` says that the recipient was collecting when it
-answered. ``area_of`` returns the organisations that some returns' current answers are for,
-including their own. A merged organisation lies below its successor in the tree.
+In an answer, ``covers`` lists the other organisations that it is for, ``parts`` has the collected
+figures by organisation, and ``is_own_part`` says that the recipient was collecting when it
+answered.
 """
 
 from collections.abc import Mapping, Sequence

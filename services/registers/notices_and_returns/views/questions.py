@@ -1,14 +1,8 @@
 """The figures that a recipient is asked for, with what is already known about each.
 
-The recipient of a notice enters its *own part*; the answers *collected* from below are added to it.
-``counted`` is the own part according to the system's records, and ``suggested`` prefills the form.
-For example, a town's records give 25, of which 20 are in villages whose answers it has collected.
-The form suggests 5. For merged *units*, see ``mergers``.
-
-A unit's ``change`` is 1 if it joined the own part since the last answer, and -1 if it left.
-``is_own`` says that it belongs to the own part now, and ``share`` has the figures that it answered,
-or None. A ``Reading`` is for a whole subtree: ``recorded`` comes from the records alone, and
-``value`` also uses entered figures. A *stock* is a level on one day.
+The recipient enters only its own part. For example, a town's records give 25, of which 20 are in
+villages whose answers it has collected. The form suggests 5. ``mergers`` works out how merged
+organisations change that.
 """
 
 from collections.abc import Mapping, Sequence

@@ -1,10 +1,7 @@
 """A notice's summed table, and the rows that its recipients listed, for pages and for Excel.
 
-``Asks`` is what the notice requests: indicators, and a table that has one row per recipient unless
-``has_many_rows``. A ``Tally`` has a ``Line`` for each recipient, and totals that count nothing
-twice. ``included_in`` is the organisation whose answer already includes a line's.
-``counted_elsewhere`` is the share of a village that has moved, and for which its new town answered
-too.
+``included_in`` is the organisation whose answer already includes a line's. ``counted_elsewhere`` is
+the share of a village that has moved, and for which its new town answered too.
 """
 
 from collections.abc import Sequence

@@ -1,12 +1,7 @@
 """The status and sums of a notice's returns, in a fixed number of queries.
 
-A *return* is one recipient's record of a notice. An answer *covers* the organisations that it is
-for, and a *share* is the part of it that one of them entered. If a town answers 25 and covers a
-village that answered 20, both get a line, but the total is 25.
-
-``collects`` lists the returns from below that a recipient adds to its own answer. A return is
-*missing* while the sender still waits for it. ``asked_of`` leaves out confidential indicators for
-organisations below town level. Figures are keyed by indicator.
+If a town answers 25 and covers a village that answered 20, both get a line, but the total is 25.
+Organisations below town level are not asked for confidential indicators.
 """
 
 from collections import Counter, defaultdict

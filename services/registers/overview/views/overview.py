@@ -1,13 +1,8 @@
 """Read hours, active volunteers and retention from the same series as the work report.
 
-A *series* holds an organisation's precomputed counts for one year, and *slots* select a period in
-it. The counts named "year" and "month" are the distinct volunteers in a year and in a month.
-Retention is the share of a month's newcomers (a *cohort*) who served again. A cohort is *judged*
-only after it has had the time to do so.
-
-That time is 90 days. *Today* is the office's start page. A ``YearSeries`` has the organisation's
-``total`` and a series for each of the ``units`` below it. ``YearReadings`` takes the year's value,
-a reader by month and a reader by unit id.
+The counts named "year" and "month" are the distinct volunteers in a year and in a month. Retention
+is the share of a month's newcomers who served again, and is judged only after they have had 90 days
+to do so.
 """
 
 from datetime import date

@@ -4,9 +4,8 @@ Each assignee gets its own copy of the item. The copy's ``above`` lists the item
 from, nearest first. For example, a county assigns "12 lectures" to three towns, and each town's
 plan gets an item with a target of 4.
 
-The code calls items *tasks*. ``store.copies`` holds the replicas of organisations, not of items.
-``copy_id`` is another thing again: the id that an item gets when its plan is copied to the next
-year. A *measure* is what a target counts, such as sessions or an indicator.
+``store.copies`` holds the replicas of organisations, and ``copy_id`` gives an item's id in next
+year's plan. Neither concerns an assignee's copy.
 """
 
 from collections.abc import Callable, Mapping, Sequence

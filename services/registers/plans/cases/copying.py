@@ -4,8 +4,7 @@ A copy's id is derived from its original's (``copy_id``). So a town's copy can r
 copy before that exists. ``above`` lists the higher offices' items from which an item was assigned,
 nearest first, and ``part_of`` names the item of a multi-year plan that it belongs to.
 
-Throughout, ``items`` are last year's and ``planned`` this year's. A plan's text is its ``blocks``.
-``BatchOutdatedError`` makes ``retry_outdated`` start again.
+Throughout, ``items`` are last year's and ``planned`` this year's.
 """
 
 from functools import partial

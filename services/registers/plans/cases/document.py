@@ -1,12 +1,8 @@
 """Edit a plan's text. Each command changes single blocks of the latest version.
 
-The text is a list of *blocks*, such as headings, paragraphs and tables. Plan *items* are separate
-records with targets; a block's ``item_ids`` names those shown beside it. A block of the kind ITEM
-is a placeholder for an item that has no text.
-
-A block's ``marker`` is its numbering, such as （一）, and only a table has ``rows``. An item's
-*chapter* is the heading of its outermost section. ``home`` is the plan's organisation and ``span``
-its years; an ``end_year`` marks a long-term plan, whose items need no months.
+Plan items are separate records, and a block's ``item_ids`` names those shown beside it. An item
+without text has a placeholder block of the kind ITEM. The items of a long-term plan, which has an
+``end_year``, need no months.
 """
 
 from collections.abc import Callable, Iterator

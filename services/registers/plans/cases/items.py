@@ -1,12 +1,11 @@
 """The case type of plan items (工作事项).
 
-The code and the database call them *tasks*. An item with an ``end_year`` belongs to a long-term
-plan, and an annual item names such an item in ``part_of``. ``position`` is the order in which items
-were entered, and ``line`` an item's order in the plan's text.
+An item with an ``end_year`` belongs to a long-term plan, and an annual item names such an item in
+``part_of``. ``position`` is the order in which items were entered, and ``line`` an item's order in
+the plan's text.
 
-TARGETS are the built-in things to count, such as sessions, each with a field of its own. Goals in
-indicators are stored under ``indicator_targets``, and an office's custom fields under ``own``. The
-field ``unit`` is the responsible organisation as free text.
+Goals in indicators are stored under ``indicator_targets``, and an office's custom fields under
+``own``. The field ``unit`` is the responsible organisation as free text.
 """
 
 from services.registers.case_forms.cases.options import (

@@ -1,8 +1,4 @@
-"""Read a plan into a draft, and repair that draft.
-
-A *draft* is an imported text with the items and targets proposed from it, before it is saved. A
-*repair* is one correction by the user, such as splitting an item (see domain/repairs.py).
-"""
+"""Read a plan into a draft, and repair that draft."""
 
 from collections.abc import Callable
 

@@ -1,16 +1,11 @@
 """Save a reviewed draft as a plan with its items: prepare everything, then store it at once.
 
-A *draft* holds an imported text as *blocks*, with proposed items and targets. The *decisions* say
-which of these the user confirmed. A target's *measure* is what it counts: a key of TARGETS, such as
-"sessions", or an indicator.
-
 The writes are prepared outside the transaction. If what they rely on has changed by the commit,
 BatchOutdatedError makes ``retry_outdated`` start again.
 
-Proposals have *keys* within the draft, which are not the saved items' ids. A proposal's
-``position`` is an offset in the text, whereas a saved item's is its sort key. The *chosen* blocks
-are the range that counts as the plan. In the decisions, ``only_part`` saves just that range, and
-``whole_year`` accepts January and December for missing months.
+A proposal's key is valid only within the draft, and is not the saved item's id. Its ``position`` is
+an offset in the text, whereas a saved item's is its sort key. In the decisions, ``only_part`` saves
+just the chosen range, and ``whole_year`` accepts January and December for missing months.
 """
 
 from collections import defaultdict

@@ -1,6 +1,6 @@
 """Rules for the annual work plan (工作计划): months, targets, progress and assessment.
 
-A plan *item* runs from ``first_month`` of its ``year`` to ``last_month`` of that year or, in a
+A plan item runs from ``first_month`` of its ``year`` to ``last_month`` of that year or, in a
 long-term plan, of ``end_year``. Its ``weight`` is its assessment points. Goals are above zero.
 """
 

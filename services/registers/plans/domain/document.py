@@ -1,13 +1,6 @@
 """The text of a plan: its blocks in order, the items beside them, and the rules for editing it.
 
-A *block* is a heading, paragraph or table, and its *marker* is its numbering. A *run-in* block
-continues the paragraph of the block before it: （一）加强培训。全年举办10期。 is a heading with the
-marker （一）, followed by run-in prose. Level 1 is the outermost, and 0 is unnumbered text.
-
-Plan *items* are separate records with targets; ``item_ids`` names those shown beside a block. An
-item's *chapter* is the heading of its outermost section.
-
-A "schedule" block only names a time, such as 3月：, and heads the work below it.
+Plan items are separate records. A block's ``item_ids`` names those shown beside it.
 """
 
 import re

@@ -1,12 +1,6 @@
-"""Find or add the item to which a place in a draft belongs.
+"""Find or add the item to which a position in a draft belongs.
 
-A *draft* is an imported plan under review, and its *proposals* are the items and numeric targets
-read from it. A *position* is an offset in its text, not counting white space (see draft_text.py).
-
-The text is a list of *blocks*, such as headings and paragraphs; level 1 is the outermost. The
-*chosen range*, which counts as the plan, begins at the block ``draft["first"]``. ``_text.starts``
-has each block's position, and ``index_at`` the reverse. The methods edit the draft in place, and
-return an item's key in ``draft["items"]``.
+The methods edit the draft in place, and return an item's key in ``draft["items"]``.
 """
 
 import re

@@ -1,13 +1,10 @@
 """Read the chosen range of a draft's blocks into proposals.
 
-A *draft* is an imported text under review, and *proposals* are the items and targets read from it.
-The text may have several *parts*, such as last year's review and this year's plan. The *range* is
-the blocks ``first`` to ``last`` that count as the plan. When the user widens it, only blocks that
-were not read before add proposals, so the user's corrections (*repairs*) survive.
+The blocks ``first`` to ``last`` count as the plan. When the user widens that range, only blocks
+that were not read before add proposals, so her repairs survive.
 
-An ``Outline`` is the result of reading some blocks, which it numbers from 0. A proposal's
-``position`` is an offset in the whole text, and ``_text.starts`` has that of each block. A target's
-``item`` is the key of its item. ``_owner_of`` finds the item above a target, or adds one.
+An ``Outline`` numbers the blocks that were read from 0, whereas a proposal's ``position`` is an
+offset in the whole text.
 """
 
 from services.registers.plans.domain import review

@@ -1,13 +1,7 @@
 """Positions in a draft's text. Repairs never change that text, so a position stays valid.
 
-A *position* counts the characters before it, from the start of the text and without white space,
-which browsers and clipboards change.
-
-In "1. Hold talks", "Hold" is at position 2 and "talks" at 6. A *draft* is an imported plan under
-review, and a *repair* is the user's correction of what was read from it.
-
-A block's ``marker`` is its numbering, and only a table has ``rows``. Level 1 is the outermost and 0
-is unnumbered. A *run-in* block continues the paragraph before it.
+A position does not count white space, which browsers and clipboards change. In "1. Hold talks",
+"Hold" is at position 2 and "talks" at 6.
 """
 
 import re

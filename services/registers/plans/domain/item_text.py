@@ -1,9 +1,7 @@
 """The part of a plan's text that describes one item.
 
-The text is a list of *blocks*. A block's ``item_ids`` names the items that begin there, and
-``joined`` has, by item id, the titles of further parts of an item. Blocks of the kind ITEM are
-placeholders without text. Level 1 is the outermost and 0 is unnumbered. A *run-in* block continues
-the paragraph before it.
+A block's ``item_ids`` names the items that begin there, and ``joined`` has, by item id, the titles
+of further parts of an item.
 """
 
 from collections.abc import Mapping, Sequence

@@ -1,14 +1,7 @@
 """Divide a plan's paragraphs into headings, prose, schedule lines and tables.
 
-A *marker* is a line's numbering, such as 一、 or （一）; the style "point" is 一是, 二是. A
-*schedule line* only names a time, such as 3月：. A ``Piece`` is a block whose kind and level are
-still open. ``mask_quotes`` hides quoted names and gives the patterns ASCII commas and colons.
-
-OUTERMOST has the styles 第一章, 第一节, 一、 and I. SECTION_STYLES adds （一）, and UNNUMBERED
-marks lines already judged to be headings. Level 1 is the outermost, and 0 is plain text.
-``styled_level`` comes from a Word heading style. A *stock* heading is a common one, such as
-指导思想. END stands for "nothing below". In widths, a Chinese character counts twice; MAX_HEADING
-is 90.
+For example, （一）加强培训。全年举办10期。 becomes a heading and run-in prose. The patterns see text after
+``mask_quotes``, so they have ASCII commas and colons. In widths, a Chinese character counts twice.
 """
 
 import re
@@ -121,7 +114,7 @@ def _cut_at_schedules(text: str, *, is_numbered: bool = False) -> Iterator[Block
 def _split_heading(piece: Piece, following: Piece) -> list[Block]:
     """Return a piece as a heading, as prose, or as a heading and its prose.
 
-    （一）加强培训。全年举办10期。 becomes a heading, and prose that is *run in*: on the same line.
+    （一）加强培训。全年举办10期。 becomes a heading, and prose that is run in: on the same line.
     """
     block = piece.block
     heading = block._replace(kind="heading")

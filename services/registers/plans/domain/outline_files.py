@@ -1,8 +1,7 @@
 """Read an uploaded plan, a Word file or plain text, into an outline.
 
-An *outline* is the plan's text in blocks, with the items and targets proposed from it. The
-spreadsheet code is reused to unzip and decode safely, which is why errors about tables are caught
-here. ``field`` is the form input at which an error is shown.
+The spreadsheet code is reused to unzip and decode safely, which is why errors about tables are
+caught here. ``field`` is the form input at which an error is shown.
 """
 
 import re

@@ -1,9 +1,8 @@
 """Recognise what surrounds a plan's body: cover note, title, contents, addressee and signature.
 
-A ``Paragraph`` is a line not yet understood; it has ``rows`` if it is a table, and ``is_title`` if
-Word styles it so. A ``Block`` has a decided kind. Most patterns see text after ``fold``, which
-makes digits and punctuation half-width. A *marker* is a line's numbering, and a *schedule* line
-only names a time. In widths, a Chinese character counts twice.
+Lines come in as ``Paragraph``, and those that are recognised go out as ``Block``. Most patterns see
+text after ``fold``, so they have half-width digits and punctuation. In widths, a Chinese character
+counts twice.
 """
 
 import re

@@ -7,11 +7,6 @@
 
 ``_gather_parts`` groups the blocks, ``_choose_items`` picks the groups that are work, and
 ``_propose`` gives each a title and months. Blocks are referred to by their index, named ``at``.
-
-A block's ``marker`` is its numbering. Level 1 is the outermost, and 0 is plain text. A *run-in*
-block continues the paragraph before it, and a *schedule* line only names a time. A *target* is a
-number to reach. A ``Source`` is (block index, offset, words). ``explains`` is true for a text that
-opens with a fact or reason, and ``skip_explanation`` returns what follows that, if anything.
 """
 
 import re

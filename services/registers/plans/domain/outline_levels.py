@@ -1,13 +1,10 @@
 """Decide which lines of a plan are headings, and their levels, by comparing similar lines.
 
-A *marker* is the number or bullet that begins a line, and its *style* is the way of numbering:
-一、 and 二、 have the style "han". A heading without a number is given one of the ``UNNUMBERED``
-styles. A *stock heading* is one that many plans use, such as 指导思想.
+Lines are similar if they are numbered in the same style: 一、 and 二、 have the style "han". A heading
+without a number is given one of the ``UNNUMBERED`` styles. Stock headings, which many plans use,
+such as 指导思想, are recognised by their words.
 
-OUTERMOST has the styles 第一章, 第一节, 一、 and I., in that order, and SECTION_STYLES adds （一）.
-A level is the depth of nesting, from 1; plain text keeps 0. A *run-in* block continues the
-paragraph before it, and a *schedule* line only names a time. In widths, a Chinese character counts
-twice.
+In widths, a Chinese character counts twice.
 """
 
 import re

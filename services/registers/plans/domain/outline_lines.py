@@ -1,14 +1,10 @@
 """Restore a plan's paragraphs: join wrapped lines, and find the tables in pasted text.
 
 Text copied from a PDF has a break after every printed line. If several lines stop mid-sentence at
-about the same width, a line of at least 80% of that width counts as *full*, and is joined with the
+about the same width, a line of at least 80% of that width counts as full, and is joined with the
 next unless it ends a sentence. In widths, a Chinese character counts twice.
 
 Two or more consecutive lines of tab-separated cells become a table.
-
-A ``Paragraph`` has a ``level`` or ``is_title`` if Word styles it as a heading or title, and
-``rows`` if it is a table. A *marker* is a line's numbering; SECTION_STYLES are those of sections,
-such as 一、 and （一）. ``fold`` makes digits and punctuation half-width for the patterns.
 """
 
 import re
@@ -100,7 +96,7 @@ def _is_heading(text: str, beginnings: Counter[str]) -> bool:
 def _starts_paragraph(text: str) -> bool:
     """Check for an indent, a marker, a page number or a leading time such as 3月：.
 
-    A *doubtful* marker, such as "3 ", may be a number in a wrapped sentence, so it does not count.
+    A doubtful marker, such as "3 ", may be a number in a wrapped sentence, so it does not count.
     A decimal one, such as 1.2, always does.
     """
     marker = leading_marker(text)

@@ -1,12 +1,12 @@
 """Find the numbering of a plan: 一、 （一） 1. （1） ① 一是 第一章, at or inside a line.
 
-Such a number is a *marker*, and its *style* is the way of numbering, named after the pattern's
+Such a number is a marker, and its style is the way of numbering, named after the pattern's
 group: "han" for 一、 and "point" for 一是. A candidate inside a line, or a loose one such as "3 ",
-is *doubtful*, and counts only within a sequence. So 一是 in the middle of a line is a marker only
+is doubtful, and counts only within a sequence. So 一是 in the middle of a line is a marker only
 if a 二是 follows.
 
 The patterns run on text with half-width digits and punctuation (``fold``), so "(" also matches （.
-The first alternative that matches wins. A *schedule* line only names a time, such as 3、4月份.
+The first alternative that matches wins.
 """
 
 import re

@@ -3,11 +3,6 @@
 The steps are: restore the paragraphs, divide them into blocks, and propose years, items and
 targets. For example, 1.举办培训班10期。 gives one item with a target of 10 期. outline.py defines
 the result.
-
-A *block* is a heading, a table, a paragraph or a piece of one. It is *run-in* if it continues the
-paragraph of the block before it. Its ``marker`` is its number, such as 一、, and its ``level`` is 1
-for the outermost sections and 0 for unnumbered text. A *schedule* line only names a time, and dates
-the work below it. ``Source(block index, offset, words)`` says where a proposal was read.
 """
 
 import re

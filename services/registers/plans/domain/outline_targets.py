@@ -18,8 +18,7 @@ before and after it decide whether it is a target:
 Most patterns run on the result of ``mask_quotes``, which hides quoted names and has ASCII commas,
 colons and brackets. It keeps the text's length, so a position in it is valid in the original.
 
-Each hidden character becomes MASK. ``Source(block index, offset, words)`` is a piece of the plan's
-text. The targets are only proposals, which a coordinator confirms or discards.
+The targets are only proposals, which a coordinator confirms or discards.
 """
 
 import re

@@ -2,7 +2,7 @@
 
 In Word's XML, ``p`` is a paragraph, ``t`` its text, and ``tbl``, ``tr`` and ``tc`` a table, row and
 cell. Tags that end in ``Pr`` hold properties. ``ins``, ``del`` and ``moveFrom`` are tracked
-changes. A *part* is one XML file in the .docx archive.
+changes.
 """
 
 import re

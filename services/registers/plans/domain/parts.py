@@ -1,12 +1,9 @@
 """Find the parts of a file: a covering notice, last year's review, and one or several plans.
 
-A file titled 2030年工作总结 may go on to a heading 2031年工作计划. It then has two parts, a review
-and a plan, so that last year's results need not be read as targets. A block's *marker* is its
-number, such as 一、, and ``at`` is always the index of a block.
+A file titled 2030年工作总结 may go on to a heading 2031年工作计划. It then has two parts, a review and a
+plan, so that last year's results need not be read as targets.
 
-A *block* is a heading, paragraph or table (which has ``rows``). Its ``level`` is 1 for the
-outermost sections and 0 for unnumbered text. A *run-in* block continues the paragraph before it. A
-"schedule" block only names a time, so 工作总结 below 12月 is planned work and begins no review.
+Below a schedule line such as 12月, 工作总结 is planned work and begins no review.
 """
 
 import re

@@ -1,11 +1,7 @@
 """Turn an outline's items and targets into a draft's proposals, and match their measures.
 
-The *outline* is what the reader found in a plan's text, and the *draft* is what the user reviews. A
-*measure* is what a target is tracked in: 举办讲座30场 becomes 30 in "sessions". An empty measure
-leaves the choice to the user.
-
-A *position* is an offset in the plan's text without its white space, which ``compact`` removes. A
-``Span`` is the plan's year or years. Keys are indexes in the outline, as strings.
+For example, 举办讲座30场 becomes a target of 30 in the measure "sessions". An empty measure leaves the
+choice to the user. A proposal's key is its index in the outline, as a string.
 """
 
 import re

@@ -1,12 +1,7 @@
 """Repair what was read from a plan. A repair changes proposals and styles, but never the text.
 
-A *draft* holds an imported plan's text as blocks, and the items and targets *proposed* from it. A
-*repair* is one correction by the user, such as {"action": "join_items", "item": "4", "to_item":
-"3"}. Positions are offsets in the text without its white space (see draft_text.py).
-
-The *chosen range* is the blocks from the draft's ``first`` to its ``last``, inclusive. Only
-proposals inside it are reviewed. A *part* is a ready-made range, such as the plan that follows last
-year's review in the same file.
+For example, {"action": "join_items", "item": "4", "to_item": "3"} gives item 3 the targets and
+months of item 4. Only the proposals in the draft's chosen range of blocks can be repaired.
 """
 
 import re

@@ -1,12 +1,8 @@
 """A plan under review: the proposals read from its text, and a coordinator's decisions on them.
 
-Importing a text creates a ``Draft``. From 举办讲座30场 it *proposes* an item with a target of 30
-sessions. The user may correct the reading with *repairs*, such as splitting an item, and then
-confirms proposals in ``Decisions``. A file can have several *parts*, such as last year's review and
-the plan; only the *chosen* range of blocks is reviewed.
-
-A *block* is a heading, paragraph or table. A *position* is an offset in the whole text without its
-white space. Proposals are keyed by numbers written as strings.
+Importing a text creates a ``Draft``. From 举办讲座30场 it proposes an item with a target of 30 sessions.
+The user may repair the reading, and then confirms proposals in ``Decisions``. Proposals are keyed
+by numbers written as strings.
 """
 
 import re

@@ -2,8 +2,7 @@
 
 An item stores two kinds of target. Those in TARGETS are counted from activities, and are whole
 numbers in fields of their own: {"sessions": 10}. The others are in ``indicator_targets``, as
-decimal strings by indicator key. An *assignment* is a lower organisation's item, whose targets are
-its shares.
+decimal strings by indicator key.
 """
 
 from collections.abc import Mapping, Sequence

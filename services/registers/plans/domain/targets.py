@@ -1,7 +1,7 @@
 """Validate the targets of a plan item.
 
-A *counted* target, such as 30 sessions, is a whole number that is measured from activities. An
-*indicator* target, such as a rate of 85.5%, is stored as text in ``indicator_targets``.
+A counted target, such as 30 sessions, is a whole number. A target in an indicator, such as a rate
+of 85.5%, is stored as text in ``indicator_targets``.
 """
 
 from collections.abc import Mapping

@@ -1,13 +1,10 @@
 """The plan's page: its text with each item's progress, and the editor of one block.
 
-A *block* is a heading, paragraph or table. The query opens an editor: ?edit=<block id> changes the
-block, ?add=<block id> adds text after it (?add=end below the body), and ?item=<block id> attaches a
-plan item to it.
+The query opens an editor: ?edit=<block id> changes the block, ?add=<block id> adds text after it
+(?add=end below the body), and ?item=<block id> attaches a plan item to it.
 
-A block of the kind ITEM has no text. It holds the place of an item without a paragraph, for which a
-sentence is generated. ``plan.home`` is the plan's organisation, and ``plan.span`` its years.
-``form.attempt`` runs an action, and stores either its ``result`` or the errors. ``form.trouble`` is
-an error about the whole form.
+An item without a paragraph has a placeholder block of the kind ITEM, for which a sentence is
+generated.
 """
 
 from dataclasses import replace

@@ -1,15 +1,13 @@
 """The pages that take a plan's text or Word file, and review what was understood.
 
-The text is read into a *draft* with *proposed* items and targets. The review is one form, and the
-pressed button decides what a POST does: ``repair`` applies a correction such as splitting an item,
-``open`` shows a panel of such corrections, ``tick_all`` ticks the proposals, and any other saves.
+The review is one form, and the pressed button decides what a POST does: ``repair`` applies a
+correction such as splitting an item, ``open`` shows a panel of such corrections, ``tick_all`` ticks
+the proposals, and any other saves.
 
 The page's script sends the digests of the passages that it displays in ``shown``, so that the
 response can leave out the unchanged ones.
 
-A *passage* is a paragraph with its proposals and the plain prose after it. A *subject* names a
-place on the page: "block-<id>", "item-<key>" or "target-<key>". ``home`` is the plan's
-organisation. A *measure* is what a target is tracked in, such as sessions or an indicator.
+Messages and panels appear at a subject on the page: "block-<id>", "item-<key>" or "target-<key>".
 """
 
 from collections import defaultdict

@@ -1,8 +1,7 @@
 """The fields of a review: their proposed values, what was entered, and the decisions in them.
 
-A review shows the items and targets *proposed* from an imported plan, in fields such as
-items.3.title. *Entries* are the values that the user changed. They are stored in the draft with
-each *repair* (a correction such as splitting an item), so that they outlast it.
+The fields are named like items.3.title. The values that the user changed are stored in the draft
+with each repair, as its ``entries``, so that they outlast it.
 
 The checkbox ``tick`` confirms a proposal. A target that matched no measure may have ``define``
 instead, which creates an indicator for it.

@@ -1,11 +1,9 @@
 """The repairs that the review offers for a paragraph, an item or a target.
 
-A *repair* corrects what was read from an imported plan (see domain/repairs.py). Each is a button
-whose value is a query string, such as "action=join_items&item=4&to_item=3".
+Each is a button whose value is a query string, such as "action=join_items&item=4&to_item=3".
+domain/repairs.py applies it.
 
-The draft's ``first`` and ``last`` are the indexes of the blocks (paragraphs) between which the plan
-lies, inclusive. Its ``parts`` are such ranges, found in the file. Callers pass the result of
-``review.chosen``, whose items are in the order of the text.
+Callers pass the result of ``review.chosen``, whose items are in the order of the text.
 """
 
 import re

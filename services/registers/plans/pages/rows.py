@@ -1,10 +1,4 @@
-"""View models of plan items and of the blocks of a plan's text.
-
-A ``Progress`` describes one target: ``wanted`` is its goal, ``reached`` the result so far, and
-``arranged`` that plus the scheduled activities. ``behind`` is the shortfall against the part of the
-goal that is due by today. A target without an ``indicator`` is *counted* from activities. ``t(zh,
-en)`` picks the reader's language.
-"""
+"""View models of plan items and of the blocks of a plan's text."""
 
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple

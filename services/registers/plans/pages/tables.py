@@ -1,10 +1,7 @@
 """The printable table of a plan's items, and its assessment.
 
-A ``PlanRow`` is one item, with a ``Progress`` for each of its targets: ``wanted`` is the goal and
-``reached`` the result so far. A target is either built in or a goal in an *indicator*, a statistic
-with its own label and unit. For a built-in target, ``name`` is a key of TARGETS, such as
-"sessions", and ``indicator`` is None. Otherwise ``name`` is the indicator's key. In both cases
-``target.zh`` and ``target.en`` are the labels.
+Each row is one item, with the progress of its targets. A target is either counted from activities,
+and named by a key of TARGETS such as "sessions", or a goal in an indicator, and named by its key.
 
 Programs read the downloads, so these keep their English wording (``exported``) when a page's
 wording changes.

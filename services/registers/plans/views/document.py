@@ -1,9 +1,6 @@
 """A plan's text with its items, and the same as an official Word document.
 
-The text is a list of *blocks*: headings, paragraphs and tables. A block of the kind ITEM has no
-text, and holds the place of the one item in its ``item_ids``. A "schedule" block only names a time.
-CLOSING_KINDS are the signature and the date. An item's ``unit`` is the responsible organisation,
-whereas a target's is its unit of measure.
+An item's ``unit`` is the responsible organisation, whereas a target's is its unit of measure.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

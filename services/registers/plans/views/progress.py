@@ -1,13 +1,8 @@
 """Compute the progress of work plan items towards their targets.
 
 Targets in TARGETS, such as sessions, are counted from the activities linked to an item. Other
-targets are read from an indicator. An open item is *behind* by its shortfall against the elapsed
+targets are read from an indicator. An open item is behind by its shortfall against the elapsed
 time: with 12 sessions planned for the year and 4 held by mid-July, it is 2 behind.
-
-A ``Figure`` defines a statistic, and a ``FigureScope`` computes figures for one organisation,
-period and caller. ``Progress`` takes, in order: the target's name, its goal, the value reached,
-that value with the scheduled activities, the shortfall, and the URL of the underlying rows
-(``lines``).
 """
 
 from collections import Counter

@@ -1,9 +1,6 @@
 """A coordinator's care tasks: due visits, new team members, repeated grants and visit hours.
 
-A *pairing* assigns a volunteer or a team to visit a family. ``next_due`` is a record's earliest
-running deadline. Care records are read by the coordinators of their own organisation
-(``local_organisations``), and not by those above it. ``shorten`` keeps the most urgent tasks and
-adds one line for the rest.
+Care records are read by the coordinators of their own organisation, and not by those above it.
 """
 
 from collections.abc import Iterator

@@ -1,6 +1,6 @@
 """Tasks that ask a coordinator to grant access again after duplicate profiles were merged.
 
-A pairing, an adviser's invitation or a seat on a rights desk does not pass to the *kept* profile,
+A pairing, an adviser's invitation or a seat on a rights desk does not pass to the kept profile,
 into which the duplicate was merged. For example, if the duplicate was paired with a family, a local
 coordinator is asked to confirm the pairing for the kept profile.
 

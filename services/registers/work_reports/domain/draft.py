@@ -1,11 +1,9 @@
 """Assemble a work report's sections and paragraphs. The ``prose`` package has their wording.
 
-``Material`` holds the records to write about. A paragraph's text is a list of *pieces*: literal
-text and references to figures. Each *chapter* of the work plan that names a *theme*, such as
-家庭教育 but not 时间安排, becomes a section. ``turn`` is a paragraph's index, which varies its
-phrasing.
+Each chapter of the work plan that names a theme, such as 家庭教育 but not 时间安排, becomes a section.
+``turn`` is a paragraph's index, which varies its phrasing.
 
-The author's edits are stored under the *names* of paragraphs and sections, and views/report.py
+The author's edits are stored under the names of paragraphs and sections, and views/report.py
 applies them to this draft. Every name is therefore a stored key, and changing how it is made
 detaches existing edits. The paragraph of a plan item or project is named by that record's id. A
 section's name is OPENING, OUTLOOK, a key of SECTIONS such as "projects", or a chapter's hash from
@@ -101,14 +99,14 @@ class Draft:
             yield project_paragraph(writer, project, turn)
         for turn, name in enumerate(material.categories):
             yield category_paragraph(writer, name, turn)
-        # A *former* item or project was cancelled or moved away, but the author's text refers to
+        # A former item or project was cancelled or moved away, but the author's text refers to
         # it. Its DraftParagraph(name, section, pieces) is an empty placeholder. If text is stored
         # under that name, the caller shows it in this section. Otherwise nothing is shown.
         for item in material.former_plan:
             yield DraftParagraph(item.id, self._chapter_name(item), [])
         for key in material.former_project_ids:
             yield DraftParagraph(key, "projects", [])
-        # *Folding* (themes.py) moves a "care" or "building" section with under three figures into
+        # Folding (themes.py) moves a "care" or "building" section with under three figures into
         # one shared paragraph of OTHER (其他工作), unless it would be alone there. ``kept`` names
         # the sections that must not be folded: normally those that the author changed. If she has
         # excluded OTHER, it names them all, since folded figures would vanish with that section.

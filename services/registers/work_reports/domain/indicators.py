@@ -1,12 +1,8 @@
 """The work report's sentence for the indicators that no other sentence states.
 
-For example, an office's own indicator 美丽庭院, in 户, gets the clause 美丽庭院{}户. In such a
-template, {} marks the number and [s] or [person|people] an English plural, so ``NO_MARKUP``
-replaces these brackets in names. A *suppressed* value is hidden because it could identify people.
-
-An indicator's ``kind`` is "amount" (summed over the period), "stock" (a level at its end) or
-"ratio". One with a ``register_id`` counts the rows of a custom register, or sums their ``column``.
-One with an ``organisation_id`` was defined by an office.
+For example, an office's own indicator 美丽庭院, in 户, gets the clause 美丽庭院{}户. In such a template, {}
+marks the number and [s] or [person|people] an English plural, so ``NO_MARKUP`` replaces these
+brackets in names.
 """
 
 from collections.abc import Iterable, Mapping

@@ -7,7 +7,6 @@
 <category>.sessions, .guests           all activities of a category, also those in the plan
 classes.courses, .learners             the sessions that were classes
 
-A *live* figure is referred to by its name, and gets its current value when the text is rendered.
 For example, "held.guests" is the people reached by all sessions, and "held.guests.before" the same
 for last year.
 """

@@ -1,8 +1,7 @@
 """Templates that define the work report's figures, and state them in short sentences.
 
 A ``Sentence`` has one ``Clause`` for each figure. The figure's name joins those of both, as in
-``help.calls``. Composing gives a list of *pieces*: literal text, and references to figures, whose
-current values are filled in when the text is rendered.
+``help.calls``.
 
 >>> from services.registers.work_reports.domain.pieces import render_text
 >>> sentence = Sentence("help", [

@@ -1,15 +1,14 @@
 """How the topics of the registers are joined into paragraphs, and what those are named.
 
-A *topic* is the figures of one sentence template, like ``homes``. A *theme* is the topics that
-belong in one paragraph. A paragraph's name lists the topics that it states, like
-``homes-places``, so an edit replaces exactly what its author saw. A topic that gets its first
-figure later is written beside the edited text instead of being hidden by it.
+A paragraph's name lists the topics that it states, like ``homes-places``, so an edit replaces
+exactly what its author saw. A topic that gets its first figure later is written beside the edited
+text instead of being hidden by it.
 
-Sections that would have a single line share one paragraph under "Other work", whose name says so:
-``other-places-indicators``.
+Sections that would have a single line are folded into one paragraph under "Other work", whose name
+says so: ``other-places-indicators``.
 
-Moving a section there is called *folding*. Edits are stored under paragraph names, so renaming a
-topic detaches them. A topic's name must not contain a hyphen.
+Edits are stored under paragraph names, so renaming a topic detaches them. A topic's name must not
+contain a hyphen.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence

@@ -3,7 +3,7 @@
 Labels are (Chinese, English) pairs, so ``label[english]`` picks one with a bool. Likewise, ``[cell]
 * compared`` adds last year's column only if that year has data.
 
-A rendered *sentence* has its ``text``, its ``pieces`` ({text, figure name or None}) and its
+A rendered sentence has its ``text``, its ``pieces`` ({text, figure name or None}) and its
 ``figures`` ({name, value, unit, source}). A figure is named like "held.sessions". A breakdown's row
 is {name, now, before}, with this year's and last year's totals by the keys of _MEASURES.
 """

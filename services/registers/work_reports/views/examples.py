@@ -3,11 +3,8 @@
 The paragraph of a plan item, project or category names up to MAX_ACTIVITIES examples: the
 activities that reached the most people.
 
-- A *link* is the id of something that an activity belongs to. A statistics row's ``ids`` holds the
-  activity's own id and then its links.
-- An activity's *owners* are the plan items and projects that it counts towards. Without any, it is
-  an example for its category (``kind``).
-- A *group* (``Sums``) is the total of several rows, with what they share under ``_id``.
+An activity without an owner is an example for its category (``kind``). A fact row's ``ids`` holds
+the activity's own id, and then its links: the ids of what it belongs to.
 
 For example, if the 300 largest sessions all belong to one plan item, they fill only that item's
 paragraph. ``candidate_ids`` then queries again for the paragraphs that still lack examples.

@@ -1,18 +1,8 @@
 """Load the records for a work report's draft, in a fixed number of queries.
 
-- The *material* is what the text describes: plan items, projects, honours and activities.
-- A *fact* is a live figure that the text can contain, named like ``<activity id>.guests``. *Guests*
-  are the people whom an activity reached.
-- A *highlight* is an activity that a paragraph names as an example; see examples.py.
-- A *class* is an activity that also counts as a course. Its course rows have the kind LOGGED.
-- A *former* plan item or project has left the report, but edited text still refers to it. For
-  example, a coordinator rewords an item's paragraph and then cancels the item. The item is still
-  loaded, so that the figures in that paragraph keep their values.
-
-``scope.held`` and ``Examples`` return *groups* of summed rows. A group's ``_id`` has the category
-(``kind``) and, where needed, the linked ids (``links``). Its ``rows`` counts sessions or courses,
-and its ``people`` the guests. An activity's *owners* are the plan items and projects that it counts
-towards. A *duty* (值班) is a standing rota, and "held" names the opening paragraph.
+Edited text may refer to records that have left the report. For example, a coordinator rewords an
+item's paragraph and then cancels the item. The item is still loaded, so that the figures in that
+paragraph keep their values.
 """
 
 from collections import Counter, defaultdict

@@ -3,18 +3,9 @@
 A paragraph expands the sentence of the same name, or joins the sentences that its name lists.
 Edited text replaces both the paragraph and those sentences.
 
-A *sentence* is a template from domain/yearly.py, such as ``held``. Its *figures* are statistics
-with names like ``held.sessions``. Text is a list of *pieces*, each either plain text or a reference
-to a figure, so the numbers stay live after an edit. A *fact* is a figure's value with its labels,
-its source and the URL of the rows behind it (``lines``).
-
 ``Report.record`` holds the coordinator's changes: ``texts`` (edited wording), ``own`` (added
 paragraphs), ``left`` (paragraphs left out), ``placed`` (paragraphs moved to another section) and
 ``sent`` (the submitted snapshot).
-
-A *topic* is a sentence that can share a paragraph: ``topics_in("homes-places")`` gives two, and the
-name of any other kind of paragraph gives none. *Former* plan items and projects have left the
-report, but edited text still quotes them; ``_records.former`` is (items, projects).
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -153,7 +144,7 @@ class Report:
         venue_types = own_types(self.organisation["path"], self.context)
         written[written.index(yearly.HOMES)] = yearly.homes_sentence(venue_types)
         readings = self.scope.readings(self.scope.indicators)
-        # The wording differs if a value comes from *returns*, which lower organisations submit.
+        # The wording differs if a value comes from returns, which lower organisations submit.
         if any(readings[clause.name].has_returns for clause in yearly.OTHERS.clauses):
             written[written.index(yearly.OTHERS)] = yearly.OTHERS_FROM_RETURNS
         answers = {

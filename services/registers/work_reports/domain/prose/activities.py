@@ -5,10 +5,6 @@ In March, 村妇联 held “义诊” at 礼堂 together with 镇卫生院, reac
 
 ``paragraph`` is the name of a plan item's, project's or category's paragraph. ``turn`` picks among
 equivalent phrasings, so that neighbouring sentences differ. "guests" are the people reached.
-
-A ``Text`` is a list of strings and references to live figures. ``writer.figure(name, zh, en)`` puts
-such a reference at the {} of a template, and ``writer.t`` picks the language. A *duty* (值班) is a
-standing rota, whose shifts are counted as sessions.
 """
 
 from calendar import month_name

@@ -3,13 +3,10 @@
 2026年，村妇联围绕“助老行动”等工作，共开展各类活动2场（同比增长100%），服务群众384人次。
 共有1名志愿者参与志愿服务，累计出勤1人次，服务时长2小时。现将有关情况总结如下。
 
-A ``Text`` is a list of strings and references to live figures, such as "held.guests" (the people
-reached). The suffix ".before" gives last year's value. ``writer.clause`` is empty if its figure is
-zero, whereas ``writer.figure`` always writes it. ``prefix`` leaves an empty text empty.
+``writer.clause`` is empty if its figure is zero, whereas ``writer.figure`` always writes it. A
+figure's name with the suffix ".before" gives last year's value.
 
-``material.half`` is 1, 2 or None for the whole year, and ``material.as_of`` is today while the
-period is running. A *duty* (值班) is a standing rota, and a *class* is training recorded as an
-ordinary activity. Both count as sessions.
+Duty shifts (值班), and classes that were recorded as ordinary activities, count as sessions.
 """
 
 from services.registers.work_reports.domain.outline import OPENING

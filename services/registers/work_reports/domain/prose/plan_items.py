@@ -4,13 +4,8 @@
 Under “助老行动”, the federation held 2 sessions and reached 384 people. The result was 66.7% of
 the annual target for sessions held. In March, …
 
-``turn`` is the item's index, which picks among equivalent phrasings. A *class* is training that was
-recorded as an ordinary activity. "guests" are the people reached.
-
-A ``Text`` is a list of strings and references to live figures, named like "<item id>.sessions".
-``writer.clause`` is empty if its figure is zero, whereas ``writer.figure`` always writes it.
-``writer.stated`` names the figures of earlier paragraphs. A target is counted from activities
-unless it has an ``indicator``; ``wanted`` is its goal and ``behind`` its shortfall.
+``turn`` is the item's index, which picks among equivalent phrasings. ``writer.clause`` is empty if
+its figure is zero, whereas ``writer.figure`` always writes it.
 """
 
 import re

@@ -2,13 +2,9 @@
 
 ``themes.py`` decides which topics share a paragraph, and ``statements.py`` has their words.
 
-A *topic* is a group of figures, such as "help". A *statement* words some of them as one sentence,
-and its *link* is the opening that joins it to the sentence before, such as 同时. A *lead* is the
-short Chinese phrase that heads a paragraph.
-
-A ``Text`` is a list of strings and references to live figures. A ``Clause`` defines one figure, and
-an ``Item`` is its wording within a statement. A figure's value is None if it is *suppressed*,
-because it could identify people.
+Each statement words some of a topic's figures as one sentence. A link, such as 同时, joins it to the
+sentence before, and a short Chinese lead heads the paragraph. A suppressed figure has the value
+None.
 """
 
 from collections import Counter
@@ -45,7 +41,7 @@ def topic_paragraphs(
         text = _state(writer, clauses, is_dated=not (writer.is_english and sections[name] in begun))
         begun.add(sections[name])
         if text and sections[name] == "honours":
-            # *Awards* are made by the organisations, and *honours* are received by them.
+            # Awards are made by the organisations, and honours are received by them.
             awards = [key for key in clauses if not key.startswith("honours.")]
             text += awards_made(writer, topics, sum(map(writer.value, awards)))
         records: list[Citation] = []
