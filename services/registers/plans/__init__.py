@@ -10,8 +10,9 @@ item can be part of a *long-term item*, which belongs to a plan of several years
 
 The text is a list of *blocks*: headings, paragraphs and tables. A block's *marker* is its
 numbering, and its *level* is 1 for the outermost sections and 0 for unnumbered text. A *run-in*
-block continues the paragraph before it: （一）加强培训。全年举办10期。 is a heading with the marker （一）, followed
-by run-in prose. A *schedule* line only names a time, such as 3月：, and dates the work below it.
+block continues the paragraph before it: （一）加强培训。全年举办10期。 is a heading with the marker
+（一）, followed by run-in prose. A *schedule* line only names a time, such as 3月：, and dates the
+work below it.
 
 Importing a pasted text or a Word file takes three steps:
 

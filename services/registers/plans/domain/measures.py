@@ -1,7 +1,8 @@
 """Match a target in a plan's words with an indicator or a counted figure.
 
-完成两癌筛查8000人 matches the preset indicator "screened". 举办讲座30场 matches "sessions", which is counted
-from activities. If nothing matches, ``new_name`` and ``new_kind`` propose a new indicator.
+完成两癌筛查8000人 matches the preset indicator "screened". 举办讲座30场 matches "sessions", which
+is counted from activities. If nothing matches, ``new_name`` and ``new_kind`` propose a new
+indicator.
 
 For 举办培训班10期, a target's ``subject`` is 培训班, its ``quantity`` 10期, its ``unit`` 期, and
 ``source.words`` the whole clause. The user reviews every match.

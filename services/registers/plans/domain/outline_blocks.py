@@ -1,7 +1,8 @@
 """Divide a plan's paragraphs into headings, prose, schedule lines and tables.
 
-For example, （一）加强培训。全年举办10期。 becomes a heading and run-in prose. The patterns see text after
-``mask_quotes``, so they have ASCII commas and colons. In widths, a Chinese character counts twice.
+For example, （一）加强培训。全年举办10期。 becomes a heading and run-in prose. The patterns see
+text after ``mask_quotes``, so they have ASCII commas and colons. In widths, a Chinese character
+counts twice.
 """
 
 import re

@@ -1,8 +1,8 @@
 """Decide which lines of a plan are headings, and their levels, by comparing similar lines.
 
-Lines are similar if they are numbered in the same style: 一、 and 二、 have the style "han". A heading
-without a number is given one of the ``UNNUMBERED`` styles. Stock headings, which many plans use,
-such as 指导思想, are recognised by their words.
+Lines are similar if they are numbered in the same style: 一、 and 二、 have the style "han". A
+heading without a number is given one of the ``UNNUMBERED`` styles. Stock headings, which many plans
+use, such as 指导思想, are recognised by their words.
 
 In widths, a Chinese character counts twice.
 """

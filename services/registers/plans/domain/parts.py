@@ -1,7 +1,7 @@
 """Find the parts of a file: a covering notice, last year's review, and one or several plans.
 
-A file titled 2030年工作总结 may go on to a heading 2031年工作计划. It then has two parts, a review and a
-plan, so that last year's results need not be read as targets.
+A file titled 2030年工作总结 may go on to a heading 2031年工作计划. It then has two parts, a review
+and a plan, so that last year's results need not be read as targets.
 
 Below a schedule line such as 12月, 工作总结 is planned work and begins no review.
 """

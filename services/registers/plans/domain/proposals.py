@@ -1,7 +1,7 @@
 """Turn an outline's items and targets into a draft's proposals, and match their measures.
 
-For example, 举办讲座30场 becomes a target of 30 in the measure "sessions". An empty measure leaves the
-choice to the user. A proposal's key is its index in the outline, as a string.
+For example, 举办讲座30场 becomes a target of 30 in the measure "sessions". An empty measure leaves
+the choice to the user. A proposal's key is its index in the outline, as a string.
 """
 
 import re

@@ -1,8 +1,8 @@
 """A plan under review: the proposals read from its text, and a coordinator's decisions on them.
 
-Importing a text creates a ``Draft``. From 举办讲座30场 it proposes an item with a target of 30 sessions.
-The user may repair the reading, and then confirms proposals in ``Decisions``. Proposals are keyed
-by numbers written as strings.
+Importing a text creates a ``Draft``. From 举办讲座30场 it proposes an item with a target of 30
+sessions. The user may repair the reading, and then confirms proposals in ``Decisions``. Proposals
+are keyed by numbers written as strings.
 """
 
 import re

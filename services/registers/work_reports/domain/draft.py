@@ -1,7 +1,7 @@
 """Assemble a work report's sections and paragraphs. The ``prose`` package has their wording.
 
-Each chapter of the work plan that names a theme, such as 家庭教育 but not 时间安排, becomes a section.
-``turn`` is a paragraph's index, which varies its phrasing.
+Each chapter of the work plan that names a theme, such as 家庭教育 but not 时间安排, becomes a
+section. ``turn`` is a paragraph's index, which varies its phrasing.
 
 The author's edits are stored under the names of paragraphs and sections, and views/report.py
 applies them to this draft. Every name is therefore a stored key, and changing how it is made

@@ -1,7 +1,7 @@
 """A plan's headings as the report uses them: only one that names a theme is repeated.
 
-二、家庭教育 gives the theme 家庭教育. 三、2026年重点工作 gives none, because it consists only of the generic words
-listed below.
+二、家庭教育 gives the theme 家庭教育. 三、2026年重点工作 gives none, because it consists only of
+the generic words listed below.
 """
 
 import re

@@ -1,8 +1,8 @@
 """The work report's sentence for the indicators that no other sentence states.
 
-For example, an office's own indicator 美丽庭院, in 户, gets the clause 美丽庭院{}户. In such a template, {}
-marks the number and [s] or [person|people] an English plural, so ``NO_MARKUP`` replaces these
-brackets in names.
+For example, an office's own indicator 美丽庭院, in 户, gets the clause 美丽庭院{}户. In such a
+template, {} marks the number and [s] or [person|people] an English plural, so ``NO_MARKUP``
+replaces these brackets in names.
 """
 
 from collections.abc import Iterable, Mapping

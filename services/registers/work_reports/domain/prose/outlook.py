@@ -4,8 +4,8 @@
 Under “关爱服务”, the plan includes “助老行动” (a target of 3 sessions, by the end of March)
 and “暖冬行动” (a target of 5 sessions).
 
-An item's heading in the plan is a theme (关爱服务), a general list of tasks (重点工作) or an arrangement
-(时间安排).
+An item's heading in the plan is a theme (关爱服务), a general list of tasks (重点工作) or an
+arrangement (时间安排).
 """
 
 from calendar import month_name

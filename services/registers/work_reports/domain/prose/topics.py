@@ -2,8 +2,8 @@
 
 ``themes.py`` decides which topics share a paragraph, and ``statements.py`` has their words.
 
-Each statement words some of a topic's figures as one sentence. A link, such as 同时, joins it to the
-sentence before, and a short Chinese lead heads the paragraph. A suppressed figure has the value
+Each statement words some of a topic's figures as one sentence. A link, such as 同时, joins it to
+the sentence before, and a short Chinese lead heads the paragraph. A suppressed figure has the value
 None.
 """
 
