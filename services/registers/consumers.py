@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 
 import services.registers.case_catalogue.cases  # noqa: F401 (registers the confidential types)
-from services.registers.awards.cases.nominations import refresh_summaries, update_nominations
+from services.registers.awards.cases.service_summaries import refresh_summaries, update_nominations
 from services.registers.case_catalogue.operations import follow_moves
 from services.registers.committee.cases.records import follow_profiles
 from services.registers.context import Context

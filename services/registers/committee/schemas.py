@@ -2,7 +2,7 @@
 
 from marshmallow import fields, validate
 
-from services.registers.committee.cases import records
+from services.registers.committee.cases.fields import NAME, SEAT_FIELDS, TERM_FIELDS, WORKPLACE
 from shared.cases.schemas import input_schema
 from shared.web.schema_fields import Day, input_field, patch_field
 from shared.web.schemas import Id, Input, QueryNumber
@@ -11,16 +11,16 @@ MAX_MEMBERS = 1000
 _CONTINUING = Input.from_dict(
     {
         "member_id": Id(required=True),
-        **{field.name: patch_field(field) for field in records.SEAT_FIELDS},
+        **{field.name: patch_field(field) for field in SEAT_FIELDS},
     },
     name="ContinuingMember",
 )
-_NEWCOMER = input_schema("elected_member", (records.NAME, *records.SEAT_FIELDS, records.WORKPLACE))
+_NEWCOMER = input_schema("elected_member", (NAME, *SEAT_FIELDS, WORKPLACE))
 
 
 HANDOVER = Input.from_dict(
     {
-        **{field.name: input_field(field) for field in records.TERM_FIELDS},
+        **{field.name: input_field(field) for field in TERM_FIELDS},
         **{
             name: fields.List(
                 fields.Nested(row), load_default=list, validate=validate.Length(max=MAX_MEMBERS)

@@ -2,9 +2,19 @@
 
 from functools import partial
 
-from services.registers.awards.domain import BACKGROUND, LEVELS, NOMINEE_TYPES
+from services.registers.awards.domain import (
+    BACKGROUND,
+    LEVELS,
+    NOMINEE_TYPES,
+)
 from services.registers.context import Context
-from shared.cases import CaseField, FormGroup, Layout, ListColumn, Sensitivity
+from shared.cases import (
+    CaseField,
+    FormGroup,
+    Layout,
+    ListColumn,
+    Sensitivity,
+)
 from shared.cases.fields import Options
 from shared.security.auth import Identity
 
@@ -220,5 +230,17 @@ LAYOUT = Layout(
             ("sex", "birth_date", "ethnicity", "political_status", "education", "career"),
         ),
         FormGroup(("曾获荣誉", "Earlier honours"), ("earlier_honours",)),
+    ),
+)
+
+PHOTO = CaseField(
+    name="photo",
+    zh="照片",
+    en="photo",
+    kind="file",
+    photo_side=600,
+    hint=(
+        "只印在推荐表上，不会公示。再次上传即可更换。",
+        "Only for the nomination form; never published. Upload another to replace it.",
     ),
 )

@@ -1,45 +1,38 @@
-"""Nominations (推荐): review by level, vetting, public notice, award and revocation.
+"""Nominations (推荐), from the review by each level to public notice, award and revocation.
 
-A nomination belongs to a *round* (``award`` in the code), which its *host* organisation runs. In a
-county's round, a villager's nomination is reviewed by her village and then her town. The county
-vets it, publishes a notice with her consent, and makes the award once the notice has ended.
-
-Stored keys that are not form fields:
-
-- ``pending_levels``: the organisations that have yet to review it, lowest first.
-- ``service_ids``: the linked volunteer or the group's members, whose hours count.
-- ``nominee_ids``: those, plus volunteers with the name of a nominee who was entered without an
-  account. They are used to find duplicates and conflicts of interest.
-- ``name_key``: the name reduced to letters and digits, for comparison.
-- ``summary_request``: the number of the latest request to the hours service for the nominee's
-  totals (the *summary*). Replies to earlier requests are ignored.
-
-``service_as_of`` is the time of the stored summary. While it is None, a nomination with linked
-volunteers cannot be published or awarded. ``open_objections`` counts the undecided objections.
-``until`` is the day from which a family or group may win the title again.
-
-PENDING has the four states from "nominated" to "on_notice", and ACTIVE adds "awarded". Hooks edit
-``change.record`` in place; ``change.before`` is empty for a new nomination.
+``award`` is the round that a nomination belongs to. ``open_objections`` counts its undecided
+objections, and ``until`` is the day from which a family or group may win the title again.
+``../store.py`` lists the other stored keys that are not form fields.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
-from contextlib import suppress
+from collections.abc import Iterator
 from dataclasses import replace
-from datetime import date, datetime
-from functools import partial
+from datetime import date
 
 from pymongo.client_session import ClientSession
 
 from services.registers.awards import domain as awards_domain
+from services.registers.awards.cases.consent import (
+    CONSENT,
+    EVIDENCE,
+    RECORD_CONSENT,
+    VETTED,
+    WITHDRAW_CONSENT,
+    confirmation_field,
+    require_confirmation,
+)
 from services.registers.awards.cases.nomination_fields import (
     FIELDS,
     GROUP_ONLY,
     LAYOUT,
     OPINION,
     PERSON_ONLY,
+    PHOTO,
 )
+from services.registers.awards.cases.nominee_details import identify_nominee
 from services.registers.awards.cases.nominees import nominee_conditions
 from services.registers.awards.cases.policies import NominationPolicy
+from services.registers.awards.cases.reviews import record_review, start_review
 from services.registers.awards.domain import (
     ACTIVE,
     BACKGROUND,
@@ -47,7 +40,7 @@ from services.registers.awards.domain import (
     PENDING,
     HeldHonour,
 )
-from services.registers.awards.store import PHOTO_STEP, levels_below_host, same_birth_condition
+from services.registers.awards.store import PHOTO_STEP, same_birth_condition
 from services.registers.context import Context
 from services.registers.figures.cases import replace_fact_rows
 from services.registers.figures.domain.office_rows import award_rows
@@ -65,47 +58,12 @@ from shared.cases import (
 )
 from shared.cases.refusals import (
     EncryptionNotConfigured,
-    FieldMissing,
-    NoSuchCase,
-    StepTaken,
-    UnknownPerson,
 )
 from shared.cases.schemas import REASON
 from shared.conditions import Unmet, as_warnings
-from shared.contracts.envelope import Event
-from shared.contracts.hours_rewards import ServiceSummarised
 from shared.contracts.registers_awards import (
     HonourDecided,
     ServiceSummaryRequested,
-    VolunteerNominated,
-)
-
-_SUMMARY_FIELDS = ("minutes", "star", "training_minutes", "trainings", "service_as_of")
-
-
-EVIDENCE = (
-    CaseField(
-        name="evidence",
-        zh="书面材料",
-        en="supporting document",
-        minimum=2,
-        hint=(
-            "请填写书面材料的名称、日期或文号。",
-            "Enter the document's title, date or reference.",
-        ),
-    ),
-    CaseField(name="file", zh="扫描件", en="scan", kind="file", required=False),
-)
-_PHOTO = CaseField(
-    name="photo",
-    zh="照片",
-    en="photo",
-    kind="file",
-    photo_side=600,
-    hint=(
-        "只印在推荐表上，不会公示。再次上传即可更换。",
-        "Only for the nomination form; never published. Upload another to replace it.",
-    ),
 )
 
 
@@ -205,7 +163,8 @@ def _nominate(change: CaseChange) -> None:
     record |= {field.name: field.blank for field in FIELDS if field.name not in record}
     record |= round_details(award) | {"summary_request": 0, "open_objections": 0}
     awards_domain.check_public_text(record)
-    _identify_nominee(change)
+    identify_nominee(change)
+    _refuse_duplicate(change)
     if change.by.volunteer_id in record["service_ids"]:
         record["source"] = "self"
     else:
@@ -224,84 +183,10 @@ def _check_limits(change: CaseChange) -> None:
         raise awards_domain.TooManyNominations(limit=awards_domain.MAX_PER_VOLUNTEER)
 
 
-def _identify_nominee(change: CaseChange) -> None:
-    """Validate the nominee's details, derive the people concerned and refuse a duplicate."""
-    record = change.record
-    is_person = change.record["nominee_type"] == "person"
-    inapplicable_fields = GROUP_ONLY if is_person else PERSON_ONLY
-    for name in inapplicable_fields:
-        if record.get(name):
-            raise awards_domain.WrongNomineeType(field=name)
-    if record["volunteer_id"]:
-        _copy_profile(change)
-    record["name_key"] = awards_domain.comparable(record["name"])
-    if not (record["name_key"] and record["organisation_id"]):
-        raise FieldMissing(field="organisation_id" if record["name_key"] else "name")
-    if record["birth_date"] and not "1900" <= record["birth_date"] <= change.today.isoformat():
-        raise awards_domain.NomineeBirthDateImpossible(field="birth_date")
-    change.move_to(record["organisation_id"])
-    members = (row["member_id"] for row in record["nominee_members"])
-    ids = sorted({*filter(None, (record["volunteer_id"], *members))})
-    if ids != record.get("service_ids"):
-        record |= dict.fromkeys(_SUMMARY_FIELDS)
-    record |= {"service_ids": ids, "nominee_ids": ids}
-    if not record["volunteer_id"]:
-        name = record["name"].removesuffix(awards_domain.FAMILY_SUFFIX)
-        record["nominee_ids"] = ids + change.context.store.awards.namesakes(
-            name, record["organisation_path"], record["birth_date"]
-        )
-    _refuse_duplicate(change, *ACTIVE)
-
-
-def _copy_profile(change: CaseChange) -> None:
-    record = change.record
-    before = change.before
-    person = change.context.store.copies.person(record["volunteer_id"])
-    is_new = record["volunteer_id"] != before.get("volunteer_id")
-    is_self = record["volunteer_id"] == change.by.volunteer_id
-    # Checked first, because the later errors would disclose facts about a stranger.
-    may_name = person and (is_self or change.by.reaches("organiser", person["organisation_path"]))
-    if is_new and not (may_name and person["status"] != "left"):
-        raise UnknownPerson(field="volunteer_id")
-    known_names = ("", person["name"], "" if is_new else before["name"])
-    if awards_domain.comparable(record["name"]) not in map(awards_domain.comparable, known_names):
-        raise awards_domain.NomineeNameDiffers(field="name")
-    # For a linked volunteer these come with the summary, so the form's values are ignored.
-    record |= {name: None if is_new else before[name] for name in ("sex", "birth_date")}
-    record["name"] = person["name"]
-    if is_new:
-        record["organisation_id"] = person["organisation_id"]
-    if is_new and not is_self:
-        change.publish(
-            VolunteerNominated,
-            nomination_id=record["_id"],
-            volunteer_id=person["_id"],
-            title=record["honour"],
-        )
-
-
-def _refuse_duplicate(change: CaseChange, *states: str) -> None:
-    where = {"award_id": change.record["award_id"], "status": {"$in": states}}
-    for other in _find_same_nominee(change.record, where, change.context, change.session):
-        raise awards_domain.AlreadyNominated(number=other["number"])
-
-
-def start_review(change: CaseChange) -> None:
-    """Queue the levels below the host. An organisation does not review its own nomination."""
-    record = change.record
-    path = change.record["organisation_path"]
-    levels = levels_below_host(record, change.context.store.copies)
-    if levels is None:
-        raise awards_domain.OutsideRound(
-            field="volunteer_id" if record["volunteer_id"] else "organisation_id"
-        )
-    is_nominee = change.by.volunteer_id in record["nominee_ids"]
-    # A village coordinator's new nomination of a villager goes straight to the town. If she
-    # nominates herself, or an edit restarts the review, the village reviews it too.
-    if not (change.before or is_nominee) and path in change.by.paths("coordinator"):
-        levels = levels[1:]
-    record |= {"pending_levels": levels, "status": "nominated" if levels else "reviewed"}
-    record |= {"reviews": [], "vetted": None, "has_consent": False, "notice_from": None}
+def _refuse_duplicate(change: CaseChange) -> None:
+    where = {"award_id": change.record["award_id"], "status": {"$in": ACTIVE}}
+    if others := _find_same_nominee(change.record, where, change.context, change.session):
+        raise awards_domain.AlreadyNominated(number=others[0]["number"])
 
 
 def _edit(change: CaseChange) -> None:
@@ -310,7 +195,8 @@ def _edit(change: CaseChange) -> None:
     before = change.before
     _lock_and_get_round(change)
     awards_domain.check_public_text(record)
-    _identify_nominee(change)
+    identify_nominee(change)
+    _refuse_duplicate(change)
     # BACKGROUND fields, such as education, are only printed on the form and restart nothing.
     changed = {name for name in before if record[name] != before[name]} - {*BACKGROUND}
     is_other_account = before["volunteer_id"] and "volunteer_id" in changed
@@ -337,46 +223,6 @@ def request_summary(change: CaseChange) -> None:
         )
 
 
-# Transitions.
-
-
-def record_review(change: CaseChange) -> None:
-    """Record the opinion of the lowest pending level, or of the higher one that acts for it."""
-    record = change.record
-    copies = change.context.store.copies
-    pending = record["pending_levels"]
-    reached = [
-        level_id
-        for level_id in (*pending, record["host_id"])
-        if change.by.reaches("coordinator", copies.known_organisation(level_id)["path"])
-    ]
-    # The opinion is that of the highest level which the caller coordinates. If a town reviews
-    # before its village, both are done.
-    review = {"level_id": reached[-1], "reviewer_id": change.by.volunteer_id}
-    record["reviews"].append(
-        review | {"opinion": change.values["opinion"], "day": change.today.isoformat()}
-    )
-    record["pending_levels"] = [level_id for level_id in pending if level_id not in reached]
-    if reached[-1] == record["host_id"] or not record["pending_levels"]:
-        record |= {"status": "reviewed", "pending_levels": []}
-
-
-def require_confirmation(change: CaseChange) -> None:
-    if not change.values["confirmed"]:
-        raise awards_domain.ConfirmationMissing(field="confirmed")
-
-
-def _give_consent(change: CaseChange) -> None:
-    require_confirmation(change)
-    change.record["has_consent"] = True
-
-
-def _withdraw_consent(change: CaseChange) -> None:
-    change.record["has_consent"] = False
-    if change.record["status"] == "on_notice":
-        change.record |= {"status": "vetted", "notice_from": None}
-
-
 def _rule_conditions(
     nomination: Record, context: Context, session: ClientSession | None
 ) -> Iterator[Unmet]:
@@ -401,6 +247,9 @@ def _award_conditions(
 ) -> Iterator[Unmet]:
     yield from nominee_conditions(nomination, context, session)
     yield from _rule_conditions(nomination, context, session)
+
+
+# Transitions.
 
 
 def _publish(change: CaseChange) -> None:
@@ -460,45 +309,6 @@ def _erase(change: CaseChange) -> None:
     change.record |= change.context.store.awards.erase_details(change.record, change.session)
 
 
-def _confirmation(zh: str, en: str) -> CaseField:
-    return CaseField(name="confirmed", zh=zh, en=en, kind="yes")
-
-
-CONSENT = Transition(
-    "consent",
-    "同意公开",
-    "Consent to publication",
-    sources=PENDING,
-    when=lambda record: not record["has_consent"],
-    role="volunteer",
-    access=Access.METADATA,
-    inputs=(
-        _confirmation(
-            "我同意在公开网页上公示我的姓名、单位、主要事迹和评选结果",
-            "I agree that my name, workplace, achievements and result may appear on a public page",
-        ),
-    ),
-    on_apply=_give_consent,
-)
-RECORD_CONSENT = replace(
-    CONSENT,
-    name="record_consent",
-    zh="登记书面同意",
-    en="Record written consent",
-    role="organiser",
-    inputs=(
-        _confirmation(
-            "被推荐对象（未满14周岁的由监护人）已单独同意公开姓名、单位、主要事迹和评选结果",
-            "the nominee (under 14, a guardian) has separately agreed to the publication of their "
-            "name, workplace, achievements and result",
-        ),
-        *EVIDENCE,
-    ),
-)
-VETTED = _confirmation(
-    "已核实材料，并征求公安、纪检监察等部门意见，未发现问题",
-    "the details are verified, and the police and disciplinary checks raised no concerns",
-)
 NOMINATIONS: CaseType = CaseType(
     "nomination",
     ("评选推荐", "Nominations"),
@@ -565,7 +375,7 @@ NOMINATIONS: CaseType = CaseType(
             on_apply=_award,
         ),
         replace(ATTACH, sources=ACTIVE),
-        Transition(PHOTO_STEP, "上传照片", "Add photo", sources=ACTIVE, inputs=(_PHOTO,)),
+        Transition(PHOTO_STEP, "上传照片", "Add photo", sources=ACTIVE, inputs=(PHOTO,)),
         Transition(
             # This needs no hook: ``on_save`` requests a new summary after every transition.
             "refresh",
@@ -583,24 +393,7 @@ NOMINATIONS: CaseType = CaseType(
             inputs=(REASON,),
             description=("请写明不予入选的理由。", "Say why this nomination is rejected."),
         ),
-        Transition(
-            "withdraw_consent",
-            "撤回公开同意",
-            "Withdraw consent",
-            sources=(*ACTIVE, "revoked"),
-            when=lambda record: record["has_consent"],
-            role="volunteer",
-            access=Access.METADATA,
-            inputs=(replace(REASON, required=False, minimum=0),),
-            on_apply=_withdraw_consent,
-            description=(
-                "被推荐对象不再同意公开姓名和事迹的，在此撤回。正在进行的公示随即撤下。",
-                (
-                    "Use this if the nominee withdraws consent to publishing her name and deeds. "
-                    "A running notice is taken down at once."
-                ),
-            ),
-        ),
+        WITHDRAW_CONSENT,
         Transition(
             "withdraw",
             "撤回推荐",
@@ -635,7 +428,7 @@ NOMINATIONS: CaseType = CaseType(
             sources=(*ACTIVE, "rejected", "withdrawn", "revoked"),
             when=lambda record: not record["volunteer_id"],
             inputs=(
-                _confirmation(
+                confirmation_field(
                     "应被推荐对象要求，永久删除本推荐的姓名、文字和附件；尚未决定的推荐随之撤回",
                     "at the nominee's request, permanently delete this nomination's name, text and "
                     "files, and withdraw it if it is pending",
@@ -672,44 +465,3 @@ NOMINATIONS: CaseType = CaseType(
         "Nominate someone for an award, and follow the review here.",
     ),
 )
-
-
-def update_nominations(events: Sequence[Event], *, context: Context) -> None:
-    """Store service summaries, and revoke awards whose honour was revoked. Safe to rerun."""
-    nominations = CaseRepository(NOMINATIONS, context)
-    for event in events:
-        data = event["data"]
-        with suppress(NoSuchCase, StepTaken):  # not from a round, or already revoked
-            if event["type"] == ServiceSummarised.type:
-                nominations.update(data["nomination_id"], partial(_store_summary, event), by=SYSTEM)
-            else:
-                nominations.apply(
-                    data["honour_id"], "revoke", {"reason": data["reason"]}, by=SYSTEM
-                )
-
-
-def refresh_summaries(
-    volunteer_ids: Iterable[str], context: Context, *, may_have_fallen: bool = False
-) -> None:
-    """Request the totals again for these people's pending nominations. Safe to rerun.
-
-    Totals that may have fallen are not relied on until the new ones arrive.
-    """
-
-    def refresh(change: CaseChange) -> None:
-        if change.record["status"] in PENDING:
-            request_summary(change)
-            if may_have_fallen:
-                change.record["service_as_of"] = None
-
-    for key in context.store.awards.pending_nominations_of(volunteer_ids):
-        CaseRepository(NOMINATIONS, context).update(key, refresh, by=SYSTEM)
-
-
-def _store_summary(event: Event, change: CaseChange) -> None:
-    record = change.record
-    summary = event["data"]
-    if summary["request"] == record["summary_request"] and record["status"] in PENDING:
-        personal = ("star", "trainings", "sex", "birth_date") if record["volunteer_id"] else ()
-        record |= {name: summary[name] for name in ("minutes", "training_minutes", *personal)}
-        record["service_as_of"] = datetime.fromisoformat(event["time"])

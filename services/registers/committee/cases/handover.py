@@ -9,7 +9,8 @@ from collections.abc import Sequence
 from pymongo.client_session import ClientSession
 
 from services.registers.committee import domain
-from services.registers.committee.cases.records import MEMBERS, TERM_FIELDS, TERMS
+from services.registers.committee.cases.fields import TERM_FIELDS
+from services.registers.committee.cases.records import MEMBERS, TERMS
 from services.registers.committee.store import add_members
 from services.registers.context import Context
 from shared.cases import CaseRepository, CaseView, Record

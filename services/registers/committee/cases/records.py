@@ -1,24 +1,21 @@
 """The case types of a women's federation committee: terms, members and duties.
 
-A *term* (届) runs from one election to the next. A *member* record is one woman's seat in one term.
-It stores her name as ``title``, and her records in consecutive terms share a ``holder_id``. A
-*duty* (履职记录) is something that she did, such as attending a meeting.
-
-A term's ``ends`` is only its planned end; ``ended_on`` gives the real one. A member's ``since`` and
-``until`` are derived: her first day in office and her first day out of it. Dates are ISO strings,
-so "9999" stands for no end.
-
 Each write first locks its organisation's committee, and updates the fact rows for statistics.
 
-Hooks edit ``change.record`` in place. ``change.before`` is empty for a new record, and
-``change.transition`` is None for a creation or an edit. A transition's inputs are stored under its
-target state, as in ``member["left"]["day"]``. A *void* record was entered by mistake.
+A member's ``since`` and ``until`` are derived: her first day in office and her first day out of it.
+Dates are ISO strings, so "9999" stands for no end. A transition's inputs are stored under its
+target state, as in ``member["left"]["day"]``. A void record was entered by mistake.
 """
 
 from collections.abc import Iterable
 
 from services.registers.case_forms.cases.options import ORGANISATION_FIELD, reopen_transition
 from services.registers.committee import domain, store
+from services.registers.committee.cases.fields import MEMBER_FIELDS, MEMBER_LAYOUT, TERM_FIELDS
+from services.registers.committee.cases.member_checks import (
+    check_member,
+    check_not_future,
+)
 from services.registers.committee.views import profile_of
 from services.registers.context import Context
 from services.registers.figures.cases import replace_fact_rows
@@ -31,7 +28,6 @@ from shared.cases import (
     CaseType,
     CaseView,
     Cell,
-    FormGroup,
     Layout,
     ListColumn,
     Record,
@@ -39,9 +35,8 @@ from shared.cases import (
     Transition,
 )
 from shared.cases.context import Filter
-from shared.cases.refusals import FieldMissing, UnknownLinkedCase
+from shared.cases.refusals import UnknownLinkedCase
 from shared.contracts.volunteer_fields import ERASED_NAME
-from shared.fields import Kind
 from shared.pages import t
 
 ROSTER_URL = "/desk/committee"
@@ -51,16 +46,6 @@ DUTIES_URL = "/desk/committee-duties"
 NOT_VOID = {"status": {"$ne": "void"}}
 _COPIED_FROM_MEMBER = ("organisation_id", "term_id", "holder_id", "volunteer_id")
 _VOID = Transition("void", "作废", "Void this entry", target="void")
-
-
-def _optional_text(
-    name: str, zh: str, en: str, maximum: int = 20, kind: Kind = "text"
-) -> CaseField:
-    return CaseField(name=name, zh=zh, en=en, kind=kind, required=False, maximum=maximum)
-
-
-def _derived_day(name: str, zh: str, en: str) -> CaseField:
-    return CaseField(name=name, zh=zh, en=en, kind="date", computed=True, blank=None)
 
 
 def _lock(change: CaseChange) -> None:
@@ -81,11 +66,6 @@ def _get_parent(change: CaseChange, case_type: CaseType, field: str) -> CaseView
     raise UnknownLinkedCase(field=field)
 
 
-def _check_past(change: CaseChange, day: str | None, field: str) -> None:
-    if day and day > change.today.isoformat():
-        raise domain.InTheFuture(field=field)
-
-
 # Terms.
 
 
@@ -99,7 +79,8 @@ def _save_term(change: CaseChange) -> None:
     elif _find_others(change, DUTIES, {"term_id": term["_id"]}):
         raise domain.TermInUse(ordinal=term["ordinal"])
     for member in members:
-        member["status"] = "void" if term["status"] == "void" else member["status"]
+        if term["status"] == "void":
+            member["status"] = "void"
         member["since"], member["until"] = domain.period_of_office(member, term)
     store.save_periods(change.context.store.database, members, change.session)
     replace_fact_rows(change, domain.seat_rows(*members))
@@ -111,8 +92,8 @@ def _check_term(change: CaseChange, members: Iterable[Record]) -> None:
     organisation = change.context.store.copies.known_organisation(term["organisation_id"])
     if not change.before and organisation["status"] != "active":
         raise domain.OrganisationEnded(field="organisation_id")
-    _check_past(change, term["starts"], "starts")
-    _check_past(change, ended_on, "day")
+    check_not_future(change, term["starts"], "starts")
+    check_not_future(change, ended_on, "day")
     if term["ends"] <= term["starts"]:
         raise domain.EndsBeforeStart(field="ends", day=term["starts"])
     joined = [member["joined_on"] for member in members if member["joined_on"]]
@@ -133,31 +114,6 @@ def _void_successor(change: CaseChange) -> None:
         change, TERMS, {"previous_id": change.record["_id"], "status": "open"}
     ):
         CaseRepository.joining(change, TERMS).apply(successor["_id"], "void", by=change.principal)
-
-
-TERM_FIELDS = (
-    CaseField(
-        name="ordinal",
-        zh="届次",
-        en="term number",
-        kind="number",
-        minimum=1,
-        maximum=99,
-        unit="届",
-        hint=("只填数字。", "Enter the number only."),
-    ),
-    CaseField(name="starts", zh="选举日期", en="election date", kind="date"),
-    CaseField(
-        name="ends",
-        zh="届满日期",
-        en="planned end",
-        kind="date",
-        hint=(
-            "届满前90天，“今日”页会提醒您换届。",
-            "The Today page reminds you of the election 90 days before this date.",
-        ),
-    ),
-)
 
 
 def _term_cell(term: Record) -> Cell:
@@ -263,47 +219,16 @@ def _save_member(change: CaseChange) -> None:
     if change.transition == "void" and _find_others(change, DUTIES, {"member_id": member["_id"]}):
         raise domain.MemberInUse
     if change.transition not in ("void", "erase"):
-        _check_member(change, term)
+        check_member(change, term)
+    if change.transition not in ("void", "erase", "leave"):
+        _check_unique(change)
     if change.before and member["volunteer_id"] != change.before["volunteer_id"]:
         store.relink_duties(change.context.store.database, member, change.session)
     _update_office(term, change)
 
 
-def _check_member(change: CaseChange, term: Record) -> None:
-    member = change.record
-    if term["status"] == "void":
-        raise domain.TermVoid
-    if not (member["post"] or member["is_delegate"]):
-        raise domain.PostMissing(field="post")
-    _check_past(change, member["birth_date"], "birth_date")
-    if member["entry"] or member["joined_on"]:
-        for name in ("entry", "joined_on"):
-            if not member[name]:
-                raise FieldMissing(field=name)
-    domain.check_joining(member, term, change.today.isoformat())
-    if change.transition == "leave":
-        _check_past(change, member["left"]["day"], "day")
-        if not domain.holds_office(change.before, member["left"]["day"]):
-            raise domain.OutsideOffice(field="day")
-        return
-    _check_villages(change)
-    _check_unique(change)
-
-
-def _check_villages(change: CaseChange) -> None:
-    member = change.record
-    copies = change.context.store.copies
-    member["village_ids"] = [*dict.fromkeys(member["village_ids"])]
-    added = {*member["village_ids"]} - {*change.before.get("village_ids", ())}
-    villages = copies.organisations(sorted(added))
-    for key in added:
-        village = villages.get(key, {"status": "", "path": ""})
-        is_below = member["organisation_id"] in village["path"].split("/")
-        if not is_below or village["status"] != "active" or village["level"] != "village":
-            raise domain.VillageNotBelow(field="village_ids")
-
-
 def _check_unique(change: CaseChange) -> None:
+    """Refuse a second record of one woman in a term, by her profile or her name and details."""
     member = change.record
     before = change.before
     if all(member[name] == before.get(name) for name in ("title", "volunteer_id", "status")):
@@ -354,156 +279,18 @@ def follow_profiles(people: Iterable[Record], context: Context) -> None:
         members.update(member["_id"], update, by=SYSTEM)
 
 
-NAME = CaseField(
-    name="name", zh="姓名", en="name", kind="text", minimum=1, maximum=50, stored_as="title"
-)
-SEAT_FIELDS = (
-    CaseField(
-        name="post",
-        zh="妇联职务",
-        en="post",
-        kind="choice",
-        choices=domain.POSTS,
-        required=False,
-        blank=None,
-        hint=(
-            "只是妇女代表、不担任执委等职务的，此项不选。",
-            "Leave empty if she is only a delegate and holds no post.",
-        ),
-    ),
-    CaseField(
-        name="is_delegate", zh="妇女代表", en="delegate", kind="yes", required=False, blank=False
-    ),
-)
-WORKPLACE = _optional_text("workplace", "工作单位及职务", "workplace and job", 100, "prose")
 MEMBERS = CaseType(
     "committee_member",
     ("执委与代表", "Members and delegates"),
     store.MEMBERS,
     noun=("执委或代表", "member or delegate"),
-    fields=(
-        CaseField(name="term_id", zh="届次", en="term", kind="case"),
-        NAME,
-        WORKPLACE,
-        *SEAT_FIELDS,
-        CaseField(
-            name="volunteer_id",
-            zh="志愿者资料",
-            en="volunteer profile",
-            kind="person",
-            required=False,
-            blank=None,
-            hint=(
-                "她也是志愿者的，选上她的档案，即可显示她的服务时长。",
-                "If she is also a volunteer, choose her profile to show her hours here.",
-            ),
-        ),
-        CaseField(
-            name="phone",
-            zh="联系电话",
-            en="phone",
-            kind="phone",
-            required=False,
-            hint=(
-                "电话不会出现在名册和台账上。",
-                "The phone number does not appear on rosters or registers.",
-            ),
-        ),
-        CaseField(
-            name="birth_date",
-            zh="出生年月",
-            en="month of birth",
-            kind="date",
-            approximate=True,
-            required=False,
-            blank=None,
-            hint=("例如 1980-05", "For example, 1980-05"),
-        ),
-        _optional_text("ethnicity", "民族", "ethnic group"),
-        _optional_text("politics", "政治面貌", "political affiliation"),
-        _optional_text("education", "学历", "education"),
-        _optional_text("sector", "界别", "sector", 50),
-        CaseField(
-            name="entry",
-            zh="届中增替补",
-            en="mid-term entry",
-            kind="choice",
-            choices=domain.ENTRIES,
-            required=False,
-            blank=None,
-            hint=(
-                "届中增补或替补的才选，换届时当选的不选。",
-                (
-                    "Only for someone who joined during the term. Leave empty if she was elected "
-                    "at "
-                    "its start."
-                ),
-            ),
-        ),
-        CaseField(
-            name="joined_on",
-            zh="增替补日期",
-            en="date of entry",
-            kind="date",
-            required=False,
-            blank=None,
-        ),
-        _optional_text("entry_reason", "增替补原因", "reason for entry", 200, "prose"),
-        CaseField(
-            name="village_ids",
-            zh="联系村（社区）",
-            en="contact villages",
-            kind="ids",
-            required=False,
-            blank=[],
-            maximum=100,
-        ),
-        _derived_day("since", "任职日期", "in office from"),
-        _derived_day("until", "离任日期", "out of office from"),
-    ),
+    fields=MEMBER_FIELDS,
     states={
         "open": ("在册", "On the roster"),
         "left": ("已卸免", "Left"),
         "void": ("已作废", "Voided"),
     },
-    layout=Layout(
-        columns=(
-            "name",
-            ListColumn(
-                "seat", ("职务", "Post"), value=lambda member: Cell(t(*domain.seat_label(member)))
-            ),
-            "organisation",
-            "workplace",
-            "since",
-            "status",
-        ),
-        summary=(
-            "各级、各届的执委和代表，可逐个新增或导入名单。",
-            "Add the members and delegates of each term one by one, or import their list.",
-        ),
-        rank=lambda member: (
-            member["organisation_path"],
-            bool(member["until"]),
-            domain.roster_order(member),
-        ),
-        omitted=("term_id", "name", "post", "is_delegate", "workplace", "entry", "joined_on"),
-        form_groups=(
-            FormGroup(
-                ("联系方式和个人情况", "Contact and personal details"),
-                (
-                    "volunteer_id",
-                    "phone",
-                    "birth_date",
-                    "ethnicity",
-                    "politics",
-                    "education",
-                    "sector",
-                ),
-            ),
-            FormGroup(("届中增替补", "Mid-term entry"), ("entry", "joined_on", "entry_reason")),
-            FormGroup(("负责联系的范围", "Area of responsibility"), ("village_ids",)),
-        ),
-    ),
+    layout=MEMBER_LAYOUT,
     transitions=(
         Transition(
             "leave",
@@ -577,19 +364,24 @@ def _create_duty(change: CaseChange) -> None:
 def _save_duty(change: CaseChange) -> None:
     _lock(change)
     duty = change.record
-    if duty["status"] != "void" and (change.transition or duty["day"] != change.before.get("day")):
-        _check_past(change, duty["day"], "day")
-        seats = _find_others(change, MEMBERS, {"holder_id": duty["holder_id"]})
-        # Her last day, such as that of the election, may still have a meeting.
-        held = [
-            seat for seat in seats if seat["since"] <= duty["day"] <= (seat["until"] or duty["day"])
-        ]
-        if not held:
-            raise domain.OutsideOffice(field="day")
-        # A duty dated in another of her terms moves to her record in that term.
-        seat = next((seat for seat in held if seat["_id"] == duty["member_id"]), held[0])
+    has_new_day = duty["day"] != change.before.get("day")
+    if duty["status"] != "void" and (change.transition or has_new_day):
+        check_not_future(change, duty["day"], "day")
+        seat = _find_seat_on_day(change)
         duty |= {"member_id": seat["_id"]} | {name: seat[name] for name in _COPIED_FROM_MEMBER}
     replace_fact_rows(change, domain.duty_rows(duty))
+
+
+def _find_seat_on_day(change: CaseChange) -> CaseView:
+    """Return the member's record in the term of a duty's day, which may be another of her terms."""
+    duty = change.record
+    day = duty["day"]
+    seats = _find_others(change, MEMBERS, {"holder_id": duty["holder_id"]})
+    # Her last day, such as that of the election, may still have a meeting.
+    held = [seat for seat in seats if seat["since"] <= day <= (seat["until"] or day)]
+    if not held:
+        raise domain.OutsideOffice(field="day")
+    return next((seat for seat in held if seat["_id"] == duty["member_id"]), held[0])
 
 
 DUTIES = CaseType(

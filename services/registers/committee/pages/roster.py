@@ -10,6 +10,7 @@ from marshmallow import ValidationError
 
 from services.registers.committee import domain
 from services.registers.committee.cases import records, rosters
+from services.registers.committee.cases.fields import TERM_FIELDS
 from services.registers.committee.cases.handover import hand_over
 from services.registers.committee.cases.importing import CommitteeImporter
 from services.registers.committee.cases.records import MEMBERS_URL, ROSTER_URL, TERMS, TERMS_URL
@@ -40,7 +41,7 @@ from shared.parsing.cells import read_pasted, strip_list_marker
 from shared.refusal import Invalid
 from shared.web import allow, current
 
-_NEW_TERM = input_schema("next_term", records.TERM_FIELDS, for_form=True)
+_NEW_TERM = input_schema("next_term", TERM_FIELDS, for_form=True)
 
 
 class LineUnreadable(Invalid):
@@ -249,7 +250,7 @@ def _handover_page(key: str, context: Context) -> Response:
         back=(roster_url(term), t("名册", "Roster")),
         term_name=papers.term_title(term, context),
         form=form,
-        controls=CaseForms(TERMS, context, by).controls(records.TERM_FIELDS),
+        controls=CaseForms(TERMS, context, by).controls(TERM_FIELDS),
         members=members,
         seats=[(zh, t(zh, en)) for zh, en in choices],
     )

@@ -1,24 +1,15 @@
-"""Families in need, those due for a visit, and the pairings that open a family's record.
+"""Families in need, and the pairings that open a family's record to its helpers.
 
-A *pairing* (结对) assigns *helpers*, a volunteer or a team, to visit a family or a village. It lets
-them read that family's confidential record. Otherwise only *local* coordinators can: those of the
-family's own organisation. ``holder_id`` is the caller's id if she entered her password in this
-session, and otherwise None.
-
-Access does not follow a merge of duplicate profiles. If paired profile A is merged into B (the
-*kept* profile), a coordinator must confirm the pairing for B. That stores a *regrant* from A to B.
-
-If a whole team is paired with a family, its present members are approved at once, and a coordinator
-decides on later ones. CONFIRMED and DECLINED are the pairing's lists of their ids. ``has_children``
-turns on the safeguards: named adult visitors, a guardian's consent and a criminal record check.
-``Visitor.obstacle`` returns the error class of the first unmet condition, or None.
+The two case types are declared together because each depends on the other: a pairing gives access
+to its family, and follows the family's state. A family's ``has_children`` turns on the safeguards
+of visitors.py in all of its pairings.
 """
 
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Literal
 
-from services.registers.case_forms.cases.options import ORGANISATION_FIELD, reopen_transition
+from services.registers.case_forms.cases.options import reopen_transition
 from services.registers.context import Context
 from services.registers.families.cases.duplicates import (
     FIRST_VALUES,
@@ -26,18 +17,21 @@ from services.registers.families.cases.duplicates import (
     first_values_hash,
 )
 from services.registers.families.cases.fields import (
-    CLOSED_ON,
     FIELDS,
     FORM_GROUPS,
     INTERVAL,
-    LAST_SEEN,
     NEXT_VISIT,
+    last_seen_cell,
     update_last_seen,
 )
 from services.registers.families.cases.helper_names import helper_cells
+from services.registers.families.cases.pairing_fields import (
+    PAIRING_FIELDS,
+    PAIRING_LAYOUT,
+    team_options,
+)
 from services.registers.families.cases.policy import (
     CHILD_RETENTION,
-    VOLUNTEER,
     LocalPolicy,
     county_paths,
     local_organisations,
@@ -63,21 +57,17 @@ from shared.cases import (
     AccessRules,
     Caller,
     CaseChange,
-    CaseField,
     CaseLink,
     CasePage,
     CaseRepository,
     CaseType,
     CaseView,
     Cell,
-    FormGroup,
     Layout,
     ListColumn,
     Record,
     Transition,
 )
-from shared.cases.dates import format_day
-from shared.cases.fields import Options
 from shared.cases.indexes import WAITING_SINCE
 from shared.cases.layout import by_urgency
 from shared.cases.refusals import UnknownPerson
@@ -91,7 +81,6 @@ VISITOR_FIELDS = ("phone", "address")
 """The masked fields that a paired volunteer may reveal."""
 AGES_REVIEWED = "_ages_reviewed"
 """Set once a family's children include the people of unknown age."""
-FAMILY = CaseField(name="family_id", zh="家庭", en="family", kind="case")
 
 
 class AlreadyPaired(Conflict):
@@ -232,11 +221,6 @@ def family_helpers(families: Sequence[Record], by: Identity, context: Context) -
     return {key: Cell(t("、", ", ").join(names)) for key, names in helpers.items()}
 
 
-def last_seen_cell(case: Record) -> Cell:
-    day = case.get("last_seen") or ""
-    return Cell(format_day(day) if day else t("尚未走访", "Not visited yet"), order=day)
-
-
 _LAST_SEEN_COLUMN = ListColumn("last_seen", value=last_seen_cell)
 _NEXT_VISIT_COLUMN = ListColumn("next_due", (NEXT_VISIT.zh, NEXT_VISIT.en))
 FAMILIES = CaseType(
@@ -294,11 +278,6 @@ FAMILIES = CaseType(
     ),
 )
 FAMILY_LINK = {"family_id": CaseLink(FAMILIES, "/desk/families")}
-
-
-def team_options(by: Identity, context: Context) -> Options:
-    teams = context.store.copies.active_teams(county_paths(by.paths("coordinator"), context))
-    return [(team["_id"], team["name"]) for team in teams]
 
 
 def _create_pairing(change: CaseChange) -> None:
@@ -376,110 +355,10 @@ PAIRINGS = CaseType(
     policy=PairingPolicy(),
     retention=CHILD_RETENTION,
     editable=True,
-    fields=(
-        replace(FAMILY, required=False),
-        replace(
-            ORGANISATION_FIELD,
-            name="village_id",
-            zh="村（社区）",
-            en="village",
-            required=False,
-            blank=None,
-        ),
-        replace(VOLUNTEER, required=False, blank=None),
-        CaseField(
-            name="team_id",
-            zh="服务队",
-            en="team",
-            kind="id",
-            required=False,
-            blank=None,
-            options=team_options,
-        ),
-        CaseField(
-            name="visitors",
-            zh="走访队员",
-            en="visiting team members",
-            kind="members",
-            required=False,
-            maximum=10,
-            members=(VOLUNTEER,),
-            hint=(
-                (
-                    "不填则现有队员都可走访，以后入队的须经您确认。家中有儿童的，"
-                    "必须逐一填写走访队员。"
-                ),
-                (
-                    "Leave empty for all present members; later ones need your confirmation. "
-                    "Required if the family has children."
-                ),
-            ),
-        ),
-        CaseField(
-            name="guardian_consent",
-            zh="监护人同意以上人员走访",
-            en="a guardian consents to these visitors",
-            kind="yes",
-            required=False,
-            blank=False,
-            hint=(
-                "家中有儿童的，必须先征得监护人同意，再勾选此项。",
-                "Required if the family has children.",
-            ),
-        ),
-        replace(
-            INTERVAL,
-            blank=None,
-            hint=(
-                "不填则按家庭档案中的走访间隔；与村（社区）结对的，每30天走访一次。",
-                "Leave empty to use the family's interval, or 30 days for a village.",
-            ),
-        ),
-        LAST_SEEN,
-        CLOSED_ON,
-    ),
+    fields=PAIRING_FIELDS,
     links=FAMILY_LINK,
     list_fields=("village_id", "volunteer_id", "last_seen"),
-    layout=Layout(
-        columns=(
-            ListColumn("family_id", ("结对对象", "Family or village"), otherwise="village_id"),
-            ListColumn(
-                "helper",
-                ("志愿者或服务队", "Volunteer or team"),
-                load=lambda pairings, _, context: helper_cells(pairings, context),
-            ),
-            "organisation",
-            ListColumn("last_seen", ("本结对最近见面", "Pair last met"), value=last_seen_cell),
-            ListColumn("next_due", ("本结对下次走访", "Pairing's next visit")),
-            "status",
-        ),
-        summary=(
-            "安排志愿者或服务队与家庭、村（社区）结对。",
-            "Pair volunteers or teams with the families and villages they support.",
-        ),
-        rank=by_urgency,
-        heading=("family_id", "village_id"),
-        omitted=("volunteer_id", "every_days"),
-        form_groups=(
-            FormGroup(
-                ("改由服务队结对", "Pair a team instead"), ("team_id", "visitors"), "volunteer_id"
-            ),
-            FormGroup(
-                ("与村（社区）结对", "Pair with a village instead"), ("village_id",), "family_id"
-            ),
-            FormGroup(("走访安排", "Visiting schedule"), ("every_days",)),
-        ),
-        form_notes=(
-            (
-                "家庭和村（社区）任选其一，志愿者和服务队任选其一。",
-                "Choose a family or a village, and a volunteer or a team.",
-            ),
-            (
-                "与村（社区）结对的志愿者不能查看村里的家庭档案。",
-                "A pairing with a village does not open any family's record.",
-            ),
-        ),
-    ),
+    layout=PAIRING_LAYOUT,
     states={"open": ("结对中", "Active"), "ended": ("已结束", "Ended")},
     transitions=(
         Transition(

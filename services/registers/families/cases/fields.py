@@ -5,9 +5,21 @@ from datetime import UTC, datetime
 from typing import Any
 
 from services.registers.case_forms.cases.options import ORGANISATION_FIELD
-from services.registers.families.domain import FAMILY_TYPES
-from shared.cases import CaseField, Deadline, FormGroup, Sensitivity, calendar_days
+from services.registers.families.domain import (
+    FAMILY_TYPES,
+)
+from shared.cases import (
+    CaseField,
+    Cell,
+    Deadline,
+    FormGroup,
+    Record,
+    Sensitivity,
+    calendar_days,
+)
+from shared.cases.dates import format_day
 from shared.cases.indexes import WAITING_SINCE
+from shared.pages import t
 from shared.storage.mongo import Document
 
 # Sorts a family that was never visited as the one that has waited longest.
@@ -196,3 +208,10 @@ FORM_GROUPS = (
     ),
     FormGroup(("走访安排", "Visiting schedule"), (INTERVAL.name, "seen_before")),
 )
+
+FAMILY = CaseField(name="family_id", zh="家庭", en="family", kind="case")
+
+
+def last_seen_cell(case: Record) -> Cell:
+    day = case.get("last_seen") or ""
+    return Cell(format_day(day) if day else t("尚未走访", "Not visited yet"), order=day)

@@ -21,12 +21,11 @@ from services.registers.families.cases.concerns import (
 )
 from services.registers.families.cases.families import (
     FAMILIES,
-    FAMILY,
     FAMILY_LINK,
     PAIRINGS,
     visitable_pairings,
 )
-from services.registers.families.cases.fields import update_last_seen
+from services.registers.families.cases.fields import FAMILY, update_last_seen
 from services.registers.families.cases.policy import (
     CHILD_RETENTION,
     DAY,

@@ -25,8 +25,7 @@ _START_HELP = (
     "填阵地建成的日期。不填的，从导入当天起算作现有阵地，但不算哪一年新建的。",
     (
         "Enter the day on which the venue opened. If blank, it counts as existing from the day of "
-        "the "
-        "import, but not as newly opened."
+        "the import, but not as newly opened."
     ),
 )
 # The labels of each built-in type: Chinese first, then English, then other accepted names.
