@@ -7,6 +7,7 @@ the deadline, or a venue's last use. A postponed deadline therefore gets a new r
 """
 
 from collections import defaultdict
+from typing import NamedTuple
 
 from pymongo.client_session import ClientSession
 
@@ -26,35 +27,41 @@ from services.registers.reminders.domain import (
 )
 from services.registers.venues.cases.venues import VENUES
 from shared.cases import SYSTEM, CaseChange, CaseRepository, CaseType
+from shared.contracts.envelope import Contract
 from shared.contracts.registers import CallsDue, PlacesUnused, ProjectsDue, TasksDue
 from shared.storage.mongo import Document
-from shared.storage.outbox import OutboxEntry, outbox_entry
+from shared.storage.outbox import outbox_entry
 
-DueRecords = dict[tuple[str, str], list[tuple[Document, str]]]
-"""(record, date to store as ``reminded``) pairs by (recipient, deadline)."""
+
+class _Due(NamedTuple):
+    """A record to remind of, and the date to store as its ``reminded``."""
+
+    record: Document
+    day: str
+
+
+DueRecords = dict[tuple[str, str], list[_Due]]
+"""The records of each message, by (recipient, deadline)."""
 
 
 def send_reminders(*, context: Context) -> int:
     """Publish due reminders and return their count. Rerunning sends no duplicates."""
-    at = context.clock()
     tasks = _unscheduled_tasks(context)
-    places = _idle_places(context)
+    venues = _idle_venues(context)
     projects = _due_projects(context)
     calls = _due_calls(context)
-    for kind, event, due in (
+    for case_type, contract, messages in (
         (TASKS, TasksDue, tasks),
         (PROJECTS, ProjectsDue, projects),
         (CALLS, CallsDue, calls),
     ):
-        for (recipient_id, day), records in due.items():
-            data = {"volunteer_id": recipient_id, "titles": _titles(records), "last_day": day}
-            _remind(kind, records, outbox_entry(event, records[0][0]["_id"], data, at=at), context)
-    for (recipient_id, _), records in places.items():
-        idle = {"volunteer_id": recipient_id, "titles": _titles(records), "days": IDLE_AFTER.days}
-        _remind(
-            VENUES, records, outbox_entry(PlacesUnused, records[0][0]["_id"], idle, at=at), context
-        )
-    return len(tasks) + len(projects) + len(calls) + len(places)
+        for (recipient_id, day), due in messages.items():
+            details: Document = {"volunteer_id": recipient_id, "last_day": day}
+            _remind(case_type, due, contract, details, context)
+    for (recipient_id, _), due in venues.items():
+        details = {"volunteer_id": recipient_id, "days": IDLE_AFTER.days}
+        _remind(VENUES, due, PlacesUnused, details, context)
+    return len(tasks) + len(projects) + len(calls) + len(venues)
 
 
 def _unscheduled_tasks(context: Context) -> DueRecords:
@@ -70,7 +77,7 @@ def _unscheduled_tasks(context: Context) -> DueRecords:
         for item in items:
             if not context.store.lines.last_days([item["_id"], *assigned.get(item["_id"], ())]):
                 day = last_day(item).isoformat()
-                records[item["owner_id"], day].append((item, day))
+                records[item["owner_id"], day].append(_Due(item, day))
     return records
 
 
@@ -83,7 +90,7 @@ def _due_projects(context: Context) -> DueRecords:
     for status, field in (("open", "check_on"), ("open", "ends"), ("midway", "ends")):
         for project in _find(PROJECTS, case_store.with_milestone(status, field, *days), context):
             if (project.get("reminded") or "") < project[field]:
-                records[project["by"], project[field]].append((project, project[field]))
+                records[project["by"], project[field]].append(_Due(project, project[field]))
     return records
 
 
@@ -93,23 +100,23 @@ def _due_calls(context: Context) -> DueRecords:
     for call in _find(CALLS, case_store.calls_with_deadlines(today.isoformat()), context):
         day = next_deadline(call, today.isoformat())
         if day <= (today + DEADLINE_NOTICE).isoformat() and (call.get("reminded") or "") < day:
-            records[call["by"], day].append((call, day))
+            records[call["by"], day].append(_Due(call, day))
     return records
 
 
-def _idle_places(context: Context) -> DueRecords:
+def _idle_venues(context: Context) -> DueRecords:
     """Find the unused venues by their person in charge, with "" as the deadline.
 
     A venue that was never used counts from the day on which it was recorded.
     """
     records: DueRecords = defaultdict(list)
-    places = _find(VENUES, case_store.MANAGED_VENUES, context)
-    last_used = context.store.lines.last_days(place["_id"] for place in places)
-    for place in places:
-        recorded = place["at"].astimezone(context.zone).date().isoformat()
-        last = last_used.get(place["_id"], recorded)
-        if is_idle(last, context.today) and place.get("reminded") != last:
-            records[place["keeper_id"], ""].append((place, last))
+    venues = _find(VENUES, case_store.MANAGED_VENUES, context)
+    last_used = context.store.lines.last_days(venue["_id"] for venue in venues)
+    for venue in venues:
+        recorded = venue["at"].astimezone(context.zone).date().isoformat()
+        last = last_used.get(venue["_id"], recorded)
+        if is_idle(last, context.today) and venue.get("reminded") != last:
+            records[venue["keeper_id"], ""].append(_Due(venue, last))
     return records
 
 
@@ -119,23 +126,26 @@ def _find(case_type: CaseType, where: Document, context: Context) -> list[Docume
     return records[::-1]
 
 
-def _titles(records: list[tuple[Document, str]]) -> list[str]:
-    return [record["title"] for record, _ in records]
-
-
 def _remind(
-    case_type: CaseType, records: list[tuple[Document, str]], event: OutboxEntry, context: Context
+    case_type: CaseType,
+    due: list[_Due],
+    contract: type[Contract],
+    details: Document,
+    context: Context,
 ) -> None:
-    """Mark all the records as reminded, and publish the one event through the first of them."""
-    dates = {record["_id"]: day for record, day in records}
+    """Store the date of each record's reminder, and publish one event through the first record."""
+    days = {item.record["_id"]: item.day for item in due}
+    first_id = due[0].record["_id"]
+    data = {**details, "titles": [item.record["title"] for item in due]}
+    event = outbox_entry(contract, first_id, data, at=context.clock())
 
-    def mark(change: CaseChange) -> None:
-        change.record["reminded"] = dates[change.record["_id"]]
-        if change.record["_id"] == records[0][0]["_id"]:
+    def set_reminded(change: CaseChange) -> None:
+        change.record["reminded"] = days[change.record["_id"]]
+        if change.record["_id"] == first_id:
             change.events.append(event)
 
-    def work(session: ClientSession) -> None:
-        for case_id in dates:
-            CaseRepository(case_type, context, session).update(case_id, mark, by=SYSTEM)
+    def update_all(session: ClientSession) -> None:
+        for case_id in days:
+            CaseRepository(case_type, context, session).update(case_id, set_reminded, by=SYSTEM)
 
-    context.store.transaction(work)
+    context.store.transaction(update_all)

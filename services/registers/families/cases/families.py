@@ -194,6 +194,8 @@ def _save_family(change: CaseChange) -> None:
 
 def update_pairings(change: CaseChange) -> None:
     """Pass a family's state on to its pairings."""
+    if not change.before:  # a new family has no pairings yet
+        return
     record = change.record
     pairings = CaseRepository.joining(change, PAIRINGS)
 
@@ -201,8 +203,6 @@ def update_pairings(change: CaseChange) -> None:
         pairing.record["has_children"] = record["has_children"]
 
     where = {"family_id": record["_id"], "status": "open"}
-    if not change.before:  # a new family has no pairings yet
-        return
     for pairing in pairings.iterate(where, by=SYSTEM):
         if record["status"] != "open":
             pairings.apply(pairing["_id"], "end", by=SYSTEM)
@@ -312,10 +312,10 @@ def _check_helpers(change: CaseChange) -> None:
     if change.transition:
         return
     record["every_days"] = record["every_days"] or INTERVAL.blank
-    # Require a volunteer or a team, but not both. ``visitors`` are named members of the team.
-    if bool(record["volunteer_id"]) == bool(record["team_id"] or record["visitors"]) or (
-        record["visitors"] and not record["team_id"]
-    ):
+    # ``visitors`` are named members of the team.
+    is_one_volunteer = record["volunteer_id"] and not (record["team_id"] or record["visitors"])
+    is_team = record["team_id"] and not record["volunteer_id"]
+    if not (is_one_volunteer or is_team):
         raise HelperUnclear(field="volunteer_id")
     if record["has_children"] and not named_visitors(record):
         raise VisitorsNotNamed(field="visitors")

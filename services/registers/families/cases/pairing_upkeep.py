@@ -20,7 +20,9 @@ from shared.cases import (
 
 def follow_closed_accounts(people: Iterable[Record], context: Context) -> None:
     """End the pairings of people who have died or were erased. Safe to rerun."""
-    for person in (person for person in people if person.get("closed")):
+    for person in people:
+        if not person.get("closed"):
+            continue
         ids = [person["volunteer_id"], *person.get("merged_ids", ())]
         _end_pairings_of(ids, context)
         if person["closed"] == "erased":

@@ -11,6 +11,7 @@ was ordered.
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
+from typing import NamedTuple
 
 from services.registers.case_forms.store import collections
 from services.registers.context import Context
@@ -91,7 +92,12 @@ def _desk_options(by: Identity, context: Context) -> Options:
     return [(desk.id, desk.name) for desk in own_desks(by, context)]
 
 
-def _readers(pause: Record, tree: DeskTree, context: Context) -> tuple[Desk, list[str]]:
+class _Readers(NamedTuple):
+    desk: Desk
+    member_ids: list[str]
+
+
+def _find_readers(pause: Record, tree: DeskTree, context: Context) -> _Readers:
     """Return the nearest desk with members who may read a pause, and their ids. Raises NoDesk."""
     exclusions = [pause, *context.store.pauses.source_exclusions(pause[SOURCES])]
     for desk in tree.chain(context.store.copies.path_of(pause)):
@@ -101,7 +107,7 @@ def _readers(pause: Record, tree: DeskTree, context: Context) -> tuple[Desk, lis
             if member.record_ids.isdisjoint(pause["person_ids"])
             and not any(map(member.is_excluded, exclusions))
         ]:
-            return desk, ids
+            return _Readers(desk, ids)
     raise NoDesk
 
 
@@ -116,8 +122,7 @@ def _complete_new_pause(change: CaseChange) -> None:
     person_id = record["volunteer_id"]
     record["person_ids"] = Accounts(store.copies, [person_id]).same_person(person_id)
     record |= {SOURCES: _find_sources(change), RETURNS: []}
-    if _readers(record, store.desks.tree(), change.context)[0].id != record["organisation_id"]:
-        _move_up(change)
+    _move_up(change)
 
 
 def _find_sources(change: CaseChange) -> list[str]:
@@ -149,7 +154,8 @@ def _find_sources(change: CaseChange) -> list[str]:
 
 
 def _move_up(change: CaseChange) -> None:
-    desk, _ = _readers(change.record, change.context.store.desks.tree(), change.context)
+    """Move a pause up if no member of its own desk may read it."""
+    desk = _find_readers(change.record, change.context.store.desks.tree(), change.context).desk
     if desk.id != change.record["organisation_id"]:
         change.move_to(desk.id)
         _notify_readers(change, PauseMovedUp)
@@ -165,8 +171,9 @@ def _report_return(change: CaseChange) -> None:
 
 def _notify_readers(change: CaseChange, contract: type[CaseAlert]) -> None:
     record = change.record
-    for reader_id in _readers(record, change.context.store.desks.tree(), change.context)[1]:
-        url = f"{URL}/{record['_id']}"
+    readers = _find_readers(record, change.context.store.desks.tree(), change.context)
+    url = f"{URL}/{record['_id']}"
+    for reader_id in readers.member_ids:
         change.publish(contract, volunteer_id=reader_id, number=record["number"], case_url=url)
 
 
@@ -284,7 +291,7 @@ def maintain_pauses(*, context: Context) -> None:
     for pause in pauses:
         # Without a reader it waits for the next appointment. A member may also have just lifted it.
         with suppress(NoDesk, StepTaken):
-            if _readers(pause, tree, context)[0].id != pause["organisation_id"]:
+            if _find_readers(pause, tree, context).desk.id != pause["organisation_id"]:
                 repository.apply(pause["_id"], "inherit", by=SYSTEM)
             for account in accounts_of(pause["person_ids"], accounts):
                 if _has_returned(account, pause):

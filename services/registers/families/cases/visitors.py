@@ -95,6 +95,7 @@ class Visitor:
         self._context = context
         self.person = person
         self.ids: list[str] = [person["_id"], *(person.get("merged_ids") or ())]
+        """The id of the remaining profile, followed by those that were merged into it."""
 
     def pairing_filters(self) -> list[Filter]:
         """Return the filters for the volunteer's current pairings; none during a pause."""

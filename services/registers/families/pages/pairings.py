@@ -31,33 +31,38 @@ class PairingPages(CarePages):
         return (CONFIRM_MEMBER.name, DECLINE_MEMBER.name)
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
-        """Lead with the helper, and state who may visit. Volunteers see only their own line."""
-        rows = []
+        """Lead with the helper, and state who may visit."""
         lead = []
         helper = ""
         if case.has_content:
             helper = helper_cells([case], self.context)[case["_id"]].text
             lead.append(DetailRow(t("结对安排", "Arrangement"), describe_pairing(case, helper)))
-        if case.has_content and case["status"] == "open":
-            is_local = case.access is Access.CONTENT
-            ids = [*named_visitors(case).values()] if is_local else [current().volunteer_id]
-            for visitor in (Visitor(key, self.context) for key in ids):
-                # This is the error class that bars her from visiting, or None.
-                error = visitor.obstacle(case)
-                text = error().text(language()) if error else t("可以走访", "Cleared to visit")
-                # The number shows which of two namesakes is about to be cleared.
-                name = visitor.person.get("name") or ""
-                if error and (number := visitor.person.get("number")):
-                    name += t(f"（志愿者编号 {number}）", f" (volunteer number {number})")
-                rows.append(DetailRow(t("志愿者", "Volunteer"), name + t("：", ": ") + text))
-            if case["has_children"] and not ids:
-                rows.append(DetailRow(t("队员", "Members"), VisitorsNotNamed().text(language())))
-        extra = {"lead": lead, "extra_rows": rows, "extra_title": t("走访人员", "Visitors")}
-        return (
-            super().detail_context(case)
-            | extra
-            | {"members": self._members(case), "helper": helper}
-        )
+        is_current = case.has_content and case["status"] == "open"
+        return super().detail_context(case) | {
+            "lead": lead,
+            "extra_rows": self._visitor_rows(case) if is_current else [],
+            "extra_title": t("走访人员", "Visitors"),
+            "members": self._members(case),
+            "helper": helper,
+        }
+
+    def _visitor_rows(self, case: CaseView) -> list[DetailRow]:
+        """Say whether each visitor is cleared, or why not. Volunteers see only their own line."""
+        is_local = case.access is Access.CONTENT
+        ids = [*named_visitors(case).values()] if is_local else [current().volunteer_id]
+        rows = []
+        for volunteer_id in ids:
+            visitor = Visitor(volunteer_id, self.context)
+            error = visitor.obstacle(case)
+            text = error().text(language()) if error else t("可以走访", "Cleared to visit")
+            # The number shows which of two namesakes is about to be cleared.
+            name = visitor.person.get("name") or ""
+            if error and (number := visitor.person.get("number")):
+                name += t(f"（志愿者编号 {number}）", f" (volunteer number {number})")
+            rows.append(DetailRow(t("志愿者", "Volunteer"), name + t("：", ": ") + text))
+        if case["has_children"] and not ids:
+            rows.append(DetailRow(t("队员", "Members"), VisitorsNotNamed().text(language())))
+        return rows
 
     def _members(self, case: CaseView) -> list[TeamMember] | None:
         """List a whole team's members for those who decide on them, the waiting ones first."""

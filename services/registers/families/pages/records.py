@@ -142,10 +142,14 @@ class CarePages(CasePages):
     ) -> Response:
         """Replace the choice of a family with its name, if the URL already names one."""
         family = None if key else self._family(request.args.get("family_id"))
-        settled = ("family_id", "village_id", "pairing_id") if family else ()
-        implied = ("family_id",) if request.args.get("pairing_id") else ()
-        needless = ("guardian_consent",) if family and not family["has_children"] else ()
-        remaining = [field for field in fields if field.name not in (*settled, *implied, *needless)]
+        omitted = set()
+        if family:
+            omitted |= {"family_id", "village_id", "pairing_id"}
+        if family and not family["has_children"]:
+            omitted.add("guardian_consent")
+        if request.args.get("pairing_id"):  # a pairing implies its family
+            omitted.add("family_id")
+        remaining = [field for field in fields if field.name not in omitted]
         variables |= build_role_notice(self.context)
         asks_for_family = not key and any(field.name == "family_id" for field in remaining)
         variables["needs_first_family"] = asks_for_family and self._has_no_family_yet()

@@ -176,11 +176,12 @@ def _open_calls(by: Identity, context: Context) -> list[tuple[str, str]]:
     today = context.today.isoformat()
     organisation_ids = {organisation["_id"] for organisation in context.store.copies.outline(paths)}
     organisation_ids |= {*context.store.copies.lineage(paths)}
-    return [
-        (call["_id"], t(f"{call['title']}（{last}截止）", f"{call['title']} (closes {last})"))
-        for call in context.store.projects.calls_accepting_applications(organisation_ids, today)
-        for last in [on_day(call["apply_by"])]
-    ]
+    options = []
+    for call in context.store.projects.calls_accepting_applications(organisation_ids, today):
+        last = on_day(call["apply_by"])
+        label = t(f"{call['title']}（{last}截止）", f"{call['title']} (closes {last})")
+        options.append((call["_id"], label))
+    return options
 
 
 def describe_own_share(record: Record, call: Mapping[str, Any]) -> str:

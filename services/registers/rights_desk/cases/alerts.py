@@ -77,12 +77,8 @@ class Alerts:
         record["alerts"] = [*alerts.values()]
         if actor_acknowledges:
             acknowledge_for_actor(change)
-        answered = alerts.keys() - waiting_desk_ids(record)
-        # ``alerted_at`` starts the timer of ALERT_DEADLINE, and None stops it. The slice is the
-        # highest of the first recipients, and the desks above it.
-        if not is_urgent(record) or any(
-            desk.id in answered for desk in chain[len(self.recipients(chain)) - 1 :]
-        ):
+        # ``alerted_at`` starts the timer of ALERT_DEADLINE, and None stops it.
+        if not is_urgent(record) or self._is_answered(record, chain):
             record["alerted_at"] = None
         elif due or change.transition == "escalate" or not record.get("alerted_at"):
             record["alerted_at"] = change.at
@@ -104,11 +100,16 @@ class Alerts:
             return False
         chain = escalation_chain(case, tree)
         alerted = _alerted_ids(case, tree)
-        return bool(
-            any(desk.id not in alerts_of(case) for desk in self.recipients(chain))
-            or _awaited_ids(case, chain) - alerted
-            or alerted - _reader_ids(case, chain) - {case["by"]}
-        )
+        has_new_desk = any(desk.id not in alerts_of(case) for desk in self.recipients(chain))
+        new_members = _awaited_ids(case, chain) - alerted
+        former_members = alerted - _reader_ids(case, chain) - {case["by"]}
+        return bool(has_new_desk or new_members or former_members)
+
+    def _is_answered(self, record: Record, chain: Sequence[Desk]) -> bool:
+        """Return whether the highest of the first recipients, or a desk above, has acknowledged."""
+        answered = alerts_of(record).keys() - waiting_desk_ids(record)
+        highest_recipient = len(self.recipients(chain)) - 1
+        return any(desk.id in answered for desk in chain[highest_recipient:])
 
     def _due_desks(
         self, change: CaseChange, chain: Sequence[Desk], alerts: dict[str, Alert]
@@ -139,16 +140,20 @@ class Alerts:
         """Publish a round of danger alerts, one for each person even if they sit on two desks."""
         record = change.record
         tree = change.context.store.desks.tree()
-        repeats = change.transition == "escalate" or _has_new_kind_of_danger(change)
+        is_repeated = change.transition == "escalate" or _has_new_kind_of_danger(change)
         newcomers = _awaited_ids(record, chain) - _alerted_ids(change.before, tree)
         alerts = alerts_of(record)
         notified = set()
-        for desk in (desk for desk in chain if desk.id in alerts):
+        for desk in chain:
+            if desk.id not in alerts:
+                continue
             alert = alerts[desk.id]
             members = {*desk.eligible_ids(record)}
+            if alert["acknowledged_at"] and change.before:
+                continue
             if alert["acknowledged_at"]:  # a member recorded it: only the colleagues need to know
-                members = members - {actor_id(change.principal)} if not change.before else set()
-            elif not (repeats or desk in due):
+                members.discard(actor_id(change.principal))
+            elif not (is_repeated or desk in due):
                 members &= newcomers
             if members and not _is_paused_by_flood(change, desk):
                 alert["member_ids"] = sorted(members.union(alert.get("member_ids", ())))
@@ -156,7 +161,7 @@ class Alerts:
         for member_id in sorted(notified):
             own = (alert for alert in alerts.values() if member_id in alert.get("member_ids", ()))
             started = max(alert.get("started", 0) for alert in own)
-            self._publish(change, DangerReported, member_id, record["_id"], started)
+            self._publish(change, DangerReported, to=member_id, page=record["_id"], started=started)
         return notified
 
     def _notify_reporter(self, change: CaseChange, chain: Sequence[Desk]) -> set[str]:
@@ -172,12 +177,13 @@ class Alerts:
         is_own = any(alert["sent_at"] == record["at"] for alert in record["alerts"])
         is_member = reporter.id in _awaited_ids(record, chain)
         if is_first and (self.is_for_all_cases or is_own) and not is_member:
-            self._publish(change, AlertUnanswered, reporter.id, "reported", _next_sequence(change))
+            started = _next_sequence(change)
+            self._publish(change, AlertUnanswered, to=reporter.id, page="reported", started=started)
             return {reporter.id}
         return set() if is_member else {reporter.id}.intersection(before.get("alerted_ids", ()))
 
     def _publish(
-        self, change: CaseChange, contract: type[UrgentAlert], to: str, page: str, started: int
+        self, change: CaseChange, contract: type[UrgentAlert], *, to: str, page: str, started: int
     ) -> None:
         """Publish an alert for one person, with only the case's number and a link."""
         change.publish(
@@ -266,12 +272,12 @@ def _valid_alerts(change: CaseChange) -> dict[str, Alert]:
     record = change.record
     desks = change.context.store.desks
     reachable = {desk.id for desk in desks.tree().staffed if desk.eligible_ids(record)}
-    return {
-        desk_id: alert
-        for desk_id, alert in alerts_of(record).items()
-        if (
-            not desks.person(alert["acknowledged_by"]).is_excluded(record)
-            if alert["acknowledged_by"]
-            else desk_id in reachable
-        )
-    }
+    valid = {}
+    for desk_id, alert in alerts_of(record).items():
+        if acknowledged_by := alert["acknowledged_by"]:
+            is_valid = not desks.person(acknowledged_by).is_excluded(record)
+        else:
+            is_valid = desk_id in reachable
+        if is_valid:
+            valid[desk_id] = alert
+    return valid

@@ -65,21 +65,21 @@ EXCLUDED_ORGANISATION = CaseField(
     kind="organisation",
     options=organisation_options,
 )
-# ``keep_from`` must stay first: members.py refers to it by position.
-EXCLUSION_FIELDS = (
-    CaseField(
-        name="keep_from",
-        zh="需回避人员",
-        en="who must not know",
-        required=False,
-        hint=(
-            "此事不能让哪些人知道，请写出全名。其中如有权益岗成员，将看不到这条记录。",
-            (
-                "Give the full names of people who must not know. A desk member named here will "
-                "not see this record."
-            ),
+KEEP_FROM = CaseField(
+    name="keep_from",
+    zh="需回避人员",
+    en="who must not know",
+    required=False,
+    hint=(
+        "此事不能让哪些人知道，请写出全名。其中如有权益岗成员，将看不到这条记录。",
+        (
+            "Give the full names of people who must not know. A desk member named here will "
+            "not see this record."
         ),
     ),
+)
+EXCLUSION_FIELDS = (
+    KEEP_FROM,
     CaseField(
         name="excluded_people",
         zh="回避人员",

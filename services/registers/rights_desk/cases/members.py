@@ -12,7 +12,7 @@ from pymongo.client_session import ClientSession
 from services.registers.case_forms.store import collections
 from services.registers.context import Context
 from services.registers.rights_desk.cases.exclusions import exclude_where_named
-from services.registers.rights_desk.cases.fields import EXCLUSION_FIELDS
+from services.registers.rights_desk.cases.fields import KEEP_FROM
 from services.registers.rights_desk.cases.upkeep import desk_types
 from services.registers.rights_desk.domain import errors
 from shared.cases import (
@@ -72,8 +72,7 @@ def _confirm(change: CaseChange) -> None:
     """
     change.context.store.desks.lock(change.record["organisation_id"], change.session)
     for case_type in desk_types():
-        # The first of these fields is ``keep_from``.
-        if EXCLUSION_FIELDS[0] in case_type.fields:
+        if KEEP_FROM in case_type.fields:
             exclude_where_named(change, case_type)
 
 

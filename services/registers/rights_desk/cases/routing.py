@@ -43,12 +43,24 @@ def route_case(change: CaseChange) -> Desk:
     """Apply the exclusions, and move the case up if its desk has no eligible member.
 
     Raises NoDesk, ExclusionPermanent.
-
-    Also removes excluded advisers, and links the case to the pauses of those whom it concerns.
     """
     record = change.record
+    tree: DeskTree = change.context.store.desks.tree()
+    _apply_exclusions(change)
+    link_to_pauses(change)
+    desk = tree.handling(record)
+    if desk is None:
+        raise NoDesk
+    if desk.id != record["organisation_id"]:
+        change.move_to(desk.id)
+        record["offered_to"] = None
+    return desk
+
+
+def _apply_exclusions(change: CaseChange) -> None:
+    """Keep the earlier exclusions, add those that ``keep_from`` names, and drop such advisers."""
+    record = change.record
     store = change.context.store
-    tree: DeskTree = store.desks.tree()
     for name in EXCLUSION_LISTS:  # an edit may leave them out
         record[name] = record.get(name) or change.before.get(name, [])
     if excluded_ids(change.before) - excluded_ids(record):
@@ -67,14 +79,6 @@ def route_case(change: CaseChange) -> Desk:
         record["advisers"] = [
             row for row in invitations if not advisers[row["id"]].is_excluded(record)
         ]
-    link_to_pauses(change)
-    desk = tree.handling(record)
-    if desk is None:
-        raise NoDesk
-    if desk.id != record["organisation_id"]:
-        change.move_to(desk.id)
-        record["offered_to"] = None
-    return desk
 
 
 def notify_of_access(change: CaseChange) -> None:

@@ -138,10 +138,10 @@ class VenueImporter(RegisterImporter):
             venue["address"],
             venue.get("since_period", venue.get("since")),
         )
-        zh, en = (
-            " · ".join(filter(None, (venue["title"], label, *details)))
-            for label in TYPE_LABELS.get(venue["type"], [venue["type"]] * 2)[:2]
-        )
+        # An office's own type has no translation.
+        labels = TYPE_LABELS.get(venue["type"], (venue["type"], venue["type"]))
+        zh = " · ".join(filter(None, (venue["title"], labels[0], *details)))
+        en = " · ".join(filter(None, (venue["title"], labels[1], *details)))
         return zh, en
 
     def reversers(self) -> Sequence[Reverser]:
@@ -184,11 +184,11 @@ class VenueImporter(RegisterImporter):
         if organisation_id not in self._stored:
             ids = self._context.store.copies.with_predecessors([organisation_id])
             self._stored[organisation_id] = [*iter_venues(self._context, ids)]
-        stored = self._stored[organisation_id]
         return [
-            v
-            for v in stored
-            if v["title"] == venue["title"] and (v["type"] == venue["type"] or is_withheld(v))
+            other
+            for other in self._stored[organisation_id]
+            if other["title"] == venue["title"]
+            and (other["type"] == venue["type"] or is_withheld(other))
         ]
 
     def _is_stored(self, venue: Document, row: ParsedRow, job: Document) -> bool:
@@ -198,38 +198,39 @@ class VenueImporter(RegisterImporter):
         did not know the column.
         """
         address = name_key(venue["address"])
-        places = CaseRepository(VENUES, self._context)
+        venues = CaseRepository(VENUES, self._context)
         own = self._namesakes(venue, venue["organisation_id"])
-        # An old list must not publish the address of a venue that has since become a shelter.
-        if any(is_withheld(other) or name_key(other["address"]) == address for other in own):
+        if any(_may_be_at(other, address) for other in own):
             return True
         for other in own:
-            edits = places.history(other["_id"], by=SYSTEM)["items"]
+            edits = venues.history(other["_id"], by=SYSTEM)["items"]
             if address in (name_key(edit.previous.get("address") or "") for edit in edits):
                 return True
         above = self._namesakes(venue, job["organisation_id"])
-        similar = [
-            *own,
-            *(
-                other
-                for other in above
-                if is_withheld(other) or name_key(other["address"]) == address
-            ),
-        ]
-        key = f"venue in {row.reference}"
-        if similar and row.answers.get(key) != "new":
-            options = [
-                answer(key, "new", "是另一处，导入", "Another venue: import it"),
-                Option(
-                    "是同一处，跳过", "The same venue: skip it", Choices(rows={row.reference: SKIP})
-                ),
-            ]
-            title = venue["title"]
-            known = similar[0]["address"]
-            zh = f"“{title}”已登记在“{known}”。{row.location:zh}是另一处吗？"
-            en = f"“{title}” is listed at “{known}”. Is row {row.location} another venue?"
-            raise VenueMayExist(field="address").asking(Question(key, zh, en, options))
+        similar = own + [other for other in above if _may_be_at(other, address)]
+        if similar:
+            _check_confirmed_as_new(venue, row, known_address=similar[0]["address"])
         return False
+
+
+def _may_be_at(stored: Document, address_key: str) -> bool:
+    """Compare addresses. A shelter matches any, so that an old list cannot publish its address."""
+    return is_withheld(stored) or name_key(stored["address"]) == address_key
+
+
+def _check_confirmed_as_new(venue: Document, row: ParsedRow, *, known_address: str) -> None:
+    """Raise VenueMayExist with a question, unless the user has said that it is another venue."""
+    key = f"venue in {row.reference}"
+    if row.answers.get(key) == "new":
+        return
+    options = [
+        answer(key, "new", "是另一处，导入", "Another venue: import it"),
+        Option("是同一处，跳过", "The same venue: skip it", Choices(rows={row.reference: SKIP})),
+    ]
+    title = venue["title"]
+    zh = f"“{title}”已登记在“{known_address}”。{row.location:zh}是另一处吗？"
+    en = f"“{title}” is listed at “{known_address}”. Is row {row.location} another venue?"
+    raise VenueMayExist(field="address").asking(Question(key, zh, en, options))
 
 
 def _read_premises(row: ParsedRow) -> str:
@@ -253,7 +254,8 @@ def _read_dates(values: Mapping[str, Any], today: date) -> Document:
             dates |= {name: str(today), f"{name}_period": ""}
     for name in filter(values.get, START_DATES):
         dates[name] = str(min(last_day(values[name]), today))
-        dates |= {} if is_day(values[name]) else {f"{name}_period": values[name]}
+        if not is_day(values[name]):
+            dates[f"{name}_period"] = values[name]
     return dates
 
 
