@@ -61,12 +61,7 @@ class AwardObjectionReceipt(Schema):
 def blueprints(context: Context) -> list[Blueprint]:
     rounds = routes(ROUNDS, context, "awards")
     nominations = routes(NOMINATIONS, context, "nominations")
-    _add_notice_routes(rounds, context)
-    _add_paper_routes(rounds, nominations, context)
-    return [rounds, nominations, _objection_routes(context)]
 
-
-def _add_notice_routes(rounds: Blueprint, context: Context) -> None:
     @rounds.get("/notices")
     @allow("public")
     @rounds.response(200, AwardNotices())
@@ -82,8 +77,6 @@ def _add_notice_routes(rounds: Blueprint, context: Context) -> None:
         """Object to a nomination in confidence."""
         return submit_objection(nomination_id, body, context)
 
-
-def _add_paper_routes(rounds: Blueprint, nominations: Blueprint, context: Context) -> None:
     @rounds.get("/<string:key>/summary")
     @allow("coordinator")
     @rounds.arguments(AwardPaperArgs(), location="query")
@@ -112,6 +105,8 @@ def _add_paper_routes(rounds: Blueprint, nominations: Blueprint, context: Contex
         return download(
             documents.certificate_as_docx(certificate), "certificate", "docx", certificate.title
         )
+
+    return [rounds, nominations, _objection_routes(context)]
 
 
 def _objection_routes(context: Context) -> Blueprint:
