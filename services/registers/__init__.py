@@ -23,7 +23,6 @@ Confidential records:
 
 - ``rights_desk``: help requests and incidents, and the desks (权益岗) that handle them.
 - ``families``: families in need, with their pairings, visits and gifts.
-- ``retention``: locking and destroying confidential cases when their retention period ends.
 
 Statistics:
 
@@ -47,7 +46,7 @@ Files and printing:
 Support for the other features:
 
 - ``case_forms``: the storage, options and per-organisation forms that all cases share.
-- ``case_catalogue``: the list of all case types, with their indexes and upkeep.
+- ``case_catalogue``: the list of all case types, with their indexes, upkeep and retention.
 - ``replicas``: local copies of people, organisations and teams.
 
 ``wsgi`` serves the blueprints of ``routes``. ``worker`` runs the event handlers of ``consumers``

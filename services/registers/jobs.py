@@ -4,7 +4,7 @@ A job's number is its interval in seconds while the service writes records, and 
 interval otherwise. With ``on_any_clock`` it also runs while the server's clock is in doubt.
 """
 
-from services.registers.case_catalogue.cases import TIMED_TYPES
+from services.registers.case_catalogue.cases import TIMED_TYPES, enforce_retention
 from services.registers.case_catalogue.operations import count_cases, follow_moves
 from services.registers.context import Context
 from services.registers.custom_registers.store.erasure import erase_deleted_columns
@@ -13,7 +13,6 @@ from services.registers.families.cases.confirmation import review_all_confirmati
 from services.registers.families.cases.pauses import maintain_pauses
 from services.registers.import_export.cases.jobs import run_imports
 from services.registers.reminders.cases import send_reminders
-from services.registers.retention.cases import enforce_retention
 from services.registers.rights_desk.cases.upkeep import maintain_desks
 from services.registers.store.areas import find_users
 from services.registers.store.inventory import INVENTORY

@@ -9,6 +9,7 @@ from services.registers.annual_archives import pages as archives_pages
 from services.registers.awards import api as awards_api
 from services.registers.awards.pages import office
 from services.registers.case_catalogue.cases import KINDS
+from services.registers.case_catalogue.pages import retention_pages
 from services.registers.case_forms import api as forms_api
 from services.registers.case_forms import pages as forms_pages
 from services.registers.committee import api as committee_api
@@ -48,7 +49,6 @@ from services.registers.projects.pages.records import (
     ProjectPages,
     ProposalPages,
 )
-from services.registers.retention import pages as retention_pages
 from services.registers.rights_desk import api as rights_desk_api
 from services.registers.rights_desk.pages import desks, help_requests, incidents, public_help
 from services.registers.search import cases as search_cases
@@ -154,7 +154,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         IndicatorPages(context).blueprint(),
         ReportedPages(context).blueprint(),
         case_statistics.pages(context),
-        retention_pages.retention_pages(context),
+        retention_pages(context),
         *archives_pages.blueprints(context),
         plan_pages.pages(context),
         plan_item_pages.pages(context),

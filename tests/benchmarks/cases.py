@@ -15,7 +15,7 @@ import click
 from deploy.local.embedded import temporary_mongo
 from deploy.local.keys import token_pair
 from services.registers import wsgi
-from services.registers.retention.cases import enforce_retention
+from services.registers.case_catalogue.cases import enforce_retention
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS, URL
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store

@@ -1,1 +1,1 @@
-"""The list of this service's case types, with their indexes, queries and upkeep."""
+"""The list of this service's case types, with their indexes, queries, upkeep and retention."""

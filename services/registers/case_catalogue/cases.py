@@ -1,8 +1,10 @@
 """The service's case types by URL segment. Importing this registers the confidential ones."""
 
 from services.registers.awards.cases.notices import OBJECTIONS
+from services.registers.context import Context
 from services.registers.families.cases.catalogue import CARE_TYPES
 from services.registers.figures.cases.reported import REPORTED
+from services.registers.figures.views.case_statistics import released_totals
 from services.registers.figures.views.confidential_types import REGISTERED, register
 from services.registers.plans.cases.items import TASKS
 from services.registers.projects.cases.applications import APPLICATIONS
@@ -11,6 +13,7 @@ from services.registers.projects.cases.projects import EXPENSES, PROJECTS
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.rights_desk.cases.incidents import INCIDENTS
 from services.registers.venues.cases.venues import VENUES
+from shared.cases import SYSTEM, CaseRepository
 
 KINDS = {
     "tasks": TASKS,
@@ -31,3 +34,12 @@ for _path, _case_type in CARE_TYPES.items():
 
 # Only now does REGISTERED hold the confidential types.
 TIMED_TYPES = (*KINDS.values(), *(entry.case_type for entry in REGISTERED.values()))
+
+
+def enforce_retention(*, context: Context) -> int:
+    """Lock expired cases, destroy those locked long enough, and return their number."""
+    released_totals(context)
+    return sum(
+        CaseRepository(entry.case_type, context).enforce_retention(by=SYSTEM)
+        for entry in REGISTERED.values()
+    )

@@ -15,7 +15,7 @@ from types import SimpleNamespace
 import pytest
 from python_calamine import CalamineWorkbook
 
-from services.registers.retention.cases import enforce_retention
+from services.registers.case_catalogue.cases import enforce_retention
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store

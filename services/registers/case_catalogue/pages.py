@@ -38,7 +38,7 @@ def retention_pages(context: Context) -> Pages:
             if page["items"] or page["next_cursor"]:
                 sections.append((entry, page))
         return show(
-            "retention/retention.html",
+            "case_catalogue/retention.html",
             title=t("保管与销毁", "Retention"),
             stage=stage,
             empty_text=t(*_EMPTY[stage]),

@@ -1,1 +1,0 @@
-"""Lock and destroy confidential cases when their retention period ends."""
