@@ -22,15 +22,15 @@ class UnknownLayout(Invalid):
 
 
 class Column(NamedTuple):
-    """A register column. ``synonyms`` are other headings for it; ``source`` says whether its
-    numbers come from check-ins ("checked_in") or a manual count ("counted").
-    """
+    """A register's column, with its Chinese and English headings."""
 
     name: str
     zh: str
     en: str
     synonyms: tuple[str, ...] = ()
+    """Other headings that an office's template may use."""
     source: str = ""
+    """The origin of its numbers for the footnote, such as "checked_in" or "counted" (by hand)."""
     exported: str = ""
     """The English heading in downloads and the API, where it differs. Programs rely on it."""
     exported_cells: Mapping[str, str] | None = None

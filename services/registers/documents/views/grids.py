@@ -1,7 +1,7 @@
 """A form drawn as a grid of merged cells, such as the 推荐表, and its Excel file.
 
 Excel limits a row's height, so one grid row with long prose becomes several Excel rows (``parts``)
-without borders between them. An ``area`` is (first row, first column, last row, last column).
+without borders between them.
 """
 
 import io
@@ -32,7 +32,7 @@ class Box(NamedTuple):
     columns: int = 1
     rows: int = 1
     closing: str = ""
-    """Lines at the bottom right, with room above them for a seal."""
+    """Lines at the bottom right, with room above them for an official stamp."""
     photo: bytes | None = None
     """A JPEG that replaces the text."""
 
@@ -64,6 +64,15 @@ class Grid(NamedTuple):
     rows: Sequence[GridRow]
 
 
+class _Area(NamedTuple):
+    """A range of Excel cells, by its first and last rows and columns."""
+
+    top: int
+    left: int
+    bottom: int
+    right: int
+
+
 def grid_as_xlsx(grid: Grid) -> bytes:
     """Render the form as an .xlsx file that prints upright, one page wide."""
     from shared.spreadsheets import fill_sheet, workbook  # imported lazily to save memory
@@ -78,16 +87,17 @@ def grid_as_xlsx(grid: Grid) -> bytes:
         for column, width in enumerate(grid.widths):
             sheet.set_column_pixels(column, column, round(width * _PIXELS_PER_MM))
 
-        def write(area: tuple[int, int, int, int], text: str, **style: object) -> None:
+        def write(area: _Area, text: str, **style: object) -> None:
             base = {"text_wrap": True, "valign": "vcenter", "font_size": _EXCEL_SIZE}
             cell_format = book.add_format({**base, "font_name": "仿宋", **style})
-            if area[:2] != area[2:]:
+            if area.top != area.bottom or area.left != area.right:
                 sheet.merge_range(*area, "", cell_format)
-            sheet.write_string(*area[:2], clean_text(text), cell_format)
+            sheet.write_string(area.top, area.left, clean_text(text), cell_format)
 
-        write((0, 0, 0, last_column), grid.title, align="center", bold=True, font_size=20)
+        title = _Area(top=0, left=0, bottom=0, right=last_column)
+        write(title, grid.title, align="center", bold=True, font_size=20)
         sheet.set_row(0, 14 + 28 * count_lines(grid.title, sum(grid.widths), 20))
-        write((1, 0, 1, last_column), grid.caption)
+        write(_Area(top=1, left=0, bottom=1, right=last_column), grid.caption)
         top = 2
         for row in grid.rows:
             parts = _excel_parts(row)
@@ -96,20 +106,18 @@ def grid_as_xlsx(grid: Grid) -> bytes:
                 least = row.min_height_mm * _POINTS_PER_MM / len(parts)
                 sheet.set_row(top + index, min(409, max(height + 4, least)))
             for column, box in row.with_columns():
-                right = column + box.columns - 1
-                is_split = box.kind == "prose" and not box.closing
-                texts = parts if is_split else [_excel_text(grid, column, box)]
-                for index, text in enumerate(texts):
-                    area = (top + index, column, top + index + box.rows - 1, right)
-                    edges = {"left": 1, "right": 1, "top": int(index == 0)}
-                    if box.kind == "prose":
-                        write(area, text, bottom=int(index == len(parts) - 1), **edges)
-                    else:
-                        area = (*area[:2], area[2] + len(parts) - 1, right)
-                        place = "top" if row.size == "long" else "vcenter"  # clear of a page break
-                        write(
-                            area, "" if box.photo else text, align="center", valign=place, border=1
-                        )
+                area = _Area(top, column, bottom=top + box.rows - 1, right=column + box.columns - 1)
+                if box.kind == "prose":
+                    texts = [_excel_text(grid, column, box)] if box.closing else parts
+                    for index, text in enumerate(texts):
+                        line = area._replace(top=area.top + index, bottom=area.bottom + index)
+                        borders = {"top": int(index == 0), "bottom": int(index == len(parts) - 1)}
+                        write(line, text, left=1, right=1, **borders)
+                else:
+                    beside_all_parts = area._replace(bottom=area.bottom + len(parts) - 1)
+                    text = "" if box.photo else _excel_text(grid, column, box)
+                    valign = "top" if row.size == "long" else "vcenter"  # clear of a page break
+                    write(beside_all_parts, text, align="center", valign=valign, border=1)
                 if box.photo:
                     _insert_photo(sheet, top, column, box.photo)
             top += len(parts)

@@ -55,9 +55,11 @@ class Register(NamedTuple):
         return self._replace(columns=(*self.columns, *self.custom_columns(path, context)))
 
 
-NUMBER = Column("number", "序号", "No.", ("编号",))
+NUMBER = Column("number", "序号", "No.", synonyms=("编号",))
 """The row number, which is the first column of every register."""
-DAY = Column("day", "日期", "Date", ("时间", "活动日期", "活动时间", "开展时间"), exported="Day")
+DAY = Column(
+    "day", "日期", "Date", synonyms=("时间", "活动日期", "活动时间", "开展时间"), exported="Day"
+)
 UNIT = Column(
-    "organisation", "单位", "Organisation", ("所属单位", "主办单位", "举办单位", "村社区")
+    "organisation", "单位", "Organisation", synonyms=("所属单位", "主办单位", "举办单位", "村社区")
 )

@@ -36,12 +36,12 @@ _OTHER_COLUMNS = {
     column.name: column
     for column in (
         UNIT,
-        Column("record", "记录编号", "Record number", ("档案编号",)),
-        Column("family", "关爱对象", "Family", ("姓名", "走访对象", "结对对象")),
-        Column("family_address", "住址", "Address", ("家庭住址", "地址")),
+        Column("record", "记录编号", "Record number", synonyms=("档案编号",)),
+        Column("family", "关爱对象", "Family", synonyms=("姓名", "走访对象", "结对对象")),
+        Column("family_address", "住址", "Address", synonyms=("家庭住址", "地址")),
         Column("team", "服务队", "Team"),
         Column("state", "状态", "Status"),
-        Column("signature", "领取人签字", "Recipient's signature", ("签字", "签名")),
+        Column("signature", "领取人签字", "Recipient's signature", synonyms=("签字", "签名")),
     )
 }
 
@@ -135,7 +135,7 @@ def _ids(cases: Iterable[CaseView], field: str) -> list[str]:
 def _column(field: CaseField) -> Column:
     zh, en = field.words
     if field.kind == "money":
-        return Column(field.name, f"{zh}（元）", f"{en} (yuan)", (zh,))
+        return Column(field.name, f"{zh}（元）", f"{en} (yuan)", synonyms=(zh,))
     return Column(field.name, zh, en)
 
 

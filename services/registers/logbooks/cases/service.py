@@ -2,14 +2,11 @@
 
 ``scope.page`` lists the records behind a statistic, newest first. The type "presence" is a
 volunteer's attendance, and the timing "standing" selects what exists on the period's last day.
-
-A ``Column`` takes its name, its Chinese and English headings, other headings that an office's
-template may use, and the source of its numbers for the footnote, such as "checked_in" or "counted"
-(a manual head count). ``exported`` is its English heading in downloads, on which programs rely.
-UNIT is the column of the organisation.
 """
 
 from collections import Counter
+from collections.abc import Mapping
+from typing import Any
 
 from services.registers.figures.domain.figures import Figure
 from services.registers.figures.domain.rows import day_of
@@ -22,7 +19,7 @@ _SESSIONS = Figure(filters={"what": "session"})
 _COURSES = Figure(filters={"what": "course"})
 _TEAMS = Figure(filters={"what": "team"}, timing="standing")
 _HONOURS = Figure(filters={"what": "honour"})
-_TITLE = Column("title", "活动名称", "Activity", ("名称", "主题", "活动主题", "活动内容"))
+_TITLE = Column("title", "活动名称", "Activity", synonyms=("名称", "主题", "活动主题", "活动内容"))
 
 _LEVELS = {
     "village": ("村级", "Village"),
@@ -48,6 +45,11 @@ def _format_goods(name: str, number: int) -> str:
     return f"{name}×{number}" if any(map(str.isdigit, name)) else f"{name}{number}"
 
 
+def _activity_id(item: Mapping[str, Any]) -> str:
+    """Return the id of the activity that a listed record belongs to, or else the record's own."""
+    return str(item.get("activity_id", item["id"]))
+
+
 def _activity_rows(scope: FigureScope) -> list[Row]:
     """Return one row per activity and day, merging that day's sessions."""
     rows: dict[tuple[str, str], dict[str, object]] = {}
@@ -55,9 +57,9 @@ def _activity_rows(scope: FigureScope) -> list[Row]:
     attendances = scope.context.store.lines.attendance_by_day(
         "presence", {item["activity_id"] for item in items if "activity_id" in item}
     )
-    imported = _imported_head_counts({item.get("activity_id", item["id"]) for item in items}, scope)
+    imported = _imported_head_counts({_activity_id(item) for item in items}, scope)
     for item in items:
-        key = (item.get("activity_id", item["id"]), item["day"])
+        key = (_activity_id(item), item["day"])
         row = rows.setdefault(key, {**item, "sessions": 0, "people": 0, "yuan": 0, "goods": ""})
         row["volunteers"] = max(attendances.get(key, 0), imported[key])  # the same people
         # ``Register.is_truncated`` sums ``merged`` to see whether MAX_ROWS sessions were read.
@@ -87,14 +89,12 @@ def _imported_head_counts(activity_ids: set[str], scope: FigureScope) -> Counter
 
 def _course_rows(scope: FigureScope) -> list[Row]:
     items = scope.page(_COURSES, None, MAX_ROWS)["items"]
-    learners: dict[str, int] = {}
-    for (key, _), number in scope.context.store.lines.attendance_by_day(
-        "learner", {item.get("activity_id", item["id"]) for item in items}
-    ).items():
-        learners[key] = learners.get(key, 0) + number
-    return [
-        {**item, "learners": learners.get(item.get("activity_id", item["id"]), 0)} for item in items
-    ]
+    course_ids = {_activity_id(item) for item in items}
+    attendances = scope.context.store.lines.attendance_by_day("learner", course_ids)
+    learners: Counter[str] = Counter()
+    for (course_id, _), number in attendances.items():
+        learners[course_id] += number
+    return [{**item, "learners": learners[_activity_id(item)]} for item in items]
 
 
 ACTIVITIES = Register(
@@ -102,33 +102,39 @@ ACTIVITIES = Register(
     (
         DAY,
         _TITLE,
-        Column("kind", "类别", "Category", ("活动类别", "类型", "活动类型"), exported="Kind"),
+        Column(
+            "kind", "类别", "Category", synonyms=("活动类别", "类型", "活动类型"), exported="Kind"
+        ),
         UNIT,
         Column("sessions", "场次", "Sessions"),
         Column(
-            "volunteers", "志愿者人次", "Volunteers", ("志愿者人数", "参与志愿者"), "checked_in"
+            "volunteers",
+            "志愿者人次",
+            "Volunteers",
+            synonyms=("志愿者人数", "参与志愿者"),
+            source="checked_in",
         ),
         Column(
             "people",
             "受益人次",
             "People reached",
-            ("参加人数", "参与人数", "人数", "服务人次"),
-            "counted",
+            synonyms=("参加人数", "参与人数", "人数", "服务人次"),
+            source="counted",
         ),
         Column(
             "goods",
             "发放物资",
             "Goods distributed",
-            ("物资", "发放资料"),
-            "counted",
+            synonyms=("物资", "发放资料"),
+            source="counted",
             exported="Handed out",
         ),
         Column(
             "yuan",
             "发放金额（元）",
             "Aid distributed (yuan)",
-            ("金额", "资金", "款物"),
-            "counted",
+            synonyms=("金额", "资金", "款物"),
+            source="counted",
             exported="Given (yuan)",
         ),
     ),
@@ -142,7 +148,13 @@ COURSES = Register(
         DAY,
         _TITLE._replace(zh="培训名称", en="Course", synonyms=("名称", "培训内容", "培训主题")),
         UNIT,
-        Column("learners", "参训人次", "Learners", ("参训人数", "培训人数", "人数"), "attended"),
+        Column(
+            "learners",
+            "参训人次",
+            "Learners",
+            synonyms=("参训人数", "培训人数", "人数"),
+            source="attended",
+        ),
     ),
     _course_rows,
     summed=("learners",),
@@ -187,9 +199,9 @@ def _honour_rows(scope: FigureScope) -> list[Row]:
 TEAMS = Register(
     ("志愿服务队台账", "Volunteer teams"),
     (
-        Column("title", "队伍名称", "Team", ("名称", "服务队", "服务队名称")),
+        Column("title", "队伍名称", "Team", synonyms=("名称", "服务队", "服务队名称")),
         UNIT,
-        Column("leaders", "负责人", "Leaders", ("队长", "联系人")),
+        Column("leaders", "负责人", "Leaders", synonyms=("队长", "联系人")),
         DAY._replace(
             zh="成立日期", en="Date founded", exported="Since", synonyms=("成立时间", "日期")
         ),
@@ -203,10 +215,12 @@ HONOURS = Register(
         DAY._replace(
             zh="授予日期", en="Date awarded", synonyms=("日期", "时间", "获奖时间", "表彰时间")
         ),
-        Column("name", "姓名", "Name", ("获奖人", "志愿者")),
-        Column("title", "荣誉名称", "Honour", ("荣誉", "名称", "奖项")),
+        Column("name", "姓名", "Name", synonyms=("获奖人", "志愿者")),
+        Column("title", "荣誉名称", "Honour", synonyms=("荣誉", "名称", "奖项")),
         Column("level", "级别", "Level"),
-        Column("unit", "授予单位", "Awarded by", ("颁奖单位", "表彰单位"), exported="Given by"),
+        Column(
+            "unit", "授予单位", "Awarded by", synonyms=("颁奖单位", "表彰单位"), exported="Given by"
+        ),
         UNIT,
     ),
     _honour_rows,
