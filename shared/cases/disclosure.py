@@ -11,9 +11,7 @@ from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext, Record
 from shared.cases.policy import Access
 from shared.cases.principals import Principal, actor_id
-from shared.cases.storage import (
-    CaseStorage,
-)
+from shared.cases.storage import CaseStorage
 from shared.cases.views import (
     CaseView,
     Detail,

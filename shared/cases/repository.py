@@ -29,13 +29,7 @@ from shared.cases.policy import Access
 from shared.cases.principals import Principal, actor_id
 from shared.cases.refusals import FieldMissing
 from shared.cases.retention import RetentionPage, RetentionStatus
-from shared.cases.storage import (
-    FILES,
-    ORDERS,
-    CaseStorage,
-    Order,
-    without_encrypted_values,
-)
+from shared.cases.storage import FILES, ORDERS, CaseStorage, Order, without_encrypted_values
 from shared.cases.views import (
     AccessLogPage,
     CasePage,

@@ -20,12 +20,7 @@ from shared.imports.births import parse_birth
 from shared.refusal import Invalid
 from shared.web.problems import language
 from shared.web.schema_fields import Measure, SchemaField, input_field, response_field
-from shared.web.schemas import (
-    Input,
-    Lines,
-    Prose,
-    Text,
-)
+from shared.web.schemas import Input, Lines, Prose, Text
 
 _ROW_SCHEMAS: dict[tuple[str, str], Schema] = {}
 

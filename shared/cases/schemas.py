@@ -24,15 +24,7 @@ from shared.cases.schema_fields import (
 from shared.cases.transitions import Transition, by_verdict, merged_inputs
 from shared.web.conditions import unmet_conditions_field
 from shared.web.schema_fields import SchemaField
-from shared.web.schemas import (
-    CursorArgs,
-    FieldGroup,
-    Id,
-    Instant,
-    Prose,
-    QueryNumber,
-    Text,
-)
+from shared.web.schemas import CursorArgs, FieldGroup, Id, Instant, Prose, QueryNumber, Text
 
 ALL_STATES = "all"
 REASON = CaseField(name="reason", zh="理由", en="reason", minimum=2, maximum=500)

@@ -12,11 +12,7 @@ from shared.cases.custom_fields import CUSTOM_VALUES
 from shared.cases.fields import CaseField, FieldValue, walk_values
 from shared.cases.policy import Access
 from shared.cases.principals import actor_id
-from shared.cases.refusals import (
-    CaseLocked,
-    UnknownLinkedCase,
-    UnknownPerson,
-)
+from shared.cases.refusals import CaseLocked, UnknownLinkedCase, UnknownPerson
 from shared.cases.storage import CaseStorage
 from shared.cases.transitions import Transition
 from shared.decisions import with_decision

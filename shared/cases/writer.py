@@ -29,11 +29,7 @@ from shared.cases.fields import CaseField, walk_values
 from shared.cases.indexes import ACCESS_REQUESTS, HISTORY_LENGTH
 from shared.cases.policy import Access
 from shared.cases.principals import Principal, actor_id
-from shared.cases.refusals import (
-    CaseLocked,
-    FieldMissing,
-    TooManyAttachments,
-)
+from shared.cases.refusals import CaseLocked, FieldMissing, TooManyAttachments
 from shared.cases.retries import Retries
 from shared.cases.storage import FILES, CaseStorage, without_encrypted_values
 from shared.cases.transitions import Transition

@@ -10,10 +10,7 @@ from services.registers.plans.domain import Target
 from services.registers.projects.domain.budgets import budget_lines, line_labels
 from services.registers.projects.domain.rules import FIGURES
 from services.registers.replicas.views import counting_organisation
-from shared.cases import (
-    Record,
-    TimelineEvent,
-)
+from shared.cases import Record, TimelineEvent
 from shared.security.auth import Identity
 
 _MAX_SESSIONS = 500

@@ -14,11 +14,7 @@ from services.registers.rights_desk.cases.help_requests.requests import (
     Referral,
     passed_on_by,
 )
-from services.registers.rights_desk.cases.incidents import (
-    INCIDENTS,
-    Progress,
-    reported_by,
-)
+from services.registers.rights_desk.cases.incidents import INCIDENTS, Progress, reported_by
 from services.registers.rights_desk.cases.members import DESK_MEMBERS
 from services.registers.rights_desk.domain.alerts import DeliveryStatus, SmsReport
 from services.registers.rights_desk.schemas import REPORT_REQUEST

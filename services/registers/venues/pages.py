@@ -16,15 +16,7 @@ from services.registers.venues.cases.types import type_options
 from services.registers.venues.cases.venues import STANDARD, VENUES, list_open_venues, position_of
 from services.registers.venues.domain import PRESETS
 from services.registers.venues.views import USAGE_FIGURES, venue_usage
-from shared.cases import (
-    SYSTEM,
-    CaseField,
-    CaseRepository,
-    CaseView,
-    DetailRow,
-    Principal,
-    Record,
-)
+from shared.cases import SYSTEM, CaseField, CaseRepository, CaseView, DetailRow, Principal, Record
 from shared.cases.dates import format_day
 from shared.cases.pages import CasePages
 from shared.cases.refusals import NoSuchCase

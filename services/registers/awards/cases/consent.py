@@ -3,16 +3,8 @@
 from dataclasses import replace
 
 from services.registers.awards import domain as awards_domain
-from services.registers.awards.domain import (
-    ACTIVE,
-    PENDING,
-)
-from shared.cases import (
-    Access,
-    CaseChange,
-    CaseField,
-    Transition,
-)
+from services.registers.awards.domain import ACTIVE, PENDING
+from shared.cases import Access, CaseChange, CaseField, Transition
 from shared.cases.schemas import REASON
 
 EVIDENCE = (

@@ -2,19 +2,9 @@
 
 from functools import partial
 
-from services.registers.awards.domain import (
-    BACKGROUND,
-    LEVELS,
-    NOMINEE_TYPES,
-)
+from services.registers.awards.domain import BACKGROUND, LEVELS, NOMINEE_TYPES
 from services.registers.context import Context
-from shared.cases import (
-    CaseField,
-    FormGroup,
-    Layout,
-    ListColumn,
-    Sensitivity,
-)
+from shared.cases import CaseField, FormGroup, Layout, ListColumn, Sensitivity
 from shared.cases.fields import Options
 from shared.security.auth import Identity
 

@@ -56,15 +56,10 @@ from shared.cases import (
     Record,
     Transition,
 )
-from shared.cases.refusals import (
-    EncryptionNotConfigured,
-)
+from shared.cases.refusals import EncryptionNotConfigured
 from shared.cases.schemas import REASON
 from shared.conditions import Unmet, as_warnings
-from shared.contracts.registers_awards import (
-    HonourDecided,
-    ServiceSummaryRequested,
-)
+from shared.contracts.registers_awards import HonourDecided, ServiceSummaryRequested
 
 
 def last_notice_day(nomination: Record, award: Record, context: Context) -> date:

@@ -7,20 +7,10 @@
 """
 
 from services.registers.awards import domain as awards_domain
-from services.registers.awards.cases.nomination_fields import (
-    GROUP_ONLY,
-    PERSON_ONLY,
-)
-from shared.cases import (
-    CaseChange,
-)
-from shared.cases.refusals import (
-    FieldMissing,
-    UnknownPerson,
-)
-from shared.contracts.registers_awards import (
-    VolunteerNominated,
-)
+from services.registers.awards.cases.nomination_fields import GROUP_ONLY, PERSON_ONLY
+from shared.cases import CaseChange
+from shared.cases.refusals import FieldMissing, UnknownPerson
+from shared.contracts.registers_awards import VolunteerNominated
 
 _SUMMARY_FIELDS = ("minutes", "star", "training_minutes", "trainings", "service_as_of")
 

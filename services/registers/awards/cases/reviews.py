@@ -5,9 +5,7 @@
 
 from services.registers.awards import domain as awards_domain
 from services.registers.awards.store import levels_below_host
-from shared.cases import (
-    CaseChange,
-)
+from shared.cases import CaseChange
 
 
 def start_review(change: CaseChange) -> None:

@@ -11,19 +11,10 @@ from datetime import datetime
 from functools import partial
 
 from services.registers.awards.cases.nominations import NOMINATIONS, request_summary
-from services.registers.awards.domain import (
-    PENDING,
-)
+from services.registers.awards.domain import PENDING
 from services.registers.context import Context
-from shared.cases import (
-    SYSTEM,
-    CaseChange,
-    CaseRepository,
-)
-from shared.cases.refusals import (
-    NoSuchCase,
-    StepTaken,
-)
+from shared.cases import SYSTEM, CaseChange, CaseRepository
+from shared.cases.refusals import NoSuchCase, StepTaken
 from shared.contracts.envelope import Event
 from shared.contracts.hours_rewards import ServiceSummarised
 

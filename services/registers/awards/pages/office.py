@@ -13,17 +13,10 @@ from flask import Response, request
 from services.registers.awards.cases import documents
 from services.registers.awards.cases.nomination_fields import GROUP_ONLY, PERSON_ONLY
 from services.registers.awards.cases.nomination_form import nomination_form, render_form
-from services.registers.awards.cases.nominations import (
-    NOMINATIONS,
-    count_awarded,
-    last_notice_day,
-)
+from services.registers.awards.cases.nominations import NOMINATIONS, count_awarded, last_notice_day
 from services.registers.awards.cases.notices import OBJECTIONS, count_open_objections
 from services.registers.awards.cases.rounds import MIN_NOTICE_DAYS, ROUNDS
-from services.registers.awards.domain import (
-    InterestedParty,
-    accepts_nominations,
-)
+from services.registers.awards.domain import InterestedParty, accepts_nominations
 from services.registers.awards.pages import public
 from services.registers.awards.store import PHOTO_STEP
 from services.registers.context import Context

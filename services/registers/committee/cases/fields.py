@@ -1,13 +1,7 @@
 """The fields of a committee's terms and members, and the layout of the members' pages."""
 
 from services.registers.committee import domain
-from shared.cases import (
-    CaseField,
-    Cell,
-    FormGroup,
-    Layout,
-    ListColumn,
-)
+from shared.cases import CaseField, Cell, FormGroup, Layout, ListColumn
 from shared.fields import Kind
 from shared.pages import t
 

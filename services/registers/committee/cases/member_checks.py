@@ -1,10 +1,7 @@
 """Check that a member's seat, dates and contact villages fit her term."""
 
 from services.registers.committee import domain
-from shared.cases import (
-    CaseChange,
-    Record,
-)
+from shared.cases import CaseChange, Record
 from shared.cases.refusals import FieldMissing
 
 

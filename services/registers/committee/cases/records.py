@@ -12,10 +12,7 @@ from collections.abc import Iterable
 from services.registers.case_forms.cases.options import ORGANISATION_FIELD, reopen_transition
 from services.registers.committee import domain, store
 from services.registers.committee.cases.fields import MEMBER_FIELDS, MEMBER_LAYOUT, TERM_FIELDS
-from services.registers.committee.cases.member_checks import (
-    check_member,
-    check_not_future,
-)
+from services.registers.committee.cases.member_checks import check_member, check_not_future
 from services.registers.committee.views import profile_of
 from services.registers.context import Context
 from services.registers.figures.cases import replace_fact_rows

@@ -5,18 +5,8 @@ from datetime import UTC, datetime
 from typing import Any
 
 from services.registers.case_forms.cases.options import ORGANISATION_FIELD
-from services.registers.families.domain import (
-    FAMILY_TYPES,
-)
-from shared.cases import (
-    CaseField,
-    Cell,
-    Deadline,
-    FormGroup,
-    Record,
-    Sensitivity,
-    calendar_days,
-)
+from services.registers.families.domain import FAMILY_TYPES
+from shared.cases import CaseField, Cell, Deadline, FormGroup, Record, Sensitivity, calendar_days
 from shared.cases.dates import format_day
 from shared.cases.indexes import WAITING_SINCE
 from shared.pages import t

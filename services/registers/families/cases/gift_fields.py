@@ -3,19 +3,9 @@
 from dataclasses import replace
 
 from services.registers.families.cases.fields import FAMILY, NAME
-from services.registers.families.cases.once_only import (
-    REPEAT,
-)
-from services.registers.families.cases.policy import (
-    DAY,
-)
-from shared.cases import (
-    CaseField,
-    FormGroup,
-    Layout,
-    ListColumn,
-    Sensitivity,
-)
+from services.registers.families.cases.once_only import REPEAT
+from services.registers.families.cases.policy import DAY
+from shared.cases import CaseField, FormGroup, Layout, ListColumn, Sensitivity
 
 _MAX_YUAN = 1_000_000
 

@@ -13,20 +13,9 @@ The visible field ``repeat`` is "pending" on that first gift, and "stopped" on a
 from typing import TypedDict
 
 from services.registers.context import Context
-from services.registers.families.cases.policy import (
-    local_coordinators,
-    local_organisations,
-)
-from services.registers.families.domain import (
-    Person,
-)
-from shared.cases import (
-    SYSTEM,
-    CaseChange,
-    CaseField,
-    CaseRepository,
-    Record,
-)
+from services.registers.families.cases.policy import local_coordinators, local_organisations
+from services.registers.families.domain import Person
+from shared.cases import SYSTEM, CaseChange, CaseField, CaseRepository, Record
 from shared.cases.refusals import FieldMissing
 from shared.contracts.registers import CaseAlert
 from shared.contracts.registers_care import GrantRepeated, GrantStopped

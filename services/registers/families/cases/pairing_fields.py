@@ -12,16 +12,8 @@ from services.registers.families.cases.fields import (
     last_seen_cell,
 )
 from services.registers.families.cases.helper_names import helper_cells
-from services.registers.families.cases.policy import (
-    VOLUNTEER,
-    county_paths,
-)
-from shared.cases import (
-    CaseField,
-    FormGroup,
-    Layout,
-    ListColumn,
-)
+from services.registers.families.cases.policy import VOLUNTEER, county_paths
+from shared.cases import CaseField, FormGroup, Layout, ListColumn
 from shared.cases.fields import Options
 from shared.cases.layout import by_urgency
 from shared.security.auth import Identity

@@ -6,16 +6,9 @@ from functools import partial
 from services.registers.context import Context
 from services.registers.families.cases.families import PAIRINGS
 from services.registers.families.cases.screenings import destroy_checks_of
-from services.registers.families.cases.team_members import (
-    remove_decision,
-)
+from services.registers.families.cases.team_members import remove_decision
 from services.registers.families.store import CONFIRMED, DECLINED, REGRANTS
-from shared.cases import (
-    SYSTEM,
-    CaseChange,
-    CaseRepository,
-    Record,
-)
+from shared.cases import SYSTEM, CaseChange, CaseRepository, Record
 
 
 def follow_closed_accounts(people: Iterable[Record], context: Context) -> None:

@@ -15,16 +15,9 @@ from typing import NamedTuple
 
 from services.registers.case_forms.store import collections
 from services.registers.context import Context
-from services.registers.families.cases.policy import (
-    LOCAL_ORGANISATION,
-    VOLUNTEER,
-)
+from services.registers.families.cases.policy import LOCAL_ORGANISATION, VOLUNTEER
 from services.registers.families.cases.screenings import ScreeningPolicy
-from services.registers.families.store import (
-    HAS_EXCLUSIONS,
-    RETURNS,
-    SOURCES,
-)
+from services.registers.families.store import HAS_EXCLUSIONS, RETURNS, SOURCES
 from services.registers.rights_desk.cases.fields import EXCLUSION_FIELDS, EXCLUSION_LISTS
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.rights_desk.cases.incidents import INCIDENTS

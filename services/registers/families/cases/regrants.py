@@ -7,10 +7,7 @@ pairing for B. That stores a regrant from A to B.
 from services.registers.context import Context
 from services.registers.families.cases.visitors import Visitor, named_visitors
 from services.registers.families.store import REGRANTS, Regrant
-from shared.cases import (
-    CaseChange,
-    Record,
-)
+from shared.cases import CaseChange, Record
 from shared.refusal import Conflict
 from shared.security.auth import Identity
 

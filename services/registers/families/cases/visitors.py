@@ -13,16 +13,8 @@ from services.registers.context import Context
 from services.registers.families.cases.pauses import is_paused
 from services.registers.families.cases.screenings import is_screened
 from services.registers.families.domain import ADULT_AGE
-from services.registers.families.store import (
-    CONFIRMED,
-    DECLINED,
-    REGRANTS,
-    WHOLE_TEAM,
-    Regrant,
-)
-from shared.cases import (
-    Record,
-)
+from services.registers.families.store import CONFIRMED, DECLINED, REGRANTS, WHOLE_TEAM, Regrant
+from shared.cases import Record
 from shared.cases.context import Filter
 from shared.refusal import Conflict
 from shared.time.births import age_range

@@ -21,15 +21,7 @@ from services.registers.families.pages.role_notice import build_role_notice
 from services.registers.families.schemas import FamilyExportScope
 from services.registers.families.store import given_since
 from services.registers.families.web import download_families
-from shared.cases import (
-    SYSTEM,
-    Access,
-    CaseField,
-    CasePage,
-    CaseRepository,
-    CaseView,
-    DetailRow,
-)
+from shared.cases import SYSTEM, Access, CaseField, CasePage, CaseRepository, CaseView, DetailRow
 from shared.cases.schemas import REASON
 from shared.language.english import agree
 from shared.pages import Form, Pages, show, t

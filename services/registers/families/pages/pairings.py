@@ -13,11 +13,7 @@ from services.registers.families.cases.team_members import (
 from services.registers.families.cases.visitors import Visitor, VisitorsNotNamed, named_visitors
 from services.registers.families.pages.records import CarePages
 from services.registers.families.pages.timeline import describe_pairing
-from shared.cases import (
-    Access,
-    CaseView,
-    DetailRow,
-)
+from shared.cases import Access, CaseView, DetailRow
 from shared.pages import t
 from shared.web import current
 from shared.web.problems import language

@@ -12,9 +12,7 @@ from flask import Response, request
 from services.registers.context import Context
 from services.registers.families.cases.catalogue import CARE_TYPES
 from services.registers.families.cases.families import FAMILIES
-from services.registers.families.cases.policy import (
-    local_organisations,
-)
+from services.registers.families.cases.policy import local_organisations
 from services.registers.families.cases.screenings import screening_expiry, screening_result
 from services.registers.families.pages.role_notice import build_role_notice
 from services.registers.families.pages.timeline import care_events

@@ -10,13 +10,9 @@ from flask import Response, make_response, redirect, request
 from services.registers.families.cases.concerns import concern_of
 from services.registers.families.cases.families import FAMILIES, families_to_visit
 from services.registers.families.cases.visit_hours import CONFIRM, CORRECT, END
-from services.registers.families.cases.visits import (
-    VISITS,
-)
+from services.registers.families.cases.visits import VISITS
 from services.registers.families.domain import VisitNeverEnded, is_never_ended
-from services.registers.families.pages.records import (
-    CarePages,
-)
+from services.registers.families.pages.records import CarePages
 from services.registers.families.pages.role_notice import build_role_notice
 from services.registers.families.pages.visit_hours import MY_PAIRINGS, PENDING
 from services.registers.rights_desk.cases import incidents

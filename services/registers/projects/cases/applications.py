@@ -13,10 +13,7 @@ from typing import Any
 
 from pymongo.client_session import ClientSession
 
-from services.registers.case_forms.cases.options import (
-    OFFICE_RECORD,
-    reopen_transition,
-)
+from services.registers.case_forms.cases.options import OFFICE_RECORD, reopen_transition
 from services.registers.context import Context
 from services.registers.projects.cases.projects import PROJECT_FIELDS, PROJECTS
 from services.registers.projects.domain.budgets import NoBudget, budget_total

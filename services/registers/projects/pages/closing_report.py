@@ -16,10 +16,7 @@ from services.registers.projects.views import (
     project_results,
     sessions_of,
 )
-from shared.cases import (
-    CaseRepository,
-    Record,
-)
+from shared.cases import CaseRepository, Record
 from shared.cases.names import Names
 from shared.documents.tables import Cell, Table, format_full_date
 from shared.documents.word import OfficialDocument

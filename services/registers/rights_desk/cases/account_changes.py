@@ -17,11 +17,7 @@ from services.registers.rights_desk.cases.upkeep import desk_types
 from services.registers.rights_desk.domain.desks import is_named_in
 from services.registers.rights_desk.domain.errors import NotAnAdviser
 from services.registers.rights_desk.domain.ties import deactivated_at
-from shared.cases import (
-    SYSTEM,
-    CaseRepository,
-    Record,
-)
+from shared.cases import SYSTEM, CaseRepository, Record
 from shared.cases.refusals import StepTaken
 from shared.contracts.volunteer_fields import ERASED_NAME
 

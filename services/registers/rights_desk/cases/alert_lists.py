@@ -4,12 +4,7 @@ from datetime import timedelta
 
 from services.registers.context import Context
 from services.registers.rights_desk.cases.policy import exclusion_filters, own_desks
-from shared.cases import (
-    SYSTEM,
-    CaseRepository,
-    CaseType,
-    CaseView,
-)
+from shared.cases import SYSTEM, CaseRepository, CaseType, CaseView
 from shared.cases.views import CasePage
 from shared.security.auth import Identity
 from shared.storage.mongo import Document

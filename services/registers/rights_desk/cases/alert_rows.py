@@ -8,10 +8,7 @@ from services.registers.rights_desk.domain.alerts import (
     results_of,
 )
 from services.registers.rights_desk.views import AlertStatus, alert_statuses
-from shared.cases import (
-    DetailRow,
-    Record,
-)
+from shared.cases import DetailRow, Record
 from shared.cases.dates import format_moment
 from shared.pages import t
 

@@ -31,10 +31,7 @@ from services.registers.rights_desk.domain.alerts import (
     waiting_desk_ids,
 )
 from services.registers.rights_desk.domain.desks import Desk, DeskTree
-from shared.cases import (
-    CaseChange,
-    Record,
-)
+from shared.cases import CaseChange, Record
 from shared.cases.deadlines import update_deadlines
 from shared.cases.principals import actor_id
 from shared.contracts.registers import AlertEnded, AlertUnanswered, DangerReported, UrgentAlert

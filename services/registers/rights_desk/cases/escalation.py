@@ -16,14 +16,7 @@ from services.registers.rights_desk.domain.alerts import (
     waiting_desk_ids,
 )
 from services.registers.rights_desk.domain.desks import Desk, DeskTree, ids_on_path
-from shared.cases import (
-    Access,
-    CaseChange,
-    Deadline,
-    Record,
-    Transition,
-    minutes,
-)
+from shared.cases import Access, CaseChange, Deadline, Record, Transition, minutes
 from shared.cases.policy import Caller
 from shared.cases.principals import actor_id
 from shared.cases.refusals import ActionNotAllowed

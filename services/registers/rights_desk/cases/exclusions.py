@@ -6,17 +6,8 @@
 from collections.abc import Iterable
 from dataclasses import replace
 
-from services.registers.rights_desk.domain.desks import (
-    excluded_ids,
-    is_named_in,
-)
-from shared.cases import (
-    SYSTEM,
-    CaseChange,
-    CaseRepository,
-    CaseType,
-    Record,
-)
+from services.registers.rights_desk.domain.desks import excluded_ids, is_named_in
+from shared.cases import SYSTEM, CaseChange, CaseRepository, CaseType, Record
 
 
 def exclude_where_named(appointment: CaseChange, case_type: CaseType) -> None:

@@ -1,10 +1,7 @@
 """The fields that help requests and incidents share: the desk, exclusions and grounds."""
 
 from services.registers.context import Context
-from shared.cases import (
-    CaseField,
-    Sensitivity,
-)
+from shared.cases import CaseField, Sensitivity
 from shared.cases.fields import MAX_MEMBERS, Options
 from shared.security.auth import Identity
 

@@ -9,13 +9,7 @@ from services.registers.rights_desk.cases.fields import BASIS, REASON, desk_opti
 from services.registers.rights_desk.cases.policy import own_desks
 from services.registers.rights_desk.cases.routing import route_case
 from services.registers.rights_desk.domain import errors
-from shared.cases import (
-    Access,
-    CaseChange,
-    CaseField,
-    Record,
-    Transition,
-)
+from shared.cases import Access, CaseChange, CaseField, Record, Transition
 from shared.cases.fields import Options
 from shared.security.auth import Identity
 

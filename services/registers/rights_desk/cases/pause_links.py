@@ -7,15 +7,9 @@ later, so that the pause cannot reveal an allegation to someone who must not kno
 from collections.abc import Iterable
 
 from services.registers.context import Context
-from services.registers.rights_desk.domain.desks import (
-    excluded_ids,
-    is_named_in,
-)
+from services.registers.rights_desk.domain.desks import excluded_ids, is_named_in
 from services.registers.rights_desk.store.desks import Accounts
-from shared.cases import (
-    CaseChange,
-    Record,
-)
+from shared.cases import CaseChange, Record
 from shared.contracts.volunteer_fields import ERASED_NAME
 
 # The free texts of incidents and help requests in which ``concerns`` looks for a volunteer.

@@ -12,15 +12,8 @@ from services.registers.rights_desk.cases.fields import EXCLUSION_LISTS
 from services.registers.rights_desk.cases.pause_links import link_to_pauses
 from services.registers.rights_desk.cases.policy import own_desks
 from services.registers.rights_desk.domain import errors
-from services.registers.rights_desk.domain.desks import (
-    Desk,
-    DeskTree,
-    NoDesk,
-    excluded_ids,
-)
-from shared.cases import (
-    CaseChange,
-)
+from services.registers.rights_desk.domain.desks import Desk, DeskTree, NoDesk, excluded_ids
+from shared.cases import CaseChange
 from shared.cases.refusals import FieldMissing
 from shared.contracts.registers import CaseAlert, CaseOpened
 

@@ -13,19 +13,8 @@ from services.registers.rights_desk.cases.fields import (
 )
 from services.registers.rights_desk.cases.routing import inherit_case, notify_people, route_case
 from services.registers.rights_desk.domain import errors
-from services.registers.rights_desk.domain.desks import (
-    NoDesk,
-    excluded_ids,
-)
-from shared.cases import (
-    ATTACH,
-    NOTE,
-    Access,
-    CaseChange,
-    CaseField,
-    Record,
-    Transition,
-)
+from services.registers.rights_desk.domain.desks import NoDesk, excluded_ids
+from shared.cases import ATTACH, NOTE, Access, CaseChange, CaseField, Record, Transition
 from shared.cases.refusals import FieldMissing
 from shared.contracts.registers import AdviserInvited
 from shared.time.births import is_too_young_for_staff

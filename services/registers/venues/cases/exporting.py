@@ -7,9 +7,7 @@ from services.registers.venues.cases.sheet_columns import COLUMNS, START_DATES
 from services.registers.venues.cases.venues import iter_venues
 from shared.exports.archive import Cells, ExportTable, format_person
 from shared.exports.exporter import ExportScope
-from shared.imports.organisations import (
-    OrganisationNames,
-)
+from shared.imports.organisations import OrganisationNames
 
 
 def export_venues(scope: ExportScope, context: Context) -> ExportTable:

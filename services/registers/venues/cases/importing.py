@@ -36,16 +36,11 @@ from shared.contracts.activity_fields import is_withheld
 from shared.ids import id_from
 from shared.imports.base import uploader_of
 from shared.imports.choices import SKIP, Choices
-from shared.imports.columns import (
-    CellTooLong,
-    CellUnreadable,
-)
+from shared.imports.columns import CellTooLong, CellUnreadable
 from shared.imports.headings import normalise_heading
 from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.layout import Layout
-from shared.imports.organisations import (
-    name_key,
-)
+from shared.imports.organisations import name_key
 from shared.imports.questions import Option, Question, answer, unknown_value
 from shared.imports.store.changes import ChangeLog
 from shared.imports.undo.reverser import Reverser

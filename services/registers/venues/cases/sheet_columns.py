@@ -7,17 +7,8 @@ from typing import Any
 
 from services.registers.venues import domain
 from services.registers.venues.cases.venues import STANDARD, VENUES
-from shared.imports.columns import (
-    Column,
-    normalise_code,
-    parse_count,
-    parse_yes_no,
-    text_up_to,
-)
-from shared.imports.organisations import (
-    ORGANISATION,
-    VILLAGE_HEADINGS,
-)
+from shared.imports.columns import Column, normalise_code, parse_count, parse_yes_no, text_up_to
+from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
 from shared.parsing.periods import parse_last_period
 
 FIELDS = {field.name: field for field in VENUES.fields}

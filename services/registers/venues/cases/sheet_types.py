@@ -4,10 +4,7 @@ from collections.abc import Mapping
 
 from services.registers.venues import domain
 from services.registers.venues.cases.sheet_columns import type_label_in
-from shared.imports.columns import (
-    CellMissing,
-    normalise_code,
-)
+from shared.imports.columns import CellMissing, normalise_code
 from shared.imports.importer import ParsedRow
 from shared.imports.questions import Question, answer, unknown_value
 

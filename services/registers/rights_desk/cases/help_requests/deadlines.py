@@ -9,12 +9,7 @@ from services.registers.rights_desk.domain.help_requests import (
     needs_police_report,
     needs_safety_plan,
 )
-from shared.cases import (
-    Deadline,
-    calendar_days,
-    minutes,
-    working_days,
-)
+from shared.cases import Deadline, calendar_days, minutes, working_days
 
 # A period of 0 minutes is due at once, and one of 0 days on the same day.
 DEADLINES = (

@@ -21,12 +21,7 @@ from services.registers.rights_desk.domain.help_requests import (
     check_can_close,
     is_dangerous,
 )
-from shared.cases import (
-    CaseChange,
-    CaseField,
-    Record,
-    Transition,
-)
+from shared.cases import CaseChange, CaseField, Record, Transition
 from shared.security.auth import Identity
 
 IN_PROGRESS = ("accepted", "referred")

@@ -2,10 +2,7 @@
 
 from services.registers.rights_desk.cases.help_requests.fields import optional_day
 from services.registers.rights_desk.domain import errors
-from shared.cases import (
-    CaseChange,
-    CaseField,
-)
+from shared.cases import CaseChange, CaseField
 
 EARLIEST_DAY = "2000-01-01"
 

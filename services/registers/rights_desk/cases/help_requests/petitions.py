@@ -17,12 +17,7 @@ from services.registers.rights_desk.cases.help_requests.inputs import (
 )
 from services.registers.rights_desk.cases.routing import route_case
 from services.registers.rights_desk.domain import errors
-from shared.cases import (
-    CaseChange,
-    CaseField,
-    Record,
-    Transition,
-)
+from shared.cases import CaseChange, CaseField, Record, Transition
 from shared.cases.refusals import FieldMissing
 from shared.security.auth import Identity
 

@@ -2,14 +2,8 @@
 
 from services.registers.rights_desk.cases.help_requests.inputs import EARLIEST_DAY, text_input
 from services.registers.rights_desk.domain import errors
-from services.registers.rights_desk.domain.help_requests import (
-    is_dangerous,
-)
-from shared.cases import (
-    CaseChange,
-    CaseField,
-    Transition,
-)
+from services.registers.rights_desk.domain.help_requests import is_dangerous
+from shared.cases import CaseChange, CaseField, Transition
 
 
 def _check_report_time(change: CaseChange) -> None:

@@ -14,14 +14,8 @@ from services.registers.rights_desk.cases.help_requests.petitions import PETITIO
 from services.registers.rights_desk.cases.help_requests.safety import SAFETY_TRANSITIONS
 from services.registers.rights_desk.cases.transitions import desk_transitions
 from services.registers.rights_desk.domain import errors
-from services.registers.rights_desk.domain.help_requests import (
-    is_dangerous,
-    needs_police_report,
-)
-from shared.cases import (
-    CaseChange,
-    Transition,
-)
+from services.registers.rights_desk.domain.help_requests import is_dangerous, needs_police_report
+from shared.cases import CaseChange, Transition
 from shared.cases.refusals import FieldMissing, OwnCase
 
 STATES = {
