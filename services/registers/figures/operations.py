@@ -213,11 +213,13 @@ def move_series(*, context: Context) -> int:
     """
     store = context.store
     changed = 0
-    if not (places := store.histories.outdated_places()):
+    if not (locations := store.histories.outdated_places()):
         return 0
     while True:
         with _LOCK:
-            moved = store.transaction(partial(store.histories.move_batch, places, _MOVE_BATCH_SIZE))
+            moved = store.transaction(
+                partial(store.histories.move_batch, locations, _MOVE_BATCH_SIZE)
+            )
         if not moved:
             return changed
         changed += moved

@@ -78,7 +78,7 @@ def _check_source(change: CaseChange) -> None:
     if record["yearly_values"]:
         raise domain.ValuesComeFromSource(field="source")
     # From now on the source's unit and kind cannot change.
-    context.store.indicators.mark_used([source.key], change.session)
+    context.store.indicators.set_used([source.key], change.session)
 
 
 def _check_room(change: CaseChange, span: Span) -> None:

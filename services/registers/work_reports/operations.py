@@ -26,7 +26,7 @@ from services.registers.work_reports.domain.outline import SHORTCOMINGS, Section
 from services.registers.work_reports.domain.pieces import (
     Piece,
     format_template,
-    mark_approximate,
+    make_approximate,
     parse_template,
 )
 from services.registers.work_reports.domain.themes import section_of, topics_in
@@ -178,7 +178,7 @@ def _pieces(report: EditableReport, edit: SentenceEdit) -> list[Piece]:
     is_echo = text in (report.text_of(current, language), format_template(current, labels))
     if edit.rounded:
         template = format_template(current, labels) if is_echo else text
-        return mark_approximate(parse_template(template, labels))
+        return make_approximate(parse_template(template, labels))
     if (is_echo and is_rearranged) or (edit.is_move and not text):
         return stored
     is_generated = text == format_template(paragraphs.get(name, ()), labels)

@@ -177,7 +177,7 @@ def _check_parts(change: CaseChange) -> None:
             raise InvalidRatioPart(field=name)
     if record["numerator"] == record["denominator"]:
         raise InvalidRatioPart(field="denominator")
-    context.store.indicators.mark_used([record[name] for name in _PARTS], change.session)
+    context.store.indicators.set_used([record[name] for name in _PARTS], change.session)
 
 
 _NUMERATOR = CaseField(

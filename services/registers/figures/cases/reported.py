@@ -112,7 +112,7 @@ def _complete_entry(change: CaseChange) -> None:
     record |= {"meaning": meaning, "is_assumed": is_assumed}
     if meaning == "running" and not is_total:
         _include_merged(change, indicator, entry)
-    context.store.indicators.mark_used([indicator.key], change.session)
+    context.store.indicators.set_used([indicator.key], change.session)
 
 
 def _include_merged(change: CaseChange, indicator: Indicator, entry: Entry) -> None:

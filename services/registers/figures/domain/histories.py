@@ -41,7 +41,7 @@ _DATE_LENGTH = len("2026-01-01")
 Days = dict[str, list[int]]
 """[rows, attendances, minutes] by day."""
 History = dict[str, Days]
-"""By place."""
+"""By location."""
 
 
 def _day_key(row: Line) -> str:
@@ -51,18 +51,18 @@ def _day_key(row: Line) -> str:
 def with_rows(history: History, rows: Iterable[tuple[int, Line]], locate: Locate) -> History:
     """Add (1) or subtract (-1) fact rows.
 
-    An organisation keeps the place that it has, so that a row is subtracted where it was added.
+    An organisation keeps the location that it has, so that a row is subtracted where it was added.
 
-    ``locate`` corrects a new place for organisations that have moved.
+    ``locate`` corrects a new location for organisations that have moved.
     """
-    result = {place: dict(days) for place, days in history.items()}
-    places = {(place[:4], organisation_id_of(place)): place for place in history}
+    result = {location: dict(days) for location, days in history.items()}
+    locations = {(location[:4], organisation_id_of(location)): location for location in history}
     for sign, row in rows:
         year = row["day"][:4]
         day = _day_key(row)
-        if (key := (year, organisation_id_of(row["path"]))) not in places:
-            places[key] = locate(year + row["path"])
-        days = result.setdefault(places[key], {})
+        if (key := (year, organisation_id_of(row["path"]))) not in locations:
+            locations[key] = locate(year + row["path"])
+        days = result.setdefault(locations[key], {})
         count, people, minutes = days.pop(day, _NOTHING)
         if count + sign > 0:
             days[day] = [
@@ -70,13 +70,13 @@ def with_rows(history: History, rows: Iterable[tuple[int, Line]], locate: Locate
                 people + sign * row["people"],
                 minutes + sign * row["minutes"],
             ]
-    return {place: days for place, days in result.items() if days}
+    return {location: days for location, days in result.items() if days}
 
 
 def sum_minutes(history: History, year: int) -> int:
     """Return the volunteer's minutes in one year, wherever she served."""
-    places = (days for place, days in history.items() if place.startswith(str(year)))
-    return sum(minutes for days in places for _, _, minutes in days.values())
+    locations = (days for location, days in history.items() if location.startswith(str(year)))
+    return sum(minutes for days in locations for _, _, minutes in days.values())
 
 
 def add_change(tally: Tally, old: History, new: History, year: str = "") -> None:
@@ -86,14 +86,14 @@ def add_change(tally: Tally, old: History, new: History, year: str = "") -> None
     """
     targets: set[Target] = set()
     months: set[str] = set()
-    for place in old.keys() | new.keys():
-        before = old.get(place, {})
-        after = new.get(place, {})
-        if before != after and place.startswith(year):
-            _add_sums(tally, place, before, after)
+    for location in old.keys() | new.keys():
+        before = old.get(location, {})
+        after = new.get(location, {})
+        if before != after and location.startswith(year):
+            _add_sums(tally, location, before, after)
             # Distinct counts change only if a day appears or disappears.
             if days := before.keys() ^ after.keys():
-                targets.update(targets_of(place))
+                targets.update(targets_of(location))
                 months.update(day[:7] for day in days)
     if not targets:
         return
@@ -102,7 +102,7 @@ def add_change(tally: Tally, old: History, new: History, year: str = "") -> None
     tally.update(are - were)
 
 
-def _add_sums(tally: Tally, place: str, before: Days, after: Days) -> None:
+def _add_sums(tally: Tally, location: str, before: Days, after: Days) -> None:
     for day in before.keys() | after.keys():
         old = before.get(day, _NOTHING)
         new = after.get(day, _NOTHING)
@@ -110,7 +110,7 @@ def _add_sums(tally: Tally, place: str, before: Days, after: Days) -> None:
             people = new[1] - old[1]
             minutes = new[2] - old[2]
             slot = slot_of(day)
-            for target in targets_of(place):
+            for target in targets_of(location):
                 tally[target, "people", slot] += people
                 tally[target, "minutes", slot] += minutes
                 if not day.endswith(_ATTENDED):
@@ -120,8 +120,8 @@ def _add_sums(tally: Tally, place: str, before: Days, after: Days) -> None:
 def _counted_once(history: History, targets: set[Target], months: set[str]) -> set[Cell]:
     """Return where the volunteer counts in these series and months, and as a newcomer anywhere."""
     firsts: dict[tuple[Target, str, str], str] = {}
-    for place, days in history.items():
-        if affected := targets.intersection(targets_of(place)):
+    for location, days in history.items():
+        if affected := targets.intersection(targets_of(location)):
             for (name, month), slot in _first_slots(days, months).items():
                 for target in affected:
                     if slot < firsts.setdefault((target, name, month), slot):
@@ -148,12 +148,12 @@ def _as_newcomer(history: History) -> set[Cell]:
 
     She also counts as "returned" if a later record with a full date follows within 90 days.
     """
-    # Her earliest day anywhere, and the place of that day.
-    first, place = min(zip(map(min, history.values()), history, strict=True))
+    # Her earliest day anywhere, and the location of that day.
+    first, location = min(zip(map(min, history.values()), history, strict=True))
     if not first.endswith(_ATTENDED):
         return set()
     last = f"{date.fromisoformat(first[:_DATE_LENGTH]) + RETURN_WITHIN}{_ATTENDED}"
     days = chain.from_iterable(history.values())
     has_returned = any(len(day) >= _DATE_LENGTH for day in days if first < day <= last)
     names = ("newcomers", "returned") if has_returned else ("newcomers",)
-    return {(target, name, slot_of(first)) for target in targets_of(place) for name in names}
+    return {(target, name, slot_of(first)) for target in targets_of(location) for name in names}

@@ -26,7 +26,7 @@ from services.registers.figures.domain.rows import organisation_id_of
 
 
 class Placement(NamedTuple):
-    """An organisation's place in the tree from the instant ``at``, which lies in ``day``."""
+    """An organisation's position in the tree from the instant ``at``, which lies in ``day``."""
 
     at: str
     day: str

@@ -54,9 +54,12 @@ def venue_rows(record: Mapping[str, Any]) -> Lines:
     closed_on = record.get("left_on")
     # ``type_id`` names an office's own type of venue, and ``type`` a built-in one.
     kind = record.get("type_id") or record["type"]
-    place = _base_row(record, "place", kind, record["since"])
-    place |= _stated(record.get("since_period"))
-    rows: Lines = {key: {**place, "until": closed_on} if closed_on else place, f"{key}-model": None}
+    venue_row = _base_row(record, "place", kind, record["since"])
+    venue_row |= _stated(record.get("since_period"))
+    rows: Lines = {
+        key: {**venue_row, "until": closed_on} if closed_on else venue_row,
+        f"{key}-model": None,
+    }
     # Only a model venue has a ``level``. The record's ``until`` ends that title, not the venue.
     if record["level"]:
         model = _base_row(record, "place", f"{kind}_model", record["model_since"])

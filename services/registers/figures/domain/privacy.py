@@ -43,10 +43,10 @@ def merge_small_categories(counts: Counter[str], threshold: int) -> Counter[str]
     return merged
 
 
-def is_confidential(figure: Figure, marked: Iterable[str] = ()) -> bool:
+def is_confidential(figure: Figure, own_confidential_keys: Iterable[str] = ()) -> bool:
     """Return whether the figure, or the whole it is a share of, counts confidential rows.
 
-    ``marked`` holds the keys of an office's own confidential indicators.
+    ``own_confidential_keys`` holds the keys of an office's own confidential indicators.
     """
     if figure.denominator and is_confidential(DENOMINATORS[figure.denominator]):
         return True
@@ -54,7 +54,9 @@ def is_confidential(figure: Figure, marked: Iterable[str] = ()) -> bool:
     kind = figure.filters.get("kind")
     kinds = {*kind} if isinstance(kind, tuple) else {kind}
     # None stands for a figure without a kind, which also matches the confidential indicators.
-    return what == "reported" and bool(kinds & {None, *CONFIDENTIAL_INDICATORS, *marked})
+    return what == "reported" and bool(
+        kinds & {None, *CONFIDENTIAL_INDICATORS, *own_confidential_keys}
+    )
 
 
 def could_identify_people(people: float, level: str, threshold: int) -> bool:

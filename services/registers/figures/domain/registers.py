@@ -21,8 +21,8 @@ def cuts_of(periods: Iterable[Period]) -> set[str]:
 def days_of_periods(years: Iterable[int], cuts: Collection[str]) -> dict[str, str]:
     """Map the periods to read to the cuts that follow them. All between two cuts counts alike."""
     days = sorted(cuts)
-    places = {part: bisect_left(days, str(last_day(part))) for part in _uncut_periods(years, cuts)}
-    return {part: days[place] for part, place in places.items() if place < len(days)}
+    indexes = {part: bisect_left(days, str(last_day(part))) for part in _uncut_periods(years, cuts)}
+    return {part: days[index] for part, index in indexes.items() if index < len(days)}
 
 
 def _uncut_periods(years: Iterable[int], cuts: Collection[str]) -> Iterator[str]:

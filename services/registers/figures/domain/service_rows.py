@@ -103,9 +103,9 @@ def is_lesson(shift: EventData) -> bool:
 
 def linked_ids(activity: EventData) -> list[str]:
     """Return the ids of the activity's plan items and projects, DUTIES, its teams and venue."""
-    place = activity.get("place_id")
+    venue_id = activity.get("place_id")
     ids = [*_summed_ids(activity), *activity.get("team_ids", ())]
-    return [*ids, place] if place else ids
+    return [*ids, venue_id] if venue_id else ids
 
 
 def _summed_ids(activity: EventData) -> list[str]:
@@ -294,19 +294,20 @@ def reassign_rows(lines: Mapping[str, Line], origin: str, holder: str) -> dict[s
     """Return the rows of merged volunteer profiles as they should be stored.
 
     ``origin`` is the duplicate profile. ``holder`` is the profile that it is merged into, or the
-    origin itself after an undo. ``merged_from`` marks the origin's rows, so they can move back.
+    origin itself after an undo. ``merged_from`` identifies the origin's rows, so they can move
+    back.
     """
     rows = {key: dict(line) for key, line in sorted(lines.items())}
     for row in rows.values():
         is_movable = row.get("for", row.get("what")) in ("learner", "honour")
         if is_movable and row.get("merged_from", row["who"]) == origin:
             row |= {"who": holder, "merged_from": origin}
-    _mark_repeated_learners([row for row in rows.values() if row.get("for") == "learner"])
+    _flag_repeated_learners([row for row in rows.values() if row.get("for") == "learner"])
     _copy_teams([row for row in rows.values() if row.get("for") == "presence"])
     return rows
 
 
-def _mark_repeated_learners(rows: list[Line]) -> None:
+def _flag_repeated_learners(rows: list[Line]) -> None:
     """Count a person once per course, however many of their records attended."""
     counted = set()
     for row in rows:

@@ -69,24 +69,26 @@ class Histories:
     def of_people(self, volunteer_ids: Iterable[str]) -> dict[str, History]:
         return self._find({"_id": {"$in": [*volunteer_ids]}})
 
-    def at_places(self, places: Iterable[str]) -> dict[str, History]:
-        """Return the whole history of everyone who served at one of these places."""
-        return self._find({"places": {"$in": [*places]}})
+    def at_locations(self, locations: Iterable[str]) -> dict[str, History]:
+        """Return the whole history of everyone who served at one of these locations."""
+        return self._find({"places": {"$in": [*locations]}})
 
     def _find(self, query: Document) -> dict[str, History]:
         return {row["_id"]: row["days"] for row in self._histories.find(query, ["days"])}
 
     def outdated_places(self) -> dict[str, str]:
-        """Map each stored place that differs from its year's tree to the right one."""
+        """Map each stored location that differs from its year's tree to the right one."""
         return find_outdated(self._database, self._histories.distinct("places"))
 
-    def move_batch(self, places: Mapping[str, str], limit: int, session: ClientSession) -> int:
-        """Replace outdated places in some histories, and return how many."""
-        query = {"places": {"$in": [*places]}}
+    def move_batch(self, locations: Mapping[str, str], limit: int, session: ClientSession) -> int:
+        """Replace outdated locations in some histories, and return how many."""
+        query = {"places": {"$in": [*locations]}}
         tally = Tally()
         writes = []
         for row in self._histories.find(query, ["days"], limit=limit, session=session):
-            new = {places.get(place, place): days for place, days in row["days"].items()}
+            new = {
+                locations.get(location, location): days for location, days in row["days"].items()
+            }
             writes.append(_replace(row["_id"], row["days"], new, tally))
         self._save(writes, tally, session)
         return len(writes)

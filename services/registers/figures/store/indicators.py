@@ -73,8 +73,8 @@ class Indicators:
 
     def confidential_keys(self, session: ClientSession | None = None) -> frozenset[str]:
         """Return the keys of all indicators whose entries are confidential."""
-        marked = self._definitions.distinct("_id", {"confidential": True}, session=session)
-        return CONFIDENTIAL.union(marked)
+        defined = self._definitions.distinct("_id", {"confidential": True}, session=session)
+        return CONFIDENTIAL.union(defined)
 
     def _find(self, query: Document, session: ClientSession | None) -> list[Indicator]:
         records = list(self._definitions.find(query, session=session).sort([("at", 1), ("_id", 1)]))
@@ -99,7 +99,7 @@ class Indicators:
             for record in records
         ]
 
-    def mark_used(self, keys: Iterable[str], session: ClientSession) -> None:
+    def set_used(self, keys: Iterable[str], session: ClientSession) -> None:
         """Fix the unit and kind of these indicators, because values or targets now rely on them."""
         if own := [key for key in keys if key not in INDICATORS]:
             unused = {"_id": {"$in": own}, "is_used": {"$ne": True}}
@@ -136,7 +136,7 @@ class Indicators:
                 span = ("stock", "") if indicator.kind == "stock" else (meaning, period.first)
                 entry = Entry(path, period.last, value, *span, is_total, format_instant(at))
                 after[row_id] = entry_row(row_id, indicator, entry) | {"url": url}
-        self.mark_used(indicators, session)
+        self.set_used(indicators, session)
         before = self._source_rows(source_id, session)
         self._lines.put(before, dict.fromkeys(before) | after, session)
 

@@ -62,11 +62,11 @@ class Activities:
         if writes:
             self._rows.bulk_write(writes, ordered=False, session=session)
 
-    def upcoming_at(self, place_id: str, now: datetime) -> list[Document]:
+    def upcoming_at(self, venue_id: str, now: datetime) -> list[Document]:
         """List a venue's current and upcoming published activities, soonest first."""
         moment = format_instant(now)
         query = {
-            "belongings": place_id,
+            "belongings": venue_id,
             "status": "published",
             "shifts.end": {"$gt": moment},
         }

@@ -254,8 +254,10 @@ class FigureScope:
         if figure.filters["what"] != "reported":
             return is_confidential(figure)
         keys = [key for key in _as_tuple(figure.filters.get("kind")) if key]
-        marked = {key for key, row in self._definitions(keys).items() if row.confidential}
-        return is_confidential(figure, marked)
+        confidential_keys = {
+            key for key, row in self._definitions(keys).items() if row.confidential
+        }
+        return is_confidential(figure, confidential_keys)
 
     def linked_sums(self, figures: Sequence[Figure]) -> dict[str, list[Sums]]:
         """Fetch the grouped sums that these figures need, by linked id."""

@@ -180,7 +180,7 @@ def _return_routes(context: Context) -> Blueprint:
     @routes.response(200, schemas.ReceivedNotice())
     def mark_read(key: str) -> JsonDict:
         """Record that you have read a notice to your own organisation."""
-        answers.mark_read(key, by=current(), context=context)
+        answers.record_read_receipt(key, by=current(), context=context)
         return received(key)
 
     @routes.post("/<string:key>/answer")

@@ -75,7 +75,7 @@ def answerer_of(record: Return, by: Identity, context: Context) -> Answerer | No
     return None if staff[key] else "on_behalf"
 
 
-def mark_read(key: str, *, by: Identity, context: Context) -> None:
+def record_read_receipt(key: str, *, by: Identity, context: Context) -> None:
     """Record that one of the recipient's own coordinators has read the notice. Idempotent."""
 
     def work(session: ClientSession) -> None:

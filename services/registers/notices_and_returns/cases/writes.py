@@ -115,7 +115,7 @@ class Writes:
         asks = notice["asks"]
         threshold = self.context.settings.privacy_threshold
         indicators = indicators_of(asks, self.context)
-        self.context.store.indicators.mark_used(asks["indicators"], self.session)
+        self.context.store.indicators.set_used(asks["indicators"], self.session)
         asks_more = bool(asks["columns"] or asks["needs_file"] or asks["report"] or task_ids)
         returns = []
         for organisation in recipients:

@@ -21,7 +21,7 @@ _ZERO = Decimal(0)
 
 
 class Position(NamedTuple):
-    """An organisation's place in the tree, and its successor if it has merged."""
+    """An organisation's position in the tree, and its successor if it has merged."""
 
     path: str
     successor_id: str | None
@@ -72,7 +72,7 @@ class Shares:
         gone = [included[other] for other in included if other in self._answers.keys() - below]
         missing = below - {key, *answer["covers"], *included}
         # The report itself adds an organisation that merged into this one after the answer.
-        merged = tuple(place.path for place in tree.values() if place.successor_id == key)
+        merged = tuple(position.path for position in tree.values() if position.successor_id == key)
         added = [self._own[other] for other in missing if not tree[other].path.startswith(merged)]
         return {
             name: value + sum(share.get(name, _ZERO) for share in added)
@@ -115,8 +115,8 @@ def covered_ids(
     for row, area in areas:
         if row["_id"] in collected_elsewhere:
             covered -= area
-    paths = tuple(place.path for place in tree.values() if place.successor_id == key)
-    merged = {other for other, place in tree.items() if place.path.startswith(paths)}
+    paths = tuple(position.path for position in tree.values() if position.successor_id == key)
+    merged = {other for other, position in tree.items() if position.path.startswith(paths)}
     covered |= merged
     for row, area in areas:
         if row["_id"] in record["collects"] or row["organisation_id"] in merged:

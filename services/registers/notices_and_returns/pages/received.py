@@ -101,7 +101,7 @@ def _handle_return(key: str, context: Context) -> Response:
     by = current()
     url = f"{RETURNS_URL}/{key}"
     if request.method == "GET":
-        answers.mark_read(key, by=by, context=context)
+        answers.record_read_receipt(key, by=by, context=context)
     opened = reading.open_return(key, by=by, context=context)
     form = forms.answer_form(opened)
     rejection = Form(name="send_back")

@@ -35,19 +35,19 @@ class Badge(NamedTuple):
 
 
 def badges_of(standing: Standing) -> list[Badge]:
-    """Return the state, followed by the marks of a late, corrected or recorded answer."""
+    """Return the state, followed by badges for a late, corrected or recorded answer."""
     record = standing.record
     answer = standing.answer
     item_state = ITEM_STATES.get(answer["item_status"] or "") if answer else None
     zh, en, tone = item_state or STATES[standing.state]
-    marks = (
+    candidates = (
         (True, zh, en, tone),
         (status.is_late(record), "逾期报送", "Late", "warning"),
         (status.is_corrected(record), "已更正", "Corrected", "info"),
         (answer and answer["is_on_behalf"], "上级代录", "Recorded on its behalf", "secondary"),
         (status.is_outdated(record), "下级有变动", "Changed below", "warning"),
     )
-    return [Badge(t(zh, en), tone) for applies, zh, en, tone in marks if applies]
+    return [Badge(t(zh, en), tone) for applies, zh, en, tone in candidates if applies]
 
 
 def format_value(value: Decimal | str | None) -> str:

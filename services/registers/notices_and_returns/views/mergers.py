@@ -133,7 +133,7 @@ def _subtrees_within(
 ) -> set[str]:
     """Return the organisations at or below those ``paths`` that lie below the recipient."""
     inner_paths = tuple(path for path in paths if f"/{recipient_id}/" in path)
-    return {unit_id for unit_id, place in tree.items() if place.path.startswith(inner_paths)}
+    return {unit_id for unit_id, position in tree.items() if position.path.startswith(inner_paths)}
 
 
 def _describe_units(

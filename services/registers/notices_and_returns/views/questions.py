@@ -48,20 +48,23 @@ def list_questions(
         return []
     standings = (line.standing for line in collected.lines)
     added = [row.organisation for row in standings if row.answer and not row.included_in]
-    places = {
+    organisations = {
         row["_id"]: row
         for row in (organisation, *added, *(unit.organisation for unit in part.units))
     }
     period = period_asked(asks)
     threshold = context.settings.privacy_threshold
-    readings = read_indicators(entered, [*places.values()], period, by, context)
-    parents = _nearest_above(places, int(period.last[:4]), context)
+    readings = read_indicators(entered, [*organisations.values()], period, by, context)
+    parents = _nearest_above(organisations, int(period.last[:4]), context)
     questions = []
     for indicator in entered:
         # A village's confidential figure is never set apart, where it would show.
-        hidden = {key for key, row in places.items() if not asked_of(row, [indicator], threshold)}
+        hidden = {
+            key for key, row in organisations.items() if not asked_of(row, [indicator], threshold)
+        }
         values = {
-            key: Reading() if key in hidden else readings[key][indicator.key] for key in places
+            key: Reading() if key in hidden else readings[key][indicator.key]
+            for key in organisations
         }
         units = [unit for unit in part.units if unit.organisation["_id"] not in hidden]
         figures = _Figures(indicator, organisation["_id"], values, parents, units)
@@ -79,15 +82,20 @@ def suggest_rows(asks: Asks, part: OwnPart) -> Cells:
 
 
 def _nearest_above(
-    places: Mapping[str, OrganisationReplica], year: int, context: Context
+    organisations: Mapping[str, OrganisationReplica], year: int, context: Context
 ) -> dict[str, str]:
     """Map each of these organisations to the nearest of them above it in that year's tree."""
     copies = context.store.copies
-    paths = {key: row["path"] for key, row in places.items()}
+    paths = {key: row["path"] for key, row in organisations.items()}
     if len(paths) > 1 and copies.moves_since(year):
         paths |= {row["_id"]: row["year_path"] for row in copies.within_year(["/"], year)}
     # The ancestors come from the root down, so the nearest one overwrites the others.
-    return {key: above for key in places for above in paths[key].split("/")[:-2] if above in places}
+    return {
+        key: above
+        for key in organisations
+        for above in paths[key].split("/")[:-2]
+        if above in organisations
+    }
 
 
 def _not_negative(value: Decimal | None) -> Decimal | None:

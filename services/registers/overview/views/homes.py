@@ -36,23 +36,23 @@ def count_by_home(organisation: OrganisationReplica, year: int, context: Context
     store = context.store
     root_id = organisation["_id"]
     tree = store.copies.within_year([organisation["path"]], year)
-    places = {row["_id"]: f"{year}{row['year_path']}" for row in tree}
+    locations = {row["_id"]: f"{year}{row['year_path']}" for row in tree}
     if is_village(organisation):
-        people = store.copies.present_and_former_members([*places])
+        people = store.copies.present_and_former_members([*locations])
         histories = store.histories.of_people(people)
     else:
-        histories = store.histories.at_places([*places.values()])
+        histories = store.histories.at_locations([*locations.values()])
         people = store.copies.homes(histories)
     tally = Tally()
     for volunteer_id, history in histories.items():
-        home = places.get(_find_home_id(people.get(volunteer_id), year, context.zone))
+        home = locations.get(_find_home_id(people.get(volunteer_id), year, context.zone))
         if not is_village(organisation):
-            counted = history.keys() & places.values()
-            add_change(tally, {}, _move(history, counted, home or places[root_id]), str(year))
+            counted = history.keys() & locations.values()
+            add_change(tally, {}, _move(history, counted, home or locations[root_id]), str(year))
         elif home:
-            counted = {place for place in history if place.startswith(str(year))}
+            counted = {location for location in history if location.startswith(str(year))}
             add_change(tally, {}, _move(history, counted, home), str(year))
-    return _build_series(tally, year, root_id, places)
+    return _build_series(tally, year, root_id, locations)
 
 
 def _find_home_id(person: Document | None, year: int, zone: tzinfo) -> str:
@@ -71,22 +71,24 @@ def _find_home_id(person: Document | None, year: int, zone: tzinfo) -> str:
     return home_id
 
 
-def _move(history: History, places: set[str], home: str) -> History:
-    """Return the history as if the service at these places had been given at ``home``."""
-    moved = {place: days for place, days in history.items() if place not in places}
-    for place in places:
+def _move(history: History, locations: set[str], home: str) -> History:
+    """Return the history as if the service at these locations had been given at ``home``."""
+    moved = {location: days for location, days in history.items() if location not in locations}
+    for location in locations:
         days = moved.setdefault(home, {})
-        for day, amounts in history[place].items():
+        for day, amounts in history[location].items():
             before = days.get(day, [0] * len(amounts))
             days[day] = [sum(pair) for pair in zip(before, amounts, strict=True)]
     return moved
 
 
-def _build_series(tally: Tally, year: int, root_id: str, places: Mapping[str, str]) -> YearSeries:
+def _build_series(
+    tally: Tally, year: int, root_id: str, locations: Mapping[str, str]
+) -> YearSeries:
     counts: defaultdict[Target, dict[str, dict[str, int]]] = defaultdict(dict)
     for (target, name, slot), amount in tally.items():
         counts[target].setdefault(name, {})[slot] = amount
-    units = {key: Series(counts[series_id(year, key), "subtree"]) for key in places}
+    units = {key: Series(counts[series_id(year, key), "subtree"]) for key in locations}
     own = Series(counts[series_id(year, root_id), "own"])
     total = Series(counts[series_id(year, root_id), "subtree"])
     return YearSeries(year, total, defaultdict(lambda: Series({}), units | {root_id: own}))

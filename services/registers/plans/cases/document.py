@@ -122,7 +122,7 @@ class PlanEditor:
             blocks = plan["blocks"]
             block = blocks[index_of(blocks, key, is_removed=True)]
             # An item that has since been attached to another text stays there.
-            elsewhere = document.placed(blocks)
+            elsewhere = document.items_beside_text(blocks)
             block["item_ids"] = [item for item in block["item_ids"] if item not in elsewhere]
             block["is_removed"] = False
 

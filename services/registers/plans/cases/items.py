@@ -60,7 +60,7 @@ def _on_save(change: CaseChange) -> None:
     record["owner_id"] = record["owner_id"] or record["by"]
     _place(change)
     # An indicator's unit and kind cannot change once a target relies on them.
-    change.context.store.indicators.mark_used(indicator_targets(record), change.session)
+    change.context.store.indicators.set_used(indicator_targets(record), change.session)
     publish_change(change, TASKS, year=record["year"])
     for listener in ITEM_LISTENERS:
         listener(change)

@@ -140,7 +140,7 @@ class _Saving:
         for key, stored in store.indicators.get_many(self._used, session).items():
             if (stored.unit, stored.kind) != (self._used[key].unit, self._used[key].kind):
                 raise BatchOutdatedError
-        store.indicators.mark_used(self._used, session)
+        store.indicators.set_used(self._used, session)
         items.commit(session)
         if document.has_text(plan["blocks"]):
             # Keep the replaced text, so that the user can restore it.

@@ -250,7 +250,7 @@ def _chapter_label(heading: TextBlock) -> str:
     return " ".join(full_text(heading).split()).rstrip("。：:")[:MAX_CHAPTER_LENGTH]
 
 
-def placed(blocks: Iterable[TextBlock]) -> set[str]:
+def items_beside_text(blocks: Iterable[TextBlock]) -> set[str]:
     """Return the ids of the items that stand beside a text."""
     return {key for block in visible(blocks) if block["kind"] != ITEM for key in block["item_ids"]}
 
@@ -261,9 +261,9 @@ def with_items(stored: Sequence[TextBlock], items: Sequence[Mapping[str, Any]]) 
     An item without a paragraph gets a block of its own: where its paragraph was removed, or at the
     end of its section. A section that the text lacks is added at the end of the body.
     """
-    in_text = placed(stored)
+    in_text = items_beside_text(stored)
     keys = {block["id"] for block in stored}
-    unplaced = {item["_id"]: item for item in items if item["_id"] not in in_text}
+    without_text = {item["_id"]: item for item in items if item["_id"] not in in_text}
     with_block = {key for block in visible(stored) for key in block["item_ids"]}
     blocks = []
     for block in stored:
@@ -273,12 +273,12 @@ def with_items(stored: Sequence[TextBlock], items: Sequence[Mapping[str, Any]]) 
             blocks += [
                 new_block(_unused(key, keys), ITEM, item_ids=[key])
                 for key in orphans
-                if key not in with_block and unplaced.pop(key, None) is not None
+                if key not in with_block and without_text.pop(key, None) is not None
             ]
         # A placeholder is dropped once its item has a text, or has left the plan.
-        elif not block["is_removed"] and unplaced.pop(block["item_ids"][0], None) is not None:
+        elif not block["is_removed"] and without_text.pop(block["item_ids"][0], None) is not None:
             blocks.append(block.copy())
-    for item in sorted(unplaced.values(), key=lambda item: chapter_sort_key(item["chapter"])):
+    for item in sorted(without_text.values(), key=lambda item: chapter_sort_key(item["chapter"])):
         start = _find_heading(blocks, item["chapter"])
         end = end_of_body(blocks) if start is None else _end_of_section(blocks, start)
         added = [new_block(_unused(item["_id"], keys), ITEM, item_ids=[item["_id"]])]

@@ -55,7 +55,7 @@ class DraftText:
         return max(position, self.starts[index] + len(compact(marker)))
 
     def position_of(self, source: Source, first_block: int = 0) -> int:
-        """Convert a place in a block or its (row, column) cell to a position.
+        """Convert an offset in a block or its (row, column) cell to a position.
 
         ``source.start`` counts white space but not the marker. ``source.block`` is counted from
         ``first_block``, where the range that was read begins.
@@ -82,19 +82,19 @@ class DraftText:
         wanted = compact(words)
         start = self.starts[index]
         end = self.starts[index + 1]
-        places = [at for at in range(start, end) if self._characters.startswith(wanted, at)]
-        if not wanted or len(places) < (occurrence or 1):
+        positions = [at for at in range(start, end) if self._characters.startswith(wanted, at)]
+        if not wanted or len(positions) < (occurrence or 1):
             raise WordsNotFound(field="words")
-        if len(places) > 1 and not occurrence:
-            raise WordsRepeated(field="words", count=len(places))
-        place = places[(occurrence or 1) - 1]
-        return range(place, place + len(wanted))
+        if len(positions) > 1 and not occurrence:
+            raise WordsRepeated(field="words", count=len(positions))
+        position = positions[(occurrence or 1) - 1]
+        return range(position, position + len(wanted))
 
     def occurrence_at(self, position: int, words: str) -> int:
         """Return the number that makes ``find`` choose the words at this position."""
-        places = range(self.starts[self.index_at(position)], position + 1)
+        positions = range(self.starts[self.index_at(position)], position + 1)
         wanted = compact(words)
-        return sum(self._characters.startswith(wanted, at) for at in places)
+        return sum(self._characters.startswith(wanted, at) for at in positions)
 
     def schedule_at(self, position: int) -> str:
         """Return the words that date a position: its line or table row, or a schedule above it.

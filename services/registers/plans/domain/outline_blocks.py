@@ -11,7 +11,11 @@ from itertools import pairwise
 
 from services.registers.plans.domain.outline import Block, Paragraph
 from services.registers.plans.domain.outline_dates import is_schedule
-from services.registers.plans.domain.outline_frame import mark_closing, split_cover, split_opening
+from services.registers.plans.domain.outline_frame import (
+    recognise_closing,
+    split_cover,
+    split_opening,
+)
 from services.registers.plans.domain.outline_levels import (
     ANNOUNCES,
     END,
@@ -42,7 +46,7 @@ _HEAD_END = re.compile(
 _SCHEDULE_LEAD = re.compile(
     r"(?:^|(?<=[。; ]))([^。;:,]{2,24}?)(?::|(?<=[月份度年初底末旬日前后)]) )"
 )
-# The place after a full stop, unless a closing quotation mark or bracket follows.
+# The position after a full stop, unless a closing quotation mark or bracket follows.
 _AFTER_SENTENCE = re.compile("(?<=。)(?![”’）)])")
 # The wording of an introduction: 根据上级部署 or 特制定本计划, but not 举办培训班.
 _PREAMBLE = re.compile("^(?:为|根据|按照|[0-9]{4}年|新的一年)|制[定订]|如下")
@@ -52,13 +56,13 @@ def divide(paragraphs: Sequence[Paragraph]) -> list[Block]:
     """Return blocks that hold all the text of the paragraphs, in order."""
     cover, rest = split_cover(paragraphs)
     opening, rest = split_opening(rest)
-    pieces = assign_levels([*_cut(mark_closing(rest))])
+    pieces = assign_levels([*_cut(recognise_closing(rest))])
     body: list[Block] = []
     for piece, following in pairwise([*pieces, END]):
         # A sibling or an outer heading is not text below this piece.
         is_outside = 0 < following.block.level <= piece.block.level
         body += _split_heading(piece, END if is_outside else following)
-    return cover + opening + _mark_introduction(body)
+    return cover + opening + _recognise_introduction(body)
 
 
 def _cut(parts: Sequence[Paragraph | Block]) -> Iterator[Piece]:
@@ -178,12 +182,12 @@ def _heading_length(text: str) -> int:
     return 0 if is_spaced_name or masked[: end.start()].count(",") > 2 else end.end()
 
 
-def _mark_introduction(body: list[Block]) -> list[Block]:
+def _recognise_introduction(body: list[Block]) -> list[Block]:
     """Mark the prose before the first heading, number, schedule line or table.
 
     A paragraph that ends in words such as 如下 closes the introduction. Without one, and with no
     heading, number or table next, the prose may be the work itself. Then only the first paragraph
-    is marked, if it reads like a preamble. An introduction yields no items.
+    is recognised, if it reads like a preamble. An introduction yields no items.
     """
     count = next(
         (at for at, block in enumerate(body) if block.kind != "prose" or block.level), len(body)

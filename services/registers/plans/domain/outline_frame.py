@@ -89,7 +89,7 @@ def split_cover(paragraphs: Sequence[Paragraph]) -> tuple[list[Block], list[Para
         is_still_cover = is_signed or _is_date(lines[0]) or _is_aside(lines[0])
         if not is_still_cover and _count_title_lines(lines):
             blocks, rest = split_opening(paragraphs[:end])
-            for part in mark_closing(rest):
+            for part in recognise_closing(rest):
                 if isinstance(part, Block):
                     blocks.append(part)
                 else:
@@ -170,10 +170,10 @@ def _count_bylines(lines: Sequence[Paragraph], above: Sequence[Block]) -> int:
     return count
 
 
-def mark_closing(paragraphs: Sequence[Paragraph]) -> list[Paragraph | Block]:
+def recognise_closing(paragraphs: Sequence[Paragraph]) -> list[Paragraph | Block]:
     """Replace signatures and their dates with blocks. An annex may follow them."""
     lines = [part for paragraph in paragraphs for part in _split_signature(paragraph)]
-    marked: list[Paragraph | Block] = list(lines)
+    recognised: list[Paragraph | Block] = list(lines)
     for at, line in enumerate(lines):
         is_last = at + 1 == len(lines) or _is_aside(lines[at + 1])
         if _is_date(line):
@@ -181,20 +181,20 @@ def mark_closing(paragraphs: Sequence[Paragraph]) -> list[Paragraph | Block]:
             # An unsigned date within the text may head that day's work.
             if not (is_last or is_signed):
                 continue
-            marked[at] = Block("date", line.text)
+            recognised[at] = Block("date", line.text)
             name = lines[at - 1].text if at else ""
             if _OTHER_OFFICE.fullmatch(fold(name[:60])) and not leading_marker(name):
-                marked[at - 1] = Block("signature", name)
+                recognised[at - 1] = Block("signature", name)
         elif is_last and _is_office(line):
-            marked[at] = Block("signature", line.text)
+            recognised[at] = Block("signature", line.text)
         else:
             continue
         # Several offices may sign together, each on its own line.
         for above in range(at - 1, max(at - 4, -1), -1):
             if not _is_office(lines[above]):
                 break
-            marked[above] = Block("signature", lines[above].text)
-    return marked
+            recognised[above] = Block("signature", lines[above].text)
+    return recognised
 
 
 def _take(paragraphs: list[Paragraph], length: int) -> str:

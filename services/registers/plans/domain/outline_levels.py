@@ -61,9 +61,9 @@ END = Piece(Block("date", ""))  # stands for "nothing below"
 
 def assign_levels(pieces: Sequence[Piece]) -> list[Piece]:
     """Return the pieces with a style for each unnumbered heading, and their blocks with levels."""
-    marked = _mark_unnumbered(_separate_digits(pieces))
+    styled = _style_unnumbered(_separate_digits(pieces))
     levels = _Levels()
-    return [levels.enter(piece) for piece in _link(marked)]
+    return [levels.enter(piece) for piece in _link(styled)]
 
 
 def _separate_digits(pieces: Sequence[Piece]) -> list[Piece]:
@@ -92,7 +92,7 @@ def _link(pieces: Sequence[Piece]) -> list[Piece]:
     return linked[::-1]
 
 
-def _mark_unnumbered(pieces: Sequence[Piece]) -> list[Piece]:
+def _style_unnumbered(pieces: Sequence[Piece]) -> list[Piece]:
     """Give a style to the lines that head something, and to doubtful lines that resemble them."""
     # The candidates, by their index in ``pieces``. The two sets hold such indexes too.
     lines = dict(_open_lines(pieces))

@@ -170,19 +170,19 @@ class DraftEditor(DraftItems):
 
     def add_item(self, repair: Repair) -> Outcome:
         """Make words an item, with the targets in them and after them in their paragraph."""
-        place = self._selection(repair)
-        words = self._text.words(place.start, place.stop)
-        key = self._item_before(place.start)
+        selection = self._selection(repair)
+        words = self._text.words(selection.start, selection.stop)
+        key = self._item_before(selection.start)
         title = " ".join(words.split()).strip(PUNCTUATION)
         title = title if len(title) <= _MAX_TITLE and "。" not in title else title_of(words)
-        if key and self._items[key]["position"] == place.start:
+        if key and self._items[key]["position"] == selection.start:
             self._items[key]["title"] = title
         else:
-            key = self._new_item(place.start, words, title)
-        index = self._text.index_at(place.stop - 1)
-        end = place.stop if self._blocks[index]["rows"] else self._text.starts[index + 1]
-        end = max(place.stop, min(end, self._next_item_position(place.start)))
-        return self._give(key, self._targets_in(place.start, end))
+            key = self._new_item(selection.start, words, title)
+        index = self._text.index_at(selection.stop - 1)
+        end = selection.stop if self._blocks[index]["rows"] else self._text.starts[index + 1]
+        end = max(selection.stop, min(end, self._next_item_position(selection.start)))
+        return self._give(key, self._targets_in(selection.start, end))
 
     def split_item(self, repair: Repair) -> Outcome:
         """End the item that holds the words before them. The rest keeps the item's months."""
@@ -235,14 +235,14 @@ class DraftEditor(DraftItems):
 
     def add_target(self, repair: Repair) -> Outcome:
         """Make the quantities in some words targets of the item above them."""
-        place = self._selection(repair)
-        if self._cuts_number(place.start) or self._cuts_number(place.stop):
+        selection = self._selection(repair)
+        if self._cuts_number(selection.start) or self._cuts_number(selection.stop):
             raise RepairImpossible(
                 field="words", zh="数字只选中了一部分，请选全", en="Select the whole of the number"
             )
-        words = " ".join(self._text.words(place.start, place.stop).split())
-        before = self._clause_before(place.start)
-        first, last = self._months_in(place.start, self._text.schedule_at(place.start))
+        words = " ".join(self._text.words(selection.start, selection.stop).split())
+        before = self._clause_before(selection.start)
+        first, last = self._months_in(selection.start, self._text.schedule_at(selection.start))
         if not (read := read_selection(words, before, (last or 12) - (first or 1) + 1)):
             raise RepairImpossible(
                 field="words",
@@ -253,13 +253,14 @@ class DraftEditor(DraftItems):
         _, targets = proposals(
             outline,
             self._text,
-            lambda source: place.start + len(compact(words[: source.start])),
+            lambda source: selection.start + len(compact(words[: source.start])),
             self._span,
             self._measures,
         )
         # Selecting an existing target again returns that target instead of adding a second.
         known = {
-            self._targets[key]["amount"]: key for key in self._targets_in(place.start, place.stop)
+            self._targets[key]["amount"]: key
+            for key in self._targets_in(selection.start, selection.stop)
         }
         keys = [known.get(row["amount"]) or self._adopt(row) for row in targets.values()]
         return Outcome(repair["block_id"], self._targets[keys[0]]["item"], tuple(keys))
@@ -328,23 +329,23 @@ class DraftEditor(DraftItems):
     def _selection(self, repair: Repair) -> range:
         """Return the selected words' positions, without leading numbering and punctuation."""
         text = self._text
-        place = text.find(repair["block_id"], repair["words"], repair.get("occurrence"))
-        first = text.index_at(place.start)
-        last = text.index_at(place.stop - 1)
+        selection = text.find(repair["block_id"], repair["words"], repair.get("occurrence"))
+        first = text.index_at(selection.start)
+        last = text.index_at(selection.stop - 1)
         if first < self._draft["first"] or last > self._draft["last"]:
             raise RepairImpossible(
                 field="words",
                 zh="这些文字在所选计划之外，请先调整计划的起止位置",
                 en="These words lie outside the plan. Change where it starts or ends first",
             )
-        start = text.after_marker(place.start)
-        if not (word := re.search(r"[\w“《]", compact(text.words(start, place.stop)))):
+        start = text.after_marker(selection.start)
+        if not (word := re.search(r"[\w“《]", compact(text.words(start, selection.stop)))):
             raise RepairImpossible(
                 field="words",
                 zh="所选内容只有序号或标点，请选取文字",
                 en="The selection has only numbering or punctuation. Select some words",
             )
-        return range(text.after_marker(start + word.start()), place.stop) or place
+        return range(text.after_marker(start + word.start()), selection.stop) or selection
 
     def _cuts_number(self, position: int) -> bool:
         """Return whether a position lies inside a number, such as 1|20 or 1.2|万."""

@@ -47,8 +47,8 @@ class Allocation(NamedTuple):
         """
         if self.is_rate:
             return self.goal
-        places = self.measure.decimal_places if isinstance(self.measure, Indicator) else 0
-        return (self.left / among).quantize(Decimal(10) ** -places, ROUND_CEILING)
+        decimal_places = self.measure.decimal_places if isinstance(self.measure, Indicator) else 0
+        return (self.left / among).quantize(Decimal(10) ** -decimal_places, ROUND_CEILING)
 
     def read_share(self, value: str | float) -> Decimal:
         """Read an entered share, which may be 0. Raises TargetInvalid and value errors."""

@@ -273,10 +273,10 @@ def _show_review(
     target_keys = [key for item in items for key, _ in item.targets]
     is_long = len(draft["items"]) + len(draft["targets"]) > _MAX_FULL_MENUS
     # A passage with a suggestion, an error, open tools or a message never counts as unchanged.
-    marked = {f"block-{key}" for key in draft["similar"]} | {*map(_subject_of, form.errors)}
-    marked |= {feedback.subject for feedback in (tools, message) if feedback}
+    temporary = {f"block-{key}" for key in draft["similar"]} | {*map(_subject_of, form.errors)}
+    temporary |= {feedback.subject for feedback in (tools, message) if feedback}
     passages = _passages(review.chosen_blocks(draft), items_by_block)
-    passages = [*_compared(passages, form, marked, repr((span, is_long, measures)))]
+    passages = [*_compared(passages, form, temporary, repr((span, is_long, measures)))]
     return show(
         "plans/review.html",
         title=t("核对工作计划", "Review the plan"),
@@ -337,11 +337,11 @@ def _subject_of(field: str) -> str:
 
 
 def _compared(
-    passages: list[ReviewPassage], form: Form, marked: set[str], settings: str
+    passages: list[ReviewPassage], form: Form, temporary: set[str], settings: str
 ) -> Iterator[ReviewPassage]:
     """Give each passage a digest, and flag those that the browser already displays.
 
-    ``marked`` names the subjects with temporary content, such as an error. Their passages get no
+    ``temporary`` names the subjects with temporary content, such as an error. Their passages get no
     digest, so they are sent both now and next time.
     """
     sent = request.form.to_dict()
@@ -354,7 +354,7 @@ def _compared(
         if sent.get(name, "" if name.endswith((".tick", ".define")) else value) != value
     }
     for passage in passages:
-        digest = "" if marked & passage.subjects else id_from(settings, repr(passage))
+        digest = "" if temporary & passage.subjects else id_from(settings, repr(passage))
         is_unchanged = digest in shown and changed.isdisjoint(passage.subjects)
         yield passage._replace(digest=digest, is_unchanged=is_unchanged)
 

@@ -56,7 +56,7 @@
       words += own;
       rows.push(text.parentNode);
     });
-    return rows.length ? { rows: rows, place: describe(before, words) } : null;
+    return rows.length ? { rows: rows, excerpt: describe(before, words) } : null;
   }
 
   /* A tap on a button may clear the selection before its click arrives, so the bar lingers. */
@@ -151,19 +151,19 @@
   }
 
   function repair(button) {
-    var request = new URLSearchParams(button.value), area = find("#f-words"), place = null;
+    var request = new URLSearchParams(button.value), area = find("#f-words"), excerpt = null;
     var passage = button.closest(".plan-passage");
     var anchor = button.closest(".plan-row") || (passage && passage.querySelector(".plan-row"));
     if (button.closest("#selection")) {
       anchor = selected.rows[request.get("action") === "end_here" ? selected.rows.length - 1 : 0];
       request.set("block_id", anchor.id.replace("block-", ""));
-      place = selected.place;
+      excerpt = selected.excerpt;
       closeTools();
     } else if (area && button.closest("#tools")) {
-      place = describe(area.value.slice(0, area.selectionStart), area.value.slice(area.selectionStart, area.selectionEnd));
-      if (place && compact(area.value) !== compact(anchor.querySelector(".plan-words").textContent)) { delete place.occurrence; }
+      excerpt = describe(area.value.slice(0, area.selectionStart), area.value.slice(area.selectionStart, area.selectionEnd));
+      if (excerpt && compact(area.value) !== compact(anchor.querySelector(".plan-words").textContent)) { delete excerpt.occurrence; }
     }
-    post(Object.assign({ repair: request.toString() }, place), "review", function (latest) { replaceForm(latest, anchor); });
+    post(Object.assign({ repair: request.toString() }, excerpt), "review", function (latest) { replaceForm(latest, anchor); });
   }
 
   /* A long review sends each list of options once. A menu gets its copy when it is first used. */

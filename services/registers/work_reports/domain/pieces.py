@@ -49,7 +49,7 @@ def figure_names(pieces: Iterable[Piece]) -> set[str]:
     return {piece["figure"] for piece in pieces if not isinstance(piece, str)}
 
 
-def mark_approximate(pieces: Sequence[Piece]) -> Text:
+def make_approximate(pieces: Sequence[Piece]) -> Text:
     """Mark all figures as approximate."""
     return [piece if isinstance(piece, str) else {**piece, "about": True} for piece in pieces]
 

@@ -153,7 +153,7 @@ CHILDREN = Sentence(
     ),
     ("", "For children: "),
 )
-PLACES = Sentence(
+MODELS_AND_CHILDREN = Sentence(
     "places",
     (
         Clause(
@@ -388,7 +388,7 @@ AFTER_THE_PLAN = (
     CHILDREN,
     SCHOOLS,
     HOMES,
-    PLACES,
+    MODELS_AND_CHILDREN,
     MODELS,
     POSTS,
     AWARDS,
