@@ -120,7 +120,10 @@ def without_journal_waits(mongo_uri: str) -> Iterator[None]:
         _set_durable(client, durable=False)
         yield
         _set_durable(client, durable=True)
-        client.admin.command("fsync")
+        # Journaling one write journals all before it. `fsync` would also rewrite 1,000 files.
+        client.admin.command(
+            "appendOplogNote", data={"msg": "durable again"}, writeConcern={"w": 1, "j": True}
+        )
 
 
 def _set_durable(client: MongoClient[Any], *, durable: bool) -> None:
