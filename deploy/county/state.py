@@ -1,7 +1,8 @@
 """The connections, clock and accounts with which a fictional county is built."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from datetime import datetime, timedelta
 from typing import TypeVar
 
@@ -73,6 +74,17 @@ class County:
     def run_concurrently(self, *steps: Callable[[], object]) -> None:
         """Run a few independent steps. None of them may move the clock."""
         self.map(lambda step: step(), steps)
+
+    @contextmanager
+    def in_background(self, *steps: Callable[[], object]) -> Iterator[None]:
+        """Run independent steps beside the block, and wait for them at its end.
+
+        Neither they nor the block may move the clock. Raises the first step's error.
+        """
+        running = [self.pool.submit(step) for step in steps]
+        yield
+        for step in running:
+            step.result()
 
     def wait_for_replicas(self) -> None:
         """Wait until every service knows the volunteers and organisations."""

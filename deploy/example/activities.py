@@ -20,8 +20,7 @@ from deploy.county.clock import Timeline
 from deploy.county.users import User
 from deploy.county.waiting import wait_for
 from deploy.example import county, programme
-from deploy.example.early_history import EarlyActivity, early_activities
-from deploy.example.planning import create_items
+from deploy.example.early_history import early_activities
 from deploy.example.population import register_residents
 from deploy.example.programme import ExampleActivity
 from deploy.example.state import ExampleCounty
@@ -30,8 +29,9 @@ from shared.json_types import JsonDict
 
 _LESSONS = 3
 _CHECKED_IN = 4
-_NOTICE_DAYS = 10
-_INTAKE_MONTHS = 4
+_RECENT_DAYS = 14
+"""Hours from these last days are credited before the clock moves on, so that the right ones are
+still on public notice. Older ones may be credited a few simulated days after their shift."""
 
 
 class Absence(NamedTuple):
@@ -39,6 +39,14 @@ class Absence(NamedTuple):
 
     shift: JsonDict
     volunteer_id: str
+
+
+class Crew(NamedTuple):
+    """The people who sign up for a shift, by their keys in ``example.users``."""
+
+    event: ExampleActivity
+    shift: JsonDict
+    names: Sequence[str]
 
 
 class Rota:
@@ -53,59 +61,58 @@ class Rota:
         return list(islice((name for name in self._names if name != organiser), event.sign_ups))
 
 
-def simulate_early_history(example: ExampleCounty, on_progress: Callable[[datetime], None]) -> None:
-    """Hold each month's activity, under that year's plan."""
-    history = early_activities(example.today.date())
-    for year in sorted({example.at(month.event.day).year for month in history}):
-        create_items(example, year)
-    with example.stack.without_workers("registers"):
-        for first in range(0, len(history), _INTAKE_MONTHS):
-            timeline = _open_season(example, history[first : first + _INTAKE_MONTHS])
-            timeline.run(example.clock, on_progress)
-
-
-def _open_season(example: ExampleCounty, months: Sequence[EarlyActivity]) -> Timeline:
-    """Register a few months' newcomers, publish and fill the activities, and schedule them."""
-    timeline = Timeline()
-    first = months[0].event
-    names = {name for month in months for name in month.names}
-    register_residents(example, names, until=example.at(first.day - _NOTICE_DAYS, first.hour))
-    activities = example.map(lambda month: _publish(example, month.event), months)
-    for month, activity in zip(months, activities, strict=True):
+def hold_intakes(example: ExampleCounty, on_progress: Callable[[datetime], None]) -> None:
+    """Register the newcomers of the early history, and hold each activity that is an intake."""
+    for month in early_activities(example.today.date()):
+        if not month.is_intake:
+            continue
         event = month.event
+        example.clock.move_to(example.at(event.day - 1, event.hour))
+        register_residents(example, month.names)
+        activity = _publish(example, event)
         [shift] = activity["shifts"]
-        people = _fill(example, event, shift, month.names)
-        _schedule_shift(example, timeline, event, shift, people[event.absent :])
+        _fill(example, [Crew(event, shift, month.names)])
+        timeline = Timeline()
+        _schedule_shift(example, timeline, event, shift, month.present)
         _schedule_results(example, timeline, event, activity)
-    return timeline
+        timeline.run(example.clock, on_progress)
+        _wait_for_credits(example, shift, len(month.present))
 
 
-def simulate_history(
-    example: ExampleCounty, timeline: Timeline, rota: Rota, on_progress: Callable[[datetime], None]
+def schedule_past_activities(
+    example: ExampleCounty, timeline: Timeline, rota: Rota
 ) -> list[Absence]:
-    """Publish and fill the past activities, add them to the timeline and run it.
+    """Publish and fill the activities of the busy months, and add them to the timeline.
 
     Returns the absences that need a back-entry, yesterday's last.
     """
     absences = []
+    crews = _schedule_saturdays(example, timeline)
+    for event, activity in _publish_all(example, programme.past(example.today.date())):
+        [shift] = activity["shifts"]
+        names = rota.take(event)
+        if event.title in programme.VOLUNTEER_EVENINGS:
+            names.append("volunteer")
+        crews.append(Crew(event, shift, names))
+        _schedule_shift(example, timeline, event, shift, names[event.absent :])
+        if event.title in programme.CLOSED:
+            _schedule_results(example, timeline, event, activity)
+        if event.title in programme.BACK_ENTERED:
+            absences.append(Absence(shift, example.users[names[0]].volunteer_id))
+    crews.append(_schedule_course(example, timeline, rota))
+    _fill(example, crews)
+    return absences
+
+
+def _schedule_saturdays(example: ExampleCounty, timeline: Timeline) -> list[Crew]:
+    """Publish and schedule the children's club, and return each Saturday's crew."""
     event = programme.SATURDAYS
     days = [week.day for week in programme.saturdays(example.today.date())]
     activity = _publish(example, event, days)
     for shift in activity["shifts"]:
-        _schedule_shift(example, timeline, event, shift, _sign_up(example, shift, programme.CARERS))
+        _schedule_shift(example, timeline, event, shift, programme.CARERS)
     _schedule_closing(example, timeline, event, activity)
-    for event, activity in _publish_all(example, programme.past(example.today.date())):
-        [shift] = activity["shifts"]
-        extra = ["volunteer"] if event.title in programme.VOLUNTEER_EVENINGS else []
-        people = _fill(example, event, shift, [*rota.take(event), *extra])
-        _schedule_shift(example, timeline, event, shift, people[event.absent :])
-        if event.title in programme.CLOSED:
-            _schedule_results(example, timeline, event, activity)
-        if event.title in programme.BACK_ENTERED:
-            absences.append(Absence(shift, people[0]))
-    _schedule_course(example, timeline, rota)
-    timeline.run(example.clock, on_progress)
-    return absences
+    return [Crew(event, shift, programme.CARERS) for shift in activity["shifts"]]
 
 
 def _schedule_shift(
@@ -113,11 +120,11 @@ def _schedule_shift(
     timeline: Timeline,
     event: ExampleActivity,
     shift: JsonDict,
-    volunteer_ids: Sequence[str],
+    present: Sequence[str],
 ) -> None:
     """Schedule a shift's roll calls. The demo volunteer, who is last, leaves her evenings early."""
     roll_call = partial(actions.roll_call, _organiser(example, event), shift, keyed=False)
-    ids = [id_from(shift["shift_id"], key) for key in volunteer_ids]
+    ids = _sign_up_ids(example, shift, present)
     start, end = actions.times_of(shift)
     staying = ids
     timeline.at(start, partial(roll_call, "in", ids))
@@ -127,7 +134,12 @@ def _schedule_shift(
         timeline.at(end - early, partial(roll_call, "out", ids[-1:]))
         staying = ids[:-1]
     timeline.at(end, partial(roll_call, "out", staying))
-    timeline.at(end, partial(_wait_for_credits, example, shift, len(ids)))
+    if end > example.at(-_RECENT_DAYS):
+        timeline.at(end, partial(_wait_for_credits, example, shift, len(ids)))
+
+
+def _sign_up_ids(example: ExampleCounty, shift: JsonDict, names: Iterable[str]) -> list[str]:
+    return [id_from(shift["shift_id"], example.users[name].volunteer_id) for name in names]
 
 
 def _wait_for_credits(example: ExampleCounty, shift: JsonDict, people: int) -> None:
@@ -149,7 +161,7 @@ def _schedule_results(
 def _record_results(organiser: User, activity: JsonDict, event: ExampleActivity) -> None:
     """Record the activity's results and summary, which feed the work report."""
     path = f"activities/{activity['activity_id']}"
-    results = {"guests": event.guests, "goods": {"宣传册": event.guests * 2}}
+    results = {"guests": event.guests, "goods": event.goods}
     organiser.put(f"{path}/results", results, keyed=False)
     if summary := programme.SUMMARIES.get(event.title):
         organiser.put(f"{path}/summary", {"summary": summary}, keyed=False)
@@ -162,21 +174,24 @@ def _schedule_closing(
     timeline.at(actions.times_of(activity["shifts"][-1])[1], close)
 
 
-def _schedule_course(example: ExampleCounty, timeline: Timeline, rota: Rota) -> None:
-    """Schedule the completed course. One learner misses a lesson; another misses two and fails."""
+def _schedule_course(example: ExampleCounty, timeline: Timeline, rota: Rota) -> Crew:
+    """Publish and schedule the completed course, and return its learners.
+
+    One learner misses a lesson; another misses two and fails.
+    """
     event = programme.COURSE
     activity = _publish(example, event, _lesson_days(event))
-    people = _sign_up(example, activity["shifts"][0], ["volunteer", *rota.take(event)])
+    learners = ["volunteer", *rota.take(event)]
     for lesson, shift in enumerate(activity["shifts"]):
         roll_call = partial(actions.roll_call, _organiser(example, event), shift, keyed=False)
         # Each lesson loses one more person from the end of the list. Signing up for the first
         # lesson has enrolled them in all.
-        present = people[: len(people) - lesson]
-        (start, end) = actions.times_of(shift)
-        ids = [id_from(shift["shift_id"], key) for key in present]
+        ids = _sign_up_ids(example, shift, learners[: len(learners) - lesson])
+        start, end = actions.times_of(shift)
         timeline.at(start, partial(roll_call, "in", ids))
         timeline.at(end - timedelta(minutes=1), partial(roll_call, "out", ids))
     _schedule_closing(example, timeline, event, activity)
+    return Crew(event, activity["shifts"][0], learners)
 
 
 def _lesson_days(course: ExampleActivity) -> list[int]:
@@ -185,17 +200,21 @@ def _lesson_days(course: ExampleActivity) -> list[int]:
 
 def publish_upcoming(example: ExampleCounty, rota: Rota) -> None:
     """Publish the next two weeks, with a course and a shift for those who passed the last one."""
-    for event, activity in _publish_all(example, programme.UPCOMING):
-        _fill(example, event, activity["shifts"][0], rota.take(event))
+    crews = [
+        Crew(event, activity["shifts"][0], rota.take(event))
+        for event, activity in _publish_all(example, programme.UPCOMING)
+    ]
     for event, days in programme.REPEATED:
-        for shift in _publish(example, event, days)["shifts"]:
-            _fill(example, event, shift, rota.take(event))
-    saturdays = programme.coming_saturdays(example.today.date())
-    for shift in _publish(example, programme.SATURDAYS, saturdays)["shifts"]:
-        _sign_up(example, shift, (name for name in programme.CARERS if name != "volunteer"))
+        shifts = _publish(example, event, days)["shifts"]
+        crews += [Crew(event, shift, rota.take(event)) for shift in shifts]
+    club = programme.SATURDAYS
+    carers = [name for name in programme.CARERS if name != "volunteer"]
+    shifts = _publish(example, club, programme.coming_saturdays(example.today.date()))["shifts"]
+    crews += [Crew(club, shift, carers) for shift in shifts]
     course = programme.NEXT_COURSE
     first_lesson = _publish(example, course, _lesson_days(course))["shifts"][0]
-    _sign_up(example, first_lesson, rota.take(course))
+    crews.append(Crew(course, first_lesson, rota.take(course)))
+    _fill(example, crews)
     # The DUTY shift requires the course's qualification, so wait for a pass to be stored.
     # ``earned`` holds a person's course results, and a ``void`` one is no pass.
     passed = {"earned": {"$elemMatch": {"activity_id": {"$exists": True}, "void": False}}}
@@ -216,7 +235,7 @@ def start_current_shift(
     duty = programme.duty_at(now.hour)
     shift: JsonDict = _publish(example, duty)["shifts"][0]
     names = rota.take(duty)
-    _sign_up(example, shift, names)
+    _fill(example, [Crew(duty, shift, names)])
     example.clock.move_to(actions.times_of(shift)[0])
     scan = {"token": _organiser(example, duty).get(f"shifts/{shift['shift_id']}/code")["url"]}
     example.map(lambda name: example.users[name].post("check-ins", scan), names[:_CHECKED_IN])
@@ -227,32 +246,29 @@ def _organiser(example: ExampleCounty, event: ExampleActivity) -> User:
     return example.users[county.ORGANISERS[event.unit]]
 
 
-def _fill(
-    example: ExampleCounty, event: ExampleActivity, shift: JsonDict, names: Sequence[str]
-) -> list[str]:
-    """Put volunteers on a shift and return their IDs, in the order of ``names``.
+def _fill(example: ExampleCounty, crews: Iterable[Crew]) -> None:
+    """Put the crews on their shifts, in one burst of requests.
 
-    The volunteers of the town WILLOW have no accounts, so its one staff member (the cadre) enters
-    them as having signed up by phone.
+    The town WILLOW takes no sign-ups online, so its cadre enters those who have phoned.
     """
-    if event.unit != county.WILLOW:
-        return _sign_up(example, shift, names)
-    ids = [example.users[name].volunteer_id for name in names]
-    actions.enter_people(example.cadre, shift, ids, "电话报名")
-    return ids
+    requests: list[Callable[[], None]] = []
+    # Sorting separates a weekly crew's shifts, as one person's concurrent sign-ups would conflict.
+    for event, shift, names in sorted(crews, key=lambda crew: actions.times_of(crew.shift)):
+        users = [example.users[name] for name in names]
+        if event.unit == county.WILLOW:
+            ids = [user.volunteer_id for user in users]
+            requests.append(partial(actions.enter_people, example.cadre, shift, ids, "电话报名"))
+        else:
+            requests += [partial(_sign_up, user, shift) for user in users]
+    example.run_concurrently(*requests)
 
 
-def _sign_up(example: ExampleCounty, shift: JsonDict, names: Iterable[str]) -> list[str]:
-    """Sign volunteers up and return their IDs. Idempotency keys would add two writes each."""
+def _sign_up(user: User, shift: JsonDict) -> None:
+    """Sign up without an idempotency key, which would add two writes."""
     path = f"shifts/{shift['shift_id']}/sign-ups"
-
-    def sign_up(user: User) -> str:
-        response = user.send("POST", path, {}, keyed=False)
-        if response.problem != "already-signed-up":  # the answer to a retry
-            response.checked(f"POST {path}")
-        return user.volunteer_id
-
-    return example.map(sign_up, [example.users[name] for name in names])
+    response = user.send("POST", path, {}, keyed=False)
+    if response.problem != "already-signed-up":  # the answer to a retry
+        response.checked(f"POST {path}")
 
 
 def _publish(example: ExampleCounty, event: ExampleActivity, days: Sequence[int] = ()) -> JsonDict:
@@ -273,9 +289,9 @@ def _build_draft(example: ExampleCounty, event: ExampleActivity, days: Sequence[
     role = {"name": "学员" if is_course else "志愿者", "places": event.places, "gives": event.gives}
     roles = [role | ({"minimum": event.minimum} if event.minimum else {})]
     about = programme.ABOUT_COURSE if is_course else programme.DESCRIPTIONS[event.kind]
-    years = sorted({start.year for start in starts})
-    belongs_to = [example.plan_items.get((year, event.kind)) for year in years]
-    belongs_to.append(example.projects.get(event.kind))
+    belongs_to = example.find_plan_items(event.kind, sorted({start.year for start in starts}))
+    if event.kind in example.projects:
+        belongs_to.append(example.projects[event.kind])
     return {
         "title": event.title,
         "kind": event.kind,
@@ -284,7 +300,7 @@ def _build_draft(example: ExampleCounty, event: ExampleActivity, days: Sequence[
         "bring": event.bring,
         "address": event.address,
         "organisation_id": example.organisations[event.unit],
-        "belongs_to": list(filter(None, belongs_to)),
+        "belongs_to": belongs_to,
         "place_id": example.places.get(event.address),
         "qualifications": [event.qualification] if event.qualification else [],
         # A pass needs 60% of the lessons, and its qualification lasts 24 months.

@@ -1,47 +1,39 @@
 """Create the example through the HTTP API, simulating up to two years.
 
-Most of the cost is per batch of events, not per event. So requests are sent in bursts, and workers
+A newcomer waits for this, so it is arranged for speed. Most of the early history is imported. Jobs
+that need the same simulated time run together. Most of the cost of events is per batch, so workers
 that a step does not need are stopped, to consume its events together afterwards.
 """
 
 from collections.abc import Callable, Sequence
 from contextlib import closing
 from datetime import datetime, time
+from functools import partial
 from pathlib import Path
 
 from deploy.county.clock import Timeline, local_zone, midnight
 from deploy.demo.rehearsal_clock import RehearsalClock
-from deploy.example import cadre, early_history, programme, tour
-from deploy.example.activities import (
-    Rota,
-    publish_upcoming,
-    simulate_early_history,
-    simulate_history,
-    start_current_shift,
-)
+from deploy.example import activities, cadre, early_history, planning, population, programme, tour
+from deploy.example.activities import Absence, Rota
+from deploy.example.awards import publish_first_notice
 from deploy.example.committee import elect_committee
 from deploy.example.duty import continue_duty, schedule_duty
 from deploy.example.families import create_timed_visits, schedule_families
 from deploy.example.language import STORED_IN, Language
 from deploy.example.manifest_file import ExampleManifest
 from deploy.example.office_work import create_office_work, request_archives, schedule_recognition
-from deploy.example.planning import create_plan, finish_past_items
-from deploy.example.population import (
-    add_former_volunteer,
-    appoint_cadres,
-    form_teams,
-    found_county,
-    read_all_messages,
-)
+from deploy.example.paper_records import import_paper_records
 from deploy.example.progress_page import ProgressPage
 from deploy.example.returns import send_notice
 from deploy.example.rights_desk import schedule_rights_desk
 from deploy.example.state import ExampleCounty
+from deploy.example.talks import TALKS, log_talks
 from deploy.example.user_records import list_record_ids
 from deploy.example.venues import create_venues, set_up_kiosk
 from deploy.example.workshops import list_workshops
 from deploy.local.banner import SignIn
 from deploy.local.stack import Stack
+from shared.json_types import JsonDict
 
 _MORNING = 8
 _EVENING = 20
@@ -89,42 +81,27 @@ class ExampleBuilder:
             before = list_record_ids(example.databases)
             with stack.without_workers("notifications"):
                 report("organisations and people", 1)
-                found_county(example)
-                create_venues(example)
-                simulate_early_history(example, report_month)
+                _open_office(example)
+                activities.hold_intakes(example, report_month)
                 self.clock.move_to(busy_from)
-                report("teams and the plan", 3)
-                form_teams(example)
-                create_plan(example)
+                report("earlier records, teams and the plan", 3)
                 timeline = Timeline()
-                elect_committee(example, timeline)
-                list_workshops(example)
-                schedule_families(example, timeline)
-                schedule_rights_desk(example, timeline)
-                schedule_recognition(example, timeline)
-                schedule_duty(example, timeline)
+                absences = _prepare_busy_months(example, timeline, rota)
                 with stack.without_workers("registers", "volunteers"):
-                    absences = simulate_history(example, timeline, rota, report_day)
+                    timeline.run(self.clock, report_day)
                 report("office work", 5)
                 self.clock.move_to(example.at(-1, _EVENING))
-                create_office_work(example, absences)
+                example.run_concurrently(
+                    partial(create_office_work, example, absences), partial(send_notice, example)
+                )
                 create_timed_visits(example)
-                send_notice(example)
-                report("the next two weeks", 6)
-                publish_upcoming(example, rota)
-                continue_duty(example)
-                current_shift, awaited = start_current_shift(example, rota, self.now)
-                tour.offer_kiosk(stack.folder, set_up_kiosk(example, current_shift, awaited))
-                finish_past_items(example)
-                appoint_cadres(example)
+            report("the next two weeks", 6)
+            current_shift = _fill_coming_weeks(example, rota, self.now)
             report("hours and news", 7)
             self.clock.catch_up()
-            example.run_concurrently(
-                lambda: add_former_volunteer(example),
-                lambda: stack.fork_module("activities", "deploy.example.front_page"),
-            )
+            stack.fork_module("activities", "deploy.example.front_page")
             example.wait_until_idle("the example's hours")
-            read_all_messages(example)
+            population.read_all_messages(example)
             request_archives(example)
             ids = {
                 name: sorted({*after} - {*before[name]})
@@ -133,3 +110,46 @@ class ExampleBuilder:
             ids["printed"] = before["people"]
             ids[cadre.ROLE] = [example.cadre.volunteer_id]
             return ExampleManifest(True, current_shift["end"], ids, STORED_IN)
+
+
+def _open_office(example: ExampleCounty) -> None:
+    """Create the organisations, their first volunteers and venues, and the early years' plans."""
+    population.found_county(example)
+    founders = early_history.early_activities(example.today.date())[0].names
+    with example.in_background(partial(population.register_residents, example, founders)):
+        create_venues(example)
+        planning.create_early_items(example)
+
+
+def _prepare_busy_months(example: ExampleCounty, timeline: Timeline, rota: Rota) -> list[Absence]:
+    """Do the work of the busy months' first day, and schedule the rest. Return the absences."""
+    with example.in_background(partial(import_paper_records, example)):
+        example.run_concurrently(
+            partial(population.register_remaining_residents, example),
+            partial(planning.create_plan, example),
+        )
+        with example.in_background(
+            partial(population.form_teams, example),
+            partial(log_talks, example, TALKS),
+            partial(planning.write_next_years_plan, example),
+            partial(planning.create_call, example),
+            partial(publish_first_notice, example),
+            partial(list_workshops, example),
+        ):
+            elect_committee(example, timeline)
+            schedule_families(example, timeline)
+            schedule_rights_desk(example, timeline)
+            schedule_recognition(example, timeline)
+            schedule_duty(example, timeline)
+            return activities.schedule_past_activities(example, timeline, rota)
+
+
+def _fill_coming_weeks(example: ExampleCounty, rota: Rota, now: datetime) -> JsonDict:
+    """Publish and fill what is still to come, and return the shift that is under way."""
+    with example.in_background(partial(planning.finish_past_items, example)):
+        activities.publish_upcoming(example, rota)
+        continue_duty(example)
+    current_shift, awaited = activities.start_current_shift(example, rota, now)
+    tour.offer_kiosk(example.stack.folder, set_up_kiosk(example, current_shift, awaited))
+    population.appoint_cadres(example)
+    return current_shift

@@ -37,7 +37,9 @@ UNITS = (
     Unit("南湖村妇联", "village", WILLOW, "330603102201"),
     Unit(HOSPITAL, "unit", COUNTY, None),
 )
-WILLOW_VILLAGES = tuple(unit.name for unit in UNITS if unit.parent == WILLOW)
+BRANCHES = (TOWN, STONE, WILLOW, HOSPITAL)
+"""The organisations directly under the county."""
+_FIRST_VILLAGE = "青禾村妇联"  # of TOWN
 
 
 class Resident(NamedTuple):
@@ -192,3 +194,11 @@ SUGGESTIONS = {
     "volunteer": "在首页点“开始导览”，再到“我的时长”查看时长和星级。",
 }
 """The first steps to try with each printed account."""
+
+
+def list_members(branch: str) -> set[str]:
+    """Return the names of the volunteers whose home is the branch or one of its villages."""
+    homes = {branch, *(unit.name for unit in UNITS if unit.parent == branch)}
+    if branch == TOWN:
+        homes.add(_FIRST_VILLAGE)
+    return {resident.name for resident in (*RESIDENTS, FORMER) if resident.home in homes}

@@ -1,11 +1,15 @@
 """The example's early history: one all-day activity a month, before the programme's three months.
 
 It begins with the year that reports compare with by default, so that every figure has a comparison.
+Twice a year the activity is an intake: newcomers join, and sign-ups and check-ins are recorded,
+which gives each year a fill rate, no-shows and retention. The other months were kept on paper.
+
 The demo volunteer takes no part, which keeps that account just short of its first star.
 """
 
 from calendar import SUNDAY
 from datetime import date, timedelta
+from itertools import islice
 from random import Random
 from typing import NamedTuple
 
@@ -13,7 +17,9 @@ from deploy.example import county, programme
 from deploy.example.programme import ExampleActivity
 from shared.time.dates import add_months, year_in_review
 
-_FOUNDERS = 20  # the newcomers of the first month
+_INTAKE_MONTHS = (1, 7)
+_FOUNDERS = 26  # the newcomers of the first intake
+_NEWCOMERS = 10  # of each later intake
 _YEARLY_GROWTH = 1  # in sign-ups per activity
 
 
@@ -22,6 +28,12 @@ class EarlyActivity(NamedTuple):
 
     event: ExampleActivity
     names: list[str]
+    is_intake: bool
+
+    @property
+    def present(self) -> list[str]:
+        """The names of those who come."""
+        return self.names[self.event.absent :]
 
 
 def first_day(today: date) -> date:
@@ -30,17 +42,17 @@ def first_day(today: date) -> date:
 
 
 def early_activities(today: date) -> list[EarlyActivity]:
-    """Return the activities in order. Each has newcomers, and those who served longest ago."""
+    """Return the activities in order. Each takes any newcomers, and who served longest ago."""
     days = _activity_days(today)
-    arrivals = _order_of_arrival()
+    arrivals = iter(_order_of_arrival())
     activities = []
-    joined = 0
     regulars = list[str]()
-    for index, day in enumerate(days):
+    for day in days:
         event = programme.MONTHLY[day.month - 1]
-        members = _FOUNDERS + (len(arrivals) - _FOUNDERS) * index // (len(days) - 1)
-        newcomers = arrivals[joined:members]
-        joined = members
+        is_intake = day.month in _INTAKE_MONTHS
+        newcomers = []
+        if is_intake:
+            newcomers = list(islice(arrivals, _FOUNDERS if day == days[0] else _NEWCOMERS))
         wanted = event.sign_ups + (day.year - days[0].year) * _YEARLY_GROWTH
         available = [name for name in regulars if name != county.ORGANISERS[event.unit]]
         returning = available[: max(wanted - len(newcomers), 0)]
@@ -51,9 +63,9 @@ def early_activities(today: date) -> list[EarlyActivity]:
             day=(day - today).days,
             places=len(names) + (event.places - event.sign_ups),
             sign_ups=len(names),
-            absent=programme.MONTHLY[(day.month + day.year) % 12].absent if returning else 0,
+            absent=event.absent if returning else 0,
         )
-        activities.append(EarlyActivity(event, names))
+        activities.append(EarlyActivity(event, names, is_intake))
     return activities
 
 

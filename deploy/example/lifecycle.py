@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 CLOCK_FILE = "clock.json"
 LATE_WORKERS = ("notifications",)
-"""The workers that the builder keeps stopped from its first step to its last."""
+"""The workers that the builder keeps stopped from its first step until the history is over."""
 _SERVERS = ("mongo", "rabbitmq")  # data folder names
 
 

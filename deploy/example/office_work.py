@@ -10,7 +10,7 @@ from deploy.example import county
 from deploy.example.activities import Absence
 from deploy.example.awards import complete_awards
 from deploy.example.state import ExampleCounty
-from deploy.example.talks import annual_events, log_talk
+from deploy.example.talks import annual_events, log_talks
 from services.registers.work_reports.pages import default_period
 from shared.json_types import JsonDict
 
@@ -40,14 +40,20 @@ def schedule_recognition(example: ExampleCounty, timeline: Timeline) -> None:
 
 def create_office_work(example: ExampleCounty, absences: Sequence[Absence]) -> None:
     """Create something for each role to act on. The clock must have reached yesterday evening."""
+    example.run_concurrently(
+        partial(_submit_back_entries, example, absences),
+        partial(_request_corrections, example, absences[-1].shift),
+        partial(_add_office_records, example),
+        partial(complete_awards, example),
+        partial(enter_figures, example),
+        partial(log_talks, example, annual_events(example.today.date())),
+    )
+
+
+def _submit_back_entries(example: ExampleCounty, absences: Sequence[Absence]) -> None:
     for absence in absences:
         back_entry = actions.submit_back_entry(example.organiser, *absence)
         actions.attach_proof(example.organiser, back_entry)
-    _request_corrections(example, absences[-1].shift)
-    _add_office_records(example)
-    complete_awards(example)
-    enter_figures(example)
-    example.map(partial(log_talk, example), annual_events(example.today.date()))
 
 
 def last_reported_day(today: date) -> date:

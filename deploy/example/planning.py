@@ -5,16 +5,14 @@ The plan's months and targets fit the activities on any start date.
 
 from dataclasses import dataclass
 from datetime import date, timedelta
-from functools import partial
 from itertools import groupby
 
 from deploy.county.waiting import wait_for
 from deploy.example import county, programme
-from deploy.example.awards import publish_first_notice
 from deploy.example.early_history import early_activities, first_day
 from deploy.example.programme import ExampleActivity
 from deploy.example.state import ExampleCounty
-from deploy.example.talks import EVENTS_BY_KIND, TALK_KIND, TALKS, log_talk
+from deploy.example.talks import EVENTS_BY_KIND, TALK_KIND, TALKS
 from shared.parsing.class_titles import is_class
 
 _CARE = "关爱“一老一小”"
@@ -62,6 +60,7 @@ _PLANNED_AHEAD = timedelta(days=60)
 _MAX_GROWTH = 2  # a few days of January say little about the pace of a quarter
 _PROJECT = "暖心银龄项目"
 _PROJECT_KIND = "助老"
+_PROJECTS_LAST_DAY = 90
 _CALL = {
     "title": "巾帼公益创投",
     "yuan": 200_000,
@@ -165,8 +164,16 @@ def _plan_item(year: int, kind: str, events: list[ExampleActivity], today: date)
     return PlanItem(kind, *_ITEMS[kind], year, first.month, last.month, targets)
 
 
-def create_items(example: ExampleCounty, year: int) -> None:
-    """Create a year's plan items, unless they exist, and wait for their replicas."""
+def create_early_items(example: ExampleCounty) -> None:
+    """Create the plan items of the early history's years."""
+    history = early_activities(example.today.date())
+    for year in sorted({example.at(month.event.day).year for month in history}):
+        _create_items(example, year)
+    _wait_for_links(example)
+
+
+def _create_items(example: ExampleCounty, year: int) -> None:
+    """Create a year's plan items, unless they exist."""
     if any(year == planned for planned, _ in example.plan_items):
         return
     scope = {"organisation_id": example.county_id}
@@ -184,7 +191,6 @@ def create_items(example: ExampleCounty, year: int) -> None:
         example.plan_items[item.year, item.kind] = task["task_id"]
     for kind, counted_as in _COUNTS_AS.items():
         example.plan_items[year, kind] = example.plan_items[year, counted_as]
-    _wait_for_links(example)
 
 
 def _wait_for_links(example: ExampleCounty) -> None:
@@ -196,16 +202,15 @@ def _wait_for_links(example: ExampleCounty) -> None:
 
 
 def create_plan(example: ExampleCounty) -> None:
-    """Create the remaining plan items and the projects, and log the talks."""
+    """Create the remaining plan items and the project, to which activities can then be linked."""
     scope = {"organisation_id": example.county_id}
     for year in (example.today.year, example.today.year + 1):
-        create_items(example, year)
+        _create_items(example, year)
     _plan_talks(example)
-    write_next_years_plan(example)
     body = {
         "title": _PROJECT,
-        "starts": f"{example.at(programme.FIRST_DAY):%Y-%m-%d}",
-        "ends": f"{example.at(90):%Y-%m-%d}",
+        "starts": example.date(programme.FIRST_DAY),
+        "ends": example.date(_PROJECTS_LAST_DAY),
         "yuan": 50_000,
         "fund": "省级公益创投资金",
         "purpose": "让独居老人每月有人上门、有病有人陪、有难有人帮。",
@@ -219,10 +224,7 @@ def create_plan(example: ExampleCounty) -> None:
         "paper": "00317",
     }
     example.coordinator.post("expenses", expense | {"project_id": project})
-    _create_call(example, {name: f"{body[name]}" for name in ("starts", "ends")})
-    publish_first_notice(example)
     _wait_for_links(example)
-    example.map(partial(log_talk, example), TALKS)
 
 
 def write_next_years_plan(example: ExampleCounty) -> None:
@@ -267,8 +269,9 @@ def finish_past_items(example: ExampleCounty) -> None:
         example.coordinator.post(f"tasks/{example.plan_items[key]}/finish", {})
 
 
-def _create_call(example: ExampleCounty, days: dict[str, str]) -> None:
+def create_call(example: ExampleCounty) -> None:
     """Create a call for projects and two applications from the town."""
+    days = {"starts": example.date(programme.FIRST_DAY), "ends": example.date(_PROJECTS_LAST_DAY)}
     scope = {"organisation_id": example.county_id, "starts": days["starts"]}
     until = {"apply_by": f"{example.at(30):%Y-%m-%d}"}
     call = example.coordinator.post("calls", _CALL | scope | until)["call_id"]

@@ -3,7 +3,7 @@
 import secrets
 from collections.abc import Collection
 from dataclasses import replace
-from datetime import date, datetime, timedelta
+from datetime import date, timedelta
 from random import Random
 
 from deploy.county import actions
@@ -17,9 +17,7 @@ from deploy.local.keys import FIRST_ROLES
 from services.volunteers.site.store import SiteSettings
 from shared.security.auth import Identity
 from shared.security.tokens import sign, verify
-from shared.time.dates import year_in_review
 
-HOURS_HEADING = "姓名,手机号,日期,服务时长（小时）"
 _WITH_PASSWORD = (*county.ORGANISERS.values(), *county.OTHER_CADRES.values(), "沈玉兰")
 
 
@@ -28,9 +26,8 @@ def found_county(example: ExampleCounty) -> None:
     users = example.users
     ids = example.organisations
     _set_contact(example)
-    example.map(User.token, users.values())
-    for role in FIRST_ROLES:
-        users[role].patch("volunteers/me", {"language": example.language})
+    language = {"language": example.language}
+    example.map(lambda role: users[role].patch("volunteers/me", language), FIRST_ROLES)
     for organisation in example.administrator.get("organisations?limit=100")["items"]:
         ids[organisation["name"]] = organisation["organisation_id"]
     for name, level, parent, code in county.UNITS:
@@ -38,7 +35,7 @@ def found_county(example: ExampleCounty) -> None:
     register_residents(example, county.ORGANISERS.values())
     for unit, name in county.ORGANISERS.items():
         if name == county.CADRE:
-            example.cadre.patch("volunteers/me", {"language": example.language})
+            example.cadre.patch("volunteers/me", language)
             actions.grant_role(example.administrator, example.cadre, "coordinator", ids[unit])
         elif name not in FIRST_ROLES:
             actions.grant_role(example.coordinator, users[name], "organiser", ids[unit])
@@ -73,45 +70,44 @@ def _set_contact(example: ExampleCounty) -> None:
         settings.change(site, {"contact": county.CONTACT}, example.clock.now())
 
 
-def register_residents(
-    example: ExampleCounty, names: Collection[str], until: datetime | None = None
-) -> None:
-    """Register those who have no account yet, and wait until they can earn hours.
-
-    They register now, or on days spread between now and ``until``.
-    """
-    newcomers = [
-        (index, resident)
+def register_residents(example: ExampleCounty, names: Collection[str]) -> None:
+    """Register those who have no account yet, and wait until they can earn hours."""
+    newcomers = {
+        resident: index
         for index, resident in enumerate(county.RESIDENTS)
         if resident.name in names and resident.name not in example.users
-    ]
-    days = (until - example.clock.now()).days if until else 0
-    for turn, (index, resident) in enumerate(newcomers):
-        if until:
-            to_come = len(newcomers) - turn - 1
-            example.clock.move_to(until - timedelta(days=days * to_come // len(newcomers)))
-        example.users[resident.name] = _register(example, index, resident)
+    }
+    users = example.map(lambda person: _register(example, newcomers[person], person), newcomers)
+    example.users |= {person.name: user for person, user in zip(newcomers, users, strict=True)}
     _wait_for_people(example, "activities", "hours")
 
 
 def _wait_for_people(example: ExampleCounty, *services: str) -> None:
     """Wait until the services know every volunteer and organisation."""
-    expected = {"people": len(example.users), "organisations": len(example.organisations)}
+    expected = {
+        "people": [user.volunteer_id for user in example.users.values()],
+        "organisations": list(example.organisations.values()),
+    }
     wait_for(
         lambda: all(
-            example.databases.of(service)[name].count_documents({}) >= count
+            example.databases.of(service)[name].count_documents({"_id": {"$in": ids}}) == len(ids)
             for service in services
-            for name, count in expected.items()
+            for name, ids in expected.items()
         ),
         "the replicas of volunteers and organisations",
     )
 
 
+def register_remaining_residents(example: ExampleCounty) -> None:
+    """Register those who took no part in the early history."""
+    register_residents(example, [resident.name for resident in county.RESIDENTS])
+    _wait_for_people(example, "registers")
+
+
 def form_teams(example: ExampleCounty) -> None:
-    """Register the remaining residents and create the teams."""
+    """Create the teams, whose members must have registered."""
     users = example.users
     ids = example.organisations
-    register_residents(example, [resident.name for resident in county.RESIDENTS])
 
     def form(team: county.Team) -> None:
         leader = users[team.leader]
@@ -121,26 +117,13 @@ def form_teams(example: ExampleCounty) -> None:
             actions.add_member(leader, team_id, member)
 
     example.map(form, county.TEAMS)
-    _wait_for_people(example, "registers")
 
 
-def add_former_volunteer(example: ExampleCounty) -> None:
-    """Add an inactive volunteer with imported hours, and a duplicate of that profile."""
+def register_former_volunteer(example: ExampleCounty) -> User:
+    """Register the former volunteer twice, which makes a duplicate, and return the first."""
     user = _register(example, len(county.RESIDENTS), county.FORMER)
     _register(example, len(county.RESIDENTS) + 1, county.FORMER)
-    year = year_in_review(example.today.date()) - 2  # not the year with which the report compares
-    rows = f"{HOURS_HEADING}\n{county.FORMER.name},{user.phone},{year},36\n"
-    job = example.coordinator.upload(
-        "imports/hours",
-        ("往年服务时长.csv", rows.encode(), "text/csv"),
-        organisation_id=example.organisations[county.TOWN],
-        source="纸质台账",
-    )
-    path = f"imports/hours/{job['id']}"
-    get = example.coordinator.get
-    wait_for(lambda: get(path)["state"] == "done", "the import of hours")
-    example.administrator.post(f"{path}/approve", {})
-    wait_for(lambda: get(f"{path}/approval")["status"] == "approved", "its approval")
+    return user
 
 
 def _register(example: ExampleCounty, index: int, resident: Resident) -> User:
@@ -158,7 +141,8 @@ def _register(example: ExampleCounty, index: int, resident: Resident) -> User:
         volunteer = actions.register(user, profile, home_id)
     else:
         profile |= {"phone": user.phone, "consent_version": example.api.consent_version}
-        office = example.cadre if resident.home in county.WILLOW_VILLAGES else example.coordinator
+        is_in_willow = resident.name in county.list_members(county.WILLOW)
+        office = example.cadre if is_in_willow else example.coordinator
         volunteer = office.post("volunteers/enter", profile | {"organisation_id": home_id})
         user.volunteer_id = volunteer["volunteer_id"]
     identity = Identity(user.volunteer_id, volunteer["number"], name=volunteer["name"])

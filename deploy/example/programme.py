@@ -43,6 +43,11 @@ class ExampleActivity(NamedTuple):
         """The number of people reached, as counted by the organiser."""
         return self.places * 9 + self.sign_ups
 
+    @property
+    def goods(self) -> dict[str, int]:
+        """The quantities handed out, by name."""
+        return {"宣传册": self.guests * 2}
+
 
 _GREEN = "环境保护"
 _ELDERLY = "助老"

@@ -23,11 +23,15 @@ class ProgressPage:
         shutil.copyfile(_ICON, self._folder / "waiting.svg")
         templates = Environment(loader=FileSystemLoader(_SOURCES), autoescape=True)
         self._template = templates.get_template("page.html")
+        self._shown: tuple[int, int] | None = None
         self.show(0, 0.1)
 
     def show(self, step: int, share: float = 0) -> None:
         """Show that this ``share`` of the step, from 0 to 1, is done."""
         percent = round(_STARTS[step] + share * (_STARTS[step + 1] - _STARTS[step]))
+        if self._shown == (step, percent):
+            return
+        self._shown = (step, percent)
         fresh = self._folder / "waiting.new"
         fresh.write_text(self._template.render(step=step, percent=percent), encoding="utf-8")
         fresh.replace(self._folder / "waiting.html")  # atomic for nginx

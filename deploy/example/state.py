@@ -12,7 +12,8 @@ from deploy.local.banner import SignIn
 from deploy.local.keys import load_or_generate
 from deploy.local.stack import Stack
 
-_THREADS = 24  # sign-ups that arrive together share a transaction
+# Sign-ups that arrive together share a transaction. A dozen threads may be waiting for others.
+_THREADS = 32
 
 
 class ExampleCounty(County):
@@ -49,6 +50,10 @@ class ExampleCounty(County):
     def date(self, day: int) -> str:
         """Return the date ``day`` days from today, as the API takes it."""
         return self.at(day).date().isoformat()
+
+    def find_plan_items(self, kind: str, years: Iterable[int]) -> list[str]:
+        """Return the IDs of those years' plan items towards which this kind of activity counts."""
+        return [self.plan_items[year, kind] for year in years if (year, kind) in self.plan_items]
 
     @property
     def county_id(self) -> str:

@@ -4,7 +4,9 @@ The programme's busy months can lie mostly outside the work report that opens by
 report always covers a January and February that have passed, so the annual events appear in it.
 """
 
+from collections.abc import Iterable
 from datetime import date, timedelta
+from functools import partial
 from typing import NamedTuple
 
 from deploy.example.county import COUNTY, STONE, TOWN, WILLOW
@@ -197,17 +199,21 @@ def annual_events(today: date) -> list[Talk]:
     return held
 
 
-def log_talk(example: ExampleCounty, talk: Talk) -> None:
+def log_talks(example: ExampleCounty, talks: Iterable[Talk]) -> None:
+    """Log the talks, which must lie before the example's clock."""
+    example.map(partial(_log_talk, example), talks)
+
+
+def _log_talk(example: ExampleCounty, talk: Talk) -> None:
     """Log a talk, under the plan item for its kind if there is one."""
     start = example.at(talk.day, 14)
-    task_id = example.plan_items.get((start.year, talk.kind))
     body = {
         "title": talk.title,
         "kind": talk.kind,
         "organisation_id": example.organisations[talk.unit],
         "address": talk.address,
         "place_id": example.places.get(talk.address),
-        "belongs_to": [task_id] if task_id else [],
+        "belongs_to": example.find_plan_items(talk.kind, [start.year]),
         "start": start.isoformat(),
         "end": (start + timedelta(hours=2)).isoformat(),
         "results": {"guests": talk.guests},

@@ -22,7 +22,6 @@ from deploy.example.early_history import early_activities
 from deploy.example.language import choose_language, translate
 from deploy.example.office_work import last_reported_day
 from deploy.example.planning import plan_items
-from deploy.example.population import HOURS_HEADING
 from deploy.example.talks import annual_events
 from services.activities.programme.domain.payloads import summary_excerpt
 from services.registers.figures.domain.figures import period_of
@@ -60,7 +59,7 @@ def test_everything_has_a_translation():
         for node in ast.walk(ast.parse(source.read_text()))
         if isinstance(node, ast.Constant) and isinstance(node.value, str)
     }
-    assert [text for text in texts if re.search("[一-鿿]", text) and text != HOURS_HEADING] == []
+    assert [text for text in texts if re.search("[一-鿿]", text)] == []
 
 
 def test_a_shift_is_under_way_at_every_hour_and_none_starts_in_the_small_hours():
@@ -96,15 +95,25 @@ def test_every_month_of_both_compared_years_has_an_activity():
         assert early[-1].day < programme.FIRST_DAY
 
 
-def test_each_early_activity_has_a_newcomer_and_leaves_out_the_demo_volunteer():
+def test_newcomers_join_at_intakes_and_the_demo_volunteer_is_left_out():
     for today in DAYS[::10]:
         seen = set()
-        for event, names in early_activities(today):
+        for event, names, is_intake in early_activities(today):
             assert len({*names}) == event.sign_ups <= event.places
-            assert {*names[event.absent :]} - seen
+            assert bool({*names[event.absent :]} - seen) == is_intake
             assert not {*names} & {"volunteer", county.ORGANISERS[event.unit]}
             assert not {*names} & seen & {*county.ONE_TIME_NAMES}
             seen |= {*names}
+
+
+def test_every_branch_has_hours_to_import_and_nobodys_hours_are_left_out():
+    members = [county.list_members(branch) for branch in county.BRANCHES]
+    for today in DAYS[::10]:
+        on_paper = [month for month in early_activities(today) if not month.is_intake]
+        names = {name for month in on_paper for name in month.present}
+        counts = [len(names & branch) for branch in members]
+        assert min(counts) > 0
+        assert sum(counts) == len(names)
 
 
 def test_four_upcoming_shifts_are_short_and_one_has_a_waitlist():
