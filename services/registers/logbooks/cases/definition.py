@@ -33,6 +33,8 @@ class Register(NamedTuple):
     """For a register of confidential records: returns the rows in full, and logs the reason."""
     count_records: Callable[[FigureScope], float | None] | None = None
     """Counts the records without reading them. A confidential register has no count."""
+    has_period: bool = True
+    """False if the rows are whatever is outstanding now, so that no year describes them."""
 
     def heading(self, *, export: bool) -> Words:
         """Return the title for an export or for a page."""

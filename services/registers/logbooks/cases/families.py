@@ -63,11 +63,13 @@ class _Source:
     where: Callable[[Period, tzinfo], Filter]
     expand: Callable[[CaseView, FigureScope], Sequence[Record]] = lambda case, _: [case]
 
-    def register(self, title: Words, *names: str) -> Register:
+    def register(self, title: Words, *names: str, has_period: bool = True) -> Register:
         fields = {field.name: field for field in self.case_type.fields}
         columns = tuple(_OTHER_COLUMNS.get(name) or _column(fields[name]) for name in names)
         summed = ("cash", "goods_value")
-        return Register(title, columns, self.rows, summed=summed, unmasked_rows=self.rows)
+        return Register(
+            title, columns, self.rows, summed=summed, unmasked_rows=self.rows, has_period=has_period
+        )
 
     def rows(self, scope: FigureScope, reason: str = "") -> list[Row]:
         """Build the rows. A ``reason`` unmasks them, and is logged on each case that is read."""
@@ -168,5 +170,6 @@ CARE_REGISTERS = {
     "distribution": _Source(GIFTS, not_handed_over).register(
         ("慰问发放表", "Distribution sheet"),
         *("recipient", "family_address", *_GIFT_COLUMNS, "signature", "day"),
+        has_period=False,
     ),
 }

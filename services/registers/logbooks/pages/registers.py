@@ -118,8 +118,7 @@ def _register_page(context: Context, name: str) -> Response:
         heads = _page_headings(definition, heads)
         rows = [_page_row(row) for row in rows]
     columns = [head["column"] for head in heads]
-    halves = ("", t("上半年", ", 1st half"), t("下半年", ", 2nd half"))
-    when = t(f"{year}年", f" {year}") + halves[args["half"] or 0]
+    when = _describe_period(year, args["half"]) if definition.has_period else ""
     table = Table(
         t(
             f"{home['name']}{when}{zh_title}",
@@ -137,17 +136,19 @@ def _register_page(context: Context, name: str) -> Response:
         table = table.with_total(summed, language())
     title_columns = [index for index, column in enumerate(columns) if column in _TITLE_COLUMNS]
     subject = re.sub(r"(台账|记录|表)$", "", zh_title)  # 执委代表台账 keeps its 表
+    en_empty = f"{en_title}: no records for{when}" if when else f"{en_title}: no records"
     return table_response(
         table.with_signatures(home["name"], language()),
         f"{name}-{year}",
         BackLink(HREF, t("台账", "Registers")),
         "logbooks/register.html",
         register=name,
-        empty_title=t(f"{when}还没有{subject}记录", f"{en_title}: no records for{when}"),
+        empty_title=t(f"{when}还没有{subject}记录", en_empty),
         blank_columns=[] if selected else _blank_columns(table),
         screen_texts=_screen_texts(rows),
         entry_url=entry_url(name),
         title_column=title_columns[0] if title_columns else -1,
+        has_period=definition.has_period,
         ended_year=_year_just_ended(year, home, context),
         status=unmask.status,
         years=_year_options(year, context.today.year),
@@ -157,6 +158,11 @@ def _register_page(context: Context, name: str) -> Response:
         form=Form({**args, "year": year, "organisation_id": home["_id"]}, name="period"),
         about=_notice(heads, definition.is_truncated(rows)),
     )
+
+
+def _describe_period(year: int, half: int | None) -> str:
+    halves = ("", t("上半年", ", 1st half"), t("下半年", ", 2nd half"))
+    return t(f"{year}年", f" {year}") + halves[half or 0]
 
 
 def _screen_texts(rows: list[Row]) -> dict[str, str]:

@@ -377,6 +377,17 @@ def test_the_report_counts_visits_and_gifts(village):
     assert sentences()["consoled"]["text"] == "慰问14人次，发放慰问金1000元，母亲邮包2个。"
 
 
+def test_the_distribution_sheet_names_no_year_because_it_lists_gifts_of_any_date(village):
+    village.post("gifts", family_id=village.add_family(), kind="gift", cash=200.5, planned=True)
+    sheet = village.browser().get("/desk/registers/distribution?year=2025")
+    assert "200.50" in sheet
+    assert "2025" not in sheet.html.h1.text
+    assert not sheet.html.select("select[name=year]")
+    register = village.browser().get("/desk/registers/gifts?year=2025")
+    assert "2025" in register.html.h1.text
+    assert register.html.select("select[name=year]")
+
+
 def test_registers_show_names_only_to_the_local_coordinator_with_a_reason(village):
     family_id = village.add_family(members=[SON], address="桥头3号")
     village.pair(
@@ -400,5 +411,5 @@ def test_registers_show_names_only_to_the_local_coordinator_with_a_reason(villag
     form["reason"] = "发放签收"
     page = form.submit()
     page.mustcontain("李秀兰", "桥头3号", "200.50", "领取人签字", "导出人：村主席")
-    page.mustcontain('value="2026"', f"columns?organisation_id={VILLAGE}")
+    page.mustcontain(f"columns?organisation_id={VILLAGE}")
     assert village.get(f"families/{family_id}/accesses")["items"][0]["reason"] == "发放签收"
