@@ -74,7 +74,7 @@ def _show_organisations(console: Console, totals: JsonDict) -> None:
 def _sample_activity(county: DemoCounty) -> DemoActivity:
     """Return an activity whose roster has sign-ups in every status."""
     return next(
-        activity for activity in county.activities if activity.planned.scenario == "oversubscribed"
+        activity for activity in county.activities if activity.script.scenario == "oversubscribed"
     )
 
 
@@ -82,7 +82,7 @@ def _show_roster(activity: DemoActivity, console: Console) -> None:
     shift_id = activity.shifts[0]["shift_id"]
     page = activity.organiser.get(f"rosters?shift_id={shift_id}&sort=status&limit={_SAMPLE_ROWS}")
     counts = ", ".join(f"{count} {status}" for status, count in page["counts"].items())
-    title = f"花名册 · roster: {activity.planned.title}: {counts}"
+    title = f"花名册 · roster: {activity.script.title}: {counts}"
     table = Table(title=title, title_justify="left")
     for column in ("姓名 name", "编号 number", "电话 phone", "状态 status", "分钟 min", ""):
         table.add_column(column.replace(" ", "\n"))

@@ -132,13 +132,13 @@ class ShiftSimulation:
             if response.problem not in ("code-expired", "wrong-digits"):
                 break
             self.board.invalidate()
-        return response.checked(f"{path} at {self.activity.planned.title}")
+        return response.checked(f"{path} at {self.activity.script.title}")
 
     def _proof(self, attendee: Attendee) -> JsonDict:
         if attendee.method == "location":
-            place = Random(attendee.sign_up_id)
-            near = [degrees + place.uniform(-0.001, 0.001) for degrees in POINT]
-            where = {"latitude": near[0], "longitude": near[1], "accuracy": place.randint(8, 60)}
+            rng = Random(attendee.sign_up_id)
+            near = [degrees + rng.uniform(-0.001, 0.001) for degrees in POINT]
+            where = {"latitude": near[0], "longitude": near[1], "accuracy": rng.randint(8, 60)}
             return {"shift_id": self.shift["shift_id"], **where}
         code = self.board.show()
         if attendee.method == "digits":
@@ -148,8 +148,8 @@ class ShiftSimulation:
     def _make_attendee(self, row: JsonDict) -> Attendee:
         """Choose a behaviour that is deterministic for the volunteer and activity."""
         volunteer = self.county.by_id[row["volunteer_id"]]
-        scenario = self.activity.planned.scenario
-        rng = Random(f"{self.activity.planned.title} {volunteer.person.index}")
+        scenario = self.activity.script.scenario
+        rng = Random(f"{self.activity.script.title} {volunteer.person.index}")
         method = "digits" if rng.random() < 0.12 else "qr"
         if scenario == "location" and rng.random() < 0.6:
             method = "location"
@@ -172,9 +172,9 @@ def run_shifts(county: DemoCounty) -> None:
     for shift, activity in sorted(shifts, key=lambda pair: actions.times_of(pair[0])[0]):
         county.clock.move_to(actions.times_of(shift)[0] - 30 * _MINUTE)
         simulation = ShiftSimulation(county, activity, shift)
-        if activity.planned.scenario in ("roll", "camp"):
+        if activity.script.scenario in ("roll", "camp"):
             _run_with_roll_call(simulation)
-        elif activity.planned.scenario == LAUNCH:
+        elif activity.script.scenario == LAUNCH:
             _run_launch_event(simulation)
         else:
             _run_with_codes(simulation)
@@ -203,7 +203,7 @@ def _run_with_codes(simulation: ShiftSimulation) -> None:
     simulation.check_in(_IN, [attendee for attendee in present if not attendee.late])
     simulation.advance_to(simulation.start + 20 * _MINUTE)
     simulation.check_in(_IN, [attendee for attendee in present if attendee.late])
-    if simulation.activity.planned.scenario == "pairs":  # out for lunch and in again
+    if simulation.activity.script.scenario == "pairs":  # out for lunch and in again
         noon = simulation.start + (simulation.end - simulation.start) / 2
         simulation.advance_to(noon)
         simulation.check_out(_OUT, present)

@@ -10,7 +10,7 @@ from deploy.county.waiting import LONG_TIMEOUT_SECONDS, wait_for
 from deploy.demo.programme import (
     LAUNCH,
     PROGRAMME,
-    PlannedActivity,
+    ActivityScript,
     build_draft,
     sign_ups_per_shift,
 )
@@ -22,8 +22,8 @@ _CANCEL_EVERY = 25
 _ROLE_FIELDS = ("role_id", "name", "places")
 
 
-class PlannedSignUp(NamedTuple):
-    """A volunteer's planned sign-up for a role in a shift."""
+class SignUpRequest(NamedTuple):
+    """A volunteer's request for a role in a shift."""
 
     volunteer: Volunteer
     shift_id: str
@@ -37,51 +37,51 @@ def publish_programme(county: DemoCounty) -> None:
     county.activities = county.phases.map("活动发布 publish", PROGRAMME, partial(_publish, county))
 
 
-def _publish(county: DemoCounty, planned: PlannedActivity) -> DemoActivity:
-    organiser = county.organisers[planned.branch]
-    host = county if planned.branch < 0 else county.branches[planned.branch]
+def _publish(county: DemoCounty, script: ActivityScript) -> DemoActivity:
+    organiser = county.organisers[script.branch]
+    host = county if script.branch < 0 else county.branches[script.branch]
     towns = [town.name for town in county.towns]
-    body = build_draft(planned, county.first_day, host.organisation_id, county.size, towns)
-    if planned.scenario == "team":
-        body["team_ids"] = [county.team_ids[planned.branch]]
-    return DemoActivity(planned, actions.publish(organiser, body), organiser)
+    body = build_draft(script, county.first_day, host.organisation_id, county.size, towns)
+    if script.scenario == "team":
+        body["team_ids"] = [county.team_ids[script.branch]]
+    return DemoActivity(script, actions.publish(organiser, body), organiser)
 
 
 def sign_up_all(county: DemoCounty) -> None:
     """Sign up for the oversubscribed activities concurrently, then for the rest in random order."""
     for activity in county.activities:
-        if activity.planned.scenario == "oversubscribed":
-            sign_ups = _plan_sign_ups(county, activity)
+        if activity.script.scenario == "oversubscribed":
+            sign_ups = _choose_sign_ups(county, activity)
             county.phases.map("抢报 rush", sign_ups, partial(_sign_up, county))
     remaining = [
         sign_up
         for activity in county.activities
-        if activity.planned.scenario != "oversubscribed"
-        for sign_up in _plan_sign_ups(county, activity)
+        if activity.script.scenario != "oversubscribed"
+        for sign_up in _choose_sign_ups(county, activity)
     ]
     county.random.shuffle(remaining)
     county.phases.map("报名 sign up", remaining, partial(_sign_up, county))
 
 
-def _plan_sign_ups(county: DemoCounty, activity: DemoActivity) -> list[PlannedSignUp]:
-    planned = activity.planned
+def _choose_sign_ups(county: DemoCounty, activity: DemoActivity) -> list[SignUpRequest]:
+    script = activity.script
     eligible = [volunteer for volunteer in county.volunteers if volunteer is not activity.organiser]
-    if planned.scenario == "team":
-        eligible = [volunteer for volunteer in eligible if volunteer.branch == planned.branch]
+    if script.scenario == "team":
+        eligible = [volunteer for volunteer in eligible if volunteer.branch == script.branch]
     applicants = county.random.sample(
-        eligible, min(len(eligible), sign_ups_per_shift(planned, county.size))
+        eligible, min(len(eligible), sign_ups_per_shift(script, county.size))
     )
     sign_ups = []
     for shift in activity.shifts:
         roles = shift["roles"]
         for volunteer in applicants:
-            role = roles[volunteer.branch % len(roles)] if planned.scenario == LAUNCH else roles[0]
+            role = roles[volunteer.branch % len(roles)] if script.scenario == LAUNCH else roles[0]
             twice = county.random.randrange(10**9) % _DUPLICATE_EVERY == 0
-            sign_ups.append(PlannedSignUp(volunteer, shift["shift_id"], role["role_id"], twice))
+            sign_ups.append(SignUpRequest(volunteer, shift["shift_id"], role["role_id"], twice))
     return sign_ups
 
 
-def _sign_up(county: DemoCounty, sign_up: PlannedSignUp) -> None:
+def _sign_up(county: DemoCounty, sign_up: SignUpRequest) -> None:
     """Submit a sign-up. Rejections for age, team or qualification are expected."""
     path = f"shifts/{sign_up.shift_id}/sign-ups"
     volunteer = sign_up.volunteer
@@ -95,11 +95,11 @@ def _sign_up(county: DemoCounty, sign_up: PlannedSignUp) -> None:
 def select_applicants(county: DemoCounty) -> None:
     """Have organisers accept applicants while places last, and decline the rest."""
     decisions = [
-        (activity.organiser, row["sign_up_id"], place < shift["roles"][0]["places"])
+        (activity.organiser, row["sign_up_id"], position < shift["roles"][0]["places"])
         for activity in county.activities
-        if activity.planned.scenario == "choose"
+        if activity.script.scenario == "choose"
         for shift in activity.shifts
-        for place, row in enumerate(activity.roster(shift, "applied"))
+        for position, row in enumerate(activity.roster(shift, "applied"))
     ]
 
     def decide(organiser: Volunteer, sign_up_id: str, has_place: bool) -> None:
@@ -117,9 +117,9 @@ def cancel_some_sign_ups(county: DemoCounty) -> None:
     for activity in county.activities:
         for shift in activity.shifts:
             rows = activity.roster(shift, "accepted")
-            if activity.planned.scenario == "oversubscribed":
+            if activity.script.scenario == "oversubscribed":
                 leaving += rows[: max(1, len(rows) // 4)]
-            elif activity.planned.scenario not in ("camp", LAUNCH):
+            elif activity.script.scenario not in ("camp", LAUNCH):
                 leaving += rows[::_CANCEL_EVERY]
 
     def withdraw(row: JsonDict) -> None:
@@ -131,9 +131,9 @@ def cancel_some_sign_ups(county: DemoCounty) -> None:
 def change_and_cancel(county: DemoCounty) -> None:
     """Move one activity to a later time and another location, and cancel a second one."""
     for activity in county.activities:
-        if activity.planned.scenario == "changed":
+        if activity.script.scenario == "changed":
             _reschedule(activity)
-        elif activity.planned.scenario == "cancelled":
+        elif activity.script.scenario == "cancelled":
             activity.data = actions.transition_activity(
                 activity.organiser, activity.data, "cancel", {"reason": "暴雨红色预警"}
             )
@@ -166,6 +166,6 @@ def _wait_for_sign_ups(activity: DemoActivity, condition: Callable[[list[JsonDic
     """Wait until every shift's accepted sign-ups satisfy the condition."""
     wait_for(
         lambda: all(condition(activity.roster(shift, "accepted")) for shift in activity.shifts),
-        f"the sign-ups of “{activity.planned.title}” to update",
+        f"the sign-ups of “{activity.script.title}” to update",
         seconds=LONG_TIMEOUT_SECONDS,
     )

@@ -15,7 +15,7 @@ from deploy.county.clock import Clock, midnight
 from deploy.county.people import FakePerson
 from deploy.county.state import County
 from deploy.county.users import Api, User
-from deploy.demo.programme import PlannedActivity
+from deploy.demo.programme import ActivityScript
 from deploy.demo.progress import Phases
 from deploy.local.banner import SignIn
 from deploy.local.stack import Stack
@@ -48,7 +48,7 @@ class Branch(NamedTuple):
 class DemoActivity:
     """A published activity with its API data and its organiser."""
 
-    planned: PlannedActivity
+    script: ActivityScript
     data: JsonDict
     organiser: Volunteer
     cancelled: bool = False

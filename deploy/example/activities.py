@@ -1,12 +1,7 @@
 """Run the example's programme: its history, the shift in progress and the next two weeks.
 
-An ``event`` here is an ``ExampleActivity``, the script for one activity, while ``activity`` and
-``shift`` are API responses. ``event.day`` counts days from today, ``unit`` is the host
-organisation's name, and the first ``absent`` people on a shift never check in. People are given by
-their keys in ``example.users``: a name, or "volunteer" for the demo volunteer's account.
-
-A ``Timeline`` collects steps, and its ``run`` moves the simulated clock to each. A sign-up's id is
-``id_from(shift id, volunteer id)``. ``keyed=False`` sends a request without an idempotency key.
+People are given by their keys in ``example.users``: a name, or "volunteer" for the demo
+volunteer's account.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -22,7 +17,7 @@ from deploy.county.waiting import wait_for
 from deploy.example import county, programme
 from deploy.example.early_history import early_activities
 from deploy.example.population import register_residents
-from deploy.example.programme import ExampleActivity
+from deploy.example.programme import ActivityScript
 from deploy.example.state import ExampleCounty
 from shared.ids import id_from
 from shared.json_types import JsonDict
@@ -44,7 +39,7 @@ class Absence(NamedTuple):
 class Crew(NamedTuple):
     """The people who sign up for a shift, by their keys in ``example.users``."""
 
-    event: ExampleActivity
+    script: ActivityScript
     shift: JsonDict
     names: Sequence[str]
 
@@ -55,10 +50,10 @@ class Rota:
     def __init__(self) -> None:
         self._names = cycle(programme.ROTA)
 
-    def take(self, event: ExampleActivity) -> list[str]:
-        """Return the next ``event.sign_ups`` volunteers."""
-        organiser = county.ORGANISERS[event.unit]
-        return list(islice((name for name in self._names if name != organiser), event.sign_ups))
+    def take(self, script: ActivityScript) -> list[str]:
+        """Return the next ``script.sign_ups`` volunteers."""
+        organiser = county.ORGANISERS[script.host]
+        return list(islice((name for name in self._names if name != organiser), script.sign_ups))
 
 
 def hold_intakes(example: ExampleCounty, on_progress: Callable[[datetime], None]) -> None:
@@ -66,15 +61,15 @@ def hold_intakes(example: ExampleCounty, on_progress: Callable[[datetime], None]
     for month in early_activities(example.today.date()):
         if not month.is_intake:
             continue
-        event = month.event
-        example.clock.move_to(example.at(event.day - 1, event.hour))
+        script = month.script
+        example.clock.move_to(example.at(script.day - 1, script.hour))
         register_residents(example, month.names)
-        activity = _publish(example, event)
+        activity = _publish(example, script)
         [shift] = activity["shifts"]
-        _fill(example, [Crew(event, shift, month.names)])
+        _fill(example, [Crew(script, shift, month.names)])
         timeline = Timeline()
-        _schedule_shift(example, timeline, event, shift, month.present)
-        _schedule_results(example, timeline, event, activity)
+        _schedule_shift(example, timeline, script, shift, month.present)
+        _schedule_results(example, timeline, script, activity)
         timeline.run(example.clock, on_progress)
         _wait_for_credits(example, shift, len(month.present))
 
@@ -88,16 +83,16 @@ def schedule_past_activities(
     """
     absences = []
     crews = _schedule_saturdays(example, timeline)
-    for event, activity in _publish_all(example, programme.past(example.today.date())):
+    for script, activity in _publish_all(example, programme.past(example.today.date())):
         [shift] = activity["shifts"]
-        names = rota.take(event)
-        if event.title in programme.VOLUNTEER_EVENINGS:
+        names = rota.take(script)
+        if script.title in programme.VOLUNTEER_EVENINGS:
             names.append("volunteer")
-        crews.append(Crew(event, shift, names))
-        _schedule_shift(example, timeline, event, shift, names[event.absent :])
-        if event.title in programme.CLOSED:
-            _schedule_results(example, timeline, event, activity)
-        if event.title in programme.BACK_ENTERED:
+        crews.append(Crew(script, shift, names))
+        _schedule_shift(example, timeline, script, shift, names[script.absent :])
+        if script.title in programme.CLOSED:
+            _schedule_results(example, timeline, script, activity)
+        if script.title in programme.BACK_ENTERED:
             absences.append(Absence(shift, example.users[names[0]].volunteer_id))
     crews.append(_schedule_course(example, timeline, rota))
     _fill(example, crews)
@@ -106,31 +101,30 @@ def schedule_past_activities(
 
 def _schedule_saturdays(example: ExampleCounty, timeline: Timeline) -> list[Crew]:
     """Publish and schedule the children's club, and return each Saturday's crew."""
-    event = programme.SATURDAYS
+    script = programme.SATURDAYS
     days = [week.day for week in programme.saturdays(example.today.date())]
-    activity = _publish(example, event, days)
+    activity = _publish(example, script, days)
     for shift in activity["shifts"]:
-        _schedule_shift(example, timeline, event, shift, programme.CARERS)
-    _schedule_closing(example, timeline, event, activity)
-    return [Crew(event, shift, programme.CARERS) for shift in activity["shifts"]]
+        _schedule_shift(example, timeline, script, shift, programme.CARERS)
+    _schedule_closing(example, timeline, script, activity)
+    return [Crew(script, shift, programme.CARERS) for shift in activity["shifts"]]
 
 
 def _schedule_shift(
     example: ExampleCounty,
     timeline: Timeline,
-    event: ExampleActivity,
+    script: ActivityScript,
     shift: JsonDict,
     present: Sequence[str],
 ) -> None:
     """Schedule a shift's roll calls. The demo volunteer, who is last, leaves her evenings early."""
-    roll_call = partial(actions.roll_call, _organiser(example, event), shift, keyed=False)
+    roll_call = partial(actions.roll_call, _organiser(example, script), shift, keyed=False)
     ids = _sign_up_ids(example, shift, present)
     start, end = actions.times_of(shift)
     staying = ids
     timeline.at(start, partial(roll_call, "in", ids))
-    if event.title in programme.VOLUNTEER_EVENINGS:
-        # VOLUNTEER_EVENINGS maps a title to the minutes by which she leaves early.
-        early = timedelta(minutes=programme.VOLUNTEER_EVENINGS[event.title])
+    if script.title in programme.VOLUNTEER_EVENINGS:
+        early = timedelta(minutes=programme.VOLUNTEER_EVENINGS[script.title])
         timeline.at(end - early, partial(roll_call, "out", ids[-1:]))
         staying = ids[:-1]
     timeline.at(end, partial(roll_call, "out", staying))
@@ -150,27 +144,27 @@ def _wait_for_credits(example: ExampleCounty, shift: JsonDict, people: int) -> N
 
 
 def _schedule_results(
-    example: ExampleCounty, timeline: Timeline, event: ExampleActivity, activity: JsonDict
+    example: ExampleCounty, timeline: Timeline, script: ActivityScript, activity: JsonDict
 ) -> None:
     """Schedule the entry of the results, and then the closing."""
-    record = partial(_record_results, _organiser(example, event), activity, event)
+    record = partial(_record_results, _organiser(example, script), activity, script)
     timeline.at(actions.times_of(activity["shifts"][-1])[1], record)
-    _schedule_closing(example, timeline, event, activity)
+    _schedule_closing(example, timeline, script, activity)
 
 
-def _record_results(organiser: User, activity: JsonDict, event: ExampleActivity) -> None:
+def _record_results(organiser: User, activity: JsonDict, script: ActivityScript) -> None:
     """Record the activity's results and summary, which feed the work report."""
     path = f"activities/{activity['activity_id']}"
-    results = {"guests": event.guests, "goods": event.goods}
+    results = {"guests": script.guests, "goods": script.goods}
     organiser.put(f"{path}/results", results, keyed=False)
-    if summary := programme.SUMMARIES.get(event.title):
+    if summary := programme.SUMMARIES.get(script.title):
         organiser.put(f"{path}/summary", {"summary": summary}, keyed=False)
 
 
 def _schedule_closing(
-    example: ExampleCounty, timeline: Timeline, event: ExampleActivity, activity: JsonDict
+    example: ExampleCounty, timeline: Timeline, script: ActivityScript, activity: JsonDict
 ) -> None:
-    close = partial(actions.transition_activity, _organiser(example, event), activity, "close")
+    close = partial(actions.transition_activity, _organiser(example, script), activity, "close")
     timeline.at(actions.times_of(activity["shifts"][-1])[1], close)
 
 
@@ -179,34 +173,34 @@ def _schedule_course(example: ExampleCounty, timeline: Timeline, rota: Rota) -> 
 
     One learner misses a lesson; another misses two and fails.
     """
-    event = programme.COURSE
-    activity = _publish(example, event, _lesson_days(event))
-    learners = ["volunteer", *rota.take(event)]
+    script = programme.COURSE
+    activity = _publish(example, script, _lesson_days(script))
+    learners = ["volunteer", *rota.take(script)]
     for lesson, shift in enumerate(activity["shifts"]):
-        roll_call = partial(actions.roll_call, _organiser(example, event), shift, keyed=False)
+        roll_call = partial(actions.roll_call, _organiser(example, script), shift, keyed=False)
         # Each lesson loses one more person from the end of the list. Signing up for the first
         # lesson has enrolled them in all.
         ids = _sign_up_ids(example, shift, learners[: len(learners) - lesson])
         start, end = actions.times_of(shift)
         timeline.at(start, partial(roll_call, "in", ids))
         timeline.at(end - timedelta(minutes=1), partial(roll_call, "out", ids))
-    _schedule_closing(example, timeline, event, activity)
-    return Crew(event, activity["shifts"][0], learners)
+    _schedule_closing(example, timeline, script, activity)
+    return Crew(script, activity["shifts"][0], learners)
 
 
-def _lesson_days(course: ExampleActivity) -> list[int]:
+def _lesson_days(course: ActivityScript) -> list[int]:
     return [course.day + 7 * week for week in range(_LESSONS)]
 
 
 def publish_upcoming(example: ExampleCounty, rota: Rota) -> None:
     """Publish the next two weeks, with a course and a shift for those who passed the last one."""
     crews = [
-        Crew(event, activity["shifts"][0], rota.take(event))
-        for event, activity in _publish_all(example, programme.UPCOMING)
+        Crew(script, activity["shifts"][0], rota.take(script))
+        for script, activity in _publish_all(example, programme.UPCOMING)
     ]
-    for event, days in programme.REPEATED:
-        shifts = _publish(example, event, days)["shifts"]
-        crews += [Crew(event, shift, rota.take(event)) for shift in shifts]
+    for script, days in programme.REPEATED:
+        shifts = _publish(example, script, days)["shifts"]
+        crews += [Crew(script, shift, rota.take(script)) for shift in shifts]
     club = programme.SATURDAYS
     carers = [name for name in programme.CARERS if name != "volunteer"]
     shifts = _publish(example, club, programme.coming_saturdays(example.today.date()))["shifts"]
@@ -242,8 +236,8 @@ def start_current_shift(
     return shift, names[_CHECKED_IN:]
 
 
-def _organiser(example: ExampleCounty, event: ExampleActivity) -> User:
-    return example.users[county.ORGANISERS[event.unit]]
+def _organiser(example: ExampleCounty, script: ActivityScript) -> User:
+    return example.users[county.ORGANISERS[script.host]]
 
 
 def _fill(example: ExampleCounty, crews: Iterable[Crew]) -> None:
@@ -253,9 +247,9 @@ def _fill(example: ExampleCounty, crews: Iterable[Crew]) -> None:
     """
     requests: list[Callable[[], None]] = []
     # Sorting separates a weekly crew's shifts, as one person's concurrent sign-ups would conflict.
-    for event, shift, names in sorted(crews, key=lambda crew: actions.times_of(crew.shift)):
+    for script, shift, names in sorted(crews, key=lambda crew: actions.times_of(crew.shift)):
         users = [example.users[name] for name in names]
-        if event.unit == county.WILLOW:
+        if script.host == county.WILLOW:
             ids = [user.volunteer_id for user in users]
             requests.append(partial(actions.enter_people, example.cadre, shift, ids, "电话报名"))
         else:
@@ -271,42 +265,46 @@ def _sign_up(user: User, shift: JsonDict) -> None:
         response.checked(f"POST {path}")
 
 
-def _publish(example: ExampleCounty, event: ExampleActivity, days: Sequence[int] = ()) -> JsonDict:
+def _publish(example: ExampleCounty, script: ActivityScript, days: Sequence[int] = ()) -> JsonDict:
     """Publish an activity with a shift on each of ``days``, by default on its own day."""
-    body = _build_draft(example, event, days or [event.day])
-    return actions.publish(_organiser(example, event), body)
+    body = _build_draft(example, script, days or [script.day])
+    return actions.publish(_organiser(example, script), body)
 
 
 def _publish_all(
-    example: ExampleCounty, events: Sequence[ExampleActivity]
-) -> Iterable[tuple[ExampleActivity, JsonDict]]:
-    return zip(events, example.map(partial(_publish, example), events), strict=True)
+    example: ExampleCounty, scripts: Sequence[ActivityScript]
+) -> Iterable[tuple[ActivityScript, JsonDict]]:
+    return zip(scripts, example.map(partial(_publish, example), scripts), strict=True)
 
 
-def _build_draft(example: ExampleCounty, event: ExampleActivity, days: Sequence[int]) -> JsonDict:
-    starts = [example.at(day, event.hour) for day in days]
-    is_course = event.gives == "training"
-    role = {"name": "学员" if is_course else "志愿者", "places": event.places, "gives": event.gives}
-    roles = [role | ({"minimum": event.minimum} if event.minimum else {})]
-    about = programme.ABOUT_COURSE if is_course else programme.DESCRIPTIONS[event.kind]
-    belongs_to = example.find_plan_items(event.kind, sorted({start.year for start in starts}))
-    if event.kind in example.projects:
-        belongs_to.append(example.projects[event.kind])
+def _build_draft(example: ExampleCounty, script: ActivityScript, days: Sequence[int]) -> JsonDict:
+    starts = [example.at(day, script.hour) for day in days]
+    is_course = script.gives == "training"
+    role = {
+        "name": "学员" if is_course else "志愿者",
+        "places": script.places,
+        "gives": script.gives,
+    }
+    roles = [role | ({"minimum": script.minimum} if script.minimum else {})]
+    about = programme.ABOUT_COURSE if is_course else programme.DESCRIPTIONS[script.kind]
+    belongs_to = example.find_plan_items(script.kind, sorted({start.year for start in starts}))
+    if script.kind in example.projects:
+        belongs_to.append(example.projects[script.kind])
     return {
-        "title": event.title,
-        "kind": event.kind,
+        "title": script.title,
+        "kind": script.kind,
         "description": f"{about}\n请提前十分钟到场，结束后记得签退。",
         "risks": "注意交通安全和防滑；身体不适请及时告知负责人。",
-        "bring": event.bring,
-        "address": event.address,
-        "organisation_id": example.organisations[event.unit],
+        "bring": script.bring,
+        "address": script.address,
+        "organisation_id": example.organisations[script.host],
         "belongs_to": belongs_to,
-        "place_id": example.places.get(event.address),
-        "qualifications": [event.qualification] if event.qualification else [],
+        "place_id": example.venues.get(script.address),
+        "qualifications": [script.qualification] if script.qualification else [],
         # A pass needs 60% of the lessons, and its qualification lasts 24 months.
         "course": {"qualification": programme.FIRST_AID, "share": 60, "months": 24}
         if is_course
         else None,
-        "mode": "organiser_chooses" if event.has_selection else "first_come",
-        "shifts": [actions.build_shift(start, event.hours, roles) for start in starts],
+        "mode": "organiser_chooses" if script.has_selection else "first_come",
+        "shifts": [actions.build_shift(start, script.hours, roles) for start in starts],
     }

@@ -43,7 +43,7 @@ def _start_duty(example: ExampleCounty, first_day: date) -> None:
         "title": programme.STANDING_DUTY,
         "kind": "便民服务",
         "address": programme.DUTY_CENTRE,
-        "place_id": example.places[programme.DUTY_CENTRE],
+        "place_id": example.venues[programme.DUTY_CENTRE],
         "risks": "注意交通安全和防滑；身体不适请及时告知负责人。",
         "organisation_id": example.organisations[county.WILLOW],
         "weekdays": [*_WEEKDAYS],

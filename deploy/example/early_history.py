@@ -14,7 +14,7 @@ from random import Random
 from typing import NamedTuple
 
 from deploy.example import county, programme
-from deploy.example.programme import ExampleActivity
+from deploy.example.programme import ActivityScript
 from shared.time.dates import add_months, year_in_review
 
 _INTAKE_MONTHS = (1, 7)
@@ -24,16 +24,16 @@ _YEARLY_GROWTH = 1  # in sign-ups per activity
 
 
 class EarlyActivity(NamedTuple):
-    """An activity and the names of those who sign up; the first ``event.absent`` do not come."""
+    """An activity and the names of those who sign up; the first ``script.absent`` do not come."""
 
-    event: ExampleActivity
+    script: ActivityScript
     names: list[str]
     is_intake: bool
 
     @property
     def present(self) -> list[str]:
         """The names of those who come."""
-        return self.names[self.event.absent :]
+        return self.names[self.script.absent :]
 
 
 def first_day(today: date) -> date:
@@ -48,24 +48,24 @@ def early_activities(today: date) -> list[EarlyActivity]:
     activities = []
     regulars = list[str]()
     for day in days:
-        event = programme.MONTHLY[day.month - 1]
+        script = programme.MONTHLY[day.month - 1]
         is_intake = day.month in _INTAKE_MONTHS
         newcomers = []
         if is_intake:
             newcomers = list(islice(arrivals, _FOUNDERS if day == days[0] else _NEWCOMERS))
-        wanted = event.sign_ups + (day.year - days[0].year) * _YEARLY_GROWTH
-        available = [name for name in regulars if name != county.ORGANISERS[event.unit]]
+        wanted = script.sign_ups + (day.year - days[0].year) * _YEARLY_GROWTH
+        available = [name for name in regulars if name != county.ORGANISERS[script.host]]
         returning = available[: max(wanted - len(newcomers), 0)]
         names = [*returning, *newcomers]
         regulars = [name for name in regulars if name not in returning]
         regulars += [name for name in names if name not in county.ONE_TIME_NAMES]
-        event = event._replace(
+        script = script._replace(
             day=(day - today).days,
-            places=len(names) + (event.places - event.sign_ups),
+            places=len(names) + (script.places - script.sign_ups),
             sign_ups=len(names),
-            absent=event.absent if returning else 0,
+            absent=script.absent if returning else 0,
         )
-        activities.append(EarlyActivity(event, names, is_intake))
+        activities.append(EarlyActivity(script, names, is_intake))
     return activities
 
 

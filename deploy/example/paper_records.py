@@ -15,7 +15,7 @@ from deploy.county.waiting import wait_for
 from deploy.example import county, programme
 from deploy.example.early_history import EarlyActivity, early_activities
 from deploy.example.population import register_former_volunteer
-from deploy.example.programme import ExampleActivity
+from deploy.example.programme import ActivityScript
 from deploy.example.state import ExampleCounty
 from shared.time.dates import year_in_review
 
@@ -35,7 +35,7 @@ def import_paper_records(example: ExampleCounty) -> None:
 
 def _import_activities(example: ExampleCounty, months: Sequence[EarlyActivity]) -> None:
     """Archive the activities, then link each to its plan item, for which a file has no column."""
-    rows = [_build_activity_row(example, month.event) for month in months]
+    rows = [_build_activity_row(example, month.script) for month in months]
     job_id = _import(example, "activities", "往年活动.csv", rows, organisation_id=example.county_id)
     for activity in example.databases.activities["activities"].find({"imported.job_id": job_id}):
         links = example.find_plan_items(activity["kind"], [activity["starts_at"].year])
@@ -43,22 +43,22 @@ def _import_activities(example: ExampleCounty, months: Sequence[EarlyActivity]) 
         example.coordinator.put(path, {"belongs_to": links}, keyed=False)
 
 
-def _build_activity_row(example: ExampleCounty, event: ExampleActivity) -> Row:
-    start = example.at(event.day, event.hour)
-    end = start + timedelta(hours=event.hours)
+def _build_activity_row(example: ExampleCounty, script: ActivityScript) -> Row:
+    start = example.at(script.day, script.hour)
+    end = start + timedelta(hours=script.hours)
     return {
-        "Title": event.title,
-        "Kind": event.kind,
-        "Description": programme.DESCRIPTIONS[event.kind],
-        "Organisation": event.unit,
-        "Address": event.address,
-        "Setting - venue": event.address if event.address in example.places else "",
+        "Title": script.title,
+        "Kind": script.kind,
+        "Description": programme.DESCRIPTIONS[script.kind],
+        "Organisation": script.host,
+        "Address": script.address,
+        "Setting - venue": script.address if script.address in example.venues else "",
         "Date": start.date(),
         "Times": f"{start:%H:%M}-{end:%H:%M}",
         "Past activities": "archive",
-        "Volunteers": event.sign_ups - event.absent,
-        "People reached": event.guests,
-        "Goods distributed": ";".join(f"{name}×{count}" for name, count in event.goods.items()),
+        "Volunteers": script.sign_ups - script.absent,
+        "People reached": script.guests,
+        "Goods distributed": ";".join(f"{name}×{count}" for name, count in script.goods.items()),
     }
 
 
@@ -69,9 +69,9 @@ def _import_hours(example: ExampleCounty, branch: str, months: Sequence[EarlyAct
         {
             "Name": name,
             "Phone": example.users[name].phone,
-            "Date": example.date(month.event.day),
-            "Activity": month.event.title,
-            "Hours": month.event.hours,
+            "Date": example.date(month.script.day),
+            "Activity": month.script.title,
+            "Hours": month.script.hours,
         }
         for month in months
         for name in month.present

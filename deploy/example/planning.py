@@ -10,7 +10,7 @@ from itertools import groupby
 from deploy.county.waiting import wait_for
 from deploy.example import county, programme
 from deploy.example.early_history import early_activities, first_day
-from deploy.example.programme import ExampleActivity
+from deploy.example.programme import ActivityScript
 from deploy.example.state import ExampleCounty
 from deploy.example.talks import EVENTS_BY_KIND, TALK_KIND, TALKS
 from shared.parsing.class_titles import is_class
@@ -108,20 +108,20 @@ class PlanItem:
 
 def plan_items(today: date) -> list[PlanItem]:
     """Return an item for each kind of activity in each year that has one, and for next year."""
-    schedule: dict[tuple[int, str], list[ExampleActivity]] = {}
+    schedule: dict[tuple[int, str], list[ActivityScript]] = {}
     courses = (programme.COURSE, programme.NEXT_COURSE)
-    for event in (
-        *(month.event for month in early_activities(today)),
+    for script in (
+        *(month.script for month in early_activities(today)),
         *programme.saturdays(today),
         *programme.past(today),
         *programme.UPCOMING,
         *courses,
     ):
-        year = (today + timedelta(days=event.day)).year
-        schedule.setdefault((year, _COUNTS_AS.get(event.kind, event.kind)), []).append(event)
+        year = (today + timedelta(days=script.day)).year
+        schedule.setdefault((year, _COUNTS_AS.get(script.kind, script.kind)), []).append(script)
     items = [
-        _plan_item(year, kind, events, today)
-        for (year, kind), events in schedule.items()
+        _plan_item(year, kind, scripts, today)
+        for (year, kind), scripts in schedule.items()
         if year <= today.year
     ]
     for year in range(first_day(today).year, today.year + 1):
@@ -135,13 +135,13 @@ def plan_items(today: date) -> list[PlanItem]:
 
 
 def _annual_item(year: int, kind: str, today: date) -> PlanItem:
-    days = [date(year, *event.month_and_day) for event in EVENTS_BY_KIND[kind]]
+    days = [date(year, *annual.month_and_day) for annual in EVENTS_BY_KIND[kind]]
     targets = {"sessions": Target(sum(day < today for day in days), len(days))}
     return PlanItem(kind, *_ANNUAL_ITEMS[kind], year, 1, max(days).month, targets)
 
 
-def _plan_item(year: int, kind: str, events: list[ExampleActivity], today: date) -> PlanItem:
-    first = (today + timedelta(days=min(event.day for event in events))).replace(day=1)
+def _plan_item(year: int, kind: str, scripts: list[ActivityScript], today: date) -> PlanItem:
+    first = (today + timedelta(days=min(script.day for script in scripts))).replace(day=1)
     last = min(today + _PLANNED_AHEAD, date(year, 12, 31))
     elapsed = min(max((today - first).days, 1) / (last - first).days, 1)
 
@@ -150,15 +150,15 @@ def _plan_item(year: int, kind: str, events: list[ExampleActivity], today: date)
         return Target(reached, max(at_this_pace, scheduled))
 
     targets = {}
-    sessions = [event.day for event in events if event.gives == "service"]
-    courses = [row.day for row in events if row.gives == "training" or is_class(row.title, kind)]
+    sessions = [script.day for script in scripts if script.gives == "service"]
+    courses = [row.day for row in scripts if row.gives == "training" or is_class(row.title, kind)]
     for name, days in (("sessions", sessions), ("courses", courses)):
         if days:
             targets[name] = target(sum(day < 0 for day in days), len(days))
     if guests := sum(
-        event.guests
-        for event in events
-        if event.title in programme.CLOSED or event.day < programme.FIRST_DAY
+        script.guests
+        for script in scripts
+        if script.title in programme.CLOSED or script.day < programme.FIRST_DAY
     ):
         targets["people"] = target(guests, 0, step=10)
     return PlanItem(kind, *_ITEMS[kind], year, first.month, last.month, targets)
@@ -167,14 +167,14 @@ def _plan_item(year: int, kind: str, events: list[ExampleActivity], today: date)
 def create_early_items(example: ExampleCounty) -> None:
     """Create the plan items of the early history's years."""
     history = early_activities(example.today.date())
-    for year in sorted({example.at(month.event.day).year for month in history}):
+    for year in sorted({example.at(month.script.day).year for month in history}):
         _create_items(example, year)
     _wait_for_links(example)
 
 
 def _create_items(example: ExampleCounty, year: int) -> None:
     """Create a year's plan items, unless they exist."""
-    if any(year == planned for planned, _ in example.plan_items):
+    if any(year == item_year for item_year, _ in example.plan_items):
         return
     scope = {"organisation_id": example.county_id}
     for item in (item for item in plan_items(example.today.date()) if item.year == year):
@@ -195,7 +195,7 @@ def _create_items(example: ExampleCounty, year: int) -> None:
 
 def _wait_for_links(example: ExampleCounty) -> None:
     """Wait until activities can be linked to the plan items, projects and venues."""
-    ids = [*{*example.plan_items.values(), *example.projects.values(), *example.places.values()}]
+    ids = [*{*example.plan_items.values(), *example.projects.values(), *example.venues.values()}]
     replicas = example.databases.activities["cases"]
     query = {"_id": {"$in": ids}}
     wait_for(lambda: replicas.count_documents(query) == len(ids), "the replicas of the plan")
@@ -258,7 +258,7 @@ def _plan_talks(example: ExampleCounty) -> None:
 
 
 def finish_past_items(example: ExampleCounty) -> None:
-    """Mark the items whose months have passed as done, so that they are not listed as overdue."""
+    """Finish the items whose months have passed, so that they are not listed as overdue."""
     today = example.today.date()
     past = [key for key in example.plan_items if key[1] == TALK_KIND] + [
         (item.year, item.kind)

@@ -52,7 +52,7 @@ def appoint_cadres(example: ExampleCounty) -> None:
 
 
 def read_all_messages(example: ExampleCounty) -> None:
-    """Mark the history's messages as read, so that the printed accounts start without a backlog."""
+    """Read the history's messages, so that the printed accounts start without a backlog."""
     names = (*FIRST_ROLES, county.CADRE)
     example.map(lambda name: example.users[name].post("messages/read-all"), names)
 

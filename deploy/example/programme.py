@@ -13,15 +13,15 @@ FIRST_DAY = -86
 """The start of the three busy months, which follow ``early_history``."""
 
 
-class ExampleActivity(NamedTuple):
-    """An example activity. ``day`` is negative for the past.
+class ActivityScript(NamedTuple):
+    """The script for one activity. ``day`` is negative for the past.
 
     ``sign_ups`` beyond ``places`` join the waitlist.
     """
 
     title: str
     kind: str
-    unit: str  # the organisation that runs it
+    host: str  # the name of the organisation that runs it
     address: str
     day: int
     hour: float  # start time
@@ -36,7 +36,7 @@ class ExampleActivity(NamedTuple):
     """The required qualification, if any."""
     minimum: int | None = None
     """The number of people without which the shift is short; by default all its places."""
-    absent: int = 0  # how many of those signed up do not check in
+    absent: int = 0  # how many of the first to sign up do not check in
 
     @property
     def guests(self) -> int:
@@ -70,49 +70,47 @@ DESCRIPTIONS = {
 """The description of each kind of activity."""
 _ALL_DAY = 0, 8.5, 8  # day, hour and hours
 MONTHLY = (
-    ExampleActivity("年货大集志愿服务", _LARGE, TOWN, "青禾镇老街", *_ALL_DAY, 19, 17, absent=1),
-    ExampleActivity("新春敬老日", _ELDERLY, STONE, "石桥村居家养老站", *_ALL_DAY, 14, 13),
-    ExampleActivity("三八维权服务日", _LAW, COUNTY, "柯桥区市民广场", *_ALL_DAY, 18, 18, absent=2),
-    ExampleActivity("春季植绿护绿", _GREEN, WILLOW, "柳岸镇文化广场", *_ALL_DAY, 19, 17, absent=1),
-    ExampleActivity("春游踏青护导", _CULTURE, TOWN, "青禾溪滨步道", *_ALL_DAY, 17, 16, absent=1),
-    ExampleActivity("六一游园会", _CHILDREN, STONE, "白石镇文化礼堂", *_ALL_DAY, 18, 18),
-    ExampleActivity("夏日送清凉", _SUPPORT, COUNTY, "柯桥区市民广场", *_ALL_DAY, 17, 14, absent=2),
-    ExampleActivity(
+    ActivityScript("年货大集志愿服务", _LARGE, TOWN, "青禾镇老街", *_ALL_DAY, 19, 17, absent=1),
+    ActivityScript("新春敬老日", _ELDERLY, STONE, "石桥村居家养老站", *_ALL_DAY, 14, 13),
+    ActivityScript("三八维权服务日", _LAW, COUNTY, "柯桥区市民广场", *_ALL_DAY, 18, 18, absent=2),
+    ActivityScript("春季植绿护绿", _GREEN, WILLOW, "柳岸镇文化广场", *_ALL_DAY, 19, 17, absent=1),
+    ActivityScript("春游踏青护导", _CULTURE, TOWN, "青禾溪滨步道", *_ALL_DAY, 17, 16, absent=1),
+    ActivityScript("六一游园会", _CHILDREN, STONE, "白石镇文化礼堂", *_ALL_DAY, 18, 18),
+    ActivityScript("夏日送清凉", _SUPPORT, COUNTY, "柯桥区市民广场", *_ALL_DAY, 17, 14, absent=2),
+    ActivityScript(
         "暑期安全一日营", _CHILDREN, WILLOW, "长塘村小学操场", *_ALL_DAY, 17, 15, absent=1
     ),
-    ExampleActivity("丰收节志愿服务", _LARGE, TOWN, "青禾镇农贸市场", *_ALL_DAY, 20, 19, absent=1),
-    ExampleActivity("金秋敬老服务日", _ELDERLY, STONE, "古井村文化礼堂", *_ALL_DAY, 20, 20),
-    ExampleActivity("反家暴宣传日", _LAW, COUNTY, "柯桥区妇女之家", *_ALL_DAY, 21, 19, absent=2),
-    ExampleActivity(
+    ActivityScript("丰收节志愿服务", _LARGE, TOWN, "青禾镇农贸市场", *_ALL_DAY, 20, 19, absent=1),
+    ActivityScript("金秋敬老服务日", _ELDERLY, STONE, "古井村文化礼堂", *_ALL_DAY, 20, 20),
+    ActivityScript("反家暴宣传日", _LAW, COUNTY, "柯桥区妇女之家", *_ALL_DAY, 21, 19, absent=2),
+    ActivityScript(
         "冬日送温暖", _ELDERLY, WILLOW, "柳岸镇便民服务中心", *_ALL_DAY, 22, 21, absent=1
     ),
 )
 """The early history's activity for each month, at its size in the first year."""
 PAST = (
-    ExampleActivity(
-        "环溪清洁行动", _GREEN, TOWN, "青禾溪滨步道", -80, 9, 2.5, 9, 8, "手套、饮用水"
-    ),
-    ExampleActivity(
+    ActivityScript("环溪清洁行动", _GREEN, TOWN, "青禾溪滨步道", -80, 9, 2.5, 9, 8, "手套、饮用水"),
+    ActivityScript(
         "高龄老人入户探访", _ELDERLY, STONE, "石桥村居家养老站", -74, 14, 2, 6, 6, absent=1
     ),
-    ExampleActivity("亲子绘本共读", _CHILDREN, WILLOW, "长塘村儿童之家", -68, 9.5, 2, 5, 5),
-    ExampleActivity("反诈宣传进村口", _LAW, TOWN, "青禾镇农贸市场", -61, 18.5, 2, 7, 6),
-    ExampleActivity("美丽庭院互评", _GREEN, STONE, "古井村文化礼堂", -55, 8.5, 3, 7, 7),
-    ExampleActivity(
+    ActivityScript("亲子绘本共读", _CHILDREN, WILLOW, "长塘村儿童之家", -68, 9.5, 2, 5, 5),
+    ActivityScript("反诈宣传进村口", _LAW, TOWN, "青禾镇农贸市场", -61, 18.5, 2, 7, 6),
+    ActivityScript("美丽庭院互评", _GREEN, STONE, "古井村文化礼堂", -55, 8.5, 3, 7, 7),
+    ActivityScript(
         "急救知识培训日", _SKILLS, COUNTY, "柯桥区妇女之家", -48, 9, 3, 12, 12, absent=1
     ),
-    ExampleActivity(
+    ActivityScript(
         "独居老人理发日", _ELDERLY, TOWN, "青禾村居家养老站", -41, 9, 3, 6, 6, "理发工具（有的话）"
     ),
-    ExampleActivity(
+    ActivityScript(
         "广场舞展演志愿服务", _CULTURE, WILLOW, "柳岸镇文化广场", -36, 18.5, 2.5, 8, 6, absent=1
     ),
-    ExampleActivity("家风家训展讲解", _CULTURE, STONE, "白石镇文化礼堂", -31, 14, 3, 5, 5),
-    ExampleActivity(
+    ActivityScript("家风家训展讲解", _CULTURE, STONE, "白石镇文化礼堂", -31, 14, 3, 5, 5),
+    ActivityScript(
         "乡村夜市秩序引导", _LARGE, TOWN, "青禾镇老街", -26, 18.5, 2, 10, 9, "红马甲", absent=1
     ),
-    ExampleActivity("留守儿童心愿行动", _CHILDREN, WILLOW, "南湖村儿童之家", -20, 9, 3.5, 7, 6),
-    ExampleActivity(
+    ActivityScript("留守儿童心愿行动", _CHILDREN, WILLOW, "南湖村儿童之家", -20, 9, 3.5, 7, 6),
+    ActivityScript(
         "健康义诊引导",
         _ELDERLY,
         COUNTY,
@@ -125,16 +123,16 @@ PAST = (
         "红马甲",
         absent=1,
     ),
-    ExampleActivity("垃圾分类劝导", _GREEN, STONE, "石桥村口", -11, 18, 2, 6, 6),
-    ExampleActivity("旧衣捐赠整理", _ELDERLY, WILLOW, "柳岸镇便民服务中心", -7, 14, 3, 8, 6),
-    ExampleActivity("困境妇女入户慰问", _ELDERLY, TOWN, "溪南村妇女之家", -4, 14, 2.5, 6, 5),
-    ExampleActivity("用电安全入户排查", _ELDERLY, STONE, "古井村文化礼堂", -3, 9, 2, 4, 4),
-    ExampleActivity("河道巡查护水", _GREEN, WILLOW, "柳岸镇文化广场", -2, 9, 2, 4, 4),
-    ExampleActivity(
+    ActivityScript("垃圾分类劝导", _GREEN, STONE, "石桥村口", -11, 18, 2, 6, 6),
+    ActivityScript("旧衣捐赠整理", _ELDERLY, WILLOW, "柳岸镇便民服务中心", -7, 14, 3, 8, 6),
+    ActivityScript("困境妇女入户慰问", _ELDERLY, TOWN, "溪南村妇女之家", -4, 14, 2.5, 6, 5),
+    ActivityScript("用电安全入户排查", _ELDERLY, STONE, "古井村文化礼堂", -3, 9, 2, 4, 4),
+    ActivityScript("河道巡查护水", _GREEN, WILLOW, "柳岸镇文化广场", -2, 9, 2, 4, 4),
+    ActivityScript(
         "乡村文化长廊讲解", _CULTURE, TOWN, "青禾镇文化长廊", -1, 14, 2.5, 7, 7, absent=1
     ),
 )
-CLOSED = {event.title for event in PAST if event.day < -5}
+CLOSED = {script.title for script in PAST if script.day < -5}
 """More recent activities still wait for their organisers to close them."""
 BACK_ENTERED = ("乡村夜市秩序引导", "乡村文化长廊讲解")
 """The activities whose absent volunteer has a back-entry that awaits approval.
@@ -160,17 +158,17 @@ SUMMARIES = {
     "乡村夜市秩序引导": "志愿者在主要路口疏导人流、引导车辆停放，帮助走散的儿童找到家人。",
 }
 """The organisers' summaries of past activities, which the work report quotes."""
-FESTIVAL = ExampleActivity(
+FESTIVAL = ActivityScript(
     "邻里节志愿服务", _LARGE, COUNTY, "柯桥区市民广场", 6, 8, 4, 20, 16, "红马甲、饮用水"
 )
 UPCOMING = (
-    ExampleActivity(
+    ActivityScript(
         "环溪清洁日", _GREEN, TOWN, "青禾溪滨步道", 1, 9, 2, 12, 11, "手套、饮用水", minimum=10
     ),
-    ExampleActivity(
+    ActivityScript(
         "家门口的健康义诊", _ELDERLY, STONE, "石桥村居家养老站", 2, 8.5, 3, 8, 4, "红马甲"
     ),
-    ExampleActivity(
+    ActivityScript(
         "敬老院陪伴与理发",
         _ELDERLY,
         TOWN,
@@ -183,37 +181,37 @@ UPCOMING = (
         "理发工具（有的话）",
         minimum=6,
     ),
-    ExampleActivity("广场舞展演志愿服务", _CULTURE, WILLOW, "柳岸镇文化广场", 4, 18.5, 2, 8, 8),
-    ExampleActivity("儿童绘本共读", _CHILDREN, TOWN, "青禾村儿童之家", 5, 9.5, 1.5, 6, 8),
+    ActivityScript("广场舞展演志愿服务", _CULTURE, WILLOW, "柳岸镇文化广场", 4, 18.5, 2, 8, 8),
+    ActivityScript("儿童绘本共读", _CHILDREN, TOWN, "青禾村儿童之家", 5, 9.5, 1.5, 6, 8),
     FESTIVAL,
-    ExampleActivity(
+    ActivityScript(
         "反家暴法律讲堂", _LAW, TOWN, "青禾镇便民服务中心", 8, 19, 1.5, 4, 4, has_selection=True
     ),
-    ExampleActivity("长者手机课堂", _SKILLS, STONE, "古井村文化礼堂", 9, 14, 2, 6, 6),
-    ExampleActivity("亲子运动会引导", _CHILDREN, WILLOW, "长塘村小学操场", 11, 8.5, 3, 10, 8),
-    ExampleActivity("法律援助进乡村", _LAW, COUNTY, "白石镇文化礼堂", 12, 9, 3, 6, 5, minimum=4),
+    ActivityScript("长者手机课堂", _SKILLS, STONE, "古井村文化礼堂", 9, 14, 2, 6, 6),
+    ActivityScript("亲子运动会引导", _CHILDREN, WILLOW, "长塘村小学操场", 11, 8.5, 3, 10, 8),
+    ActivityScript("法律援助进乡村", _LAW, COUNTY, "白石镇文化礼堂", 12, 9, 3, 6, 5, minimum=4),
 )
-MEALS = ExampleActivity("老年食堂送餐", _ELDERLY, STONE, "石桥村居家养老站", 1, 16.5, 1.5, 3, 3)
-_HOMEWORK = ExampleActivity(
+MEALS = ActivityScript("老年食堂送餐", _ELDERLY, STONE, "石桥村居家养老站", 1, 16.5, 1.5, 3, 3)
+_HOMEWORK = ActivityScript(
     "四点半作业辅导", _CHILDREN, WILLOW, "长塘村儿童之家", 2, 16.5, 1.5, 2, 2
 )
-_GUIDES = ExampleActivity("门诊导医", _SUPPORT, HOSPITAL, "区人民医院门诊广场", 1, 13.5, 2, 2, 2)
+_GUIDES = ActivityScript("门诊导医", _SUPPORT, HOSPITAL, "区人民医院门诊广场", 1, 13.5, 2, 2, 2)
 REPEATED = ((_GUIDES, (1, 4, 8)), (MEALS, (1, 3, 5, 7, 10, 12)), (_HOMEWORK, (2, 6, 9, 13)))
 """The upcoming activities that have a shift on each of several days."""
 STANDING_DUTY = "妇女之家值班"
 DUTY_CENTRE = "柳岸镇妇女之家"
-DRAFT = ExampleActivity("图书角整理", _CHILDREN, TOWN, "青禾村儿童之家", 13, 9, 2, 8, 0)
+DRAFT = ActivityScript("图书角整理", _CHILDREN, TOWN, "青禾村儿童之家", 13, 9, 2, 8, 0)
 
 # A three-lesson course, its qualification, and a shift that requires it.
 FIRST_AID = "急救证"
 ABOUT_COURSE = "三次课学习心肺复苏、止血和包扎，至少出勤两次可获得急救证。"
-COURSE = ExampleActivity(
+COURSE = ActivityScript(
     "救护员培训班", _SKILLS, COUNTY, "柯桥区妇女之家", -34, 19, 2, 16, 8, gives="training"
 )
-NEXT_COURSE = ExampleActivity(
+NEXT_COURSE = ActivityScript(
     "救护员培训班（第二期）", _SKILLS, COUNTY, "柯桥区妇女之家", 10, 19, 2, 16, 5, gives="training"
 )
-DUTY = ExampleActivity(
+DUTY = ActivityScript(
     "邻里节急救点值守",
     _LARGE,
     COUNTY,
@@ -228,7 +226,7 @@ DUTY = ExampleActivity(
 )
 
 # Every Saturday the same five look after the children: they are near their first star.
-SATURDAYS = ExampleActivity(
+SATURDAYS = ActivityScript(
     "周末爱心托管班", _CHILDREN, TOWN, "青禾村儿童之家", 0, 8.5, 8, 6, 5, "午餐", minimum=4
 )
 CARERS = ("volunteer", "沈玉兰", "陈丽华", "俞春燕", "许文静")
@@ -243,7 +241,7 @@ This leaves the account just short of 100 hours, so that its next check-out earn
 _WEEKS = 12
 
 DROP_IN_CENTRE = "青禾镇暖心驿站"
-_DAY_DUTY = ExampleActivity(
+_DAY_DUTY = ActivityScript(
     "暖心驿站值守", _SUPPORT, TOWN, DROP_IN_CENTRE, 0, 0, 6, 8, 6, "保温杯", minimum=6
 )
 _NIGHT_DUTY = _DAY_DUTY._replace(title="暖心驿站夜间值守", hour=22, hours=10)
@@ -251,7 +249,7 @@ LONGEST_DUTY_HOURS = _NIGHT_DUTY.hours
 _DAY_STARTS = (6, 9, 13, 17)
 
 
-def saturdays(today: date) -> list[ExampleActivity]:
+def saturdays(today: date) -> list[ActivityScript]:
     """Return the children's club on each of the last twelve Saturdays."""
     last = -((today.weekday() - SATURDAY) % 7 or 7)
     return [SATURDAYS._replace(day=last - 7 * week) for week in reversed(range(_WEEKS))]
@@ -263,21 +261,21 @@ def coming_saturdays(today: date) -> list[int]:
     return [first, first + 7]
 
 
-def past(today: date) -> list[ExampleActivity]:
+def past(today: date) -> list[ActivityScript]:
     """Return the past activities.
 
     The demo volunteer's evening activities move from Saturday to Sunday, because the Saturday
     children's club already uses up the daily limit on hours.
     """
     return [
-        event._replace(day=event.day + 1)
-        if event.title in VOLUNTEER_EVENINGS and (today.weekday() + event.day) % 7 == SATURDAY
-        else event
-        for event in PAST
+        script._replace(day=script.day + 1)
+        if script.title in VOLUNTEER_EVENINGS and (today.weekday() + script.day) % 7 == SATURDAY
+        else script
+        for script in PAST
     ]
 
 
-def duty_at(hour: int) -> ExampleActivity:
+def duty_at(hour: int) -> ActivityScript:
     """Return a shift that is under way during this hour of today, and for at least one more."""
     if hour < _DAY_STARTS[0]:
         return _NIGHT_DUTY._replace(day=-1)

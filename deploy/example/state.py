@@ -23,7 +23,7 @@ class ExampleCounty(County):
     organisations  by name
     plan_items     by year and activity kind
     projects       by activity kind
-    places         by address
+    venues         by title, which activities give as their address
     families       by name
     """
 
@@ -45,7 +45,7 @@ class ExampleCounty(County):
         self.plan_items: dict[tuple[int, str], str] = {}
         self.projects: dict[str, str] = {}
         self.families: dict[str, str] = {}
-        self.places: dict[str, str] = {}
+        self.venues: dict[str, str] = {}
 
     def date(self, day: int) -> str:
         """Return the date ``day`` days from today, as the API takes it."""

@@ -20,7 +20,7 @@ class Talk(NamedTuple):
     """A talk or other event held without volunteers, ``day`` days from today."""
 
     title: str
-    unit: str
+    host: str
     address: str
     day: int
     guests: int
@@ -57,7 +57,7 @@ class AnnualEvent(NamedTuple):
     """An event held every January or February."""
 
     title: str
-    unit: str
+    host: str
     address: str
     month_and_day: tuple[int, int]
     guests: int
@@ -190,12 +190,12 @@ def annual_events(today: date) -> list[Talk]:
     held = []
     first_year = year_in_review(today) - 1
     for kind, events in EVENTS_BY_KIND.items():
-        for title, unit, address, month_and_day, guests, summary in events:
+        for title, host, address, month_and_day, guests, summary in events:
             for years_ago in range(today.year - first_year, -1, -1):
                 day = (date(today.year - years_ago, *month_and_day) - today).days
                 reached = guests - years_ago * _YEARLY_GROWTH
                 if day < 0:
-                    held.append(Talk(title, unit, address, day, reached, summary, kind))
+                    held.append(Talk(title, host, address, day, reached, summary, kind))
     return held
 
 
@@ -210,9 +210,9 @@ def _log_talk(example: ExampleCounty, talk: Talk) -> None:
     body = {
         "title": talk.title,
         "kind": talk.kind,
-        "organisation_id": example.organisations[talk.unit],
+        "organisation_id": example.organisations[talk.host],
         "address": talk.address,
-        "place_id": example.places.get(talk.address),
+        "place_id": example.venues.get(talk.address),
         "belongs_to": example.find_plan_items(talk.kind, [start.year]),
         "start": start.isoformat(),
         "end": (start + timedelta(hours=2)).isoformat(),

@@ -54,12 +54,12 @@ def create_venues(example: ExampleCounty) -> None:
         body["keeper_id"] = example.users[ORGANISERS[body.pop("run_by")]].volunteer_id
         body |= dict.fromkeys(_STANDARD, True) | dict.fromkeys(_MODEL_STANDARD, bool(venue.level))
         body |= {"radius": 100} if venue.point else {}
-        example.places[venue.title] = example.coordinator.post("places", body)["place_id"]
+        example.venues[venue.title] = example.coordinator.post("places", body)["place_id"]
 
 
 def set_up_kiosk(example: ExampleCounty, shift: JsonDict, names: Iterable[str]) -> TourKiosk:
     """Pair a kiosk at the shift's venue, and issue kiosk codes to the named volunteers."""
-    body = {"place_id": example.places[DROP_IN_CENTRE], "name": "门口平板"}
+    body = {"place_id": example.venues[DROP_IN_CENTRE], "name": "门口平板"}
     pairing = {"pairing_code": example.organiser.post("kiosks", body)["pairing_code"]}
     token = example.api.visitor.post("kiosks/pairings", pairing)["token"]
     codes = {

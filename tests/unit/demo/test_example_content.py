@@ -74,11 +74,11 @@ def test_the_volunteer_never_has_an_evening_shift_after_a_full_saturday():
     """Whatever the weekday, the sample volunteer's two evenings avoid the Saturday activities."""
     for today in (date(2028, 1, day) for day in range(1, 8)):
         evenings = {
-            event.day
-            for event in programme.past(today)
-            if event.title in programme.VOLUNTEER_EVENINGS
+            script.day
+            for script in programme.past(today)
+            if script.title in programme.VOLUNTEER_EVENINGS
         }
-        assert len(evenings - {event.day for event in programme.saturdays(today)}) == 2
+        assert len(evenings - {script.day for script in programme.saturdays(today)}) == 2
 
 
 def test_the_duty_begins_within_the_busy_months_on_every_day():
@@ -87,8 +87,8 @@ def test_the_duty_begins_within_the_busy_months_on_every_day():
 
 def test_every_month_of_both_compared_years_has_an_activity():
     for today in DAYS[::3]:
-        early = [activity.event for activity in early_activities(today)]
-        days = [today + timedelta(days=event.day) for event in (*early, *programme.PAST)]
+        early = [activity.script for activity in early_activities(today)]
+        days = [today + timedelta(days=script.day) for script in (*early, *programme.PAST)]
         months = {day.year * 12 + day.month for day in days}
         assert days[0].replace(day=1) == date(year_in_review(today) - 1, 1, 1)
         assert months == set(range(min(months), max(months) + 1))
@@ -98,10 +98,10 @@ def test_every_month_of_both_compared_years_has_an_activity():
 def test_newcomers_join_at_intakes_and_the_demo_volunteer_is_left_out():
     for today in DAYS[::10]:
         seen = set()
-        for event, names, is_intake in early_activities(today):
-            assert len({*names}) == event.sign_ups <= event.places
-            assert bool({*names[event.absent :]} - seen) == is_intake
-            assert not {*names} & {"volunteer", county.ORGANISERS[event.unit]}
+        for script, names, is_intake in early_activities(today):
+            assert len({*names}) == script.sign_ups <= script.places
+            assert bool({*names[script.absent :]} - seen) == is_intake
+            assert not {*names} & {"volunteer", county.ORGANISERS[script.host]}
             assert not {*names} & seen & {*county.ONE_TIME_NAMES}
             seen |= {*names}
 
@@ -118,18 +118,18 @@ def test_every_branch_has_hours_to_import_and_nobodys_hours_are_left_out():
 
 def test_four_upcoming_shifts_are_short_and_one_has_a_waitlist():
     short = [
-        event.day
-        for event in (*programme.UPCOMING, programme.MEALS, programme.DUTY)
-        if event.has_selection or event.sign_ups < (event.minimum or event.places)
+        script.day
+        for script in (*programme.UPCOMING, programme.MEALS, programme.DUTY)
+        if script.has_selection or script.sign_ups < (script.minimum or script.places)
     ]
     assert len(short) == 4
-    assert sum(event.sign_ups > event.places for event in programme.UPCOMING) == 1
+    assert sum(script.sign_ups > script.places for script in programme.UPCOMING) == 1
 
 
 def test_every_town_has_a_shift_this_week_whatever_the_weekday():
     for today in DAYS[:7]:
-        shifts = [(row.unit, row.day) for row in (*programme.past(today), *programme.UPCOMING)]
-        shifts += [(event.unit, day) for event, days in programme.REPEATED for day in days]
+        shifts = [(row.host, row.day) for row in (*programme.past(today), *programme.UPCOMING)]
+        shifts += [(script.host, day) for script, days in programme.REPEATED for day in days]
         busy = {unit for unit, day in shifts if 0 <= today.weekday() + day < 7}
         assert busy >= {county.TOWN, county.STONE, county.WILLOW}
 

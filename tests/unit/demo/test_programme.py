@@ -26,29 +26,27 @@ SCENARIOS |= {"camp", "pairs", "qualified", "cancelled", "team", "changed"}
 
 def test_there_are_33_activities_that_cover_every_scenario() -> None:
     assert len(PROGRAMME) == 33
-    assert {planned.scenario for planned in PROGRAMME} == SCENARIOS | {""}
-    assert len({planned.title for planned in PROGRAMME}) == 33
+    assert {script.scenario for script in PROGRAMME} == SCENARIOS | {""}
+    assert len({script.title for script in PROGRAMME}) == 33
 
 
 @pytest.mark.parametrize("volunteers", [60, 300, 3_000])
 def test_the_api_accepts_every_draft(volunteers: int) -> None:
-    for planned in PROGRAMME:
-        body = build_draft(planned, FIRST_DAY, "0" * 24, volunteers, TOWNS)
+    for script in PROGRAMME:
+        body = build_draft(script, FIRST_DAY, "0" * 24, volunteers, TOWNS)
         assert NewActivity().validate(body) == {}
         places = sum(role["places"] for role in body["shifts"][0]["roles"])
-        assert places >= places_per_shift(planned, volunteers)
-        if planned.scenario == "location":
+        assert places >= places_per_shift(script, volunteers)
+        if script.scenario == "location":
             assert places >= MIN_PLACES_FOR_LOCATION
 
 
 def test_oversubscribed_activities_have_a_waitlist() -> None:
-    popular = [planned for planned in PROGRAMME if planned.scenario == "oversubscribed"]
-    assert all(
-        sign_ups_per_shift(planned, 60) > places_per_shift(planned, 60) for planned in popular
-    )
+    popular = [script for script in PROGRAMME if script.scenario == "oversubscribed"]
+    assert all(sign_ups_per_shift(script, 60) > places_per_shift(script, 60) for script in popular)
 
 
 def test_the_camp_is_long_enough_for_a_star() -> None:
     """A volunteer earns the first star rating at 100 hours."""
-    [camp] = [planned for planned in PROGRAMME if planned.scenario == "camp"]
+    [camp] = [script for script in PROGRAMME if script.scenario == "camp"]
     assert sum(hours for _, hours in camp.shifts) > 100
