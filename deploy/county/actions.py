@@ -130,7 +130,6 @@ def roll_call(
 def list_credits(volunteer: User) -> list[JsonDict]:
     """Return the volunteer's credits that have not been reversed, latest first.
 
-    A credit is a ledger entry that adds hours. A reversal names its ``journal_id`` in ``reverses``.
     Only the first page of the statement is read.
     """
     entries = volunteer.get("hours/me/statement")["items"]

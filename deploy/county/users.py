@@ -46,7 +46,8 @@ class User:
         self.phone = phone
         self.password = password
         self.volunteer_id = ""  # known after registration or sign-in
-        self._token = self._refresh_token = ""
+        self._token = ""
+        self._refresh_token = ""
         self._valid_until = _NEVER
         self._lock = Lock()
 

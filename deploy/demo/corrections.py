@@ -1,8 +1,4 @@
-"""Demo steps after the last shift that change hours: corrections, back-entries and objections.
-
-A back-entry records hours afterwards, without a check-in. An objection challenges credited hours
-during their public notice period.
-"""
+"""Demo steps after the last shift that change hours: corrections, back-entries and objections."""
 
 from datetime import datetime, timedelta
 from functools import partial

@@ -18,17 +18,32 @@ from shared.json_types import JsonDict
 _CORRECTIONS = 2
 _CHECKED_IN = 7
 _SIGNED_UP = 16
-# Title, kind, place, what to bring; days ahead, hour, hours.
+
+
+class Listing(NamedTuple):
+    """An activity with one shift, ``day`` days after the live day."""
+
+    title: str
+    kind: str
+    address: str
+    bring: str
+    day: int
+    hour: float
+    hours: float
+
+
 _UPCOMING = (
-    ("环湖清洁日", "环境保护", "东湖公园南门", "手套、饮用水", 1, 8.5, 2.5),
-    ("敬老院陪伴与理发", "助老", "城东敬老院", "理发工具（有的话）", 2, 14.0, 2.0),
-    ("儿童绘本共读", "关爱儿童", "东门社区儿童之家", "", 3, 9.0, 2.0),
-    ("反家暴法律讲堂", "法律援助", "镇便民服务中心", "", 4, 19.0, 1.5),
-    ("健康义诊引导", "助老", "溪南县人民医院", "健康证", 6, 8.0, 4.0),
-    ("广场舞展演志愿服务", "文化体育", "文化广场", "红马甲", 8, 18.5, 2.5),
+    Listing("环湖清洁日", "环境保护", "东湖公园南门", "手套、饮用水", 1, 8.5, 2.5),
+    Listing("敬老院陪伴与理发", "助老", "城东敬老院", "理发工具（有的话）", 2, 14.0, 2.0),
+    Listing("儿童绘本共读", "关爱儿童", "东门社区儿童之家", "", 3, 9.0, 2.0),
+    Listing("反家暴法律讲堂", "法律援助", "镇便民服务中心", "", 4, 19.0, 1.5),
+    Listing("健康义诊引导", "助老", "溪南县人民医院", "健康证", 6, 8.0, 4.0),
+    Listing("广场舞展演志愿服务", "文化体育", "文化广场", "红马甲", 8, 18.5, 2.5),
 )
 _KIND_WITH_SELECTION = "法律援助"
-_CURRENT = ("文明劝导：节日市集", "大型活动", "溪南县体育场东门", "红马甲、饮用水")
+_CURRENT = Listing(
+    "文明劝导：节日市集", "大型活动", "溪南县体育场东门", "红马甲、饮用水", 0, 8.5, 3
+)
 
 
 class LiveDay(NamedTuple):
@@ -47,15 +62,12 @@ def create_live_day(county: DemoCounty) -> LiveDay:
     others.remove(volunteer)
     day = midnight(county.clock.now().astimezone(county.today.tzinfo)) + timedelta(days=1)
     county.clock.move_to(day + timedelta(hours=8))
-    upcoming = [
-        _publish(county, row[:4], day + timedelta(days=row[4], hours=row[5]), row[6])
-        for row in _UPCOMING
-    ]
+    upcoming = [_publish(county, listing, day) for listing in _UPCOMING]
     for number, activity in enumerate(upcoming):
         featured = [volunteer] if number in (0, 2) else []
         for user in (*featured, *others[number : number + 6 + number]):
             actions.sign_up(user, activity["shifts"][0])
-    current = _publish(county, _CURRENT, county.clock.now() + timedelta(minutes=30), 3)
+    current = _publish(county, _CURRENT, day)
     [shift] = current["shifts"]
     sign_up_id, *other_ids = (
         actions.sign_up(user, shift)["sign_up_id"] for user in (volunteer, *others[:_SIGNED_UP])
@@ -79,18 +91,18 @@ def _close_activities(county: DemoCounty) -> None:
         county.coordinator.post(f"approvals/{day['volunteer_id']}/{day['date']}", body)
 
 
-def _publish(county: DemoCounty, details: Sequence[str], start: datetime, hours: float) -> JsonDict:
-    title, kind, address, bring = details
+def _publish(county: DemoCounty, listing: Listing, live_day: datetime) -> JsonDict:
+    start = live_day + timedelta(days=listing.day, hours=listing.hour)
     body = {
-        "title": title,
-        "kind": kind,
-        "description": f"{title}。请提前十五分钟到场，听从负责人安排，结束后记得签退。",
+        "title": listing.title,
+        "kind": listing.kind,
+        "description": f"{listing.title}。请提前十五分钟到场，听从负责人安排，结束后记得签退。",
         "risks": "户外活动注意防晒防滑；身体不适请及时告知负责人。",
-        "bring": bring,
-        "address": address,
+        "bring": listing.bring,
+        "address": listing.address,
         "organisation_id": county.organisation_id,
-        "mode": "organiser_chooses" if kind == _KIND_WITH_SELECTION else "first_come",
-        "shifts": [actions.build_shift(start, hours, [{"name": "志愿者", "places": 24}])],
+        "mode": "organiser_chooses" if listing.kind == _KIND_WITH_SELECTION else "first_come",
+        "shifts": [actions.build_shift(start, listing.hours, [{"name": "志愿者", "places": 24}])],
     }
     return actions.publish(county.organisers[-1], body)
 

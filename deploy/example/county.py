@@ -162,17 +162,38 @@ TEAMS = (
     Team("巾帼医疗服务队", HOSPITAL, "韩洁", ("谢婉清", "曹俊", "顾晓雯")),
 )
 
-HONOURS = (  # days ago, title and holder
-    (70, "优秀服务队队长", CADRE),
-    (49, "最美巾帼志愿者", "余素琴"),
-    (30, "助老服务之星", "胡美娟"),
-    (9, "季度优秀志愿者", "volunteer"),
-    (9, "季度优秀志愿者", "沈玉兰"),
+
+class Honour(NamedTuple):
+    """An honour that the county gave."""
+
+    days_ago: int
+    title: str
+    holder: str
+
+
+HONOURS = (
+    Honour(70, "优秀服务队队长", CADRE),
+    Honour(49, "最美巾帼志愿者", "余素琴"),
+    Honour(30, "助老服务之星", "胡美娟"),
+    Honour(9, "季度优秀志愿者", "volunteer"),
+    Honour(9, "季度优秀志愿者", "沈玉兰"),
 )
-TRAININGS = (  # days ago, title, content, minutes and participants
-    (78, "儿童保护须知", "识别风险，及时报告。", 120, ("许文静", "石慧敏")),
-    (44, "入户走访技巧", "学会倾听，保护隐私。", 90, ("杜月英", "吕巧云", "魏红梅")),
-    (12, "新志愿者岗前培训", "服务礼仪和安全须知。", 60, ("何雨欣", "任佳怡")),
+
+
+class Training(NamedTuple):
+    """A training session that the county recorded."""
+
+    days_ago: int
+    title: str
+    content: str
+    minutes: int
+    participants: tuple[str, ...]
+
+
+TRAININGS = (
+    Training(78, "儿童保护须知", "识别风险，及时报告。", 120, ("许文静", "石慧敏")),
+    Training(44, "入户走访技巧", "学会倾听，保护隐私。", 90, ("杜月英", "吕巧云", "魏红梅")),
+    Training(12, "新志愿者岗前培训", "服务礼仪和安全须知。", 60, ("何雨欣", "任佳怡")),
 )
 SIGNATORIES = {"responsible": "周敏", "handler": "何静", "contact": "0575-82012338"}
 """The signatories of the county's certificates."""

@@ -21,7 +21,7 @@ class Family(NamedTuple):
     name: str
     age: int
     types: str  # separated by spaces
-    added: int  # days ago
+    added_days_ago: int
     helper: str = ""  # the paired volunteer
 
 
@@ -49,33 +49,54 @@ _NEEDS = {
 }
 FAMILIES = tuple(_NEEDS)
 _ADDRESSES = ("青禾村溪边路", "桥头村樟树弄", "石桥村后街", "长塘村东岸", "南湖村菱塘路")
-_VISITS = (  # the family, days ago, the outcome and the note
-    ("林小雨", 71, "seen", "一起读了绘本，奶奶身体还好。"),
-    ("孔秀娥", 63, "seen", "陪同到医院复查，指标平稳。"),
-    ("高玉珍", 33, "seen", "帮忙打扫了房间，卫生间需要装扶手。"),
-    ("林小雨", 39, "seen", "陪她和妈妈视频通话，心情很好。"),
-    ("陶金花", 57, "seen", "已联系加工点，下月送料上门。"),
-    ("唐春梅", 26, "seen", "推荐了两个岗位，她准备去面试。"),
-    ("华阿香", 28, "seen", "送去一个月的药，血压正常。"),
-    ("戚小燕", 21, "seen", "已约好邻里帮工。"),
-    ("严欣怡", 19, "seen", "辅导了数学作业，成绩有进步。"),
-    ("邹诗涵", 16, "seen", "已安排放学后到儿童之家。"),
-    ("柏桂英", 14, "seen", "电工已更换厨房线路。"),
-    ("高玉珍", 12, "phoned", "在女儿家小住，过几天回来。"),
-    ("苏丽娟", 10, "seen", "协助填写了医疗救助申请。"),
-    ("孔秀娥", 9, "seen", "化疗已结束，胃口好转。"),
-    ("葛梦琪", 6, "seen", "一起去了图书馆，话比以前多了。"),
-    ("韦招娣", 2, "seen", "已开始送餐，饭菜合口味。"),
+
+
+class Visit(NamedTuple):
+    """A visit by the family's helper, or else by the coordinator."""
+
+    family: str
+    days_ago: int
+    outcome: str
+    note: str
+
+
+_VISITS = (
+    Visit("林小雨", 71, "seen", "一起读了绘本，奶奶身体还好。"),
+    Visit("孔秀娥", 63, "seen", "陪同到医院复查，指标平稳。"),
+    Visit("高玉珍", 33, "seen", "帮忙打扫了房间，卫生间需要装扶手。"),
+    Visit("林小雨", 39, "seen", "陪她和妈妈视频通话，心情很好。"),
+    Visit("陶金花", 57, "seen", "已联系加工点，下月送料上门。"),
+    Visit("唐春梅", 26, "seen", "推荐了两个岗位，她准备去面试。"),
+    Visit("华阿香", 28, "seen", "送去一个月的药，血压正常。"),
+    Visit("戚小燕", 21, "seen", "已约好邻里帮工。"),
+    Visit("严欣怡", 19, "seen", "辅导了数学作业，成绩有进步。"),
+    Visit("邹诗涵", 16, "seen", "已安排放学后到儿童之家。"),
+    Visit("柏桂英", 14, "seen", "电工已更换厨房线路。"),
+    Visit("高玉珍", 12, "phoned", "在女儿家小住，过几天回来。"),
+    Visit("苏丽娟", 10, "seen", "协助填写了医疗救助申请。"),
+    Visit("孔秀娥", 9, "seen", "化疗已结束，胃口好转。"),
+    Visit("葛梦琪", 6, "seen", "一起去了图书馆，话比以前多了。"),
+    Visit("韦招娣", 2, "seen", "已开始送餐，饭菜合口味。"),
 )
-_GIFTS: tuple[tuple[str, int, JsonDict], ...] = (  # the family, days ago and the gift
-    ("林小雨", 66, {"cash": 500, "goods": "书包", "goods_value": 120, "occasion": "助学慰问"}),
-    ("孔秀娥", 58, {"cash": 2000, "occasion": "大病慰问"}),
-    ("华阿香", 46, {"goods": "米、油", "goods_value": 180, "occasion": "敬老慰问"}),
-    ("葛梦琪", 32, {"cash": 800, "occasion": "助学慰问"}),
-    ("苏丽娟", 22, {"cash": 1000, "occasion": "大病慰问"}),
-    ("彭亚芬", 17, {"kind": "parcel", "quantity": 1}),
-    ("薛佳宁", 5, {"goods": "书桌", "goods_value": 360, "occasion": "微心愿", "planned": True}),
-    ("唐春梅", 2, {"kind": "parcel", "quantity": 1, "planned": True}),
+
+
+class Gift(NamedTuple):
+    """A gift to a family. ``values`` are fields of the request."""
+
+    family: str
+    days_ago: int
+    values: JsonDict
+
+
+_GIFTS = (
+    Gift("林小雨", 66, {"cash": 500, "goods": "书包", "goods_value": 120, "occasion": "助学慰问"}),
+    Gift("孔秀娥", 58, {"cash": 2000, "occasion": "大病慰问"}),
+    Gift("华阿香", 46, {"goods": "米、油", "goods_value": 180, "occasion": "敬老慰问"}),
+    Gift("葛梦琪", 32, {"cash": 800, "occasion": "助学慰问"}),
+    Gift("苏丽娟", 22, {"cash": 1000, "occasion": "大病慰问"}),
+    Gift("彭亚芬", 17, {"kind": "parcel", "quantity": 1}),
+    Gift("薛佳宁", 5, {"goods": "书桌", "goods_value": 360, "occasion": "微心愿", "planned": True}),
+    Gift("唐春梅", 2, {"kind": "parcel", "quantity": 1, "planned": True}),
 )
 
 
@@ -87,7 +108,9 @@ def schedule_families(example: ExampleCounty, timeline: Timeline) -> None:
         example.users[by].post(path, {"family_id": example.families[name], **values})
 
     for family in FAMILIES:
-        timeline.at(example.at(-family.added, _OFFICE_HOUR), partial(_add_family, example, family))
+        timeline.at(
+            example.at(-family.added_days_ago, _OFFICE_HOUR), partial(_add_family, example, family)
+        )
     for name, days, outcome, note in _VISITS:
         visit = partial(record, helpers[name], "visits", name, {"outcome": outcome, "note": note})
         timeline.at(example.at(-days, _VISITING_HOUR), visit)
@@ -112,14 +135,14 @@ def _add_family(example: ExampleCounty, family: Family) -> None:
         "address": _ADDRESSES[index % len(_ADDRESSES)],
         "needs": _NEEDS[family],
         "every_days": 30 if family.helper else 60,
-        "seen_before": example.date(-family.added - 1),
+        "seen_before": example.date(-family.added_days_ago - 1),
     }
     example.families[family.name] = family_id = post("families", scope | body)["family_id"]
     if not family.helper:
         return
     helper = {"volunteer_id": example.users[family.helper].volunteer_id}
     if is_child:
-        checked_on = example.date(-family.added - _SCREENED_DAYS_BEFORE)
+        checked_on = example.date(-family.added_days_ago - _SCREENED_DAYS_BEFORE)
         post("screenings", scope | helper | {"checked_on": checked_on, "source": "青禾派出所"})
     post("pairings", {**helper, "family_id": family_id, "guardian_consent": is_child})
 

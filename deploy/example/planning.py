@@ -6,6 +6,7 @@ The plan's months and targets fit the activities on any start date.
 from dataclasses import dataclass
 from datetime import date, timedelta
 from itertools import groupby
+from typing import NamedTuple
 
 from deploy.county.waiting import wait_for
 from deploy.example import county, programme
@@ -15,23 +16,32 @@ from deploy.example.state import ExampleCounty
 from deploy.example.talks import EVENTS_BY_KIND, TALK_KIND, TALKS
 from shared.parsing.class_titles import is_class
 
+
+class Heading(NamedTuple):
+    """The parts of a plan item that are the same in every year."""
+
+    title: str
+    chapter: str
+    weight: int
+
+
 _CARE = "关爱“一老一小”"
 _RIGHTS = "妇女权益与发展"
 _FAMILY = "家庭文明建设"
-_ITEMS = {  # title, chapter and weight, by the kind of activity that counts towards the item
-    "关爱儿童": ("困境儿童关爱行动", _CARE, 20),
-    "助老": ("邻里助老服务", _CARE, 15),
-    "法律援助": ("反家暴普法宣传", _RIGHTS, 15),
-    "技能培训": ("妇女技能培训", _RIGHTS, 10),
-    "环境保护": ("美丽庭院创建", _FAMILY, 10),
-    "大型活动": ("巾帼志愿服务进村社", _FAMILY, 10),
+_ITEMS = {  # by the kind of activity that counts towards the item
+    "关爱儿童": Heading("困境儿童关爱行动", _CARE, 20),
+    "助老": Heading("邻里助老服务", _CARE, 15),
+    "法律援助": Heading("反家暴普法宣传", _RIGHTS, 15),
+    "技能培训": Heading("妇女技能培训", _RIGHTS, 10),
+    "环境保护": Heading("美丽庭院创建", _FAMILY, 10),
+    "大型活动": Heading("巾帼志愿服务进村社", _FAMILY, 10),
 }
-_COUNTS_AS = {"文化体育": "大型活动", "便民服务": "大型活动"}
+_COUNTS_AS = {"文化体育": "大型活动", "便民服务": "大型活动"}  # kinds without an item of their own
 _ANNUAL_ITEMS = {  # the same, for the events of January and February
-    "困难家庭帮扶": ("新春送温暖行动", _CARE, 5),
-    "妇女创业就业": ("春风送岗行动", _RIGHTS, 5),
-    "妇女健康": ("妇女健康宣教", _RIGHTS, 5),
-    "基层妇联建设": ("村妇联规范化建设", "妇联组织建设", 5),
+    "困难家庭帮扶": Heading("新春送温暖行动", _CARE, 5),
+    "妇女创业就业": Heading("春风送岗行动", _RIGHTS, 5),
+    "妇女健康": Heading("妇女健康宣教", _RIGHTS, 5),
+    "基层妇联建设": Heading("村妇联规范化建设", "妇联组织建设", 5),
 }
 _NEXT_YEAR = {
     "关爱儿童": {"sessions": 50, "people": 600},
@@ -141,6 +151,7 @@ def _annual_item(year: int, kind: str, today: date) -> PlanItem:
 
 
 def _plan_item(year: int, kind: str, scripts: list[ActivityScript], today: date) -> PlanItem:
+    """Build an item whose goals continue the pace so far, so that it looks on schedule."""
     first = (today + timedelta(days=min(script.day for script in scripts))).replace(day=1)
     last = min(today + _PLANNED_AHEAD, date(year, 12, 31))
     elapsed = min(max((today - first).days, 1) / (last - first).days, 1)
@@ -155,13 +166,14 @@ def _plan_item(year: int, kind: str, scripts: list[ActivityScript], today: date)
     for name, days in (("sessions", sessions), ("courses", courses)):
         if days:
             targets[name] = target(sum(day < 0 for day in days), len(days))
-    if guests := sum(
-        script.guests
-        for script in scripts
-        if script.title in programme.CLOSED or script.day < programme.FIRST_DAY
-    ):
+    guests = sum(script.guests for script in scripts if _has_results(script))
+    if guests:
         targets["people"] = target(guests, 0, step=10)
     return PlanItem(kind, *_ITEMS[kind], year, first.month, last.month, targets)
+
+
+def _has_results(script: ActivityScript) -> bool:
+    return script.title in programme.CLOSED or script.day < programme.FIRST_DAY
 
 
 def create_early_items(example: ExampleCounty) -> None:
