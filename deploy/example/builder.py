@@ -24,7 +24,6 @@ from deploy.example.manifest_file import ExampleManifest
 from deploy.example.office_work import create_office_work, request_archives, schedule_recognition
 from deploy.example.paper_records import import_paper_records
 from deploy.example.progress_page import ProgressPage
-from deploy.example.returns import send_notice
 from deploy.example.rights_desk import schedule_rights_desk
 from deploy.example.state import ExampleCounty
 from deploy.example.talks import TALKS, log_talks
@@ -91,9 +90,7 @@ class ExampleBuilder:
                     timeline.run(self.clock, report_day)
                 report("office work", 5)
                 self.clock.move_to(example.at(-1, _EVENING))
-                example.run_concurrently(
-                    partial(create_office_work, example, absences), partial(send_notice, example)
-                )
+                create_office_work(example, absences)
                 create_timed_visits(example)
             report("the next two weeks", 6)
             current_shift = _fill_coming_weeks(example, rota, self.now)
@@ -124,24 +121,27 @@ def _open_office(example: ExampleCounty) -> None:
 def _prepare_busy_months(example: ExampleCounty, timeline: Timeline, rota: Rota) -> list[Absence]:
     """Do the work of the busy months' first day, and schedule the rest. Return the absences."""
     with example.in_background(partial(import_paper_records, example)):
-        example.run_concurrently(
-            partial(population.register_remaining_residents, example),
-            partial(planning.create_plan, example),
-        )
+        with example.in_background(partial(population.register_remaining_residents, example)):
+            planning.create_plan(example)
+            schedule_rights_desk(example, timeline)
+        schedule_families(example, timeline)
+        schedule_recognition(example, timeline)
+        schedule_duty(example, timeline)
         with example.in_background(
             partial(population.form_teams, example),
             partial(log_talks, example, TALKS),
-            partial(planning.write_next_years_plan, example),
-            partial(planning.create_call, example),
-            partial(publish_first_notice, example),
-            partial(list_workshops, example),
+            partial(_start_registers, example, timeline),
         ):
-            elect_committee(example, timeline)
-            schedule_families(example, timeline)
-            schedule_rights_desk(example, timeline)
-            schedule_recognition(example, timeline)
-            schedule_duty(example, timeline)
             return activities.schedule_past_activities(example, timeline, rota)
+
+
+def _start_registers(example: ExampleCounty, timeline: Timeline) -> None:
+    """Make the first entries in the registers, one by one, as concurrent ones are retried."""
+    planning.write_next_years_plan(example)
+    planning.create_call(example)
+    publish_first_notice(example)
+    list_workshops(example)
+    elect_committee(example, timeline)
 
 
 def _fill_coming_weeks(example: ExampleCounty, rota: Rota, now: datetime) -> JsonDict:

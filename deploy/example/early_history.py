@@ -17,7 +17,7 @@ from deploy.example import county, programme
 from deploy.example.programme import ActivityScript
 from shared.time.dates import add_months, year_in_review
 
-_INTAKE_MONTHS = (1, 7)
+_INTAKE_MONTHS = (1, 8)  # the cadre's town hosts August's activity
 _FOUNDERS = 26  # the newcomers of the first intake
 _NEWCOMERS = 10  # of each later intake
 _YEARLY_GROWTH = 1  # in sign-ups per activity

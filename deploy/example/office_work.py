@@ -9,6 +9,7 @@ from deploy.county.clock import Timeline
 from deploy.example import county
 from deploy.example.activities import Absence
 from deploy.example.awards import complete_awards
+from deploy.example.returns import send_notice
 from deploy.example.state import ExampleCounty
 from deploy.example.talks import annual_events, log_talks
 from services.registers.work_reports.pages import default_period
@@ -40,14 +41,15 @@ def schedule_recognition(example: ExampleCounty, timeline: Timeline) -> None:
 
 def create_office_work(example: ExampleCounty, absences: Sequence[Absence]) -> None:
     """Create something for each role to act on. The clock must have reached yesterday evening."""
-    example.run_concurrently(
+    with example.in_background(
         partial(_submit_back_entries, example, absences),
         partial(_request_corrections, example, absences[-1].shift),
         partial(_add_office_records, example),
-        partial(complete_awards, example),
-        partial(enter_figures, example),
         partial(log_talks, example, annual_events(example.today.date())),
-    )
+    ):
+        complete_awards(example)
+        enter_figures(example)
+        send_notice(example)
 
 
 def _submit_back_entries(example: ExampleCounty, absences: Sequence[Absence]) -> None:

@@ -9,7 +9,7 @@ from deploy.local.service_environment import ROOT
 
 _SOURCES = Path(__file__).with_name("progress")
 _ICON = ROOT / "shared/pages/static/icon.svg"
-_STARTS = (0, 26, 31, 48, 57, 75, 84, 92, 100)
+_STARTS = (0, 34, 41, 48, 64, 82, 88, 96, 100)
 """The percentage of the usual wait at which each step begins. Step 0 starts the services."""
 
 
