@@ -40,7 +40,6 @@ from shared.spreadsheets.sheets import MAX_ROWS, too_long
 
 # The name of a sheet without records: 填表说明 (instructions), 封面 (cover), 目录 (contents).
 _NOT_DATA = re.compile("说明|封面|目录|guide|instructions|read ?me", re.I)
-SAMPLE_LINES = 40
 _LINES_PER_ROW = 1.4  # allowance for the titles and subtotals of several sheets
 
 

@@ -9,7 +9,6 @@ from itertools import chain
 
 from shared.imports.choices import SKIP
 from shared.imports.columns import OWN_SOURCE, Column
-from shared.imports.extraction import SAMPLE_LINES
 from shared.imports.headings import HeadingIndex
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Interpret, Layout
@@ -41,6 +40,8 @@ from shared.imports.sheets import GUIDE
 from shared.imports.units import size_of
 from shared.refusal import Invalid
 from shared.spreadsheets import Sheet
+
+SAMPLE_LINES = 40
 
 
 class SheetSkipped(Invalid):
