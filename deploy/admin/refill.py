@@ -15,7 +15,7 @@ from shared.contracts.envelope import EVENTS_PER_MESSAGE, compress_batch, decode
 from shared.health import bus_store
 from shared.health.states import BACKLOG_THRESHOLD, UNRESPONSIVE_AFTER
 from shared.messaging.connection import connection_to
-from shared.messaging.publisher import Publisher
+from shared.messaging.publisher import OutgoingMessage, Publisher
 from shared.storage import kernel, outbox
 from shared.storage.mongo import Db
 from shared.storage.outbox import Message
@@ -53,13 +53,15 @@ def refill(
         publisher = Publisher(connection)
         for service in sorted({kind.split(".", 1)[0] for kind in subscribers}):
             event_types = [kind for kind in subscribers if kind.startswith(service + ".")]
-            # Each is (exchange, routing key, body, headers).
-            messages: list[tuple[str, str, bytes, dict[str, Any]]] = []
+            messages: list[OutgoingMessage] = []
             for kind, count, body in _rebatch(
                 _read_history(database_of(service), event_types, since)
             ):
                 # The default exchange, "", delivers to this queue alone, not to other subscribers.
-                messages += [("", queue, body, {"refilled": True}) for queue in subscribers[kind]]
+                messages += [
+                    OutgoingMessage("", queue, body, {"refilled": True})
+                    for queue in subscribers[kind]
+                ]
                 sent += count * len(subscribers[kind])
                 if len(messages) >= _BATCH_SIZE:
                     publisher.publish(messages)

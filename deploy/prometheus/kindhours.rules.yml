@@ -52,6 +52,19 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.handler }} is blocked: its database is rejecting writes."
+      - alert: KindhoursAlertsLate
+        expr: max(kindhours_event_delay_seconds{handler="notifications.queue_alerts"}) > 30
+        labels: {severity: page}
+        annotations:
+          summary: Danger alerts take over 30 seconds to reach their handler. Phone the staff on duty.
+          runbook: docs/operate/health.md#the-delay-of-events
+      - alert: KindhoursEventsLate
+        expr: max by (handler) (kindhours_event_delay_seconds) > 60
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.handler }} processes its events over a minute after they were stored."
+          runbook: docs/operate/health.md#the-delay-of-events
       - alert: KindhoursDeadLetters
         expr: sum by (handler) (increase(kindhours_events_settled_total{outcome="poison"}[15m])) > 0
         labels: {severity: ticket}

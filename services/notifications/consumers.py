@@ -78,7 +78,7 @@ def handlers(
         "notifications.keep_volunteer": replication_handler(replicate_volunteers),
         "notifications.keep_wechat_link": replication_handler(context.store.wechat_links.keep),
         "notifications.queue_alerts": Handler(
-            lambda batch: queue_alerts(batch.events, context=context, by=by())
+            lambda batch: queue_alerts(batch.events, context=context, by=by()), urgent=True
         ),
         "notifications.queue_webhooks": Handler(
             lambda batch: queue_webhooks(batch.events, context=context), gathers=True

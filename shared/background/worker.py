@@ -33,8 +33,14 @@ from shared.garbage_collection import collect_rarely, freeze_loaded_objects
 from shared.health.monitor import QueueMonitor
 from shared.memory import MemorySweeper
 from shared.messaging.batch import Handler
-from shared.messaging.batch_handler import BackgroundLoop, LoopEntrypoint, consumer_method, health
-from shared.messaging.connection import connection_to
+from shared.messaging.batch_handler import (
+    BackgroundLoop,
+    LoopEntrypoint,
+    consumer_method,
+    list_consumers,
+)
+from shared.messaging.connection import connection_to, node_uris
+from shared.messaging.probes import Prober
 from shared.messaging.relay import Relay
 from shared.observability import logs, traces, watchdog
 from shared.settings import Settings
@@ -42,7 +48,7 @@ from shared.storage import kernel, leases, revocations
 from shared.storage.clock_guard import ClockGuard, Hold
 from shared.storage.expiry import delete_expired
 from shared.storage.format import Format, find_incompatibility
-from shared.storage.mongo import Db, connect
+from shared.storage.mongo import Db, Document, connect
 from shared.time import clock
 
 HEARTBEAT_SECONDS = 7.5
@@ -51,6 +57,7 @@ WATCH_SECONDS = 3.0
 WATCH_REST_SECONDS = 40.0
 FORMAT_SECONDS = 1.0
 EXPIRY_SECONDS = 60.0
+_HELD_AFTER_RETRIES = 9  # about half a minute
 
 
 def owner() -> str:
@@ -116,18 +123,29 @@ class Heartbeat:
             logs.logger().error("ending: the data changes its format", reason=reason)
             os.kill(os.getpid(), signal.SIGTERM)
             return
-        stopped, held, connected = health()
-        state = {"broker": connected and self.relay.connected, "stopped": stopped, "held": held}
-        state["stuck"] = sorted(watchdog.stalled_tasks() & self._parts.handlers.keys())
-        kernel.record_heartbeat(
-            database, self._owner, state | {"relayed_at": self.relay.relayed_at}
-        )
+        kernel.record_heartbeat(database, self._owner, self._describe_state())
         if self.relay.is_cut_off and kernel.step_back(database, self._owner):
             logs.logger().warning("no broker: another worker takes precedence")
         self.leads = kernel.is_leader(database, self._owner)
         if not self._parts.can_continue():
             logs.logger().error("another process has the place of this one")
             os._exit(1)
+
+    def _describe_state(self) -> Document:
+        """Return the fields from which shared/health/states.py derives the service's status."""
+        consumers = list_consumers()
+        running = [consumer for consumer in consumers if not consumer.stopped_because]
+        return {
+            "broker": self.relay.connected and all(consumer.connected for consumer in running),
+            "stopped": [consumer.handler for consumer in consumers if consumer.stopped_because],
+            "held": [
+                consumer.handler for consumer in consumers if consumer.holds >= _HELD_AFTER_RETRIES
+            ],
+            "stuck": sorted(watchdog.stalled_tasks() & self._parts.handlers.keys()),
+            "late": [consumer.handler for consumer in running if consumer.is_late],
+            "delay_seconds": int(max((consumer.delay_seconds for consumer in running), default=0)),
+            "relayed_at": self.relay.relayed_at,
+        }
 
 
 def _start_guard(config: Settings, parts: WorkerConfig) -> ClockGuard:
@@ -156,6 +174,15 @@ def _expiry_job(config: Settings, database: Db, required_format: Format) -> Job:
             revocations.redate_future(database, moment)
 
     return Job("delete_expired_documents", EXPIRY_SECONDS, work)
+
+
+def _choose_probed_handlers(config: Settings, parts: WorkerConfig) -> set[str]:
+    """Return all the handlers in a cluster, and otherwise only the urgent ones.
+
+    A single node does not stall, and probes cost idle CPU. One address may hide a cluster, though.
+    """
+    is_cluster = len(node_uris(config.amqp_uri)) > 1
+    return {name for name, handler in parts.handlers.items() if is_cluster or handler.urgent}
 
 
 def service_class(
@@ -194,6 +221,11 @@ def service_class(
         stirred=notify_jobs,
     )
     loops: dict[str, BackgroundLoop] = {"relay": relay, "beat": heartbeat}
+    if probed := _choose_probed_handlers(config, parts):
+        loops["prober"] = Prober(
+            connect(),
+            lambda: [consumer for consumer in list_consumers() if consumer.handler in probed],
+        )
     loops |= {f"job_{loop.job.name}": loop for loop in jobs}
     body: dict[str, Any] = {"name": config.service}
     # nameko attaches entrypoints to methods, so each loop gets one that does nothing.

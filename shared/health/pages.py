@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Mapping
 from flask import Response, request
 
 from shared.health import bus_store, stored_secrets
-from shared.health.states import explain_reason, state_of
+from shared.health.states import explain_reason, longest_delay, state_of
 from shared.health.store import SERVICE as HEALTH_SERVICE
 from shared.pages import Bilingual, Pages, done, fragment, t
 from shared.pages.rendering import empty_fragment
@@ -77,6 +77,8 @@ def pages(
             reason=explain_reason,
             stopped=_handlers_in_state(heartbeats, "stopped"),
             held=_handlers_in_state(heartbeats, "held"),
+            late=_handlers_in_state(heartbeats, "late"),
+            delay_seconds=longest_delay(heartbeats),
             most=bus_store.MAX_COUNTED,
             decides=is_root_administrator(current()),
         )

@@ -11,6 +11,7 @@ from shared.storage.mongo import Document
 
 UNRESPONSIVE_AFTER = timedelta(seconds=150)
 BACKLOG_THRESHOLD = 1_000
+_BACKLOG_DELAY_SECONDS = 60
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,6 +107,17 @@ RETRYING = State(
         "space and the log.",
     ),
 )
+LATE = State(
+    "danger",
+    _RED,
+    Bilingual(
+        "消息处理出现延误，可能包括紧急提醒，请电话通知值班人员。消息不会丢失。"
+        "如几分钟后仍未恢复，请运维人员检查服务器负载和消息队列。",
+        "Messages are arriving late, possibly including danger alerts: phone the staff on duty. "
+        "Nothing is lost. If this lasts more than a few minutes, check the server's load and the "
+        "message broker.",
+    ),
+)
 HAS_DEAD_LETTERS = State(
     "danger",
     _RED,
@@ -144,7 +156,8 @@ def state_of(
 
     ``snapshot`` describes the queues (bus_store.py); its ``trouble`` is a broker error. Each
     heartbeat lists a worker's handlers that are ``stopped`` after too many failures, ``stuck``
-    without progress, or ``held`` to retry. ``undelivered`` says that mail or SMS is failing.
+    without progress, ``held`` to retry, or ``late``. ``undelivered`` says that mail or SMS is
+    failing.
     """
     if not heartbeats or snapshot is None or now - snapshot["at"] > UNRESPONSIVE_AFTER:
         return UNRESPONSIVE
@@ -157,11 +170,18 @@ def state_of(
         (STUCK, any(worker.get("stuck") for worker in heartbeats)),
         (UNDELIVERED, undelivered),
         (RETRYING, any(worker.get("held") for worker in heartbeats)),
+        (LATE, any(worker.get("late") for worker in heartbeats)),
         (HAS_DEAD_LETTERS, any(queue["dead"] for queue in snapshot["queues"])),
         (BACKLOGGED, max(waiting, snapshot["unsent"]) >= BACKLOG_THRESHOLD),
+        (BACKLOGGED, longest_delay(heartbeats) >= _BACKLOG_DELAY_SECONDS),
         (WORKING, waiting or snapshot["unsent"]),
     )
     return next((state for state, applies in conditions if applies), HEALTHY)
+
+
+def longest_delay(heartbeats: Sequence[Document]) -> int:
+    """Return the longest delay of an event that any worker reports, in seconds."""
+    return max((worker.get("delay_seconds", 0) for worker in heartbeats), default=0)
 
 
 def explain_reason(reason: str) -> Bilingual:

@@ -52,10 +52,12 @@ class Handler:
 
     Events can be redelivered, so ``work`` must be idempotent. With ``gathers``, the consumer pauses
     for a moment after a batch unless it is behind, trading latency for larger, cheaper batches.
+    Set ``urgent`` if somebody's safety depends on the events: health then tolerates little delay.
     """
 
     work: Work
     gathers: bool = False
+    urgent: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -18,29 +18,19 @@ from shared.messaging.outcomes import Hold, Outcome, Poison
 from shared.messaging.spans import trace_processing
 from shared.observability import watchdog
 from shared.observability.logs import logger
-from shared.observability.metrics import BATCH, BATCH_RETRIES, EVENTS_PROCESSED, STOPPED
+from shared.observability.metrics import BATCH, BATCH_RETRIES, DELAY, EVENTS_PROCESSED, STOPPED
 
 _MAX_REQUEST_IDS_LOGGED = 20
 _CONFIDENTIAL_TYPES = ("registers.", "notifications.alert_")
-_STALLED_AFTER_RETRIES = 9
 _GATHER_SECONDS = 0.5
 _RUSH_GATHER_SECONDS = 1.5
 _RUSH_BATCH = 20
 _CONSUMERS: list[BatchConsumer] = []
 
 
-def health() -> tuple[list[str], list[str], bool]:
-    """Return the stopped handlers, the stalled handlers and whether all running ones are connected.
-
-    A handler is stalled once its batch has been retried for about half a minute.
-    """
-    stopped = [consumer.handler for consumer in _CONSUMERS if consumer.stopped_because]
-    held = [consumer.handler for consumer in _CONSUMERS if consumer.holds >= _STALLED_AFTER_RETRIES]
-    return (
-        stopped,
-        held,
-        all(consumer.connected for consumer in _CONSUMERS if not consumer.stopped_because),
-    )
+def list_consumers() -> list[BatchConsumer]:
+    """Return the consumers that this process has started."""
+    return list(_CONSUMERS)
 
 
 class BackgroundLoop(Protocol):
@@ -97,6 +87,7 @@ class ConsumerEntrypoint(LoopEntrypoint):
         super().start()
 
     def _run(self) -> None:
+        DELAY.labels(self._consumer.handler).set_function(lambda: self._consumer.delay_seconds)
         STOPPED.labels(self._consumer.handler).set(0)
         super()._run()
         if self._consumer.stopped_because:
@@ -165,8 +156,10 @@ def consumer_method(
 
     def make(launch: Launch) -> BatchConsumer:
         nonlocal consumer
-        read = partial(validate_event, name)
-        consumer = BatchConsumer(connect(), name, read, launch, max_events=max_events)
+        validate = partial(validate_event, name)
+        consumer = BatchConsumer(
+            connect(), name, validate, launch, max_events=max_events, urgent=handler.urgent
+        )
         return consumer
 
     method.__name__ = name.split(".", 1)[1]

@@ -51,6 +51,11 @@ def connection_to(amqp_uri: str, *, heartbeat: int = 0) -> Connection:
     return _FailoverConnection(**nodes[0].info() | {"transport_options": {"nodes": nodes}})
 
 
+def leave_node(connection: Connection) -> None:
+    """Break an open connection at once, and make this process try that node last."""
+    connection.connection.abandon()
+
+
 def node_uris(amqp_uri: str) -> list[str]:
     """Return one URI per node, from ``amqp://user:password@a,b,c//`` or URIs joined by ``;``."""
     uris = []
@@ -104,21 +109,30 @@ class _NodeConnection(pyamqp.Connection):  # type: ignore[misc]
         self.sock.settimeout(self._reply_seconds)
 
     def drain_events(self, timeout: float | None = None) -> None:
-        try:
+        if timeout is not None:  # the caller is merely polling
             super().drain_events(timeout)
+            return
+        try:
+            self._wait_for_reply()
         except TimeoutError:
-            if timeout is None:  # the caller needs a reply, and is not merely polling
-                self._abandon()
+            self.abandon()
             raise
+
+    def _wait_for_reply(self) -> None:
+        # The socket's timeout does not suffice, because each heartbeat restarts it.
+        deadline = time.monotonic() + self._reply_seconds
+        while not self.blocking_read():
+            if time.monotonic() > deadline:
+                raise TimeoutError("the node sends heartbeats, but no reply")
 
     def heartbeat_tick(self, rate: int = 2) -> None:
         try:
             super().heartbeat_tick(rate)
         except amqp.ConnectionForced:
-            self._abandon()
+            self.abandon()
             raise
 
-    def _abandon(self) -> None:
+    def abandon(self) -> None:
         """Shut the socket down beneath TLS, or each step of closing would wait for a reply too."""
         _failed_at[self.host] = time.monotonic()
         with (

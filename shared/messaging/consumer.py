@@ -19,10 +19,14 @@ from kombu.mixins import ConsumerMixin
 from shared.contracts.envelope import Event, parse_body
 from shared.messaging import dead_letters
 from shared.messaging.batch import ReceivedEvent
+from shared.messaging.connection import leave_node
+from shared.messaging.delay import RecentDelay, age_of
 from shared.messaging.outcomes import Outcome, Poison
+from shared.messaging.probes import Silence, is_probe
 from shared.messaging.topology import queue_of
 from shared.observability import watchdog
 from shared.observability.logs import logger
+from shared.observability.metrics import STALLS
 
 Validate = Callable[[Event], ReceivedEvent]
 Launch = Callable[[list[ReceivedEvent]], object]
@@ -31,6 +35,8 @@ _MAX_DEAD_LETTERS = 200
 _PREFETCH_MESSAGES = 50
 _MAX_BACKOFF_SECONDS = 10.0
 _POLL_SECONDS = 10  # idle wait without heartbeats
+_URGENT_LATE_SECONDS = 30.0
+_LATE_SECONDS = 900.0  # a large import keeps some handlers behind for minutes
 
 
 @dataclass(slots=True)
@@ -65,9 +71,13 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         launch: Launch,
         *,
         max_events: int,
+        urgent: bool = False,
     ) -> None:
         self.connection = connection
         self.handler = handler
+        self.urgent = urgent
+        self.silence = Silence()
+        self._recent_delay = RecentDelay()
         self._validate = validate
         self._launch = launch
         self._max_events = max_events
@@ -96,6 +106,10 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         ]
 
     def _on_message(self, message: Message) -> None:
+        self.silence = Silence()
+        if is_probe(message):
+            message.ack()
+            return
         self._waiting.append(message)
         self._fill_next_batch()  # while the current one waits for the database
         self._start_next_batch()
@@ -151,6 +165,7 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
             self._current_batch = []
             return
         deliveries = self._current_batch
+        self._recent_delay.record(self._age_of_batch())
         dead = [(item.message.body, item.fault) for item in deliveries if item.fault]
         dead += [
             (json.dumps(item.event, ensure_ascii=False), outcome.reason)
@@ -184,6 +199,24 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         return messages >= _PREFETCH_MESSAGES or len(self._current_events()) >= self._max_events
 
     @property
+    def delay_seconds(self) -> float:
+        """The longest recent delay of an event, or the wait for a probe if that is longer."""
+        return max(self._recent_delay.seconds, self._age_of_batch(), self._seconds_stalled())
+
+    @property
+    def is_late(self) -> bool:
+        """Whether the delay is a fault, rather than a backlog that is being worked off."""
+        limit = _URGENT_LATE_SECONDS if self.urgent else _LATE_SECONDS
+        return self.delay_seconds > limit or self._seconds_stalled() > _URGENT_LATE_SECONDS
+
+    def _age_of_batch(self) -> float:
+        return max((age_of(delivery.message) for delivery in self._current_batch), default=0.0)
+
+    def _seconds_stalled(self) -> float:
+        # Without a connection the consumer holds no message, so other workers get them all.
+        return self.silence.seconds_overdue if self.connected else 0.0
+
+    @property
     def idle(self) -> bool:
         """Whether no unacknowledged batch is in progress."""
         return not self._current_batch
@@ -200,11 +233,20 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         if self._must_reconnect:
             self._must_reconnect = False
             raise ConnectionResetError("a batch could not be acknowledged")
+        if self.silence.is_stall:
+            self._leave_stalled_node()
         if self._waiting or self._next_batch:
             # kombu sends no heartbeat while messages keep arriving, even if none is acknowledged.
             self._open_connection.heartbeat_check()
 
+    def _leave_stalled_node(self) -> None:
+        self._log.warning("no probe arrives: changing node")
+        STALLS.labels(self.handler).inc()
+        leave_node(self._open_connection)
+        raise ConnectionResetError("the node delivers nothing")
+
     def on_consume_ready(self, connection: Connection, *_: Any, **__: Any) -> None:
+        self.silence.restart_rounds()
         self._open_connection = connection
         self.connected = True
 

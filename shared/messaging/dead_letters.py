@@ -1,8 +1,7 @@
 """Store, list and resend dead letters: events that a handler cannot process.
 
-A handler's name, such as "hours.keep_team", starts with its service and is also its queue's name. A
-message to publish is (exchange, routing key, body, headers). Functions close the connection that
-they are given, except ``open_dead_letters``.
+A handler's name, such as "hours.keep_team", starts with its service and is also its queue's name.
+Functions close the connection that they are given, except ``open_dead_letters``.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -15,8 +14,8 @@ from kombu import Connection
 from shared.contracts.catalogue import SUBSCRIPTIONS, dead_letter_queue_name
 from shared.contracts.envelope import Event, decode_body, format_instant
 from shared.contracts.envelope import parse_body as read_body
-from shared.messaging.publisher import Publisher, encode
-from shared.messaging.topology import dead_exchange
+from shared.messaging.publisher import OutgoingMessage, Publisher, encode
+from shared.messaging.topology import dead_exchange_of
 from shared.time.clock import system_clock
 
 MAX_READ = 10_000
@@ -58,7 +57,7 @@ def is_publishing_blocked(connection: Connection, handler: str) -> bool:
 
     The probe matches no queue, so nothing is stored if it arrives late.
     """
-    probe = (dead_exchange(handler.split(".", 1)[0]).name, "probe", b"", {"handler": handler})
+    probe = OutgoingMessage(dead_exchange_of(handler).name, "probe", b"", {"handler": handler})
     try:
         with connection:
             Publisher(connection).publish([probe])
@@ -67,13 +66,11 @@ def is_publishing_blocked(connection: Connection, handler: str) -> bool:
     return False
 
 
-def _dead_letter_message(
-    handler: str, body: bytes | str, reason: str, at: str
-) -> tuple[str, str, bytes, dict[str, Any]]:
-    exchange = dead_exchange(handler.split(".", 1)[0]).name
+def _dead_letter_message(handler: str, body: bytes | str, reason: str, at: str) -> OutgoingMessage:
+    exchange = dead_exchange_of(handler).name
     payload = body.encode() if isinstance(body, str) else bytes(body)
     headers = {"reason": reason, "at": at, "handler": handler}
-    return exchange, dead_letter_queue_name(handler), payload, headers
+    return OutgoingMessage(exchange, dead_letter_queue_name(handler), payload, headers)
 
 
 def count(connection: Connection) -> dict[str, int]:
@@ -136,17 +133,10 @@ def send(connection: Connection, handler: str, events: Sequence[Event]) -> None:
         Publisher(connection).publish([_resend_message(handler, event) for event in events])
 
 
-def _resend_message(
-    handler: str, event: Event | list[Event]
-) -> tuple[str, str, bytes, dict[str, Any]]:
+def _resend_message(handler: str, event: Event | list[Event]) -> OutgoingMessage:
     """Build a resend via the service's own exchange; it may not use the default exchange."""
-    exchange = dead_exchange(handler.split(".", 1)[0]).name
-    return (
-        exchange,
-        handler,
-        encode(event if isinstance(event, list) else [event]),
-        {"resent": True},
-    )
+    body = encode(event if isinstance(event, list) else [event])
+    return OutgoingMessage(dead_exchange_of(handler).name, handler, body, {"resent": True})
 
 
 @contextmanager

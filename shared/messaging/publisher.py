@@ -1,7 +1,7 @@
 """Publish messages to RabbitMQ with pipelined publisher confirms."""
 
 from collections.abc import Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from amqp.basic_message import Message
 from kombu import Connection
@@ -14,6 +14,15 @@ from shared.contracts.envelope import (
     compress_batch,
     serialise_batch,
 )
+
+
+class OutgoingMessage(NamedTuple):
+    """A message to publish."""
+
+    exchange: str
+    routing_key: str
+    body: bytes
+    headers: dict[str, Any]
 
 
 class NotConfirmed(Exception):
@@ -42,8 +51,8 @@ class Publisher:
         self._channel.events["basic_nack"].add(self._on_nack)
         self._channel.events["basic_return"].add(self._on_return)
 
-    def publish(self, messages: Sequence[tuple[str, str, bytes, dict[str, Any]]]) -> None:
-        """Publish (exchange, routing key, body, headers) durably; returns when all are confirmed.
+    def publish(self, messages: Sequence[OutgoingMessage]) -> None:
+        """Publish durably, and return when all the messages are confirmed.
 
         Raises Unroutable, NotConfirmed or OSError; then any of them may or may not have arrived.
         """

@@ -18,7 +18,8 @@ from datetime import datetime
 from kombu import Connection
 
 from shared.contracts.catalogue import exchange_name, has_subscribers
-from shared.messaging.publisher import Publisher
+from shared.messaging.delay import stored_at_header
+from shared.messaging.publisher import OutgoingMessage, Publisher
 from shared.messaging.reader_routing import address_to_readers
 from shared.messaging.spans import trace_publishing
 from shared.observability import watchdog
@@ -91,6 +92,7 @@ class Relay:
         self._publisher: Publisher | None = None
         self._connection: Connection | None = None
         self._finishing = False
+        self._started_at = time.time()
         self._woken = threading.Event()
         self._next_full_poll = 0.0
         self._rush_until = 0.0
@@ -216,13 +218,7 @@ class Relay:
         # The broker would return a message that no queue takes, so those only go to the history.
         if subscribed := [item for item in messages if has_subscribers(item["type"])]:
             publish = trace_publishing(self._channel().publish)
-            publish(
-                [
-                    (exchange_name(item["type"]), item["type"], body, headers)
-                    for item in subscribed
-                    for body, headers in address_to_readers(item["type"], item["body"])
-                ]
-            )
+            publish([outgoing for item in subscribed for outgoing in self._address(item)])
         # The outbox is cleared last: a crash before that repeats events, but loses none.
         outbox.archive_messages(self._database, messages)
         outbox.clear(self._database, collection, records)
@@ -232,6 +228,15 @@ class Relay:
         # A record holds from one to hundreds of events, so size the next read from this one.
         self._records[collection] = max(1, EVENTS_PER_ROUND * len(records) // events)
         return int(events)
+
+    def _address(self, message: outbox.Message) -> list[OutgoingMessage]:
+        event_type = message["type"]
+        # Events in a restored backup are old, but were not delayed by a fault of this system.
+        stored_at = stored_at_header(message, not_before=self._started_at)
+        return [
+            OutgoingMessage(exchange_name(event_type), event_type, body, headers | stored_at)
+            for body, headers in address_to_readers(event_type, message["body"])
+        ]
 
     @property
     def is_cut_off(self) -> bool:

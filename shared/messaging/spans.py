@@ -14,13 +14,13 @@ from shared.context import request_id
 from shared.contracts.envelope import compress_batch, parse_body, serialise_batch
 from shared.messaging.batch import Handler, ReceivedEvent, process_received
 from shared.messaging.outcomes import Outcome, Poison
+from shared.messaging.publisher import OutgoingMessage
 from shared.observability import traces
 
 if TYPE_CHECKING:
     from shared.observability.otel import Span, Tracer
 
-Outgoing = tuple[str, str, bytes, dict[str, Any]]
-Publish = Callable[[list[Outgoing]], None]
+Publish = Callable[[list[OutgoingMessage]], None]
 Process = Callable[[Handler, list[ReceivedEvent]], list[Outcome]]
 _NOT_SAMPLED = ("-00", "-02")  # the flags that end a traceparent
 
@@ -55,14 +55,14 @@ def _parent_of(event: object) -> str:
     return parent if isinstance(parent, str) else ""
 
 
-def _publish(tracer: "Tracer", publish: Publish, messages: list[Outgoing]) -> None:
+def _publish(tracer: "Tracer", publish: Publish, messages: list[OutgoingMessage]) -> None:
     begun: list[tuple[Span, str, int]] = []
     outgoing = []
     for exchange, event_type, body, headers in messages:
         try:
             events = [{**event} for event in parse_body(body)]
         except (ValueError, TypeError):  # its consumers make it a dead letter
-            outgoing.append((exchange, event_type, body, headers))
+            outgoing.append(OutgoingMessage(exchange, event_type, body, headers))
             continue
         by_parent: dict[str, list[dict[str, Any]]] = {}
         for event in events:
@@ -73,7 +73,7 @@ def _publish(tracer: "Tracer", publish: Publish, messages: list[Outgoing]) -> No
             for event in siblings:
                 event["traceparent"] = span.traceparent
         batch = serialise_batch(events)  # type: ignore[arg-type]
-        outgoing.append((exchange, event_type, compress_batch(batch), headers))
+        outgoing.append(OutgoingMessage(exchange, event_type, compress_batch(batch), headers))
     outcome = "retry"
     try:
         publish(outgoing)

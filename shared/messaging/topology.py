@@ -29,21 +29,26 @@ def dead_exchange(service: str) -> Exchange:
     return Exchange(f"{service}.dead", type="direct", durable=True)
 
 
+def dead_exchange_of(handler: str) -> Exchange:
+    """Return the exchange through which a service reaches this handler's two queues."""
+    return dead_exchange(handler.split(".", 1)[0])
+
+
 def queue_of(handler: str) -> Queue:
     """Return the handler's queue with all its bindings."""
     bindings = [
         binding(exchange(exchange_name(kind.type).split(".")[0]), routing_key=kind.type)
         for kind in SUBSCRIPTIONS[handler]
     ]
-    # This binding lets the service resend dead letters to the handler.
-    bindings.append(binding(dead_exchange(handler.split(".", 1)[0]), routing_key=handler))
+    # This binding lets the service send the handler its dead letters again, and probes.
+    bindings.append(binding(dead_exchange_of(handler), routing_key=handler))
     return Queue(handler, bindings=bindings, queue_arguments=_work_arguments(handler))
 
 
 def dead_queue_of(handler: str) -> Queue:
     """Return the handler's dead-letter queue."""
     name = dead_letter_queue_name(handler)
-    bound = binding(dead_exchange(handler.split(".", 1)[0]), routing_key=name)
+    bound = binding(dead_exchange_of(handler), routing_key=name)
     return Queue(name, bindings=[bound], queue_arguments={"x-queue-type": "quorum"})
 
 

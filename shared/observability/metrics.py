@@ -20,5 +20,13 @@ BATCH = Histogram(
 )
 BATCH_RETRIES = Gauge("kindhours_batch_holds", "Retries of the current batch", ["handler"])
 STOPPED = Gauge("kindhours_consumer_stopped", "1 when a consumer stopped itself", ["handler"])
+DELAY = Gauge(
+    "kindhours_event_delay_seconds",
+    "Longest time from storing an event to processing it, in the last minute",
+    ["handler"],
+)
+STALLS = Counter(
+    "kindhours_consumer_stalls_total", "Moves from a node that delivered nothing", ["handler"]
+)
 HEALTH = Gauge("kindhours_health_fault", "1 when a health check fails or cannot run", ["check"])
 HEALTH_WARNING = Gauge("kindhours_health_warning", "1 when a health check warns", ["check"])

@@ -26,6 +26,10 @@ FAULTS = {
     "KindhoursNotWatched": {"up": "1x30"},
     "KindhoursConsumerStopped": {f"kindhours_consumer_stopped{{{HANDLER}}}": "1x30"},
     "KindhoursBatchHeld": {f"kindhours_batch_holds{{{HANDLER}}}": "9x30"},
+    "KindhoursAlertsLate": {
+        'kindhours_event_delay_seconds{handler="notifications.queue_alerts"}': "31x30"
+    },
+    "KindhoursEventsLate": {f"kindhours_event_delay_seconds{{{HANDLER}}}": "61x30"},
     "KindhoursDeadLetters": {
         f'kindhours_events_settled_total{{{HANDLER},outcome="poison"}}': "0+1x30"
     },

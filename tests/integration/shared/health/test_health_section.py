@@ -22,6 +22,7 @@ from services.notifications.wsgi import create
 from shared.contracts.catalogue import handlers_of
 from shared.health import bus_store
 from shared.health.monitor import QueueMonitor
+from shared.health.services import check_service
 from shared.health.store import load
 from shared.storage import kernel
 from shared.storage.mongo import Db
@@ -79,6 +80,24 @@ def save_snapshot(database: Db, **more: Any) -> None:
 def test_every_handler_has_a_label(contracts: Any) -> None:
     service = contracts.__name__.split(".")[1]
     assert set(contracts._HANDLER_LABELS) == set(handlers_of(service))
+
+
+def test_late_events_are_a_fault_and_a_slow_backlog_a_warning(
+    coordinator: Any, database: Db
+) -> None:
+    def status() -> str:
+        return check_service("notifications", database, system_clock()).status
+
+    save_snapshot(database, delay_seconds=59)
+    assert status() == "ok"
+    save_snapshot(database, delay_seconds=61)
+    assert status() == "warning"
+    save_snapshot(database, delay_seconds=31, late=[HANDLER])
+    assert status() == "failing"
+    page = coordinator.get(SECTION_URL).text
+    assert "31 秒" in page
+    assert "有延误" in page
+    assert "请电话通知值班人员" in page
 
 
 def test_each_bus_state_has_its_message(coordinator: Any, database: Db) -> None:

@@ -231,24 +231,69 @@ def test_a_stuck_worker_exits_and_its_successor_continues(
     until(lambda: consumed_count(database) == 1)
 
 
+@pytest.mark.parametrize(
+    ("urgent", "waited", "is_late"), [(True, 40, True), (False, 40, False), (False, 1000, True)]
+)
+def test_the_delay_includes_the_wait_in_the_outbox(
+    broker: str, database: Db, urgent: bool, waited: int, is_late: bool
+) -> None:
+    stored_at = int(time.time()) - waited
+    event = star_event(1) | {"id": f"{stored_at:08x}{0:016x}", "type": hours.HoursCredited.type}
+    write_events(database, [event])
+    relay = Relay(database, ["records"], lambda: Connection(broker), idle_seconds=0.01)
+    relay._started_at -= 2 * waited
+    relay.pump()
+
+    with consuming(broker, urgent=urgent) as (consumer, batches):
+        until(lambda: batches)
+        assert consumer.delay_seconds >= waited
+        consumer.acknowledge([Done()])
+        assert consumer.delay_seconds >= waited  # for the next health check to see
+        assert consumer.is_late == is_late
+
+
+def test_events_of_a_restored_backup_and_resent_ones_are_not_late(
+    broker: str, database: Db
+) -> None:
+    event = star_event(1) | {"id": f"{1:08x}{0:016x}", "type": hours.HoursCredited.type}
+    write_events(database, [event, star_event(2) | {"id": f"{2:08x}{0:016x}"}])
+    Relay(database, ["records"], lambda: Connection(broker), idle_seconds=0.01).pump()
+    dead_letters.send(Connection(broker), HANDLER, [event])
+
+    with consuming(broker, urgent=False) as (consumer, batches):
+        for count in (1, 2, 3):
+            until(lambda count=count: len(batches) == count)
+            consumer.acknowledge([Done()])
+        assert not consumer.is_late
+
+
 @contextmanager
-def requeued_batch(broker: str) -> Iterator[tuple[BatchConsumer, list[Any]]]:
-    """Yield a consumer whose batch the broker has taken back, and the batches it has started."""
+def consuming(broker: str, *, urgent: bool = False) -> Iterator[tuple[BatchConsumer, list[Any]]]:
+    """Yield a running consumer, and the batches it has started."""
     batches: list[Any] = []
     validate = partial(validate_event, HANDLER)
     connection = Connection(broker, heartbeat=1)
-    consumer = BatchConsumer(connection, HANDLER, validate, batches.append, max_events=1)
+    consumer = BatchConsumer(
+        connection, HANDLER, validate, batches.append, max_events=1, urgent=urgent
+    )
     thread = threading.Thread(target=consumer.run, daemon=True)
-    dead_letters.send(Connection(broker), HANDLER, [star_event(1)])
     thread.start()
     try:
-        until(lambda: batches)
-        consumer._open_connection.connection.sock.shutdown(socket.SHUT_RDWR)
-        until(lambda: consumer._is_batch_requeued)
         yield consumer, batches
     finally:
         consumer.should_stop = True
         thread.join(30)
+
+
+@contextmanager
+def requeued_batch(broker: str) -> Iterator[tuple[BatchConsumer, list[Any]]]:
+    """Yield a consumer whose batch the broker has taken back, and the batches it has started."""
+    dead_letters.send(Connection(broker), HANDLER, [star_event(1)])
+    with consuming(broker) as (consumer, batches):
+        until(lambda: batches)
+        consumer._open_connection.connection.sock.shutdown(socket.SHUT_RDWR)
+        until(lambda: consumer._is_batch_requeued)
+        yield consumer, batches
 
 
 def test_a_batch_is_redelivered_only_once_however_long_the_outage(broker: str) -> None:
