@@ -1,10 +1,12 @@
 """Kill, freeze, restart and cut off the hosts of a real cluster during a rush; time the recovery.
 
     python -m tests.faults.cluster --publish
+    python -m tests.faults.cluster --only stalls
 
 Each of three hosts runs a RabbitMQ node, a MongoDB member and every Kindhours process. In each
 round, one crowd checks out while another signs up for the next shift and checks in. The fault comes
-after a third of the check-outs, and lasts until the round is complete. Partitions need root.
+after a third of the check-outs, and lasts until the round is complete. In a forced stall, the
+crowds come when the cut-off host returns. Partitions and stalls need root.
 """
 
 import os
@@ -39,11 +41,14 @@ from shared.storage import kernel
 from tests.faults import network
 from tests.faults.crowds import TIMEOUT_SECONDS, Crowds, Fault, Recovery
 from tests.faults.network import SIZE, Cut
-from tests.faults.servers import BrokerCluster, ReplicaSet
+from tests.faults.servers import CREDIT_QUEUE, BrokerCluster, ReplicaSet
+from tests.faults.stalls import ForcedStall, skip_rest_of_stalls
 from tests.support.moments import START
 from tests.support.rush import rush_settings
 
 PEOPLE, RUSH = 90, 1_000
+STALLS, STALL_PEOPLE = 10, 40
+MAX_STALL_SECONDS = 30
 PAGE = ROOT / "docs/operate/cluster.md"
 
 
@@ -98,6 +103,19 @@ class Cluster:
         with connection_to(self.broker.uri) as connection:
             declare = partial(connection.channel().queue_declare, passive=True)
             return all(declare(name).consumer_count == SIZE for name in SUBSCRIPTIONS)
+
+    def reconnect_hours_worker(self, number: int) -> None:
+        """Start a host's hours worker anew, so that it consumes through that host's own node."""
+        with self.stacks[number].without_workers("hours"):
+            pass
+        with connection_to(self.broker.uri) as connection:
+            declare = partial(connection.channel().queue_declare, CREDIT_QUEUE, passive=True)
+            wait_for(lambda: declare().consumer_count == SIZE, "the new worker")
+
+    def count_moves(self, number: int) -> int:
+        """Count how often a host's consumer of check-outs has left a stalled node."""
+        lines = self.stacks[number].process("hours.worker").log.read_text().splitlines()
+        return sum("changing node" in line and CREDIT_QUEUE in line for line in lines)
 
     def count_restarts(self) -> int:
         return sum(stack.restarts(name) for stack in self.stacks for name in stack.names)
@@ -206,21 +224,56 @@ def _run_partition(
     recovery = _echo(replace(recovery, healed=time.monotonic() - reconnected))
     cluster.broker.wait_until_healthy()
     assert keeps_role or leader() != number
-    _restart_stalled_nodes(cluster)
     assert cluster.count_restarts() == restarts
     cluster.crowds.contest.assert_exactly_full()
     cluster.verify()
+    skip_rest_of_stalls(cluster.broker)
     return recovery
 
 
-def _restart_stalled_nodes(cluster: Cluster) -> None:
-    """Follow the manual's advice for a stalled queue, so that the next fault is the only one."""
-    for node in cluster.broker.find_stalled_nodes():
-        click.echo(f"A queue's member has stalled; restarting {node.folder.name}")
-        _restart(node)
-        cluster.broker.wait_until_healthy()
-        assert not cluster.broker.find_stalled_nodes()
-        cluster.wait_until_all_serve()
+def run_stalls(cluster: Cluster, count: int = STALLS) -> list[float]:
+    """Force stalls in turn. Return the seconds that each took to recover, and verify the ledger."""
+    recoveries = []
+    with cluster.crowds.of(STALL_PEOPLE):
+        for number in range(1, count + 1):
+            recoveries.append(_run_stall(cluster))
+            click.echo(f"{datetime.now(UTC):%H:%M:%S} Stall {number}: {recoveries[-1]:.1f} s")
+    cluster.verify()
+    assert max(recoveries) <= MAX_STALL_SECONDS, recoveries
+    return recoveries
+
+
+def _run_stall(cluster: Cluster) -> float:
+    """Stall the first host's member of a queue, and let a crowd check out when the host returns.
+
+    Return the seconds from its return until its worker has moved and every check-out is credited.
+    """
+    cluster.reconnect_hours_worker(0)
+    restarts = cluster.count_restarts()
+    moves = cluster.count_moves(0)
+    stall = ForcedStall(cluster.broker, cluster.hosts, 0)
+    stall.cut_off()
+    returned = time.monotonic()
+    stall.reconnect()
+
+    cluster.crowds.run_round("A forced stall", lambda: None)
+    wait_for(lambda: cluster.count_moves(0) > moves, "the stalled worker's move")
+    seconds = time.monotonic() - returned
+
+    assert stall.persists(), "RabbitMQ ended the stall, so the worker's move proved nothing"
+    assert cluster.count_restarts() == restarts
+    assert cluster.crowds.count_journals() == len(cluster.crowds.acknowledged)
+    skip_rest_of_stalls(cluster.broker)
+    return seconds
+
+
+def format_stalls(recoveries: list[float]) -> str:
+    """Return the manual's sentences on the forced stalls."""
+    return (
+        f"In {len(recoveries)} forced stalls, the worker had moved and every check-out was "
+        f"credited {min(recoveries):.0f} to {max(recoveries):.0f} seconds after the host's return."
+        f"\n{_describe_run(STALL_PEOPLE, len(recoveries))}"
+    )
 
 
 def format_report(recoveries: list[Recovery], people: int) -> str:
@@ -230,14 +283,17 @@ def format_report(recoveries: list[Recovery], people: int) -> str:
     header = ["| Fault | Slowest check-out | All hours credited after |", "|---|--:|--:|"]
     if recoveries[0].healed is not None:
         header = [f"{header[0]} All hosts serve again after |", f"{header[1]}--:|"]
-    summary = (
+    return "\n".join([*header, *rows, "", _describe_run(people, len(recoveries))])
+
+
+def _describe_run(people: int, rounds: int) -> str:
+    return (
         f"Measured once, on {datetime.now(UTC):%Y-%m-%d}, with {people:,} people in each crowd and "
         f"everything on {len(os.sched_getaffinity(0))} cores "
         f"(load average {os.getloadavg()[1]:.0f}).\n"
-        f"All {people * len(recoveries):,} check-outs of these rounds were credited once, "
+        f"All {people * rounds:,} check-outs of these rounds were credited once, "
         "and the checks of `kindhours verify` passed."
     )
-    return "\n".join([*header, *rows, "", summary])
 
 
 def _format_row(rounds: list[Recovery]) -> str:
@@ -254,19 +310,23 @@ def _echo(recovery: Recovery) -> Recovery:
 @click.command(help=__doc__)
 @click.option("--people", default=PEOPLE, type=click.IntRange(60), help="A crowd during failures.")
 @click.option("--rush", default=RUSH, type=click.IntRange(60), help="A crowd during partitions.")
-@click.option("--only", type=click.Choice(["failures", "partitions"]))
+@click.option("--stalls", default=STALLS, type=click.IntRange(1), help="The stalls to force.")
+@click.option("--only", type=click.Choice(["failures", "partitions", "stalls"]))
 @click.option("--publish", is_flag=True, help="Write the times to docs/operate/cluster.md.")
-def main(people: int, rush: int, only: str | None, publish: bool) -> None:
+def main(people: int, rush: int, stalls: int, only: str | None, publish: bool) -> None:
     if only != "failures" and (obstacle := network.find_obstacle()):
         raise click.ClickException(f"Only `--only failures` can run here: {obstacle}")
-    parts = {"partitions": (run_partitions, rush), "failures": (run_failures, people)}
+    parts: dict[str, Callable[[Cluster], str]] = {
+        "partitions": lambda cluster: format_report(run_partitions(cluster, rush), rush),
+        "stalls": lambda cluster: format_stalls(run_stalls(cluster, stalls)),
+        "failures": lambda cluster: format_report(run_failures(cluster, people), people),
+    }
     folder = Path(tempfile.mkdtemp(prefix="kindhours-cluster-"))
     click.echo(f"Data and logs, kept after a failure: {folder}")
     with ExitStack() as cleanup:
         cluster = Cluster(folder, cleanup)
         for name in [only] if only else parts:
-            run, size = parts[name]
-            report = format_report(run(cluster, size), size)
+            report = parts[name](cluster)
             click.echo(f"\n{report}\n")
             if publish:
                 block = rf"(?s)(?<=<!-- {name} -->\n).*?(?=<!-- end -->)"

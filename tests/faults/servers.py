@@ -4,7 +4,6 @@ import json
 import re
 import secrets
 import subprocess
-import time
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -18,37 +17,26 @@ from tests.faults.network import SIZE, Host
 
 CREDIT_QUEUE = "hours.credit_attendance"
 _MEMBER_PARAMETER = "oplogFetcherSteadyStateMaxFetcherRestarts=0"
-_CATCH_UP_SECONDS = 20
-# Erlang: the nodes whose member of some queue is behind another member's snapshot.
-_LAGGING_NODES = """
-Nodes = rabbit_nodes:list_running(),
-Index = fun(Key, Queue, Node) -> maps:get(Key, ra:key_metrics({Queue, Node}), 0) end,
-lists:usort([Node ||
-    {Queue, _, _} <- ets:tab2list(ra_state),
-    Node <- Nodes,
-    Other <- Nodes,
-    Index(snapshot_index, Queue, Other) > Index(last_applied, Queue, Node)]).
-"""
 
 
 class BrokerCluster:
     """Three RabbitMQ nodes with the settings that the manual prescribes."""
 
     def __init__(self, folder: Path, hosts: list[Host], cleanup: ExitStack) -> None:
-        self._password, cookie = secrets.token_hex(12), secrets.token_hex(12)
+        self._password, self._cookie = secrets.token_hex(12), secrets.token_hex(12)
         self._hosts, self._ports = hosts, [_reserve_port(cleanup) for _ in hosts]
-        self._names = [f"{host.name}@{host.address}" for host in hosts]
+        self.names = [f"{host.name}@{host.address}" for host in hosts]
         self.uri = self.uri_for(0)
         epmd = _reserve_port(cleanup)
         for host in {host.address: host for host in hosts}.values():
             _start(rabbitmq.port_mapper(folder / f"{host.name}-epmd.log", epmd), host, cleanup)
         definitions = users.definitions([users.operator(self._password)])
         self.nodes = []
-        for host, name, port in zip(hosts, self._names, self._ports, strict=True):
+        for host, name, port in zip(hosts, self.names, self._ports, strict=True):
             home = folder / f"{host.name}-rabbitmq"
             own_ports = {"amqp": port, "distribution": _reserve_port(cleanup), "epmd": epmd}
             node = rabbitmq.process(home, home.with_suffix(".log"), own_ports, definitions)
-            self._configure(node, host, name, cookie)
+            self._configure(node, host, name)
             self.nodes.append(_start(node, host, cleanup))
 
     def uri_for(self, number: int) -> str:
@@ -57,16 +45,16 @@ class BrokerCluster:
         addresses = ",".join(nodes[number:] + nodes[:number])
         return f"amqp://{users.OPERATOR}:{self._password}@{addresses}//"
 
-    def _configure(self, node: Process, host: Host, name: str, cookie: str) -> None:
+    def _configure(self, node: Process, host: Host, name: str) -> None:
         file = node.folder / "rabbitmq.conf"
         config = file.read_text().replace(LOOPBACK, host.address)
         config += (ROOT / "deploy/rabbitmq/cluster.conf").read_text()
-        for number, peer in enumerate(self._names, 1):
+        for number, peer in enumerate(self.names, 1):
             config += f"cluster_formation.classic_config.nodes.{number} = {peer}\n"
         file.write_text(config)
         cookie_file = node.folder / "home/.erlang.cookie"
         cookie_file.touch(mode=0o600)
-        cookie_file.write_text(cookie)
+        cookie_file.write_text(self._cookie)
         # If the test is killed, the last node would otherwise wait for a majority to stop.
         node.command = ["setpriv", "--pdeathsig", "KILL", "--", *node.command]
         interface = f"{{{host.address.replace('.', ',')}}}"
@@ -90,22 +78,20 @@ class BrokerCluster:
     def leader(self) -> int:
         """Return the number of the node that leads the queue of check-outs to credit."""
         [name] = [row["leader"] for row in self._queues() if row["name"] == CREDIT_QUEUE]
-        return self._names.index(name)
+        return self.names.index(name)
 
-    def find_stalled_nodes(self) -> list[Process]:
-        """Return the nodes on which a queue's member does not catch up, although it is online.
+    def evaluate(self, number: int, erlang: str) -> str:
+        """Evaluate Erlang expressions on a node, and return the last one's value as text.
 
-        A former leader may return with unconfirmed entries that reach past the new leader's
-        snapshot. RabbitMQ 4.2 (Ra 2.17) can then ignore that snapshot, which the leader sends again
-        only after two minutes. Meanwhile the member passes nothing to the consumers on its node.
+        ``erl_call`` takes milliseconds, where ``rabbitmqctl eval`` takes a second.
         """
-        deadline = time.monotonic() + _CATCH_UP_SECONDS
-        while True:
-            lagging = self._control("eval", _LAGGING_NODES)
-            named_nodes = zip(self._names, self.nodes, strict=True)
-            nodes = [node for name, node in named_nodes if name in lagging]
-            if not nodes or time.monotonic() > deadline:
-                return nodes
+        node = self.nodes[number]
+        program = Path(node.command[-1]).parents[2] / "erlang/bin/erl_call"
+        address = f"{self._hosts[number].address}:{node.environment['RABBITMQ_DIST_PORT']}"
+        command = [program, "-address", address, "-c", self._cookie, "-R", "-e"]
+        output = subprocess.check_output(command, input=f"{erlang}\n", text=True, timeout=60)
+        assert output.startswith("{ok, "), output
+        return output.strip().removeprefix("{ok, ").removesuffix("}")
 
     def _queues(self) -> list[dict]:
         columns = ("name", "leader", "online")

@@ -1,7 +1,7 @@
 """Failover on a real cluster of three hosts. Only ``make faults`` runs it, as it takes minutes.
 
-Both functions of ``tests.faults.cluster`` inject faults while volunteers check out. They assert
-that each acknowledged check-out is credited once, and return one recovery record for each round.
+The functions of ``tests.faults.cluster`` inject faults while volunteers check out. They assert
+that each acknowledged check-out is credited once, and return one recovery for each round.
 """
 
 import os
@@ -11,7 +11,17 @@ import click
 import pytest
 
 from tests.faults import network
-from tests.faults.cluster import PEOPLE, RUSH, Cluster, format_report, run_failures, run_partitions
+from tests.faults.cluster import (
+    MAX_STALL_SECONDS,
+    PEOPLE,
+    RUSH,
+    Cluster,
+    format_report,
+    format_stalls,
+    run_failures,
+    run_partitions,
+    run_stalls,
+)
 
 pytestmark = [
     pytest.mark.drill,
@@ -34,6 +44,15 @@ def test_check_outs_and_places_stay_exact_when_a_host_is_cut_off(request, capsys
     assert len(recoveries) == 4
     with capsys.disabled():
         click.echo(f"\n{format_report(recoveries, RUSH)}")
+
+
+def test_a_worker_leaves_a_node_that_stalls_after_a_partition(request, capsys):
+    if obstacle := network.find_obstacle():
+        pytest.skip(obstacle)
+    recoveries = run_stalls(request.getfixturevalue("cluster"), count=1)
+    assert recoveries[0] <= MAX_STALL_SECONDS
+    with capsys.disabled():
+        click.echo(f"\n{format_stalls(recoveries)}")
 
 
 def test_every_acknowledged_check_out_is_credited_once(cluster, capsys):

@@ -1,0 +1,128 @@
+"""Force the stall that RabbitMQ sometimes suffers after a partition (shared/messaging/probes.py).
+
+A queue's former leader returns with unconfirmed entries that reach past the new leader's snapshot.
+It asks for the entries that it missed, gets that snapshot instead, and ignores it. The leader tries
+again only after two minutes. Meanwhile the member passes nothing to the consumers on its node.
+
+The Erlang below arranges those conditions on the queue of check-outs, which a rush does by chance.
+"""
+
+from deploy.county.waiting import wait_for
+from tests.faults import network
+from tests.faults.network import Cut, Host
+from tests.faults.servers import CREDIT_QUEUE, BrokerCluster
+
+_PREAMBLE = f"""
+Queue = '%2F_{CREDIT_QUEUE}',
+Metric = fun(Key, Node) -> maps:get(Key, ra:key_metrics({{Queue, Node}}), 0) end,
+Append = fun(Count) ->
+    Harmless = rabbit_fifo:make_purge_nodes([]),
+    [ra:pipeline_command({{Queue, node()}}, Harmless, no_correlation, normal)
+     || _ <- lists:seq(1, Count)]
+end,
+"""
+_TAKE_LEAD = """
+{ok, _, Leader} = ra:members({Queue, node()}),
+ra:transfer_leadership(Leader, {Queue, node()}),
+Metric(state, node()) == leader.
+"""
+_APPEND_UNCONFIRMED = "Append(3000), Metric(commit_index, node())."
+# An empty queue takes a snapshot after some dozens of entries.
+_TAKE_SNAPSHOT = """
+case {Metric(state, node()), Metric(snapshot_index, node()) > Confirmed + 10} of
+    {leader, true} -> Queue ! {update_peer, {Queue, Absent}, #{status => suspended}}, true;
+    {leader, false} -> Append(20), timer:sleep(500), false;
+    _ -> false
+end.
+"""
+# The member escapes the stall if it hears from the leader while it still takes that node for dead.
+_SEES_OTHERS_ALIVE = """
+IsAlive = fun(Node) ->
+    aten:register(Node),
+    receive {node_event, Node, State} -> State == up after 500 -> false end
+end,
+length(nodes()) == 2 andalso lists:all(IsAlive, nodes()).
+"""
+# A leader assumes that a member has all the entries sent to it, while fewer than 4,096 are open.
+_RESUME_SENDING = """
+Metric(state, node()) == leader andalso begin
+    Next = Metric(last_index, node()) + 1,
+    Assumed = #{status => normal, match_index => Confirmed, next_index => Next},
+    Queue ! {update_peer, {Queue, Absent}, Assumed},
+    Append(1),
+    true
+end.
+"""
+_IS_WAITING = "Metric(state, node()) == await_condition."
+_IS_BEHIND = "Metric(last_applied, node()) =< Confirmed."
+# Expire the two timers that otherwise end a stall: the member's wait and the leader's transfer.
+_HURRY_MEMBERS = """
+Stalled = [
+    begin ra:trigger_election({Name, Node}), exit(Sender, timeout) end
+    || {Name, leader, _} <- ets:tab2list(ra_state),
+       {ok, #{cluster := Members}, _} <- [ra:member_overview({Name, node()})],
+       {{_, Node}, #{status := {sending_snapshot, Sender}}} <- maps:to_list(Members)
+],
+Behind = [
+    Node
+    || {Name, leader, _} <- ets:tab2list(ra_state),
+       Node <- rabbit_nodes:list_running(),
+       maps:get(last_applied, ra:key_metrics({Name, Node}), 0)
+           < maps:get(snapshot_index, ra:key_metrics({Name, node()}), 0)
+],
+Stalled ++ Behind == [] orelse begin timer:sleep(2000), false end.
+"""
+
+
+class ForcedStall:
+    """The stall of one host's member of the queue of check-outs."""
+
+    def __init__(self, broker: BrokerCluster, hosts: list[Host], number: int) -> None:
+        self._broker = broker
+        self._hosts = hosts
+        self._number = number
+        self._others = [other for other in range(len(hosts)) if other != number]
+        self._confirmed = "0"  # the index of the last entry that a majority had before the cut
+
+    def cut_off(self) -> None:
+        """Cut the host off, and return once its member is bound to stall."""
+        host = self._hosts[self._number]
+        others = [self._hosts[number] for number in self._others]
+        wait_for(lambda: self._holds(_TAKE_LEAD, self._number), "the queue's change of leader")
+        network.cut_off(host, others, Cut.BOTH_WAYS)
+        self._confirmed = self._evaluate(_APPEND_UNCONFIRMED, self._number)
+        wait_for(lambda: self._holds_on_another(_TAKE_SNAPSHOT), "the new leader's snapshot")
+
+    def reconnect(self) -> None:
+        """End the partition, and return once the member waits in vain."""
+        network.reconnect(self._hosts)
+        wait_for(lambda: self._holds(_SEES_OTHERS_ALIVE, self._number), "the host's return")
+        wait_for(lambda: self._holds_on_another(_RESUME_SENDING), "the new leader")
+        wait_for(lambda: self._holds(_IS_WAITING, self._number), "the stall")
+
+    def persists(self) -> bool:
+        """Return whether the member has applied nothing since the partition began."""
+        return self._holds(_IS_BEHIND, self._number)
+
+    def _holds(self, condition: str, number: int) -> bool:
+        return self._evaluate(condition, number) == "true"
+
+    def _holds_on_another(self, condition: str) -> bool:
+        return any(self._holds(condition, number) for number in self._others)
+
+    def _evaluate(self, code: str, number: int) -> str:
+        absent = self._broker.names[self._number]
+        variables = f"Absent = '{absent}', Confirmed = {self._confirmed},"
+        return self._broker.evaluate(number, _PREAMBLE + variables + code)
+
+
+def skip_rest_of_stalls(broker: BrokerCluster) -> None:
+    """Make stalled members catch up now instead of in minutes. Call it after checking a recovery.
+
+    A stalled member does not vote for new entries, so the next fault would stop its queue.
+    """
+    numbers = range(len(broker.nodes))
+    wait_for(
+        lambda: {broker.evaluate(number, _HURRY_MEMBERS) for number in numbers} == {"true"},
+        "every member to catch up",
+    )
