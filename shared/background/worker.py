@@ -1,11 +1,6 @@
 """The entry point of a service's worker, which runs its consumers, outbox relay and jobs.
 
 Import this module first: it applies eventlet's monkey patching.
-
-A service may have several workers. All consume events, but only the *leader* runs the jobs and the
-*relay*, which publishes the events in the outboxes. A *hold* pauses jobs while the server's clock
-is in doubt, until somebody confirms the time (docs/operate/clock.md). A *format* is the schema
-version of the service's database.
 """
 
 from shared.background.patching import patch
@@ -72,7 +67,7 @@ class WorkerConfig:
     ``outboxes`` are the collections with embedded events, busiest first. Set ``urgent`` if other
     processes write to the first one and its latency matters. ``can_continue`` is called at each
     heartbeat; if it returns False, the process exits immediately. ``on_clock_change`` is called
-    when a hold begins or ends.
+    when the clock guard begins or ends its hold on the jobs.
     """
 
     database: Db

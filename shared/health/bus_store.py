@@ -1,8 +1,8 @@
 """Store queue status snapshots and administrators' dead-letter requests in MongoDB.
 
 Web processes have no broker connection, so they read the worker's snapshot and queue requests.
-A dead letter is an event that a handler failed to process. A request (stored as a "wish") either
-retries it ("again") or moves it from the queue to the database ("aside"). The collections are:
+A request either retries a dead letter ("again") or moves it from the queue to the database
+("aside"). The collections are:
 
 bus_seen       _id "bus"; at: snapshot time, UTC; trouble: str | None, the broker error;
                unsent: int, records with unpublished events (up to MAX_COUNTED);

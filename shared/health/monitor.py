@@ -1,11 +1,6 @@
 """The worker job that records queue status and carries out dead-letter requests.
 
-A dead letter is an event that a handler failed to process. An administrator's request (stored as a
-"wish") either resends it or sets it aside, which moves it from the queue to the database.
-
-A request has ``wish`` ("again" or "aside"), ``handler``, which is also the queue's name, and
-``key``: one letter's ``key_of``, or None for all. A snapshot's ``trouble`` is the type of the
-broker's error, and ``unsent`` counts the records that have unpublished events.
+bus_store.py describes the snapshots and the requests.
 """
 
 import hashlib

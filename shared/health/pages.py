@@ -1,8 +1,4 @@
-"""A service's section of the system status page, with actions for its dead letters.
-
-A dead letter is an event that a handler failed to process. The form's ``wish`` is the action to
-take: "again" retries the event, and "aside" moves it from the queue to the database.
-"""
+"""A service's section of the system status page, with actions for its dead letters."""
 
 from collections.abc import Callable, Iterable, Mapping
 

@@ -1,11 +1,10 @@
 """The reminder to store the secrets away from the server, and its confirmation.
 
-bus_seen               _id "secrets", digest: identifies the secrets in use, recorded by ``watch``
+bus_seen               _id "secrets", digest: identifies the secrets that ``kindhours watch`` saw
 secrets_confirmations  the audit log: _id, the digest; by, a volunteer id or "operator"; at
 
-The *secrets* are the installation's keys, which a restore needs and backups do not contain.
-``watch`` is the monitoring command ``kindhours watch``. A confirmation is for one digest, so the
-reminder returns when a key changes.
+A restore needs the secrets, and backups do not contain them. A confirmation is for one digest, so
+the reminder returns when a key changes.
 """
 
 from datetime import datetime

@@ -1,9 +1,5 @@
 """Process a batch of events: validate each, run the handler and isolate poison events.
 
-An event is *done* once it is processed. It is *poison* if it can never be processed, and then
-becomes a dead letter. If the fault lies elsewhere, as when MongoDB is down, ``Hold`` is raised and
-the consumer retries the whole batch.
-
 This module is independent of nameko and AMQP, so tests, simulations and replays can deliver events
 exactly as the broker does.
 """

@@ -1,6 +1,5 @@
-"""Store, list and resend dead letters: events that a handler cannot process.
+"""Store, list and resend dead letters.
 
-A handler's name, such as "hours.keep_team", starts with its service and is also its queue's name.
 Functions close the connection that they are given, except ``open_dead_letters``.
 """
 

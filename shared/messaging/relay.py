@@ -4,7 +4,7 @@ Delivery is at least once. A relay that crashes between the confirm and clearing
 publishes again, so consumers are idempotent. A message carries up to 100 events of one type.
 
 For example, a check-out stores ``attendance_recorded`` in the ``outbox`` field of its sign-up. In
-its next *round* (``_pump``), the relay reads such documents, publishes their events, copies them to
+its next round (``_pump``), the relay reads such documents, publishes their events, copies them to
 the history and removes them from the documents. The rest of this module decides when to run a
 round: soon after a write, less often in a rush, and hardly ever while nothing happens.
 """
@@ -38,7 +38,7 @@ _URGENT_PACE = 2.5
 _PACE = 10
 # A round has a fixed cost in the relay, the broker and every consumer. When a rush saturates the
 # machine, fewer rounds leave that time to the requests.
-_RUSH_EVENTS = 10
+_RUSH_EVENTS = 10  # in one round, or in one batch of a consumer
 _SATURATED_PACE = 50
 _INITIAL_BATCH_SIZE = 20
 _MAX_BACKOFF_SECONDS = 5.0
@@ -65,7 +65,7 @@ class Relay:
     ``idle`` is True between rounds.
 
     The order of ``collections`` therefore matters: list first the outbox whose events must not
-    wait. A *rush* is a round or a consumer's batch of at least ``_RUSH_EVENTS`` events.
+    wait.
     """
 
     def __init__(
@@ -148,7 +148,7 @@ class Relay:
         return self._idle * (_URGENT_PACE if self._urgent else _PACE)
 
     def _sleep(self) -> None:
-        """Block until an outbox may have been written to, then mark all outboxes as due."""
+        """Block until an outbox may have been written to, then make all outboxes due."""
         due = False
         while not (due or self._finishing):
             until = time.monotonic() + _ASLEEP_SECONDS
