@@ -48,10 +48,10 @@ from shared.time import clock
 
 HEARTBEAT_SECONDS = 7.5
 FIRST_HEARTBEAT_SECONDS = 0.2
-WATCH_SECONDS = 3.0
-WATCH_REST_SECONDS = 40.0
-FORMAT_SECONDS = 1.0
-EXPIRY_SECONDS = 60.0
+_MONITOR_SECONDS = 3.0
+_MONITOR_REST_SECONDS = 40.0
+_FORMAT_POLL_SECONDS = 1.0
+_EXPIRY_SECONDS = 60.0
 _HELD_AFTER_RETRIES = 9  # about half a minute
 
 
@@ -87,11 +87,11 @@ class Heartbeat:
 
     idle = True
 
-    def __init__(self, parts: WorkerConfig, owner: str, required_format: Format) -> None:
-        self._parts = parts
+    def __init__(self, components: WorkerConfig, owner: str, required_format: Format) -> None:
+        self._parts = components
         self._owner = owner
         self._required_format = required_format
-        self.leads = kernel.is_leader(parts.database, owner)
+        self.leads = kernel.is_leader(components.database, owner)
         self.relay: Relay
 
     def finish(self) -> None:
@@ -143,19 +143,19 @@ class Heartbeat:
         }
 
 
-def _start_guard(config: Settings, parts: WorkerConfig) -> ClockGuard:
+def _start_guard(config: Settings, components: WorkerConfig) -> ClockGuard:
     """Build the clock guard, and check the clock once before any event is consumed.
 
     A confirmation of the time that is already queued then finds the hold that it is to end.
     """
     now = partial(clock.read_time, config)
     is_simulated = partial(clock.is_simulated, config)
-    guard = ClockGuard(parts.database, now, is_simulated, parts.on_clock_change)
+    guard = ClockGuard(components.database, now, is_simulated, components.on_clock_change)
     guard.check()
     return guard
 
 
-def _expiry_job(config: Settings, database: Db, required_format: Format) -> Job:
+def _build_expiry_job(config: Settings, database: Db, required_format: Format) -> Job:
     """Build the job that deletes expired documents.
 
     It does nothing under a simulated clock, where stored times mix real and simulated ones.
@@ -168,20 +168,20 @@ def _expiry_job(config: Settings, database: Db, required_format: Format) -> Job:
             delete_expired(database, required_format.indexes, moment)
             revocations.redate_future(database, moment)
 
-    return Job("delete_expired_documents", EXPIRY_SECONDS, work)
+    return Job("delete_expired_documents", _EXPIRY_SECONDS, work)
 
 
-def _choose_probed_handlers(config: Settings, parts: WorkerConfig) -> set[str]:
+def _choose_probed_handlers(config: Settings, components: WorkerConfig) -> set[str]:
     """Return all the handlers in a cluster, and otherwise only the urgent ones.
 
     A single node does not stall, and probes cost idle CPU. One address may hide a cluster, though.
     """
     is_cluster = len(node_uris(config.amqp_uri)) > 1
-    return {name for name, handler in parts.handlers.items() if is_cluster or handler.urgent}
+    return {name for name, handler in components.handlers.items() if is_cluster or handler.urgent}
 
 
-def service_class(
-    config: Settings, parts: WorkerConfig, owner: str, required_format: Format
+def _build_service_class(
+    config: Settings, components: WorkerConfig, owner: str, required_format: Format
 ) -> type:
     """Build the nameko service class, with one method per handler and per background loop."""
 
@@ -192,31 +192,35 @@ def service_class(
         return heartbeat.leads
 
     def accepts_writes() -> bool:
-        return kernel.accepts_writes(parts.database, owner)
+        return kernel.accepts_writes(components.database, owner)
 
-    heartbeat = Heartbeat(parts, owner, required_format)
-    watch = QueueMonitor(parts.database, tuple(parts.handlers), parts.outboxes, connect)
-    monitor_job = Job("watch_bus", WATCH_SECONDS, watch, rest=WATCH_REST_SECONDS, on_any_clock=True)
-    guard = _start_guard(config, parts)
-    expiry_job = _expiry_job(config, parts.database, required_format)
-    jobs = [JobRunner(job, leads, guard) for job in (*parts.jobs, monitor_job, expiry_job)]
+    heartbeat = Heartbeat(components, owner, required_format)
+    monitor = QueueMonitor(
+        components.database, tuple(components.handlers), components.outboxes, connect
+    )
+    monitor_job = Job(
+        "watch_bus", _MONITOR_SECONDS, monitor, rest=_MONITOR_REST_SECONDS, on_any_clock=True
+    )
+    guard = _start_guard(config, components)
+    expiry_job = _build_expiry_job(config, components.database, required_format)
+    jobs = [JobRunner(job, leads, guard) for job in (*components.jobs, monitor_job, expiry_job)]
 
     def notify_jobs() -> None:
         for job in jobs:
             job.notify_write()
 
     relay = heartbeat.relay = Relay(
-        parts.database,
-        parts.outboxes,
+        components.database,
+        components.outboxes,
         # Between events the relay reads nothing, so heartbeats would look missed to it.
         lambda: connect(heartbeat=0),
         idle_seconds=config.relay_idle_seconds,
-        urgent=parts.urgent,
+        urgent=components.urgent,
         leads=leads,
         stirred=notify_jobs,
     )
     loops: dict[str, BackgroundLoop] = {"relay": relay, "beat": heartbeat}
-    if probed := _choose_probed_handlers(config, parts):
+    if probed := _choose_probed_handlers(config, components):
         loops["prober"] = Prober(
             connect(),
             lambda: [consumer for consumer in list_consumers() if consumer.handler in probed],
@@ -225,9 +229,14 @@ def service_class(
     body: dict[str, Any] = {"name": config.service}
     # nameko attaches entrypoints to methods, so each loop gets one that does nothing.
     body |= {name: LoopEntrypoint.decorator(loop)(lambda _: None) for name, loop in loops.items()}
-    for name, handler in parts.handlers.items():
+    for name, handler in components.handlers.items():
         method = consumer_method(
-            name, handler, connect, config.batch_events, relay.note_batch, accepts_writes
+            name,
+            handler,
+            connect=connect,
+            max_events=config.batch_events,
+            on_processed=relay.note_batch,
+            accepts_writes=accepts_writes,
         )
         body[method.__name__] = method
     return type(config.service.capitalize(), (), body)
@@ -241,7 +250,7 @@ def _wait_for_format(required_format: Format, config: Settings) -> None:
         if reason != logged:
             logs.logger().error("waiting for other data", reason=reason)
         logged = reason
-        time.sleep(FORMAT_SECONDS)
+        time.sleep(_FORMAT_POLL_SECONDS)
     database.client.close()
 
 
@@ -258,16 +267,16 @@ def run(service: str, build: Callable[[Settings], WorkerConfig], required_format
     if port := int(os.environ.get("METRICS_PORT", "0")):
         start_http_server(port, addr=os.environ.get("METRICS_HOST", "127.0.0.1"))
     _wait_for_format(required_format, config)
-    parts = build(config)
-    kernel.remove_heartbeat(parts.database, owner())  # left over if a predecessor was killed
+    components = build(config)
+    kernel.remove_heartbeat(components.database, owner())  # left over if a predecessor was killed
     runner = ServiceRunner(config={"max_workers": 32})
-    runner.add_service(service_class(config, parts, owner(), required_format))
+    runner.add_service(_build_service_class(config, components, owner(), required_format))
     signal.signal(signal.SIGTERM, lambda *_: eventlet.spawn_n(runner.stop))
     signal.signal(signal.SIGINT, lambda *_: eventlet.spawn_n(runner.stop))
     freeze_loaded_objects()
     collect_rarely()
     runner.start()
-    logs.logger().info("worker ready", handlers=list(parts.handlers))
+    logs.logger().info("worker ready", handlers=list(components.handlers))
     runner.wait()
-    kernel.remove_heartbeat(parts.database, owner())
-    leases.release_all(parts.database, owner())
+    kernel.remove_heartbeat(components.database, owner())
+    leases.release_all(components.database, owner())

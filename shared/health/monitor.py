@@ -9,7 +9,7 @@ import re
 import time
 from collections.abc import Callable, Sequence
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 from kombu import Connection
 
@@ -36,6 +36,13 @@ _SAFE_REASONS = (
 _PERSONAL = re.compile(r"[^\x00-\x7f]+|\d{5,}|\S+@\S+")
 
 
+class _ReadLetters(NamedTuple):
+    """The summaries of a queue's first dead letters, and its length when they were read."""
+
+    queue_length: int
+    summaries: list[Document]
+
+
 class QueueMonitor:
     """The queue monitor, called every few seconds on the leading worker.
 
@@ -55,8 +62,7 @@ class QueueMonitor:
         self._outboxes = outboxes
         self._connect = connect
         self._next_poll = 0.0
-        # By handler: the number of dead letters when they were last read, and their summaries.
-        self._letters: dict[str, tuple[int, list[Document]]] = {}
+        self._letters_by_handler: dict[str, _ReadLetters] = {}
 
     def __call__(self) -> None:
         requests = bus_store.pending_requests(self._database)
@@ -111,7 +117,7 @@ class QueueMonitor:
     def _take_snapshot(self, *, refresh: bool) -> None:
         snapshot: Document = {"trouble": None, "queues": []}
         try:
-            snapshot["queues"] = self._queues(refresh) if self._handlers else []
+            snapshot["queues"] = self._describe_queues(refresh=refresh) if self._handlers else []
         except Exception as error:
             snapshot["trouble"] = type(error).__name__
             logger().warning("bus not seen", reason=error)
@@ -137,33 +143,39 @@ class QueueMonitor:
                 return {"outbox": name, "id": row["outbox"][0]["id"], "since": system_clock()}
         return None
 
-    def _queues(self, refresh: bool) -> list[Document]:
-        """Return each queue's counts and first dead letters.
-
-        Dead letters are reread only when their count changes or on request, because reading
-        requeues them and the broker may limit redeliveries.
-        """
-        counts = {}
+    def _describe_queues(self, *, refresh: bool) -> list[Document]:
+        """Return each queue's counts and first dead letters."""
         with self._connect() as connection, connection.channel() as channel:
-            for handler in self._handlers:
-                waiting = channel.queue_declare(handler, passive=True).message_count
-                dead = channel.queue_declare(
-                    dead_letter_queue_name(handler), passive=True
-                ).message_count
-                counts[handler] = (int(waiting), int(dead))
-        queues = []
-        for handler, (waiting, dead) in counts.items():
-            cached = self._letters.get(handler)
-            if not dead:
-                cached = (0, [])
-            elif cached is None or cached[0] != dead or refresh:
-                read = dead_letters.read(self._connect(), handler, bus_store.MAX_LETTERS)
-                cached = (dead, [_summarise(letter) for letter in read])
-            self._letters[handler] = cached
-            queues.append(
-                {"handler": handler, "waiting": waiting, "dead": dead, "letters": cached[1]}
-            )
+            queues: list[Document] = [
+                {
+                    "handler": handler,
+                    "waiting": _count_messages(channel, handler),
+                    "dead": _count_messages(channel, dead_letter_queue_name(handler)),
+                }
+                for handler in self._handlers
+            ]
+        for queue in queues:
+            queue["letters"] = self._list_letters(queue["handler"], queue["dead"], refresh=refresh)
         return queues
+
+    def _list_letters(self, handler: str, queue_length: int, *, refresh: bool) -> list[Document]:
+        """Return the summaries of a handler's first dead letters.
+
+        They are reread only when their number changes or on request, because reading requeues them
+        and the broker may limit redeliveries.
+        """
+        known = self._letters_by_handler.get(handler)
+        if not queue_length:
+            known = _ReadLetters(0, [])
+        elif refresh or known is None or known.queue_length != queue_length:
+            letters = dead_letters.read(self._connect(), handler, bus_store.MAX_LETTERS)
+            known = _ReadLetters(queue_length, [_summarise(letter) for letter in letters])
+        self._letters_by_handler[handler] = known
+        return known.summaries
+
+
+def _count_messages(channel: Any, queue: str) -> int:
+    return int(channel.queue_declare(queue, passive=True).message_count)
 
 
 def key_of(letter: DeadLetter) -> str:

@@ -36,11 +36,11 @@ class NoSuchWish(Invalid):
 def pages(
     service: str,
     title: Bilingual,
-    work: Mapping[str, Bilingual],
+    labels: Mapping[str, Bilingual],
     database: Db,
     undelivered: Callable[[], bool] = lambda: False,
 ) -> Pages:
-    """Build the status routes. ``work`` maps each handler of ``service`` to its description.
+    """Build the status routes. ``labels`` maps each handler of ``service`` to its description.
 
     Coordinators can view the status; only root administrators can act on dead letters. Times use
     the system clock, even in a simulation. ``undelivered`` reports failing mail or SMS.
@@ -55,7 +55,7 @@ def pages(
         heartbeats = overview.heartbeats
         state = state_of(overview.snapshot, heartbeats, system_clock(), undelivered=undelivered())
         if "banner" in request.args:
-            if state.light != "danger":
+            if state.style != "danger":
                 return empty_fragment()
             return fragment("watch/banner.html", decides=is_root_administrator(current()))
         times = [worker["relayed_at"] for worker in heartbeats if worker.get("relayed_at")]
@@ -63,8 +63,8 @@ def pages(
             "watch/part.html",
             service=service,
             title=title,
-            work=work,
-            seen=overview.snapshot,
+            labels=labels,
+            snapshot=overview.snapshot,
             state=state,
             workers=len(heartbeats),
             relayed_at=max(times, default=None),
@@ -75,8 +75,8 @@ def pages(
             held=_handlers_in_state(heartbeats, "held"),
             late=_handlers_in_state(heartbeats, "late"),
             delay_seconds=longest_delay(heartbeats),
-            most=bus_store.MAX_COUNTED,
-            decides=is_root_administrator(current()),
+            max_counted=bus_store.MAX_COUNTED,
+            is_root_administrator=is_root_administrator(current()),
         )
 
     @routes.post("/dead-letters")
@@ -87,7 +87,7 @@ def pages(
             raise OutOfScope
         action = request.form.get("wish", "")
         handler = request.form.get("handler", "")
-        if action not in _CONFIRMATIONS or handler not in work:
+        if action not in _CONFIRMATIONS or handler not in labels:
             raise NoSuchWish
         key = request.form.get("key", "")[:64] or None
         bus_store.add_request(database, action, handler, key, current(), system_clock())

@@ -23,6 +23,6 @@ _RUNNING = Bilingual("后台程序正在运行。", "The background worker is ru
 def check_service(service: str, database: Db, now: datetime) -> Check:
     """Examine a service, given its own database."""
     state = state_of(load_snapshot(database), kernel.live_workers(database), now)
-    if status := _STATUSES.get(state.light):
+    if status := _STATUSES.get(state.style):
         return Check(service, TITLES[service], status, state.text)
     return Check(service, TITLES[service], "ok", _RUNNING)

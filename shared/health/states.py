@@ -18,8 +18,8 @@ _BACKLOG_DELAY_SECONDS = 60
 class State:
     """A health status: badge style (a Bootstrap colour), badge label and explanation."""
 
-    light: str
-    light_name: Bilingual
+    style: str
+    label: Bilingual
     text: Bilingual
 
 

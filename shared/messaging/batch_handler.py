@@ -49,9 +49,9 @@ class BackgroundLoop(Protocol):
 class LoopEntrypoint(Entrypoint):  # type: ignore[misc]
     """An entrypoint that runs a loop in a green thread. ``stop`` waits for work in progress."""
 
-    def __init__(self, what: BackgroundLoop | None = None, **kwargs: Any) -> None:
+    def __init__(self, loop: BackgroundLoop | None = None, **kwargs: Any) -> None:
         super().__init__(**kwargs)
-        self._loop: Any = what
+        self._loop: Any = loop
         self._thread: Any
 
     def start(self) -> None:
@@ -73,16 +73,16 @@ class ConsumerEntrypoint(LoopEntrypoint):
 
     def __init__(
         self,
-        make: Callable[[Launch], BatchConsumer],
+        create_consumer: Callable[[Launch], BatchConsumer],
         accepts_writes: Callable[[], bool],
         **kwargs: Any,
     ) -> None:
         super().__init__(**kwargs)
-        self._make = make
+        self._create_consumer = create_consumer
         self._accepts_writes = accepts_writes
 
     def start(self) -> None:
-        self._loop = self._consumer = self._make(self._launch)
+        self._loop = self._consumer = self._create_consumer(self._launch)
         _CONSUMERS.append(self._consumer)
         super().start()
 
@@ -118,16 +118,16 @@ class ConsumerEntrypoint(LoopEntrypoint):
 def consumer_method(
     name: str,
     handler: Handler,
+    *,
     connect: Callable[[], Connection],
     max_events: int,
-    settled: Callable[[int], None],
+    on_processed: Callable[[int], None],
     accepts_writes: Callable[[], bool],
 ) -> Any:
     """Build the nameko service method that processes batches for the handler ``name``.
 
-    ``settled`` is called with each batch's size. ``accepts_writes`` probes the database.
+    ``on_processed`` is called with each batch's size. ``accepts_writes`` probes the database.
     """
-    log = logger().bind(handler=name)
     process = trace_processing(name)
     consumer: BatchConsumer
 
@@ -135,26 +135,14 @@ def consumer_method(
         started = time.monotonic()
         with watchdog.watch(name):
             outcomes = process(handler, received)
-        settled(len(received))
-        poison = sum(isinstance(item, Poison) for item in outcomes)
-        EVENTS_PROCESSED.labels(name, "done").inc(len(outcomes) - poison)
-        EVENTS_PROCESSED.labels(name, "poison").inc(poison)
-        BATCH.labels(name).observe(len(received))
-        events = [item.event for item in received if not _is_confidential(item.event)]
-        if events or poison:
-            log.info(
-                "batch settled",
-                events=len(events),
-                poison=poison,
-                milliseconds=round((time.monotonic() - started) * 1000, 1),
-                request_ids=_request_ids(events[:_MAX_REQUEST_IDS_LOGGED]),
-            )
+        on_processed(len(received))
+        _report_batch(name, received, outcomes, seconds=time.monotonic() - started)
         # Let events accumulate, so that the next batch is larger and cheaper per event.
         if handler.gathers and not consumer.has_backlog:
             time.sleep(_RUSH_GATHER_SECONDS if len(received) >= _RUSH_BATCH else _GATHER_SECONDS)
         return outcomes
 
-    def make(launch: Launch) -> BatchConsumer:
+    def create_consumer(launch: Launch) -> BatchConsumer:
         nonlocal consumer
         validate = partial(validate_event, name)
         consumer = BatchConsumer(
@@ -163,10 +151,30 @@ def consumer_method(
         return consumer
 
     method.__name__ = name.split(".", 1)[1]
-    # Pass ``make`` by keyword, or nameko would treat it as the decorated method.
+    # Pass ``create_consumer`` by keyword, or nameko would treat it as the decorated method.
     return ConsumerEntrypoint.decorator(
-        make=make, accepts_writes=accepts_writes, expected_exceptions=Hold
+        create_consumer=create_consumer, accepts_writes=accepts_writes, expected_exceptions=Hold
     )(method)
+
+
+def _report_batch(
+    name: str, received: list[ReceivedEvent], outcomes: list[Outcome], *, seconds: float
+) -> None:
+    """Count a processed batch in the metrics, and log it without its confidential events."""
+    poison = sum(isinstance(outcome, Poison) for outcome in outcomes)
+    EVENTS_PROCESSED.labels(name, "done").inc(len(outcomes) - poison)
+    EVENTS_PROCESSED.labels(name, "poison").inc(poison)
+    BATCH.labels(name).observe(len(received))
+    events = [item.event for item in received if not _is_confidential(item.event)]
+    if events or poison:
+        logger().info(
+            "batch settled",
+            handler=name,
+            events=len(events),
+            poison=poison,
+            milliseconds=round(seconds * 1000, 1),
+            request_ids=_request_ids(events[:_MAX_REQUEST_IDS_LOGGED]),
+        )
 
 
 def _is_confidential(event: object) -> bool:

@@ -30,7 +30,7 @@ from shared.observability.metrics import STALLS
 
 Validate = Callable[[Event], ReceivedEvent]
 Launch = Callable[[list[ReceivedEvent]], object]
-DEAD_WINDOW_SECONDS = 60.0
+_DEAD_WINDOW_SECONDS = 60.0
 _MAX_DEAD_LETTERS = 200
 _PREFETCH_MESSAGES = 50
 _MAX_BACKOFF_SECONDS = 10.0
@@ -292,7 +292,7 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         dead_letters.publish_dead_letters(self.connection.clone(), self.handler, dead)
         now = time.monotonic()
         self._dead_letter_times.extend([now] * len(dead))
-        while self._dead_letter_times and self._dead_letter_times[0] < now - DEAD_WINDOW_SECONDS:
+        while self._dead_letter_times and self._dead_letter_times[0] < now - _DEAD_WINDOW_SECONDS:
             self._dead_letter_times.popleft()
         if len(self._dead_letter_times) > _MAX_DEAD_LETTERS:
             self.stopped_because = f"{len(self._dead_letter_times)} dead letters within a minute"

@@ -84,11 +84,10 @@ class Relay:
         self._collections = collections
         self._connect = connect
         self._urgent = urgent
-        self._idle = idle_seconds
-        self._leads = leads
+        self._idle_seconds = idle_seconds
+        self._is_leader = leads
         self._on_write = stirred
-        # How many records the next round reads, by collection.
-        self._records = dict.fromkeys(collections, _INITIAL_BATCH_SIZE)
+        self._read_limits = dict.fromkeys(collections, _INITIAL_BATCH_SIZE)
         self._publisher: Publisher | None = None
         self._connection: Connection | None = None
         self._finishing = False
@@ -108,23 +107,23 @@ class Relay:
         """Publish until finished, backing off on broker or MongoDB errors."""
         try:
             with watchdog.watch("relay", is_permanent=True):
-                self._run()
+                self._publish_until_finished()
         finally:
             self._drop_connection()
 
-    def _run(self) -> None:
-        pause = self._idle
-        last = time.monotonic()
+    def _publish_until_finished(self) -> None:
+        pause = self._idle_seconds
+        active_at = time.monotonic()
         while not self._finishing:
             watchdog.report_progress()
             try:
-                self._channel()
-                if time.monotonic() > max(last + _AWAKE_SECONDS, self._rush_until):
+                self._ensure_publisher()
+                if time.monotonic() > max(active_at + _AWAKE_SECONDS, self._rush_until):
                     self._sleep()
-                    last = time.monotonic()
-                due = self._due()
-                published = self.pump(due) if due and self._leads() else 0
-                pause = self._idle
+                    active_at = time.monotonic()
+                due = self._list_due_outboxes()
+                published = self.pump(due) if due and self._is_leader() else 0
+                pause = self._idle_seconds
             except Exception as error:
                 # The events stay in the outbox, so a later round publishes them.
                 pause = min(max(pause * 2, 0.1), _MAX_BACKOFF_SECONDS)
@@ -137,33 +136,40 @@ class Relay:
                 # Let the next batch build up, unless the event came alone or more are waiting.
                 if published > 1 and not self._has_backlog:
                     time.sleep(self.pause_after(published))
-                last = time.monotonic()
+                active_at = time.monotonic()
                 self.wake()
-            self._woken.wait(self._idle)
+            self._woken.wait(self._idle_seconds)
 
     def pause_after(self, events: int) -> float:
         """Return the seconds to wait after a round of this many events."""
         if self._saturation.check() and events >= _RUSH_EVENTS:
-            return self._idle * _SATURATED_PACE
-        return self._idle * (_URGENT_PACE if self._urgent else _PACE)
+            return self._idle_seconds * _SATURATED_PACE
+        return self._idle_seconds * (_URGENT_PACE if self._urgent else _PACE)
 
     def _sleep(self) -> None:
         """Block until an outbox may have been written to, then make all outboxes due."""
-        due = False
-        while not (due or self._finishing):
-            until = time.monotonic() + _ASLEEP_SECONDS
-            with change_stream.watch_writes(self._database) as wait_for_write:
-                self._on_write()
-                # Poll once the stream is open, or a write just before it would be missed.
-                due = bool(outbox.list_pending_collections(self._database, self._collections))
-                writes = 0
-                while not (due or self._finishing or time.monotonic() > until):
-                    if collection := wait_for_write():
-                        self._on_write()
-                        writes += 1
-                        due = writes > _WRITES_SLEPT_THROUGH or self._wakes_for(collection)
+        has_work = False
+        while not (has_work or self._finishing):
+            has_work = self._watch_for_work()
         self._on_write()
         self._next_full_poll = 0.0
+
+    def _watch_for_work(self) -> bool:
+        """Follow one change stream for a while. Return whether an outbox may have events."""
+        deadline = time.monotonic() + _ASLEEP_SECONDS
+        with change_stream.watch_writes(self._database) as wait_for_write:
+            self._on_write()
+            # Poll once the stream is open, or a write just before it would be missed.
+            if outbox.list_pending_collections(self._database, self._collections):
+                return True
+            writes = 0
+            while not self._finishing and time.monotonic() <= deadline:
+                if collection := wait_for_write():
+                    self._on_write()
+                    writes += 1
+                    if writes > _WRITES_SLEPT_THROUGH or self._wakes_for(collection):
+                        return True
+        return False
 
     def _wakes_for(self, collection: str) -> bool:
         """Return whether a write to this collection ends the sleep."""
@@ -187,13 +193,13 @@ class Relay:
         self._on_write()
         self.wake()
 
-    def _due(self) -> Sequence[str]:
+    def _list_due_outboxes(self) -> Sequence[str]:
         """Return the outboxes to poll now."""
         now = time.monotonic()
         woken = self._woken.is_set()
         self._woken.clear()
         if now >= self._next_full_poll:
-            self._next_full_poll = now + FULL_POLL_INTERVALS * self._idle
+            self._next_full_poll = now + FULL_POLL_INTERVALS * self._idle_seconds
             return outbox.list_pending_collections(self._database, self._collections)
         return self._collections[:1] if woken or self._urgent else ()
 
@@ -209,15 +215,15 @@ class Relay:
 
     def _pump(self, collection: str) -> int:
         """Publish one batch of a collection's records, and return the number of events."""
-        records = outbox.pending(self._database, collection, self._records[collection])
+        records = outbox.pending(self._database, collection, self._read_limits[collection])
         if not records:
             return 0
         # A read that reached its limit has probably left more records behind.
-        self._has_backlog |= len(records) == self._records[collection]
+        self._has_backlog |= len(records) == self._read_limits[collection]
         messages = outbox.build_messages(records)
         # The broker would return a message that no queue takes, so those only go to the history.
         if subscribed := [item for item in messages if has_subscribers(item["type"])]:
-            publish = trace_publishing(self._channel().publish)
+            publish = trace_publishing(self._ensure_publisher().publish)
             publish([outgoing for item in subscribed for outgoing in self._address(item)])
         # The outbox is cleared last: a crash before that repeats events, but loses none.
         outbox.archive_messages(self._database, messages)
@@ -226,7 +232,7 @@ class Relay:
         PUBLISHED.labels(collection).inc(events)
         self.relayed_at = system_clock()
         # A record holds from one to hundreds of events, so size the next read from this one.
-        self._records[collection] = max(1, EVENTS_PER_ROUND * len(records) // events)
+        self._read_limits[collection] = max(1, EVENTS_PER_ROUND * len(records) // events)
         return int(events)
 
     def _address(self, message: outbox.Message) -> list[OutgoingMessage]:
@@ -244,7 +250,7 @@ class Relay:
         since = self._connecting_since
         return since is not None and time.monotonic() - since >= _CUT_OFF_SECONDS
 
-    def _channel(self) -> Publisher:
+    def _ensure_publisher(self) -> Publisher:
         """Return the publisher, connecting first if there is none."""
         if self._publisher is None:
             self._connecting_since = self._connecting_since or time.monotonic()

@@ -13,7 +13,14 @@ def test_confidential_events_leave_no_line_count_or_request_id(monkeypatch):
     received = [SimpleNamespace(event={"type": kind, "requestid": kind}) for kind in kinds]
     handler = SimpleNamespace(gathers=False)
     with capture_logs() as lines:
-        method = batch_handler.consumer_method("notifications.any", handler, None, 9, int, bool)
+        method = batch_handler.consumer_method(
+            "notifications.any",
+            handler,
+            connect=None,
+            max_events=9,
+            on_processed=int,
+            accepts_writes=bool,
+        )
         method(None, received[:2])
         method(None, received)
     assert [(line["events"], line["request_ids"]) for line in lines] == [(1, ["hours.credited"])]
