@@ -23,10 +23,10 @@ from nameko.runners import ServiceRunner
 from prometheus_client import start_http_server
 
 from shared import settings
+from shared.background.heartbeat import Heartbeat
 from shared.background.jobs import Job, JobRunner
 from shared.garbage_collection import collect_rarely, freeze_loaded_objects
 from shared.health.monitor import QueueMonitor
-from shared.memory import MemorySweeper
 from shared.messaging.batch import Handler
 from shared.messaging.batch_handler import (
     BackgroundLoop,
@@ -43,16 +43,13 @@ from shared.storage import kernel, leases, revocations
 from shared.storage.clock_guard import ClockGuard, Hold
 from shared.storage.expiry import delete_expired
 from shared.storage.format import Format, find_incompatibility
-from shared.storage.mongo import Db, Document, connect
+from shared.storage.mongo import Db, connect
 from shared.time import clock
 
-HEARTBEAT_SECONDS = 7.5
-FIRST_HEARTBEAT_SECONDS = 0.2
 _MONITOR_SECONDS = 3.0
 _MONITOR_REST_SECONDS = 40.0
 _FORMAT_POLL_SECONDS = 1.0
 _EXPIRY_SECONDS = 60.0
-_HELD_AFTER_RETRIES = 9  # about half a minute
 
 
 def owner() -> str:
@@ -77,70 +74,6 @@ class WorkerConfig:
     jobs: tuple[Job, ...] = ()
     can_continue: Callable[[], bool] = lambda: True
     on_clock_change: Callable[[Hold | None], None] = lambda _: None
-
-
-class Heartbeat:
-    """The heartbeat loop, which also checks whether the process should keep running.
-
-    ``leads`` is True if this worker is the leader, which runs the relay and the jobs.
-    """
-
-    idle = True
-
-    def __init__(self, components: WorkerConfig, owner: str, required_format: Format) -> None:
-        self._parts = components
-        self._owner = owner
-        self._required_format = required_format
-        self.leads = kernel.is_leader(components.database, owner)
-        self.relay: Relay
-
-    def finish(self) -> None:
-        """Do nothing: heartbeats continue until shutdown."""
-
-    def run(self) -> None:
-        """Send heartbeats, more often at first so that readiness is reported quickly."""
-        pause = FIRST_HEARTBEAT_SECONDS
-        memory = MemorySweeper()
-        while True:
-            try:
-                with watchdog.watch("heartbeat"):
-                    self._beat()
-            except Exception as error:
-                logs.logger().warning("no beat", reason=error)
-            memory.sweep()
-            # All workers beat at the same moments, so that MongoDB wakes once for all of them.
-            time.sleep(pause - time.time() % pause)
-            pause = min(pause * 1.5, HEARTBEAT_SECONDS)
-
-    def _beat(self) -> None:
-        database = self._parts.database
-        if reason := find_incompatibility(database, self._required_format):
-            logs.logger().error("ending: the data changes its format", reason=reason)
-            os.kill(os.getpid(), signal.SIGTERM)
-            return
-        kernel.record_heartbeat(database, self._owner, self._describe_state())
-        if self.relay.is_cut_off and kernel.step_back(database, self._owner):
-            logs.logger().warning("no broker: another worker takes precedence")
-        self.leads = kernel.is_leader(database, self._owner)
-        if not self._parts.can_continue():
-            logs.logger().error("another process has the place of this one")
-            os._exit(1)
-
-    def _describe_state(self) -> Document:
-        """Return the fields from which shared/health/states.py derives the service's status."""
-        consumers = list_consumers()
-        running = [consumer for consumer in consumers if not consumer.stopped_because]
-        return {
-            "broker": self.relay.connected and all(consumer.connected for consumer in running),
-            "stopped": [consumer.handler for consumer in consumers if consumer.stopped_because],
-            "held": [
-                consumer.handler for consumer in consumers if consumer.holds >= _HELD_AFTER_RETRIES
-            ],
-            "stuck": sorted(watchdog.stalled_tasks() & self._parts.handlers.keys()),
-            "late": [consumer.handler for consumer in running if consumer.is_late],
-            "delay_seconds": int(max((consumer.delay_seconds for consumer in running), default=0)),
-            "relayed_at": self.relay.relayed_at,
-        }
 
 
 def _start_guard(config: Settings, components: WorkerConfig) -> ClockGuard:
@@ -194,7 +127,9 @@ def _build_service_class(
     def accepts_writes() -> bool:
         return kernel.accepts_writes(components.database, owner)
 
-    heartbeat = Heartbeat(components, owner, required_format)
+    heartbeat = Heartbeat(
+        components.database, owner, required_format, can_continue=components.can_continue
+    )
     monitor = QueueMonitor(
         components.database, tuple(components.handlers), components.outboxes, connect
     )
