@@ -194,7 +194,8 @@ class Rush:
             "organisation_id": self.town_id,
             "consent_version": "1",
         }
-        self._post("/volunteers", registration)
+        key = f"register {number}" if self._idempotency_keys else None
+        self._post("/volunteers", registration, key=key)
         return self._sign_in(phone_of(number), PASSWORD)
 
     def _sign_in(self, phone: str, password: str) -> str:
