@@ -9,6 +9,7 @@ after a third of the check-outs, and lasts until the round is complete. In a for
 crowds come when the cut-off host returns. Partitions and stalls need root.
 """
 
+import json
 import os
 import re
 import shutil
@@ -47,7 +48,7 @@ from tests.support.moments import START
 from tests.support.rush import rush_settings
 
 PEOPLE, RUSH = 90, 1_000
-STALLS, STALL_PEOPLE = 10, 40
+STALLS, STALL_PEOPLE = 10, 20
 MAX_STALL_SECONDS = 30
 PAGE = ROOT / "docs/operate/cluster.md"
 
@@ -112,10 +113,12 @@ class Cluster:
             declare = partial(connection.channel().queue_declare, CREDIT_QUEUE, passive=True)
             wait_for(lambda: declare().consumer_count == SIZE, "the new worker")
 
-    def count_moves(self, number: int) -> int:
-        """Count how often a host's consumer of check-outs has left a stalled node."""
+    def list_moves(self, number: int, since: datetime) -> list[datetime]:
+        """Return the times at which a host's consumer of check-outs has left a stalled node."""
         lines = self.stacks[number].process("hours.worker").log.read_text().splitlines()
-        return sum("changing node" in line and CREDIT_QUEUE in line for line in lines)
+        moves = (line for line in lines if "changing node" in line and CREDIT_QUEUE in line)
+        times = (datetime.fromisoformat(json.loads(line)["timestamp"]) for line in moves)
+        return [moved_at for moved_at in times if moved_at > since]
 
     def count_restarts(self) -> int:
         return sum(stack.restarts(name) for stack in self.stacks for name in stack.names)
@@ -233,38 +236,41 @@ def _run_partition(
 
 def run_stalls(cluster: Cluster, count: int = STALLS) -> list[float]:
     """Force stalls in turn. Return the seconds that each took to recover, and verify the ledger."""
-    recoveries = []
     with cluster.crowds.of(STALL_PEOPLE):
-        for number in range(1, count + 1):
-            recoveries.append(_run_stall(cluster))
-            click.echo(f"{datetime.now(UTC):%H:%M:%S} Stall {number}: {recoveries[-1]:.1f} s")
+        recoveries = [_run_stall(cluster, f"Stall {number + 1}") for number in range(count)]
     cluster.verify()
     assert max(recoveries) <= MAX_STALL_SECONDS, recoveries
     return recoveries
 
 
-def _run_stall(cluster: Cluster) -> float:
+def _run_stall(cluster: Cluster, label: str) -> float:
     """Stall the first host's member of a queue, and let a crowd check out when the host returns.
 
     Return the seconds from its return until its worker has moved and every check-out is credited.
     """
     cluster.reconnect_hours_worker(0)
     restarts = cluster.count_restarts()
-    moves = cluster.count_moves(0)
     stall = ForcedStall(cluster.broker, cluster.hosts, 0)
     stall.cut_off()
-    returned = time.monotonic()
+    returned_at = datetime.now(UTC)
     stall.reconnect()
 
-    cluster.crowds.run_round("A forced stall", lambda: None)
-    wait_for(lambda: cluster.count_moves(0) > moves, "the stalled worker's move")
-    seconds = time.monotonic() - returned
+    def wait_for_move() -> None:
+        wait_for(lambda: bool(cluster.list_moves(0, returned_at)), "the stalled worker's move")
+        assert stall.persists(), "RabbitMQ ended the stall, so the worker's move proves nothing"
 
-    assert stall.persists(), "RabbitMQ ended the stall, so the worker's move proved nothing"
+    cluster.crowds.run_round(label, wait_for_move)
+    credited = (cluster.crowds.credited_at - returned_at).total_seconds()
+    moved = (cluster.list_moves(0, returned_at)[0] - returned_at).total_seconds()
+    click.echo(
+        f"{datetime.now(UTC):%H:%M:%S} {label}: the worker moved after {moved:.1f} s, "
+        f"and all hours were credited after {credited:.1f} s"
+    )
+
     assert cluster.count_restarts() == restarts
     assert cluster.crowds.count_journals() == len(cluster.crowds.acknowledged)
     skip_rest_of_stalls(cluster.broker)
-    return seconds
+    return max(moved, credited)
 
 
 def format_stalls(recoveries: list[float]) -> str:

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from functools import partial
 
 from deploy.county.client import Client, RequestFailed, Response
@@ -67,7 +67,10 @@ class LoadBalancer(Client):
 
 
 class Crowds:
-    """Two crowds that take turns at serving. ``acknowledged`` lists their check-outs."""
+    """Two crowds that take turns at serving. ``acknowledged`` lists their check-outs.
+
+    ``credited_at`` is when the last round's check-outs had all been credited.
+    """
 
     def __init__(self, stacks: list[Stack], clock: RehearsalClock, databases: Databases) -> None:
         self.acknowledged: list[str] = []
@@ -133,6 +136,7 @@ class Crowds:
             "the credits",
             seconds=TIMEOUT_SECONDS,
         )
+        self.credited_at = datetime.now(UTC)
         return max(phase.latencies), time.monotonic()
 
 
