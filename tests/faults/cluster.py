@@ -50,6 +50,7 @@ from tests.support.rush import rush_settings
 PEOPLE, RUSH = 90, 1_000
 STALLS, STALL_PEOPLE = 10, 20
 MAX_STALL_SECONDS = 30
+_SPARE_STALLS = 3
 PAGE = ROOT / "docs/operate/cluster.md"
 
 
@@ -236,17 +237,24 @@ def _run_partition(
 
 def run_stalls(cluster: Cluster, count: int = STALLS) -> list[float]:
     """Force stalls in turn. Return the seconds that each took to recover, and verify the ledger."""
+    recoveries: list[float] = []
     with cluster.crowds.of(STALL_PEOPLE):
-        recoveries = [_run_stall(cluster, f"Stall {number + 1}") for number in range(count)]
+        for _ in range(count + _SPARE_STALLS):
+            if seconds := _run_stall(cluster, f"Stall {len(recoveries) + 1}"):
+                recoveries.append(seconds)
+            if len(recoveries) == count:
+                break
     cluster.verify()
+    assert len(recoveries) == count, "too few stalls lasted until the worker moved"
     assert max(recoveries) <= MAX_STALL_SECONDS, recoveries
     return recoveries
 
 
-def _run_stall(cluster: Cluster, label: str) -> float:
+def _run_stall(cluster: Cluster, label: str) -> float | None:
     """Stall the first host's member of a queue, and let a crowd check out when the host returns.
 
     Return the seconds from its return until its worker has moved and every check-out is credited.
+    Return None if the member caught up first, as after a chance election: that proves nothing.
     """
     cluster.reconnect_hours_worker(0)
     restarts = cluster.count_restarts()
@@ -255,21 +263,30 @@ def _run_stall(cluster: Cluster, label: str) -> float:
     returned_at = datetime.now(UTC)
     stall.reconnect()
 
+    outlasted_move = False
+
     def wait_for_move() -> None:
-        wait_for(lambda: bool(cluster.list_moves(0, returned_at)), "the stalled worker's move")
-        assert stall.persists(), "RabbitMQ ended the stall, so the worker's move proves nothing"
+        nonlocal outlasted_move
+        wait_for(
+            lambda: bool(cluster.list_moves(0, returned_at)) or not stall.persists(),
+            "the stalled worker's move",
+        )
+        outlasted_move = stall.persists()
 
     cluster.crowds.run_round(label, wait_for_move)
+    assert cluster.count_restarts() == restarts
+    assert cluster.crowds.count_journals() == len(cluster.crowds.acknowledged)
+    skip_rest_of_stalls(cluster.broker)
+    if not outlasted_move:
+        click.echo(f"{label}: RabbitMQ ended it before the worker moved, so it does not count")
+        return None
+
     credited = (cluster.crowds.credited_at - returned_at).total_seconds()
     moved = (cluster.list_moves(0, returned_at)[0] - returned_at).total_seconds()
     click.echo(
         f"{datetime.now(UTC):%H:%M:%S} {label}: the worker moved after {moved:.1f} s, "
         f"and all hours were credited after {credited:.1f} s"
     )
-
-    assert cluster.count_restarts() == restarts
-    assert cluster.crowds.count_journals() == len(cluster.crowds.acknowledged)
-    skip_rest_of_stalls(cluster.broker)
     return max(moved, credited)
 
 

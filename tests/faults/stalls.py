@@ -20,6 +20,10 @@ Append = fun(Count) ->
     [ra:pipeline_command({{Queue, node()}}, Harmless, no_correlation, normal)
      || _ <- lists:seq(1, Count)]
 end,
+SeemsAlive = fun(Node) ->
+    aten:register(Node),
+    receive {{node_event, Node, State}} -> State == up after 500 -> false end
+end,
 """
 _TAKE_LEAD = """
 {ok, _, Leader} = ra:members({Queue, node()}),
@@ -35,14 +39,10 @@ case {Metric(state, node()), Metric(snapshot_index, node()) > Confirmed + 10} of
     _ -> false
 end.
 """
-# The member escapes the stall if it hears from the leader while it still takes that node for dead.
-_SEES_OTHERS_ALIVE = """
-IsAlive = fun(Node) ->
-    aten:register(Node),
-    receive {node_event, Node, State} -> State == up after 500 -> false end
-end,
-length(nodes()) == 2 andalso lists:all(IsAlive, nodes()).
-"""
+# The member escapes the stall if its node's failure detector reports the new leader as dead. The
+# detector lags, so it must first notice the cut, and then the return.
+_SEES_OTHERS_DEAD = "not lists:any(SeemsAlive, Others)."
+_SEES_OTHERS_ALIVE = "length(nodes()) == 2 andalso lists:all(SeemsAlive, Others)."
 # A leader assumes that a member has all the entries sent to it, while fewer than 4,096 are open.
 _RESUME_SENDING = """
 Metric(state, node()) == leader andalso begin
@@ -92,13 +92,14 @@ class ForcedStall:
         network.cut_off(host, others, Cut.BOTH_WAYS)
         self._confirmed = self._evaluate(_APPEND_UNCONFIRMED, self._number)
         wait_for(lambda: self._holds_on_another(_TAKE_SNAPSHOT), "the new leader's snapshot")
+        wait_for(lambda: self._holds(_SEES_OTHERS_DEAD, self._number), "the failure detector")
 
     def reconnect(self) -> None:
-        """End the partition, and return once the member waits in vain."""
+        """End the partition, and return once the member waits in vain or has escaped."""
         network.reconnect(self._hosts)
         wait_for(lambda: self._holds(_SEES_OTHERS_ALIVE, self._number), "the host's return")
         wait_for(lambda: self._holds_on_another(_RESUME_SENDING), "the new leader")
-        wait_for(lambda: self._holds(_IS_WAITING, self._number), "the stall")
+        wait_for(lambda: self._holds(_IS_WAITING, self._number) or not self.persists(), "the stall")
 
     def persists(self) -> bool:
         """Return whether the member has applied nothing since the partition began."""
@@ -112,7 +113,8 @@ class ForcedStall:
 
     def _evaluate(self, code: str, number: int) -> str:
         absent = self._broker.names[self._number]
-        variables = f"Absent = '{absent}', Confirmed = {self._confirmed},"
+        others = [self._broker.names[other] for other in self._others]
+        variables = f"Absent = '{absent}', Others = {others}, Confirmed = {self._confirmed},"
         return self._broker.evaluate(number, _PREAMBLE + variables + code)
 
 
