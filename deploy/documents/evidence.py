@@ -1,4 +1,4 @@
-"""Check that the law and security pages are complete and cite code and tests that exist.
+"""Check that the law and ASVS pages are complete and cite code and tests that exist.
 
 python -m deploy.documents.evidence    prints each problem and exits with 1 if there are any
 """
@@ -13,7 +13,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 LAW = "docs/develop/law.md"
-SECURITY = "docs/operate/security.md"
+SECURITY = "docs/operate/asvs.md"
 
 _TEST = re.compile(r"`(?:tests/)?([\w/]+\.py)::(\w+)`")
 _PATH = re.compile(r"`([\w/.]+)`")
