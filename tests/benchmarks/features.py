@@ -21,6 +21,7 @@ class FeatureRun(TypedDict):
     rows: list[Row]
 
 
+_MISSED_TARGET = "This misses the target, so plan with the measured figure."
 _INTRODUCTION = """# A large office
 
 Each of these benchmarks is run separately from [the main ones](benchmarks.md), with the command
@@ -155,5 +156,5 @@ def page(runs: Mapping[str, FeatureRun], reasons: Mapping[str, str]) -> str:
             parts += [method, results, f"Measured with {command} on {run['machine']}."]
             if slow := [result for result in run["rows"] if is_missed(result)]:
                 figures = "; ".join(f"{result['title']}: {_quantity(result)}" for result in slow)
-                parts.append(f"**Limit.** {figures}.\n{reasons.get(name, 'Not investigated.')}")
+                parts.append(f"**Limit.** {figures}.\n{reasons.get(name, _MISSED_TARGET)}")
     return "\n\n".join([_INTRODUCTION, *parts]) + "\n"

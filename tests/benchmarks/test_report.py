@@ -58,7 +58,7 @@ def test_feature_results_replace_only_their_own_rows(
     text = (tmp_path / "large-office.md").read_text(encoding="utf-8")
     assert "| imports | 300 s |\n" in text
     assert "| directory | 301 s |\n" in text
-    assert "**Limit.** directory: 301 s.\nNot investigated." in text
+    assert "**Limit.** directory: 301 s.\nThis misses the target" in text
     assert text.count("**Limit.**") == 1
     assert "≤" not in text
     assert "benchmarks.figures" not in text
