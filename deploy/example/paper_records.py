@@ -47,18 +47,18 @@ def _build_activity_row(example: ExampleCounty, script: ActivityScript) -> Row:
     start = example.at(script.day, script.hour)
     end = start + timedelta(hours=script.hours)
     return {
-        "Title": script.title,
-        "Kind": script.kind,
-        "Description": programme.DESCRIPTIONS[script.kind],
-        "Organisation": script.host,
-        "Address": script.address,
-        "Setting - venue": script.address if script.address in example.venues else "",
-        "Date": start.date(),
-        "Times": f"{start:%H:%M}-{end:%H:%M}",
-        "Past activities": "archive",
-        "Volunteers": script.sign_ups - script.absent,
-        "People reached": script.guests,
-        "Goods distributed": ";".join(f"{name}×{count}" for name, count in script.goods.items()),
+        "活动名称": script.title,
+        "活动类别": script.kind,
+        "活动内容": programme.DESCRIPTIONS[script.kind],
+        "组织单位": script.host,
+        "活动地点": script.address,
+        "设置-阵地": script.address if script.address in example.venues else "",
+        "日期": start.date(),
+        "起止时间": f"{start:%H:%M}-{end:%H:%M}",
+        "已结束的活动": "归档",
+        "志愿者人数": script.sign_ups - script.absent,
+        "受益人数": script.guests,
+        "发放物资": ";".join(f"{name}×{count}" for name, count in script.goods.items()),
     }
 
 
@@ -67,11 +67,11 @@ def _import_hours(example: ExampleCounty, branch: str, months: Sequence[EarlyAct
     members = county.list_members(branch)
     rows: list[Row] = [
         {
-            "Name": name,
-            "Phone": example.users[name].phone,
-            "Date": example.date(month.script.day),
-            "Activity": month.script.title,
-            "Hours": month.script.hours,
+            "姓名": name,
+            "手机号": example.users[name].phone,
+            "日期": example.date(month.script.day),
+            "活动名称": month.script.title,
+            "服务时长（小时）": month.script.hours,
         }
         for month in months
         for name in month.present
@@ -94,10 +94,10 @@ def _import_hours(example: ExampleCounty, branch: str, months: Sequence[EarlyAct
 def _build_former_volunteers_row(example: ExampleCounty) -> Row:
     """Register the former volunteer, and date her hours before any year that reports compare."""
     return {
-        "Name": county.FORMER.name,
-        "Phone": register_former_volunteer(example).phone,
-        "Date": year_in_review(example.today.date()) - 2,
-        "Hours": _FORMER_VOLUNTEERS_HOURS,
+        "姓名": county.FORMER.name,
+        "手机号": register_former_volunteer(example).phone,
+        "日期": year_in_review(example.today.date()) - 2,
+        "服务时长（小时）": _FORMER_VOLUNTEERS_HOURS,
     }
 
 

@@ -56,9 +56,11 @@ def test_everything_has_a_translation():
     texts = {
         translate(node.value, "en")
         for source in (*Path(county.__file__).parent.glob("*.py"), Path(actions.__file__))
+        if source.name != "paper_records.py"  # its texts are the headings of imported files
         for node in ast.walk(ast.parse(source.read_text()))
         if isinstance(node, ast.Constant) and isinstance(node.value, str)
     }
+    texts |= {translate(text, "en") for text in ("往年活动.csv", "往年服务时长.csv", "纸质台账")}
     assert [text for text in texts if re.search("[一-鿿]", text)] == []
 
 
