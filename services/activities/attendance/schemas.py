@@ -11,7 +11,7 @@ from marshmallow import Schema, fields, validate, validates_schema
 
 from services.activities.attendance.domain.codes import DIGITS, TOKEN_LENGTH
 from services.activities.attendance.domain.roll_call import Outcome
-from services.activities.attendance.domain.scans import ACTIONS
+from services.activities.attendance.domain.scan_readings import ACTIONS
 from services.activities.sign_ups.schemas import ResponsesInput
 from shared.refusal import Invalid
 from shared.web.schemas import Id, Input, Instant, Prose, Text, TypedCode, WholeNumber, YesNo

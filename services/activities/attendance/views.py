@@ -7,7 +7,8 @@ from services.activities.attendance.domain.check_in_rules import (
     CheckInRules,
 )
 from services.activities.attendance.domain.corrections import NoSuchAttendance, find_interval
-from services.activities.attendance.domain.scans import Scan, list_due
+from services.activities.attendance.domain.scan_readings import Scan
+from services.activities.attendance.domain.scans import list_due
 from services.activities.programme.views import get_managed_activity
 from services.activities.sign_ups.domain.intervals import interval_minutes
 from services.activities.sign_ups.domain.records import Interval, SignUp

@@ -1,7 +1,7 @@
 """Record the caller's check-in or check-out, for the pages and the API."""
 
 from services.activities.attendance.domain.records import CheckInView
-from services.activities.attendance.domain.scans import Action
+from services.activities.attendance.domain.scan_readings import Action
 from services.activities.attendance.domain.tickets import DoorTicket
 from services.activities.attendance.operations.joining import JoinRequest, join_shift
 from services.activities.attendance.operations.proofs import PresenceClaim

@@ -2,12 +2,12 @@
 
 A bulletin's text is generated, and ``choices`` holds what the office typed instead. "Issuing" a
 draft gives it a number within a year, so only an issued bulletin has the key ``year``. It also
-takes over the "house style" of the latest one: the masthead, issuer and recipients. ``Paper`` is
-the finished content.
+takes over the "house style" of the latest one: the masthead, issuer and recipients. ``Paper``
+is the finished content.
 
-A shelter's location is secret. ``shelter_ids`` records the sections that were at a shelter when the
-choices were saved, so that text typed before a venue became one can be dropped. A duty (值班) has one
-activity for each day, and any of them stands for its whole month.
+A shelter's location is secret. ``shelter_ids`` records the sections that were at a shelter when
+the choices were saved, so that text typed before a venue became one can be dropped. A duty (值班)
+has one activity for each day, and any of them stands for its whole month.
 """
 
 from collections.abc import Mapping, Sequence

@@ -4,7 +4,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.activities.attendance.domain import questions
-from services.activities.attendance.domain.scans import ACTIONS
+from services.activities.attendance.domain.scan_readings import ACTIONS
 from services.activities.context import Context
 from services.activities.kiosks.operations import codes, devices
 from services.activities.kiosks.operations.scans import Confirmation, record_scan

@@ -7,7 +7,7 @@ meanings ("readings"). Bystanders can read a kiosk, so the question names no act
 from collections.abc import Sequence
 from datetime import datetime
 
-from services.activities.attendance.domain.scans import MARGIN, ScanChoice, ScanReading
+from services.activities.attendance.domain.scan_readings import MARGIN, ScanChoice, ScanReading
 
 CHOICE_LABELS: dict[ScanChoice, dict[str, str]] = {
     "in": {"zh": "我来参加服务", "en": "I am here to volunteer"},

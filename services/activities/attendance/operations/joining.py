@@ -10,7 +10,7 @@ from services.activities.attendance.domain.check_in_rules import (
     PairsUsed,
     count_check_ins,
 )
-from services.activities.attendance.domain.scans import REPEAT_WINDOW
+from services.activities.attendance.domain.scan_readings import REPEAT_WINDOW
 from services.activities.attendance.domain.tickets import DoorTicket
 from services.activities.attendance.operations.check_in import build_device_data
 from services.activities.attendance.operations.proofs import (

@@ -23,7 +23,20 @@ from services.activities.attendance.domain.check_in_rules import (
     own_code_refusal,
 )
 from services.activities.attendance.domain.records import CheckInView
-from services.activities.attendance.domain.scans import Action, Move, Scan, ScanChoice, ScanReading
+from services.activities.attendance.domain.scan_answers import (
+    ChoiceNotOffered,
+    list_at_stake,
+    list_choices,
+    pick_reading,
+)
+from services.activities.attendance.domain.scan_readings import (
+    ACTIONS,
+    Action,
+    Move,
+    Scan,
+    ScanChoice,
+    ScanReading,
+)
 from services.activities.attendance.domain.tickets import DoorTicket
 from services.activities.attendance.operations.after_shift import build_lapse
 from services.activities.attendance.operations.check_in import (
@@ -233,16 +246,16 @@ def record_choice(
     rows = store.attendance.list_around([claim.volunteer_id], now, now)
     row = find_retried(rows)
     if row is None:
-        if scans.ACTIONS[choice] != action or claim.phone:
-            raise scans.ChoiceNotOffered(field="choice")
+        if ACTIONS[choice] != action or claim.phone:
+            raise ChoiceNotOffered(field="choice")
         proof = prove_presence(claim, now, context=context)
         _check_can_use_code(claim.volunteer_id, proof, context)
         scan = scan_shift_code(proof.shift_id, rows, context)
         readings = scans.read_scan(scan)
-        reading = scans.pick_reading(readings, choice)
+        reading = pick_reading(readings, choice)
         proven = replace(claim, proof=proof)
         record_reading(reading, scan, proven, is_presumed=False, context=context)
-        store.attendance.flag_unanswered(scans.list_at_stake(readings), is_unanswered=False)
+        store.attendance.flag_unanswered(list_at_stake(readings), is_unanswered=False)
         row = required(store.sign_ups.get(reading.row["_id"]))
     if action == "in" and row["open"]:
         return serialise_check_in(row, row["open"])
@@ -291,7 +304,7 @@ def record_digits(
     claim = replace(claim, proof=proof)
     scan = scan_shift_code(proof.shift_id, rows, context)
     readings = scans.read_scan(scan)
-    must_ask = bool(scans.list_choices(readings))
+    must_ask = bool(list_choices(readings))
     # The button can select the default reading. "Check in" can also mean "continue".
     agreeing = [
         reading
@@ -309,7 +322,7 @@ def record_digits(
         # There is nothing to ask. Do what the button says, which raises the fitting error if it is
         # not possible.
         record_explicit(claim, action, context=context)
-    context.store.attendance.flag_unanswered(scans.list_at_stake(readings), is_unanswered=must_ask)
+    context.store.attendance.flag_unanswered(list_at_stake(readings), is_unanswered=must_ask)
     if not must_ask:
         return ScanResult(named["_id"])
     codes = get_check_in_codes(context.settings)

@@ -20,7 +20,8 @@ from services.activities.attendance import views as attendance_views
 from services.activities.attendance.domain import questions, scans
 from services.activities.attendance.domain.check_in_rules import check_in_refusal, own_code_refusal
 from services.activities.attendance.domain.codes import CodeExpired, CodeNotOurs
-from services.activities.attendance.domain.scans import Action
+from services.activities.attendance.domain.scan_answers import list_choices
+from services.activities.attendance.domain.scan_readings import Action
 from services.activities.attendance.domain.tickets import DoorTicket
 from services.activities.attendance.operations.check_out import check_out
 from services.activities.attendance.operations.proofs import (
@@ -203,7 +204,7 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
         refusal = check_in_refusal(row, now, scan.rules) or own_code_refusal(required(row))
         # No rule objects if she is still checked in, but check-out has closed.
         return page(row=row, refusal=(refusal or CheckOutForgotten()).text(language()))
-    choices = scans.list_choices(readings)
+    choices = list_choices(readings)
     reading = readings[0]
     title = t("签到", "Check in") if reading.action == "in" else t("签退", "Check out")
     offered = [choice.choice for choice in choices]

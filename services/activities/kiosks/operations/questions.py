@@ -11,7 +11,8 @@ from typing import NamedTuple
 
 from cryptography.exceptions import InvalidTag
 
-from services.activities.attendance.domain.scans import ChoiceNotOffered, ScanChoice
+from services.activities.attendance.domain.scan_answers import ChoiceNotOffered
+from services.activities.attendance.domain.scan_readings import ScanChoice
 from services.activities.context import Context
 from services.activities.kiosks.operations.scans import Confirmation, record_scan
 from shared.parsing.text import clean_code

@@ -11,7 +11,18 @@ from typing import TypedDict
 from services.activities.attendance.domain import scans
 from services.activities.attendance.domain.check_in_rules import TooEarly, shares_a_day
 from services.activities.attendance.domain.questions import find_rescan_choice
-from services.activities.attendance.domain.scans import Action, Scan, ScanChoice, ScanReading
+from services.activities.attendance.domain.scan_answers import (
+    list_at_stake,
+    list_choices,
+    pick_reading,
+)
+from services.activities.attendance.domain.scan_readings import (
+    Action,
+    Scan,
+    ScanChoice,
+    ScanReading,
+    confirm_stored,
+)
 from services.activities.attendance.operations.proofs import (
     PresenceClaim,
     Proof,
@@ -77,10 +88,10 @@ def _record_scan(
     rows = store.attendance.list_around([person["_id"]], now, now) if person else []
     scan, activities = _build_scan(rows, kiosk, context)
     readings = scans.read_scan(scan)
-    offered = [] if choice else scans.list_choices(readings)
+    offered = [] if choice else list_choices(readings)
     # A retried request gets its first response again, and not "you already checked in".
     if person and (row := find_retried(rows)):
-        return _confirm(person, scans.confirm_stored(row), offered, now) | {"is_repeat": False}
+        return _confirm(person, confirm_stored(row), offered, now) | {"is_repeat": False}
     # The attempt counts as a wrong guess if this block raises. An unknown code and a valid one
     # without a shift here get the same error, so that a guess reveals nothing.
     with count_guess(kiosk["_id"], context) if is_kiosk_code else nullcontext():
@@ -102,7 +113,7 @@ def _record_scan(
         reading = reading._replace(at=at)
         store.kiosks.set_used(kiosk["_id"], now)
     # Until she answers, the roster flags the shifts whose hours depend on that answer.
-    store.attendance.flag_unanswered(scans.list_at_stake(readings), is_unanswered=bool(offered))
+    store.attendance.flag_unanswered(list_at_stake(readings), is_unanswered=bool(offered))
     return _confirm(person, reading, offered, now)
 
 
@@ -110,7 +121,7 @@ def _choose(
     readings: list[ScanReading], choice: ScanChoice | None, scan: Scan, context: Context
 ) -> ScanReading:
     if choice:
-        return scans.pick_reading(readings, choice)
+        return pick_reading(readings, choice)
     if readings:
         return readings[0]
     error = scans.explain_refusal(scan)

@@ -9,6 +9,8 @@ import pytest
 
 from services.activities.attendance.domain import scans
 from services.activities.attendance.domain.check_in_rules import CheckInRules, check_in_refusal
+from services.activities.attendance.domain.scan_answers import list_choices, pick_reading
+from services.activities.attendance.domain.scan_readings import Scan, ScanReading
 from services.activities.sign_ups.domain.intervals import close_interval, close_lapsed, new_check_in
 
 RULES = CheckInRules(ZoneInfo("Asia/Shanghai"), 3, 5, timedelta(minutes=10))
@@ -41,13 +43,11 @@ class Day:
             }
             start = end + random.choice(gaps)
 
-    def read(self, minute: float, shift_id: str | None = None) -> list[scans.ScanReading]:
+    def read(self, minute: float, shift_id: str | None = None) -> list[ScanReading]:
         rows = [dict(row) for row in self.rows.values()]
-        return scans.read_scan(scans.Scan(at(minute), RULES, rows, shift_id=shift_id))
+        return scans.read_scan(Scan(at(minute), RULES, rows, shift_id=shift_id))
 
-    def record(
-        self, reading: scans.ScanReading, minute: float, *, is_presumed: bool = False
-    ) -> None:
+    def record(self, reading: ScanReading, minute: float, *, is_presumed: bool = False) -> None:
         ends = [move.row["end"] for move in reading.moves if move.kind in ("bridge", "hold")]
         for kind, named, time in reading.moves:
             row = self.rows[named["_id"]]
@@ -89,13 +89,13 @@ class Day:
         if at(minute) > self.rows[shown]["closes_at"]:
             shown = chr(ord(shown) + 1)
         readings = self.read(minute, None if at_kiosk else shown)
-        choices = [reading.choice for reading in scans.list_choices(readings)]
+        choices = [reading.choice for reading in list_choices(readings)]
         if at_kiosk or not choices:
             self.record(readings[0], minute, is_presumed=bool(choices))
         if choices:
             answer = next(choice for choice in meant if choice in choices)
             readings = self.read(minute + 0.2) if at_kiosk else readings
-            self.record(scans.pick_reading(readings, answer), minute + 0.2)
+            self.record(pick_reading(readings, answer), minute + 0.2)
 
     def credited(self) -> set[int]:
         self.run_job(9999)
@@ -152,7 +152,7 @@ def test_any_scan_is_valid_repeats_harmlessly_and_can_be_answered_afterwards() -
                 day.run_job(minute)
             if not (readings := day.read(minute)) or readings[0].choice == "continue":
                 continue
-            offered, story = scans.list_choices(readings), (seed, day.spans, minute)
+            offered, story = list_choices(readings), (seed, day.spans, minute)
             assert all(move.at == at(minute) for move in readings[0].moves), "she claimed no past"
             asked_first = deepcopy(day) if offered else day
             day.record(readings[0], minute, is_presumed=bool(offered))
@@ -162,7 +162,7 @@ def test_any_scan_is_valid_repeats_harmlessly_and_can_be_answered_afterwards() -
                 answer = random.choice(offered)
                 asked_first.record(answer, minute)
                 assert answer.choice in [reading.choice for reading in again], story
-                day.record(scans.pick_reading(again, answer.choice), minute + 0.1)
+                day.record(pick_reading(again, answer.choice), minute + 0.1)
                 assert deepcopy(day).credited() == asked_first.credited(), story
 
 
