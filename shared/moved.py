@@ -17,6 +17,7 @@ MOVED: dict[str, tuple[str, ...]] = {
     "services.activities.credits": ("services.activities.credited_minutes",),
     "services.activities.domain.attendance": (
         "services.activities.sign_ups.domain.intervals",
+        "services.activities.sign_ups.domain.attendance_payloads",
         "closed=close_interval",
     ),
     "services.activities.domain.placing": ("services.activities.sign_ups.domain.rules",),

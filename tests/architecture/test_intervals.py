@@ -15,7 +15,8 @@ MAY_MATCH = re.compile(
     r'"(check_in_at|check_out_at|counts_from|until|attendance_id)"|\b(Interval|OpenCheckIn)\('
 )
 OTHER_RECORDS = {
-    # Responses and roster rows, which copy the times.
+    # Events, responses and roster rows, which copy the times.
+    "sign_ups/domain/attendance_payloads.py": {"attendance_data"},
     "attendance/operations/check_in.py": {"serialise_check_in"},
     "attendance/operations/check_out.py": {"serialise_interval"},
     "sign_ups/domain/roster_rows.py": {

@@ -18,6 +18,7 @@ from services.activities.programme.store.search import title_search_keys
 from services.activities.programme.store.search_index import reindex
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import intervals
+from services.activities.sign_ups.domain.attendance_payloads import attendance_data
 from services.activities.sign_ups.domain.payloads import sign_up_data
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.placement import build_sign_up
@@ -152,7 +153,7 @@ class History:
         self._publish(activities)
         services.publish("activities", accepted)
         services.now += _WEEK - timedelta(hours=1)
-        attended = (intervals.attendance_data(row, row["intervals"][0]) for row in rows)
+        attended = (attendance_data(row, row["intervals"][0]) for row in rows)
         services.publish(
             "activities",
             [self._event(AttendanceRecorded, data["sign_up_id"], data) for data in attended],

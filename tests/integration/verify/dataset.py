@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from deploy.verify.readers import Databases
-from services.activities.sign_ups.domain.intervals import attendance_data
+from services.activities.sign_ups.domain.attendance_payloads import attendance_data
 from services.activities.sign_ups.domain.payloads import sign_up_data
 from services.activities.store import Store as ActivitiesStore
 from services.hours import consumers as hours

@@ -14,12 +14,8 @@ from functools import cached_property
 from typing import cast
 
 from services.activities.replicas.domain import VolunteerReplica
-from services.activities.sign_ups.domain.intervals import (
-    attendance_data,
-    get_device_data,
-    with_closed_interval,
-    with_latest_end,
-)
+from services.activities.sign_ups.domain.attendance_payloads import attendance_data, get_device_data
+from services.activities.sign_ups.domain.intervals import with_closed_interval, with_latest_end
 from services.activities.sign_ups.domain.payloads import reference_data, sign_up_data
 from services.activities.sign_ups.domain.records import BACK_ENTRY, Interval, SignUp, SignUpChanges
 from shared.contracts.activities import AttendanceReassigned, AttendanceRecorded

@@ -22,11 +22,11 @@ from services.activities.attendance.domain.corrections import (
     OverlapsAnother,
     apply_correction,
 )
+from services.activities.sign_ups.domain.attendance_payloads import attendance_data
 from services.activities.sign_ups.domain.intervals import (
     CheckOutForgotten,
     NotCheckedIn,
     OwnAttendance,
-    attendance_data,
     auto_close_interval,
     close_interval,
     may_check_out,

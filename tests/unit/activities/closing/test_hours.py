@@ -6,7 +6,7 @@ from random import Random
 import pytest
 
 from services.activities.closing.domain.hours import count_hours
-from services.activities.sign_ups.domain.intervals import attendance_data
+from services.activities.sign_ups.domain.attendance_payloads import attendance_data
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.time_claims import build_claim
 from services.hours.rules.domain.book import Row, RuleBook
