@@ -21,7 +21,7 @@ from pymongo.client_session import ClientSession
 from services.activities.programme.domain.charge import IN_FORCE
 from services.activities.programme.store import search_index
 from services.activities.programme.store.search_renewal import renew_search
-from services.activities.sign_ups.domain.authorship import without_guardians_responses
+from services.activities.sign_ups.domain.guardian_responses import without_guardians_responses
 from services.activities.sign_ups.domain.questions import FORM_FIELDS
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.writer import SignUpWriter

@@ -234,7 +234,7 @@ class SignUp(TypedDict, total=False):
     guardian_id: str | None  # on every sign-up of a family; see families.py
     guardian_origin: str | None  # the guardian's first profile, while that is merged into another
     answered_by: str | None  # the guardian, if they gave this child's responses
-    own_response_keys: list[str]  # those that the child changed last; see authorship.py
+    own_response_keys: list[str]  # those that the child changed last; see guardian_responses.py
     answers: list[Answer]
     emergency_contact: EmergencyContact | None  # for the person in charge only
     children_along: int  # children who come with her, and take no place and earn no hours

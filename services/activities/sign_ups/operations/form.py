@@ -19,7 +19,13 @@ from services.activities.programme.operations.permissions import (
     can_manage_activity,
     require_managed_activity,
 )
-from services.activities.sign_ups.domain import agreements, authorship, originals, questions, rules
+from services.activities.sign_ups.domain import (
+    agreements,
+    guardian_responses,
+    originals,
+    questions,
+    rules,
+)
 from services.activities.sign_ups.domain.families import (
     ChildNamedTwice,
     ChildNameUnclear,
@@ -166,7 +172,9 @@ def save_responses(
         own = originals.drop_contacts(row, fields, responses.removed_contacts)
         # ``note_edit`` records what a child changed herself, so that erasing her guardian's data
         # keeps it. It does nothing for an adult, so ``by_child`` is True for any owner.
-        changes = [Change(row, authorship.note_edit(row, own, by_child=True), context.clock())]
+        changes = [
+            Change(row, guardian_responses.note_edit(row, own, by_child=True), context.clock())
+        ]
         for child in store.families.list_children(row, session):
             if not answers_for(row, child):
                 continue
@@ -174,7 +182,7 @@ def save_responses(
             if child.get("guardian_origin") and volunteer_id not in links:
                 continue  # the child came with a merged profile, and may be someone else's
             edited = originals.drop_contacts(child, questions.apply_edit(child, row, fields))
-            edited = authorship.note_edit(child, edited, by_child=False)
+            edited = guardian_responses.note_edit(child, edited, by_child=False)
             changes.append(Change(child, {**edited, "answered_by": volunteer_id}, context.clock()))
         if not all(store.sign_ups.save(change, session) for change in changes):
             raise Changed()
