@@ -9,7 +9,7 @@ from services.activities.attendance.operations.scans import record_choice, recor
 from services.activities.context import Context
 from services.activities.programme.domain.location import Point
 from services.activities.sign_ups.domain.records import SignUp
-from services.activities.sign_ups.operations.sign_up import SignUpRequest
+from services.activities.sign_ups.operations.sign_up_request import SignUpRequest
 from services.activities.sign_ups.schemas import to_responses
 from shared.json_types import JsonDict
 from shared.web import current

@@ -12,7 +12,7 @@ from typing import TypedDict
 from services.activities.attendance.domain.codes import read_with_any_key
 from services.activities.calendar_feed import domain
 from services.activities.context import Context
-from services.activities.sign_ups.operations.sign_up import PersonNotYet
+from services.activities.sign_ups.operations.sign_up_request import PersonNotYet
 from services.activities.store import Store
 from shared.security.auth import Identity
 

@@ -34,7 +34,7 @@ from services.activities.sign_ups.operations.roster_access import (
     authorise_roster,
     log_roster_access,
 )
-from services.activities.sign_ups.operations.sign_up import SignUpRequest
+from services.activities.sign_ups.operations.sign_up_request import SignUpRequest
 from shared.ids import id_from
 from shared.refusal import Conflict, Refusal
 from shared.security.auth import Identity

@@ -12,7 +12,7 @@ from services.activities.sign_ups.domain.families import MAX_CHILDREN
 from services.activities.sign_ups.domain.roster_rows import EXTRA_FIELDS, STATUS_LABELS
 from services.activities.sign_ups.operations.form import choose_children, read_new_children
 from services.activities.sign_ups.operations.series import MAX_DATES
-from services.activities.sign_ups.operations.sign_up import SignUpRequest
+from services.activities.sign_ups.operations.sign_up_request import SignUpRequest
 from shared.contracts.activity_fields import CREDIT_TYPES
 from shared.json_types import JsonDict
 from shared.parsing.phones import parse_phone

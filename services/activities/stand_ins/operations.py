@@ -31,13 +31,13 @@ from services.activities.sign_ups.domain.edit_effects import active_shift_ids
 from services.activities.sign_ups.domain.originals import best_origin
 from services.activities.sign_ups.domain.records import SignUp, StandInOffer
 from services.activities.sign_ups.operations import handovers
+from services.activities.sign_ups.operations.preparation import needs_approval
 from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.sign_up import (
-    SignUpRequest,
     get_shift_activity,
-    needs_approval,
     sign_up_in_transaction,
 )
+from services.activities.sign_ups.operations.sign_up_request import SignUpRequest
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.withdrawal import list_party
 from services.activities.sign_ups.store.changes import Change

@@ -1,6 +1,6 @@
 """Build the caller's request to stand in, for the pages and the API."""
 
-from services.activities.sign_ups.operations.sign_up import SignUpRequest
+from services.activities.sign_ups.operations.sign_up_request import SignUpRequest
 from services.activities.sign_ups.schemas import to_responses
 from shared.json_types import JsonDict
 from shared.web import current

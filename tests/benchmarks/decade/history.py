@@ -22,7 +22,8 @@ from services.activities.sign_ups.domain.attendance_payloads import attendance_d
 from services.activities.sign_ups.domain.payloads import sign_up_data
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.placement import build_sign_up
-from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
+from services.activities.sign_ups.operations.sign_up import sign_up
+from services.activities.sign_ups.operations.sign_up_request import SignUpRequest
 from services.activities.sign_ups.operations.waitlist import placement_notice
 from shared.contracts.activities import ActivityClosed, ActivityPublished, AttendanceRecorded
 from shared.contracts.activities_sign_ups import SignUpAccepted

@@ -10,8 +10,7 @@ hours, lasts 2 and has 3 places. ``scenario.row(n)`` is volunteer n's stored sig
 from functools import partial
 
 from services.activities.attendance.store.attendance import Attendance
-from services.activities.sign_ups.operations import placement
-from services.activities.sign_ups.operations import sign_up as signing_up
+from services.activities.sign_ups.operations import placement, single_sign_up
 from services.activities.sign_ups.store.bookings import Bookings
 from shared.ids import id_from
 from shared.storage.kernel import RESPONSES
@@ -95,7 +94,7 @@ def test_a_sign_up_that_cannot_be_stored_does_not_fail_the_others(service, monke
         row = build(*arguments)
         return row | ({"remind_at": object()} if row["volunteer_id"] == broken else {})
 
-    monkeypatch.setattr(signing_up, "build_sign_up", build_unstorable)
+    monkeypatch.setattr(single_sign_up, "build_sign_up", build_unstorable)
     responses = sign_up_together(service, shift_id, [first, broken, last])
     assert [response.status_code for response in responses] == [201, 500, 201]
     assert {row["volunteer_id"] for row in service.sign_ups()} == {first, last}

@@ -39,7 +39,8 @@ from services.activities.sign_ups.domain.intervals import (
 )
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.rules import AlreadySignedUp
-from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up_in_transaction
+from services.activities.sign_ups.operations.sign_up import sign_up_in_transaction
+from services.activities.sign_ups.operations.sign_up_request import SignUpRequest
 from shared.context import command_key
 from shared.contracts.activities import NameEntered, PersonEntered
 from shared.ids import id_from, new_id

@@ -14,7 +14,7 @@ from services.activities.sign_ups.domain.intervals import (
     check_not_own_attendance,
 )
 from services.activities.sign_ups.domain.rules import has_attendance
-from services.activities.sign_ups.operations.sign_up import SignUpRequest
+from services.activities.sign_ups.operations.sign_up_request import SignUpRequest
 from shared.security.api_keys import PermissionMissing
 from shared.security.auth import Identity
 from shared.storage.mongo import Document

@@ -18,7 +18,7 @@ from services.activities.attendance.operations.proofs import get_check_in_codes,
 from services.activities.context import Context
 from services.activities.sign_ups.domain.arrivals import arrival_state
 from services.activities.sign_ups.domain.eligibility import allows_joining
-from services.activities.sign_ups.operations.sign_up import PersonNotYet
+from services.activities.sign_ups.operations.sign_up_request import PersonNotYet
 from shared.ids import id_from
 from shared.refusal import TooMany
 

@@ -28,11 +28,8 @@ from services.activities.sign_ups.domain.records import Arrival, SignUp, WaitRea
 from services.activities.sign_ups.operations.arrivals import check_can_arrive
 from services.activities.sign_ups.operations.placement import build_sign_up
 from services.activities.sign_ups.operations.requirements import load_requirements
-from services.activities.sign_ups.operations.sign_up import (
-    SignUpRequest,
-    get_shift_activity,
-    sign_up,
-)
+from services.activities.sign_ups.operations.sign_up import get_shift_activity, sign_up
+from services.activities.sign_ups.operations.sign_up_request import SignUpRequest
 from shared.ids import new_id
 from shared.refusal import Conflict, Refusal
 

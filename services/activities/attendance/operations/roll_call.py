@@ -54,7 +54,8 @@ from services.activities.sign_ups.domain.intervals import (
     reopen_check_in,
 )
 from services.activities.sign_ups.domain.records import SignUp
-from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
+from services.activities.sign_ups.operations.sign_up import sign_up
+from services.activities.sign_ups.operations.sign_up_request import SignUpRequest
 from services.activities.sign_ups.operations.whereabouts import get_managed_sign_up, log_look_up
 from services.activities.store import Store
 from shared.ids import id_from, new_id

@@ -43,7 +43,8 @@ from services.activities.sign_ups.operations.form import (
     list_serving_children,
     may_hide_children,
 )
-from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
+from services.activities.sign_ups.operations.sign_up import sign_up
+from services.activities.sign_ups.operations.sign_up_request import SignUpRequest
 from services.activities.sign_ups.pages.labels import CONFIRMATIONS, can_check_in_or_out, state
 from services.activities.sign_ups.pages.next_step import NextStep, find_next_step
 from services.activities.sign_ups.pages.offers import Offers

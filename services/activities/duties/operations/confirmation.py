@@ -24,11 +24,9 @@ from services.activities.programme.operations.permissions import organiser_attri
 from services.activities.sign_ups.domain import rules
 from services.activities.sign_ups.domain.terminations import Termination
 from services.activities.sign_ups.operations import withdrawal
-from services.activities.sign_ups.operations.sign_up import (
-    SignUpRequest,
-    prepare_sign_ups,
-    save_prepared,
-)
+from services.activities.sign_ups.operations.preparation import prepare_sign_ups
+from services.activities.sign_ups.operations.sign_up import save_prepared
+from services.activities.sign_ups.operations.sign_up_request import SignUpRequest
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.waitlist import promote_next
 from services.activities.sign_ups.store.bookings import Bookings

@@ -20,15 +20,14 @@ from services.activities.programme.domain.records import Activity, Role, Shift
 from services.activities.sign_ups.domain import agreements, eligibility, families, questions, rules
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.terminations import VOLUNTEER, Termination, is_restorable
+from services.activities.sign_ups.operations.preparation import prepare_sign_ups
 from services.activities.sign_ups.operations.sign_up import (
-    SignUpRequest,
-    UnsavedSignUp,
     add_new_children,
     get_shift_activity,
-    prepare_sign_ups,
     promote_and_reload,
     save_prepared,
 )
+from services.activities.sign_ups.operations.sign_up_request import SignUpRequest, UnsavedSignUp
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.withdrawal import (
     check_deadline,

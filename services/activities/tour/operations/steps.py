@@ -18,7 +18,8 @@ from services.activities.programme.domain.records import Activity, required
 from services.activities.publishing.operations.cancellation import CancelActivity, cancel_activity
 from services.activities.publishing.operations.publication import PublishDraft, publish_draft
 from services.activities.sign_ups.domain.rules import has_attendance
-from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
+from services.activities.sign_ups.operations.sign_up import sign_up
+from services.activities.sign_ups.operations.sign_up_request import SignUpRequest
 from services.activities.tour.operations.progress import (
     Progress,
     Visit,
