@@ -26,7 +26,7 @@ from services.activities.programme.views import get_managed_activity, serialise_
 from services.activities.rosters.operations.rosters import RosterPage, read_roster_page
 from services.activities.rosters.schemas import RosterArgs
 from services.activities.settings import ActivitySettings
-from services.activities.sign_ups.operations.decisions import (
+from services.activities.sign_ups.operations.bulk_decisions import (
     VERDICTS,
     DecideSeveral,
     decide_several,
