@@ -5,8 +5,8 @@ from typing import Any
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate, validates_schema
 
-from services.activities.add_people.operations.admission import LineOutcome, PersonLine
 from services.activities.add_people.operations.entry import EnterPeople, enter_people
+from services.activities.add_people.operations.lines import LineOutcome, PersonLine
 from services.activities.add_people.schemas import MAX_PEOPLE
 from services.activities.context import Context
 from services.activities.sign_ups.domain.roster_rows import format_phone

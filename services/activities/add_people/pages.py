@@ -11,11 +11,8 @@ from datetime import date
 
 from flask import request
 
-from services.activities.add_people.operations.admission import (
-    LineOutcome,
-    PersonLine,
-    check_new_person,
-)
+from services.activities.add_people.operations.identification import check_new_person
+from services.activities.add_people.operations.lines import LineOutcome, PersonLine
 from services.activities.add_people.schemas import MAX_PEOPLE
 from services.activities.context import Context
 from services.activities.sign_ups.domain.eligibility import AgeUnknown

@@ -6,7 +6,7 @@ from typing import Any
 from flask_smorest import Blueprint
 from marshmallow import Schema, ValidationError, fields, validate, validates_schema
 
-from services.activities.add_people.operations.admission import PersonLine
+from services.activities.add_people.operations.lines import PersonLine
 from services.activities.back_entries.domain.lines import MAX_LINES, Line
 from services.activities.back_entries.operations.naming import WrittenLine
 from services.activities.back_entries.operations.sheets import Sheet, open_shift

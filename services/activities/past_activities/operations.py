@@ -8,7 +8,7 @@ from typing import Any
 from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
-from services.activities.add_people.operations.admission import PersonLine
+from services.activities.add_people.operations.lines import PersonLine
 from services.activities.back_entries.domain.lines import VOLUNTEER_ROLE, Line
 from services.activities.back_entries.operations.naming import WrittenLine
 from services.activities.back_entries.operations.trainees import Trainees

@@ -7,7 +7,7 @@ from flask_smorest import Blueprint
 from marshmallow import fields, validate, validates_schema
 
 from services.activities.add_people.api import EntriesAnswer, PersonInput, serialise_outcome
-from services.activities.add_people.operations.admission import PersonLine
+from services.activities.add_people.operations.lines import PersonLine
 from services.activities.context import Context
 from services.activities.sign_in_sheets.operations import (
     MAX_ROWS,

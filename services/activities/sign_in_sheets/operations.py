@@ -16,7 +16,8 @@ from itertools import groupby
 from typing import Any, TypedDict
 
 from services.activities.add_people.domain import LeftBeforeArrival
-from services.activities.add_people.operations.admission import Admission, LineOutcome, PersonLine
+from services.activities.add_people.operations.admission import Admission
+from services.activities.add_people.operations.lines import LineOutcome, PersonLine
 from services.activities.attendance.domain.roll_call import Outcome
 from services.activities.context import Context
 from services.activities.offline_roll_call.domain.roster_tokens import (

@@ -16,7 +16,7 @@ from zoneinfo import ZoneInfo
 
 from flask import Response, request
 
-from services.activities.add_people.operations.admission import LineOutcome, PersonLine
+from services.activities.add_people.operations.lines import LineOutcome, PersonLine
 from services.activities.add_people.pages import PeopleList, build_rows, read_people
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift

@@ -4,7 +4,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import partial
 
-from services.activities.add_people.operations.admission import Admission, LineOutcome, PersonLine
+from services.activities.add_people.operations.admission import Admission
+from services.activities.add_people.operations.lines import LineOutcome, PersonLine
 from services.activities.attendance.domain.roll_call import RollCallEntry
 from services.activities.attendance.operations.roll_call import Roll, call_roll
 from services.activities.context import Context

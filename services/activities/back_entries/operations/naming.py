@@ -10,7 +10,8 @@ from dataclasses import dataclass, replace
 
 from pymongo.client_session import ClientSession
 
-from services.activities.add_people.operations.admission import Admission, LineOutcome, PersonLine
+from services.activities.add_people.operations.admission import Admission
+from services.activities.add_people.operations.lines import LineOutcome, PersonLine
 from services.activities.back_entries.domain.lines import Line
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity

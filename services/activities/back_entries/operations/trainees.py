@@ -9,7 +9,7 @@ from collections.abc import Collection, Sequence
 
 from pymongo.client_session import ClientSession
 
-from services.activities.add_people.operations.admission import LineOutcome
+from services.activities.add_people.operations.lines import LineOutcome
 from services.activities.back_entries.domain import refusals
 from services.activities.back_entries.domain.lines import Problem
 from services.activities.back_entries.domain.places import has_attendance

@@ -25,7 +25,8 @@ from typing import Any
 
 from flask import Response, make_response, redirect, request
 
-from services.activities.add_people.operations.admission import LineOutcome, list_search_paths
+from services.activities.add_people.operations.identification import list_search_paths
+from services.activities.add_people.operations.lines import LineOutcome
 from services.activities.back_entries.domain.lines import (
     VOLUNTEER_ROLE,
     Line,

@@ -18,7 +18,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import NamedTuple
 
-from services.activities.add_people.operations.admission import LineOutcome
+from services.activities.add_people.operations.lines import LineOutcome
 from services.activities.back_entries.domain.lines import MAX_LINES
 from services.activities.back_entries.domain.places import Place
 from services.activities.back_entries.domain.records import SENT, SubmittedBatch

@@ -12,12 +12,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 
-from services.activities.add_people.operations.admission import (
-    LineOutcome,
-    PersonLine,
-    list_search_paths,
-)
 from services.activities.add_people.operations.entry import EnterPeople, enter_people
+from services.activities.add_people.operations.identification import list_search_paths
+from services.activities.add_people.operations.lines import LineOutcome, PersonLine
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Shift, counter_id

@@ -13,7 +13,7 @@ from dataclasses import dataclass, replace
 
 from flask import Response, make_response, redirect, request
 
-from services.activities.add_people.operations.admission import check_new_person
+from services.activities.add_people.operations.identification import check_new_person
 from services.activities.add_people.pages import REMEMBERED_NOTE, can_confirm_adult
 from services.activities.context import Context
 from services.activities.day.operations.day_list import Day, Search, get_day, read_list

@@ -2,8 +2,8 @@
 
 from flask import Response
 
-from services.activities.add_people.operations.admission import PersonLine
 from services.activities.add_people.operations.entry import EnterPeople, enter_people
+from services.activities.add_people.operations.lines import PersonLine
 from services.activities.context import Context
 from services.activities.schedule.pages.selection import PATHS
 from shared.pages import Form, Pages, done, t
