@@ -16,7 +16,7 @@ from urllib.parse import urlencode
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.rosters.pages.rosters import BASE_PATH as ROSTER_PATH
+from services.activities.rosters.pages.filters import BASE_PATH as ROSTER_PATH
 from services.activities.schedule.domain import ScheduledShift
 from services.activities.schedule.operations import read_day_names
 from services.activities.schedule.pages import grid

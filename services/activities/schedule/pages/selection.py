@@ -7,7 +7,7 @@ from urllib.parse import urlencode
 
 from flask import request
 
-from services.activities.rosters.pages.rosters import NotADay
+from services.activities.rosters.pages.filters import NotADay
 from services.activities.schedule.domain import ShiftFilter
 from shared.pages import t
 from shared.pages.words import on_day
