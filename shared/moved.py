@@ -14,6 +14,7 @@ from importlib.util import find_spec
 from types import CodeType, ModuleType
 
 MOVED: dict[str, tuple[str, ...]] = {
+    "services.activities.browsing.pages.public": ("services.activities.browsing.pages.activity",),
     "services.activities.credits": ("services.activities.credited_minutes",),
     "services.activities.domain.attendance": (
         "services.activities.sign_ups.domain.intervals",

@@ -13,8 +13,7 @@ from services.activities.attendance.api import check_ins
 from services.activities.attendance.api import joining as joining_api
 from services.activities.attendance.pages import arrivals, check_in, correction, dashboard, joining
 from services.activities.back_entries import api as back_entries_api
-from services.activities.browsing.pages import my_shifts
-from services.activities.browsing.pages import public as browsing_pages
+from services.activities.browsing.pages import activity, home, month, my_shifts, search
 from services.activities.bulletins import api as bulletins_api
 from services.activities.bulletins.pages import bulletin as bulletin_pages
 from services.activities.bulletins.pages import listing as bulletin_lists
@@ -181,12 +180,12 @@ def page_blueprints(context: Context) -> list[Pages]:
             list_work=partial(list_work, context=context),
         ),
         today_cards.pages(context),
-        browsing_pages.home_pages(context),
+        home.pages(context),
         news_pages.public_pages(context),
         news_pages.office_pages(context),
-        browsing_pages.search_pages(context),
-        browsing_pages.calendar_pages(context),
-        browsing_pages.activity_pages(context),
+        search.pages(context),
+        month.pages(context),
+        activity.pages(context),
         posters_pages.pages(context),
         my_shifts.pages(context),
         courses_pages.pages(context),

@@ -4,7 +4,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import groupby
 
-from services.activities.browsing.views import describe_dates, get_illustrations, list_coming_shifts
+from services.activities.browsing.views.cards import get_illustrations
+from services.activities.browsing.views.dates import describe_dates, list_coming_shifts
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, Shift
 from services.activities.programme.views import describe_location, get_visible_activity
