@@ -194,7 +194,7 @@ class ActivityBase(TypedDict, total=False):
     own_keys: list[str]  # set for this duty day alone, though equal to the duty's; see day_edits.py
     staffed_shift_ids: list[str]  # of a duty's day: the shifts that somebody attended
     summarised_revision: int  # made by an edit of its duty, which sent its own messages
-    exceptions: list[str]  # values edited in this week alone; see weekly_series.py
+    exceptions: list[str]  # values edited in this week alone; see series_edits.py
     before_series_edit: "ActivityChanges"  # previous values, for a retry of that command
     drafted_under: str  # id of the command that created it as one of several
     imported: dict[str, str | None]  # {source, id, job_id, key}; see import_export/domain

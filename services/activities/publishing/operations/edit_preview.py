@@ -13,7 +13,7 @@ from typing import TypedDict
 
 from services.activities.context import Context
 from services.activities.courses.operations.lessons import learners_to_enrol
-from services.activities.programme.domain import lifecycle, weekly_series
+from services.activities.programme.domain import lifecycle, series_edits
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.operations import series
 from services.activities.programme.operations.permissions import get_activity_in_scope
@@ -85,7 +85,7 @@ def preview_activity_edit(
     weeks = [validate_edit(old, message, context)]
     later_weeks = series.list_later_weeks(old, context.store) if whole_series else []
     for week in later_weeks:
-        edit = weekly_series.carry_over(message.fields, old, weeks[0], week, context.zone)
+        edit = series_edits.carry_over(message.fields, old, weeks[0], week, context.zone)
         change = ChangeActivity(week["_id"], week["revision"], edit.fields, message.by)
         with suppress(Refusal):  # that week would stay as it is
             message.by.must_reach("organiser", week["organisation_path"])

@@ -11,7 +11,7 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.programme.domain import lifecycle, validation, weekly_series
+from services.activities.programme.domain import lifecycle, series_edits, validation
 from services.activities.programme.domain.records import Activity, ActivityChanges, select_fields
 from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.programme.store.search import title_search_keys
@@ -66,7 +66,7 @@ def apply_change(
         return old
     new = validate_edit(old, message, context)
     if "exceptions" in old:
-        new["exceptions"] = weekly_series.exceptions_after(old, new, whole_series=whole_series)
+        new["exceptions"] = series_edits.exceptions_after(old, new, whole_series=whole_series)
     if old["status"] == "draft":
         changes = _changed_fields(old, new)
         announcement = None

@@ -16,7 +16,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.impacts.operations import measure_edits
-from services.activities.programme.domain import validation, weekly_series
+from services.activities.programme.domain import series_edits, validation, weekly_series
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.programme.operations.series import list_later_weeks
@@ -197,7 +197,7 @@ def change_series(message: ChangeActivity, *, context: Context) -> list[WeekOutc
         for later in list_later_weeks(old, context.store):
             week = context.store.activities.get(later["_id"], session) or later
             before, after = (_with_links_for(week, state, context) for state in (old, new))
-            edit = weekly_series.carry_over(message.fields, before, after, week, context.zone)
+            edit = series_edits.carry_over(message.fields, before, after, week, context.zone)
             change = ChangeActivity(week["_id"], week["revision"], edit.fields, message.by)
             try:
                 changed = apply_change(change, context, session, whole_series=True)

@@ -14,7 +14,7 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.programme.domain import weekly_series
+from services.activities.programme.domain import counterparts
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Activity, Role, Shift
 from services.activities.sign_ups.domain import agreements, eligibility, families, questions, rules
@@ -89,7 +89,7 @@ def _list_repeats(activity: Activity, shift: Shift, context: Context) -> list[Se
     return [
         SeriesDate(week, repeat)
         for week in series.list_activities(series.find_series_id(activity), activity["starts_at"])
-        if (repeat := weekly_series.find_repeated_shift(activity, shift, week, context.zone))
+        if (repeat := counterparts.find_repeated_shift(activity, shift, week, context.zone))
         and repeat["start"] > now
     ]
 
@@ -183,7 +183,7 @@ def _request_for(
 ) -> SignUpRequest:
     """Adapt the request to a date. It accepts that date's agreement only if it has this text."""
     agreement = agreements.get_agreement(date.activity)
-    repeat = weekly_series.find_repeated_role(role, date.shift)
+    repeat = counterparts.find_repeated_role(role, date.shift)
     if repeat is None:
         raise eligibility.UnknownRole()
     families.check_not_course(repeat)
