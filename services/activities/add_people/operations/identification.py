@@ -1,8 +1,8 @@
 """Work out whom each line of an organiser's list means.
 
 Existing volunteers are matched by name, phone or volunteer number. If a name only resembles a
-listed one, as 黄晓燕 does 黄小燕, the organiser is asked, and her answer is remembered. Anybody else
-is a new person, whom admission.py registers.
+listed one, as 黄晓燕 does 黄小燕, the organiser is asked, and her answer is remembered. Anybody
+else is a new person, whom admission.py registers.
 """
 
 from collections.abc import Sequence
