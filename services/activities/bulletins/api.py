@@ -135,12 +135,7 @@ def _respond(bulletin_id: str, context: Context) -> Tagged:
 
 def blueprint(context: Context) -> Blueprint:
     routes = Blueprint("bulletins", __name__, url_prefix=PREFIX, description="Bulletins (简报)")
-    _add_reading_routes(routes, context)
-    _add_writing_routes(routes, context)
-    return routes
 
-
-def _add_reading_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("")
     @allow("organiser")
     @routes.arguments(BulletinsArgs(), location="query")
@@ -165,8 +160,6 @@ def _add_reading_routes(routes: Blueprint, context: Context) -> None:
         """Download an issued bulletin as a Word file."""
         return docx_response(bulletin_id, context)
 
-
-def _add_writing_routes(routes: Blueprint, context: Context) -> None:
     def get_record(bulletin_id: str) -> Mapping[str, Any]:
         return get_bulletin(bulletin_id, current(), context)
 
@@ -217,3 +210,5 @@ def _add_writing_routes(routes: Blueprint, context: Context) -> None:
     def delete_bulletin(bulletin_id: str) -> None:
         """Delete a bulletin and free its number. Its news item stays."""
         operations.delete_bulletin(bulletin_id, current(), context=context)
+
+    return routes

@@ -32,23 +32,10 @@ ATTENDANCE_BADGES = {
 def pages(context: Context) -> Pages:
     routes = Pages("learning", __name__)
 
-    def render_page(form: Form) -> Response:
-        courses = courses_views.my_courses(
-            current().volunteer_id, context=context, now=context.clock()
-        )
-        return show(
-            "courses/my_courses.html",
-            title=t("我的课程", "My courses"),
-            courses=courses,
-            attendance_badges=ATTENDANCE_BADGES,
-            form=form,
-            status=form.status,
-        )
-
     @routes.get("/my/courses")
     @allow("volunteer")
     def show_my_courses() -> Response:
-        return render_page(Form())
+        return _render_my_courses(Form(), context)
 
     @routes.post("/my/courses/<string:activity_id>/leave")
     @allow("volunteer", provisional=True)
@@ -56,62 +43,35 @@ def pages(context: Context) -> Pages:
         form = Form()
         volunteer_id = current().volunteer_id
         if not form.attempt(lambda: leave_course(activity_id, volunteer_id, context=context)):
-            return render_page(form)
+            return _render_my_courses(form, context)
         count = len(form.result)
         en = agree(f"You have left the course: {count} lesson[s] cancelled.", count)
         return done("/my/courses", f"已退出课程，已取消{count}个课次的报名。", en)
 
-    _add_attendance_routes(routes, context)
-    return routes
-
-
-def _add_attendance_routes(routes: Pages, context: Context) -> None:
-    def render_page(activity_id: str, form: Form) -> Response:
-        activity = get_managed_activity(activity_id, current(), store=context.store)
-        sheet = courses_views.attendance_sheet(activity, context=context, now=context.clock())
-        return show_activity_tab(
-            "courses/lessons.html",
-            activity,
-            "lessons",
-            context,
-            status=form.status,
-            sheet=sheet,
-            days=[day(lesson["start"]) for lesson in sheet["lessons"]],
-            form=form,
-            attendance_badges=ATTENDANCE_BADGES,
-        )
-
-    def apply_correction(
-        operation: Callable[..., Any], activity_id: str, sign_up_id: str, zh: str, en: str
-    ) -> Response:
-        form = Form()
-        if not form.attempt(lambda: operation(sign_up_id, current(), context=context)):
-            return render_page(activity_id, form)
-        return done(f"/organise/{activity_id}/lessons", zh, en)
-
     @routes.get("/organise/<string:activity_id>/lessons")
     @allow("volunteer")
     def show_attendance_sheet(activity_id: str) -> Response:
-        return render_page(activity_id, Form())
+        return _render_lessons(activity_id, Form(), context)
 
     @routes.post("/organise/<string:activity_id>/lessons/<string:sign_up_id>/excuse")
     @allow("volunteer")
     def excuse_learner(activity_id: str, sign_up_id: str) -> Any:
-        return apply_correction(
-            excuse_absence, activity_id, sign_up_id, "已改为告假。", "Marked as excused."
+        return _correct(
+            excuse_absence, activity_id, sign_up_id, "已改为告假。", "Marked as excused.", context
         )
 
     @routes.post("/organise/<string:activity_id>/lessons/<string:sign_up_id>/was-there")
     @allow("volunteer")
     def record_present(activity_id: str, sign_up_id: str) -> Any:
-        return apply_correction(
-            record_learner_present, activity_id, sign_up_id, "已记为到课。", "Marked as present."
+        return _correct(
+            record_learner_present,
+            activity_id,
+            sign_up_id,
+            "已记为到课。",
+            "Marked as present.",
+            context,
         )
 
-    _add_export_routes(routes, context)
-
-
-def _add_export_routes(routes: Pages, context: Context) -> None:
     @routes.get("/organise/<string:activity_id>/lessons.xlsx")
     @allow("volunteer")
     def export_attendance(activity_id: str) -> Response:
@@ -135,6 +95,50 @@ def _add_export_routes(routes: Pages, context: Context) -> None:
         return download_response(
             workbook, "xlsx", f"{context.today:%Y%m%d}", ("学员花名册", "learners")
         )
+
+    return routes
+
+
+def _render_my_courses(form: Form, context: Context) -> Response:
+    courses = courses_views.my_courses(current().volunteer_id, context=context, now=context.clock())
+    return show(
+        "courses/my_courses.html",
+        title=t("我的课程", "My courses"),
+        courses=courses,
+        attendance_badges=ATTENDANCE_BADGES,
+        form=form,
+        status=form.status,
+    )
+
+
+def _render_lessons(activity_id: str, form: Form, context: Context) -> Response:
+    activity = get_managed_activity(activity_id, current(), store=context.store)
+    sheet = courses_views.attendance_sheet(activity, context=context, now=context.clock())
+    return show_activity_tab(
+        "courses/lessons.html",
+        activity,
+        "lessons",
+        context,
+        status=form.status,
+        sheet=sheet,
+        days=[day(lesson["start"]) for lesson in sheet["lessons"]],
+        form=form,
+        attendance_badges=ATTENDANCE_BADGES,
+    )
+
+
+def _correct(
+    operation: Callable[..., Any],
+    activity_id: str,
+    sign_up_id: str,
+    zh: str,
+    en: str,
+    context: Context,
+) -> Response:
+    form = Form()
+    if not form.attempt(lambda: operation(sign_up_id, current(), context=context)):
+        return _render_lessons(activity_id, form, context)
+    return done(f"/organise/{activity_id}/lessons", zh, en)
 
 
 def _export_row(learner: dict[str, Any]) -> list[object]:

@@ -155,17 +155,79 @@ class PicturePage(Input):
 def office_pages(context: Context) -> Pages:
     """Build the coordinators' pages. Only top-level coordinators can change images."""
     routes = Pages("front_office", __name__, url_prefix=BASE_PATH)
-    _add_overview_route(routes, context)
-    _add_news_routes(routes, context)
-    _add_image_route(routes, context)
-    return routes
 
-
-def _add_overview_route(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("coordinator")
     def show_overview() -> Response:
         return _render_overview(Form(), context)
+
+    @routes.route("/news", methods=["GET", "POST"])
+    @routes.route("/news/<string:news_id>", methods=["GET", "POST"])
+    @allow("coordinator")
+    def edit_news_item(news_id: str | None = None) -> Response:
+        """Create or edit a news item."""
+        return _edit_news_item(news_id, context)
+
+    @routes.post("/news/<string:news_id>/<any('back','again'):way>")
+    @allow("coordinator")
+    def withdraw_or_restore(news_id: str, way: str) -> Response:
+        set_news_withdrawn(news_id, way == "back", by=current(), context=context)
+        if way == "back":
+            undo = Undo(f"{BASE_PATH}/news/{news_id}/again")
+            return done(BASE_PATH, "新闻已撤回，首页不再显示。", "News item withdrawn.", undo=undo)
+        return done(BASE_PATH, "已恢复显示。", "News item restored.")
+
+    @routes.post("/pictures")
+    @allow("coordinator")
+    def update_picture() -> Response:
+        """Replace an image or restore the default."""
+        form = Form()
+
+        def act() -> None:
+            slot = form.load(PicturePage())["place"]
+            # "ours" is the name of the button that restores the default.
+            data = None if "ours" in request.form else _read_upload()
+            change_picture(slot, data, by=current(), context=context)
+
+        if form.attempt(act):
+            return done(BASE_PATH, "图片已更换。", "Image updated.")
+        return _render_overview(form, context)
+
+    return routes
+
+
+def _edit_news_item(news_id: str | None, context: Context) -> Response:
+    if news_id:
+        lock_for_edit(news_id)
+    news_item = context.store.news.get(news_id) if news_id else None
+    form = EditForm(news_item, record=news_item) if news_item else Form()
+
+    def act() -> str:
+        values: dict[str, Any] = form.load(NewsPage())
+        message = WriteNews(**values, picture=_read_upload(), news_id=news_id)
+        return write_news(message, by=current(), context=context)
+
+    if form.sent and form.attempt(act):
+        if _was_cleaned(form, context):
+            return done(
+                BASE_PATH,
+                "新闻已保存。文中的手机号、身份证号或不能公开的姓名已隐去，请查看。",
+                "News item saved. Some names or personal numbers in it were hidden.",
+            )
+        return done(
+            BASE_PATH,
+            "新闻已保存，将显示在首页。",
+            "News item saved. It will appear on the home page.",
+        )
+    return show(
+        "news/form.html",
+        title=t("发布新闻", "Add news item")
+        if news_item is None
+        else t("修改新闻", "Edit news item"),
+        status=form.status,
+        back=(BASE_PATH, t("首页和新闻", "News")),
+        form=form,
+    )
 
 
 def _render_overview(form: Form, context: Context) -> Response:
@@ -204,77 +266,11 @@ def _build_row(item: JsonDict, now: datetime) -> NewsRow:
     return NewsRow(item, badge, current().reaches("coordinator", item["organisation_path"]))
 
 
-def _add_news_routes(routes: Pages, context: Context) -> None:
-    @routes.route("/news", methods=["GET", "POST"])
-    @routes.route("/news/<string:news_id>", methods=["GET", "POST"])
-    @allow("coordinator")
-    def edit_news_item(news_id: str | None = None) -> Response:
-        """Create or edit a news item."""
-        if news_id:
-            lock_for_edit(news_id)
-        news_item = context.store.news.get(news_id) if news_id else None
-        form = EditForm(news_item, record=news_item) if news_item else Form()
-
-        def act() -> str:
-            values: dict[str, Any] = form.load(NewsPage())
-            message = WriteNews(**values, picture=_read_upload(), news_id=news_id)
-            return write_news(message, by=current(), context=context)
-
-        if form.sent and form.attempt(act):
-            if _was_cleaned(form, context):
-                return done(
-                    BASE_PATH,
-                    "新闻已保存。文中的手机号、身份证号或不能公开的姓名已隐去，请查看。",
-                    "News item saved. Some names or personal numbers in it were hidden.",
-                )
-            return done(
-                BASE_PATH,
-                "新闻已保存，将显示在首页。",
-                "News item saved. It will appear on the home page.",
-            )
-        return show(
-            "news/form.html",
-            title=t("发布新闻", "Add news item")
-            if news_item is None
-            else t("修改新闻", "Edit news item"),
-            status=form.status,
-            back=(BASE_PATH, t("首页和新闻", "News")),
-            form=form,
-        )
-
-    @routes.post("/news/<string:news_id>/<any('back','again'):way>")
-    @allow("coordinator")
-    def withdraw_or_restore(news_id: str, way: str) -> Response:
-        set_news_withdrawn(news_id, way == "back", by=current(), context=context)
-        if way == "back":
-            undo = Undo(f"{BASE_PATH}/news/{news_id}/again")
-            return done(BASE_PATH, "新闻已撤回，首页不再显示。", "News item withdrawn.", undo=undo)
-        return done(BASE_PATH, "已恢复显示。", "News item restored.")
-
-
 def _was_cleaned(form: Form, context: Context) -> bool:
     """Return whether the saved item differs from what the form submitted."""
     typed = form.load(NewsPage())
     saved = context.store.news.get(form.result) or typed
     return any(saved[name] != typed[name] for name in TEXT_FIELDS)
-
-
-def _add_image_route(routes: Pages, context: Context) -> None:
-    @routes.post("/pictures")
-    @allow("coordinator")
-    def update_picture() -> Response:
-        """Replace an image or restore the default."""
-        form = Form()
-
-        def act() -> None:
-            slot = form.load(PicturePage())["place"]
-            # "ours" is the name of the button that restores the default.
-            data = None if "ours" in request.form else _read_upload()
-            change_picture(slot, data, by=current(), context=context)
-
-        if form.attempt(act):
-            return done(BASE_PATH, "图片已更换。", "Image updated.")
-        return _render_overview(form, context)
 
 
 def _read_upload() -> bytes:

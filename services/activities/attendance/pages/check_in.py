@@ -67,63 +67,112 @@ class NotThere(Conflict):
 
 def pages(context: Context) -> Pages:
     routes = Pages("check_in", __name__, url_prefix="/c")
-    _add_code_routes(routes, context)
-    _add_scan_routes(routes, context)
-    _add_attendance_route(routes, context)
-    return routes
-
-
-def _add_code_routes(routes: Pages, context: Context) -> None:
-    def render_page(form: Form) -> Response:
-        store = context.store
-        now = context.clock()
-        rows = attendance_views.list_due_sign_ups(
-            current().volunteer_id, store=store, now=now, rules=get_check_in_rules(context.settings)
-        )
-        chosen = request.values.get("shift_id")
-        rows.sort(key=lambda row: row["shift_id"] != chosen)  # the chosen shift comes first
-        coming = None if rows else store.own_sign_ups.get_next(current().volunteer_id, now)
-        return show(
-            "attendance/code.html",
-            title=t("签到", "Check in"),
-            status=form.status,
-            form=form,
-            row=rows[0] if rows else None,
-            others=rows[1:],
-            is_leaving=bool(rows) and bool(rows[0]["open"] or rows[0]["end"] <= now),
-            by_location=bool(rows) and _allows_location(rows[0]["shift_id"], store),
-            state=state,
-            next=coming,
-            is_waiting=arrival_state(coming) == "waiting",
-        )
 
     @routes.get("")
     @allow("volunteer")
     def show_code_form() -> Response:
-        return render_page(Form())
+        return _render_code_page(Form(), context)
 
     @routes.post("/<any('in','out'):way>")
     @allow("volunteer", provisional=True)
     def submit_code(way: Action) -> Any:
-        form = Form()
-
-        def move() -> ScanResult | DoorTicket:
-            # The browser has sent her location instead of a code.
-            if "latitude" in request.form:
-                return _record_form(form, way, context)
-            claim = PresenceClaim(current().volunteer_id, by=current(), **form.load(DigitsInput()))
-            return record_digits(claim, way, context=context)
-
-        if not form.attempt(move):
-            return render_page(form)
-        if isinstance(form.result, DoorTicket):
-            return redirect(joining.joining_url(form.result, context), 303)
-        return _redirect_after(way, form.result)
+        return _submit_code(way, context)
 
     @routes.get("/<any('in','out'):way>")
     @allow("volunteer")
     def redirect_to_code_form(way: str) -> Any:
         return redirect("/c", 303)
+
+    @routes.get("/<string(minlength=7):token>")
+    @allow("public")
+    def show_scan(token: str) -> Any:
+        if current_or_none() is None:
+            return joining.redirect_visitor(token, context)
+        return _render_scan_page(token, Form(), context)
+
+    @routes.post("/<string(minlength=7):token>/<any('in','out'):way>")
+    @allow("volunteer", provisional=True)
+    def submit_scanned_code(token: str, way: Action) -> Any:
+        form = Form()
+        if form.attempt(lambda: _record_scan(form, way, context)):
+            return _redirect_after(way, form.result)
+        return _render_scan_page(token, form, context)
+
+    @routes.get("/<string(minlength=7):token>/<any('in','out'):way>")
+    @allow("volunteer")
+    def redirect_to_scan(token: str, way: str) -> Any:
+        return redirect(f"/c/{token}", 303)
+
+    @routes.get("/attendances/<string:sign_up_id>")
+    @allow("volunteer")
+    def show_attendance(sign_up_id: str) -> Any:
+        """Show the volunteer's check-in time, her completed attendance or her wait at the door."""
+        return _render_attendance(sign_up_id, context)
+
+    return routes
+
+
+def _submit_code(way: Action, context: Context) -> Any:
+    form = Form()
+
+    def record() -> ScanResult | DoorTicket:
+        # The browser has sent her location instead of a code.
+        if "latitude" in request.form:
+            return _record_form(form, way, context)
+        claim = PresenceClaim(current().volunteer_id, by=current(), **form.load(DigitsInput()))
+        return record_digits(claim, way, context=context)
+
+    if not form.attempt(record):
+        return _render_code_page(form, context)
+    if isinstance(form.result, DoorTicket):
+        return redirect(joining.joining_url(form.result, context), 303)
+    return _redirect_after(way, form.result)
+
+
+def _render_attendance(sign_up_id: str, context: Context) -> Any:
+    store = context.store
+    sign_up = sign_ups_views.get_own_sign_up(sign_up_id, current().volunteer_id, store=store)
+    if arrival_state(sign_up) == "waiting":
+        return joining.render_waiting(sign_up, context)
+    totals = attendance_views.summarise_attendance(sign_up)
+    if not totals.intervals and not sign_up["open"]:
+        if sign_up.get("arrival"):  # that page says what became of her wait
+            return redirect(f"/my/shifts/{sign_up_id}", 303)
+        raise NotThere()
+    is_checked_in = bool(sign_up["open"])
+    return show(
+        "attendance/attendance.html",
+        title=t("您已签到", "You are checked in")
+        if is_checked_in
+        else t("您已签退", "You've checked out"),
+        sign_up=sign_up,
+        totals=totals,
+        method_labels=METHOD_LABELS,
+    )
+
+
+def _render_code_page(form: Form, context: Context) -> Response:
+    store = context.store
+    now = context.clock()
+    rows = attendance_views.list_due_sign_ups(
+        current().volunteer_id, store=store, now=now, rules=get_check_in_rules(context.settings)
+    )
+    chosen = request.values.get("shift_id")
+    rows.sort(key=lambda row: row["shift_id"] != chosen)  # the chosen shift comes first
+    coming = None if rows else store.own_sign_ups.get_next(current().volunteer_id, now)
+    return show(
+        "attendance/code.html",
+        title=t("签到", "Check in"),
+        status=form.status,
+        form=form,
+        row=rows[0] if rows else None,
+        others=rows[1:],
+        is_leaving=bool(rows) and bool(rows[0]["open"] or rows[0]["end"] <= now),
+        by_location=bool(rows) and _allows_location(rows[0]["shift_id"], store),
+        state=state,
+        next=coming,
+        is_waiting=arrival_state(coming) == "waiting",
+    )
 
 
 def _record_form(form: Form, action: Action, context: Context) -> ScanResult:
@@ -148,28 +197,6 @@ def _record_scan(form: Form, action: Action, context: Context) -> ScanResult:
 def _allows_location(shift_id: str, store: Store) -> bool:
     activity = store.activities.get_by_shift(shift_id)
     return bool(activity and activity["check_in"]["location"])
-
-
-def _add_scan_routes(routes: Pages, context: Context) -> None:
-    @routes.get("/<string(minlength=7):token>")
-    @allow("public")
-    def show_scan(token: str) -> Any:
-        if current_or_none() is None:
-            return joining.redirect_visitor(token, context)
-        return _render_scan_page(token, Form(), context)
-
-    @routes.post("/<string(minlength=7):token>/<any('in','out'):way>")
-    @allow("volunteer", provisional=True)
-    def submit_scanned_code(token: str, way: Action) -> Any:
-        form = Form()
-        if form.attempt(lambda: _record_scan(form, way, context)):
-            return _redirect_after(way, form.result)
-        return _render_scan_page(token, form, context)
-
-    @routes.get("/<string(minlength=7):token>/<any('in','out'):way>")
-    @allow("volunteer")
-    def redirect_to_scan(token: str, way: str) -> Any:
-        return redirect(f"/c/{token}", 303)
 
 
 def _render_scan_page(token: str, form: Form, context: Context) -> Response:
@@ -238,32 +265,6 @@ def _find_visitors_ticket(context: Context) -> DoorTicket | None:
         return None
     row = context.store.sign_ups.get_for_shift(ticket.shift_id, current().volunteer_id)
     return ticket if joining.needs_joining(row) or arrival_state(row) else None
-
-
-def _add_attendance_route(routes: Pages, context: Context) -> None:
-    @routes.get("/attendances/<string:sign_up_id>")
-    @allow("volunteer")
-    def show_attendance(sign_up_id: str) -> Any:
-        """Show the volunteer's check-in time, her completed attendance or her wait at the door."""
-        store = context.store
-        sign_up = sign_ups_views.get_own_sign_up(sign_up_id, current().volunteer_id, store=store)
-        if arrival_state(sign_up) == "waiting":
-            return joining.render_waiting(sign_up, context)
-        totals = attendance_views.summarise_attendance(sign_up)
-        if not totals.intervals and not sign_up["open"]:
-            if sign_up.get("arrival"):  # that page says what became of her wait
-                return redirect(f"/my/shifts/{sign_up_id}", 303)
-            raise NotThere()
-        is_checked_in = bool(sign_up["open"])
-        return show(
-            "attendance/attendance.html",
-            title=t("您已签到", "You are checked in")
-            if is_checked_in
-            else t("您已签退", "You've checked out"),
-            sign_up=sign_up,
-            totals=totals,
-            method_labels=METHOD_LABELS,
-        )
 
 
 def _redirect_after(way: Action, result: ScanResult) -> Any:

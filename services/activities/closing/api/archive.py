@@ -131,11 +131,6 @@ def blueprint(context: Context) -> Blueprint:
         response = serialise_activity(activity, context.store)
         return response, 200, etag(response)
 
-    _add_co_hosts_route(routes, context)
-    return routes
-
-
-def _add_co_hosts_route(routes: Blueprint, context: Context) -> None:
     @routes.put("/<string:activity_id>/co-hosts")
     @allow("organiser")
     @routes.arguments(CoHostsInput())
@@ -146,3 +141,5 @@ def _add_co_hosts_route(routes: Blueprint, context: Context) -> None:
         activity = save_co_hosts(activity_id, body["co_hosts"], current(), context=context)
         response = serialise_activity(activity, context.store)
         return response, 200, etag(response)
+
+    return routes

@@ -30,13 +30,7 @@ from shared.web.revisions import lock_for_edit
 def pages(context: Context) -> Pages:
     """Build the pages for the activity's person in charge, organisers and coordinators."""
     routes = Pages("archive", __name__, url_prefix="/organise")
-    _add_read_routes(routes, context)
-    _add_upload_route(routes, context)
-    _add_edit_routes(routes, context)
-    return routes
 
-
-def _add_read_routes(routes: Pages, context: Context) -> None:
     store = context.store
 
     @routes.get("/<string:activity_id>/archive")
@@ -68,8 +62,6 @@ def _add_read_routes(routes: Pages, context: Context) -> None:
         response.make_conditional(request)
         return response
 
-
-def _add_upload_route(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/photos")
     @allow("volunteer")
     def upload_photos(activity_id: str) -> Any:
@@ -81,6 +73,41 @@ def _add_upload_route(routes: Pages, context: Context) -> None:
         if number == 1:
             return done(url, "照片已添加。", "Photo added.")
         return done(url, f"{number}张照片已添加。", f"{number} photos added.")
+
+    @routes.post("/<string:activity_id>/reopen")
+    @allow("organiser")
+    def reopen_closed_activity(activity_id: str) -> Response:
+        reopen_activity(activity_id, current(), context=context)
+        url = f"/organise/{activity_id}/summary"
+        return done(url, "已撤销结项，改好后请重新结项。", "Reopened. Close it again when done.")
+
+    @routes.post("/<string:activity_id>/photos/<string:photo_id>/remove")
+    @allow("volunteer")
+    def delete_photo(activity_id: str, photo_id: str) -> Any:
+        remove_photo(activity_id, photo_id, current(), context=context)
+        url = f"/organise/{activity_id}/summary#photos"
+        return done(url, "照片已删除。", "Photo deleted.")
+
+    @routes.post("/<string:activity_id>/photos/<string:photo_id>/about")
+    @allow("volunteer")
+    def edit_caption(activity_id: str, photo_id: str) -> Any:
+        return _edit_caption(activity_id, photo_id, context)
+
+    return routes
+
+
+def _edit_caption(activity_id: str, photo_id: str, context: Context) -> Any:
+    lock_for_edit(photo_id)
+    photo = closing_views.get_archive_photo(activity_id, photo_id, current(), store=context.store)
+    form = summary.caption_form(photo, sent=True)
+
+    def save_caption() -> Any:
+        return describe_photo(activity_id, photo_id, _read_caption(), current(), context=context)
+
+    if not form.attempt(save_caption):
+        return summary.render_page(activity_id, context, form=form)
+    url = f"/organise/{activity_id}/summary#photos"
+    return done(url, "说明已保存。", "Caption saved.")
 
 
 def _save_uploads(activity_id: str, form: Form, context: Context) -> int:
@@ -113,38 +140,3 @@ def _read_caption() -> str:
     """Return the submitted caption. Raises ValidationError."""
     values = PhotoForm(only=("about",)).load({"about": request.form.get("about", "")})
     return str(values["about"])
-
-
-def _add_edit_routes(routes: Pages, context: Context) -> None:
-    @routes.post("/<string:activity_id>/reopen")
-    @allow("organiser")
-    def reopen_closed_activity(activity_id: str) -> Response:
-        reopen_activity(activity_id, current(), context=context)
-        url = f"/organise/{activity_id}/summary"
-        return done(url, "已撤销结项，改好后请重新结项。", "Reopened. Close it again when done.")
-
-    @routes.post("/<string:activity_id>/photos/<string:photo_id>/remove")
-    @allow("volunteer")
-    def delete_photo(activity_id: str, photo_id: str) -> Any:
-        remove_photo(activity_id, photo_id, current(), context=context)
-        url = f"/organise/{activity_id}/summary#photos"
-        return done(url, "照片已删除。", "Photo deleted.")
-
-    @routes.post("/<string:activity_id>/photos/<string:photo_id>/about")
-    @allow("volunteer")
-    def edit_caption(activity_id: str, photo_id: str) -> Any:
-        lock_for_edit(photo_id)
-        photo = closing_views.get_archive_photo(
-            activity_id, photo_id, current(), store=context.store
-        )
-        form = summary.caption_form(photo, sent=True)
-
-        def save_caption() -> Any:
-            return describe_photo(
-                activity_id, photo_id, _read_caption(), current(), context=context
-            )
-
-        if not form.attempt(save_caption):
-            return summary.render_page(activity_id, context, form=form)
-        url = f"/organise/{activity_id}/summary#photos"
-        return done(url, "说明已保存。", "Caption saved.")

@@ -36,9 +36,66 @@ from shared.web.revisions import lock_for_edit
 def pages(context: Context) -> Pages:
     """Build the pages. A person in charge without a role can do everything except close."""
     routes = Pages("closing", __name__, url_prefix="/organise")
-    _add_closing_routes(routes, context)
-    _add_co_hosts_route(routes, context)
+
+    @routes.get("/<string:activity_id>/summary")
+    @allow("volunteer")
+    def show_summary(activity_id: str) -> Any:
+        return render_page(activity_id, context)
+
+    @routes.post("/<string:activity_id>/close")
+    @allow("volunteer")
+    def submit_closing(activity_id: str) -> Any:
+        """Save the results and, unless the user chose only to save, close the activity."""
+        return _submit_closing(activity_id, context)
+
+    @routes.post("/<string:activity_id>/summary")
+    @allow("volunteer")
+    def summarise(activity_id: str) -> Any:
+        form, revision = _submitted_archive_form(activity_id, context)
+
+        def save_summary() -> Any:
+            text = form.load(SummaryInput(partial=True)).get("summary", "")
+            return save_activity_summary(
+                SaveSummary(activity_id, text, current(), revision), context=context
+            )
+
+        if not form.attempt(save_summary):
+            return render_page(activity_id, context, form=form)
+        return done(f"/organise/{activity_id}/summary#summary", "总结已保存。", "Summary saved.")
+
+    @routes.post("/<string:activity_id>/co-hosts")
+    @allow("organiser")
+    def name_co_hosts(activity_id: str) -> Any:
+        lock_for_edit(activity_id)
+        activity = get_managed_activity(activity_id, current(), store=context.store)
+        form = _co_hosts_form(activity, sent=True)
+
+        def save() -> Activity:
+            names = form.load(CoHostsInput())["co_hosts"]
+            return save_co_hosts(activity_id, names, current(), context=context)
+
+        if not form.attempt(save):
+            return render_page(activity_id, context, form=form)
+        return done(f"/organise/{activity_id}/summary", "协办单位已保存。", "Co-hosts saved.")
+
     return routes
+
+
+def _submit_closing(activity_id: str, context: Context) -> Any:
+    form, revision = _submitted_archive_form(activity_id, context)
+    # "count" is the value of the button that saves without closing.
+    save_only = request.form.get("do") == "count"
+    if not form.attempt(lambda: _save_or_close(form, activity_id, revision, save_only, context)):
+        return render_page(activity_id, context, form=form)
+    url = f"/organise/{activity_id}"
+    if not save_only:
+        return done(f"{url}/archive", "已结项，档案如下。", "Activity closed and archived.")
+    closed = form.result["status"] == "closed"
+    has_summary = "summary" in request.form
+    url += "/archive" if closed and not has_summary else "/summary"
+    if has_summary:
+        return done(url, "已保存。", "Saved.")
+    return done(url, "成果已保存。", "Results saved.")
 
 
 def render_page(activity_id: str, context: Context, *, form: Form | None = None) -> Response:
@@ -81,23 +138,6 @@ def _co_hosts_form(activity: Activity, *, sent: bool = False) -> EditForm:
     return EditForm({"co_hosts": names}, record=activity, sent=sent)
 
 
-def _add_co_hosts_route(routes: Pages, context: Context) -> None:
-    @routes.post("/<string:activity_id>/co-hosts")
-    @allow("organiser")
-    def name_co_hosts(activity_id: str) -> Any:
-        lock_for_edit(activity_id)
-        activity = get_managed_activity(activity_id, current(), store=context.store)
-        form = _co_hosts_form(activity, sent=True)
-
-        def save() -> Activity:
-            names = form.load(CoHostsInput())["co_hosts"]
-            return save_co_hosts(activity_id, names, current(), context=context)
-
-        if not form.attempt(save):
-            return render_page(activity_id, context, form=form)
-        return done(f"/organise/{activity_id}/summary", "协办单位已保存。", "Co-hosts saved.")
-
-
 def _archive_form(activity: Activity, *, sent: bool = False) -> EditForm:
     """Build the form for summary and results."""
     results = activity.get("results")
@@ -113,50 +153,6 @@ def _submitted_archive_form(activity_id: str, context: Context) -> tuple[EditFor
     lock_for_edit(activity_id)
     activity = get_managed_activity(activity_id, current(), store=context.store)
     return _archive_form(activity, sent=True), activity["revision"]
-
-
-def _add_closing_routes(routes: Pages, context: Context) -> None:
-
-    @routes.get("/<string:activity_id>/summary")
-    @allow("volunteer")
-    def show_summary(activity_id: str) -> Any:
-        return render_page(activity_id, context)
-
-    @routes.post("/<string:activity_id>/close")
-    @allow("volunteer")
-    def submit_closing(activity_id: str) -> Any:
-        """Save the results and, unless the user chose only to save, close the activity."""
-        form, revision = _submitted_archive_form(activity_id, context)
-        # "count" is the value of the button that saves without closing.
-        save_only = request.form.get("do") == "count"
-        if not form.attempt(
-            lambda: _save_or_close(form, activity_id, revision, save_only, context)
-        ):
-            return render_page(activity_id, context, form=form)
-        url = f"/organise/{activity_id}"
-        if not save_only:
-            return done(f"{url}/archive", "已结项，档案如下。", "Activity closed and archived.")
-        closed = form.result["status"] == "closed"
-        has_summary = "summary" in request.form
-        url += "/archive" if closed and not has_summary else "/summary"
-        if has_summary:
-            return done(url, "已保存。", "Saved.")
-        return done(url, "成果已保存。", "Results saved.")
-
-    @routes.post("/<string:activity_id>/summary")
-    @allow("volunteer")
-    def summarise(activity_id: str) -> Any:
-        form, revision = _submitted_archive_form(activity_id, context)
-
-        def save_summary() -> Any:
-            text = form.load(SummaryInput(partial=True)).get("summary", "")
-            return save_activity_summary(
-                SaveSummary(activity_id, text, current(), revision), context=context
-            )
-
-        if not form.attempt(save_summary):
-            return render_page(activity_id, context, form=form)
-        return done(f"/organise/{activity_id}/summary#summary", "总结已保存。", "Summary saved.")
 
 
 def _has_no_results(form: Form, activity_id: str, context: Context) -> bool:

@@ -99,31 +99,12 @@ def pages(context: Context) -> Pages:
         get_day(shift_id, current(), context=context)
         return make_response(redirect(day_url(shift_id, _read_search())))
 
-    _add_actions(routes, context)
-    return routes
-
-
-def _add_actions(routes: Pages, context: Context) -> None:
     @routes.post("/roll")
     @routes.post("/walk-in")
     @allow("volunteer")
     def check_in_or_out(shift_id: str) -> Response:
         """Check one volunteer in or out. If her role is full, ask whether to exceed it."""
-        form = Form()
-        is_full = False
-
-        def act() -> None:
-            nonlocal is_full
-            calls = [RollCallEntry(**form.load(CallInput()))]
-            [outcome] = call_roll(Roll(shift_id, calls, current()), context=context)
-            is_full = isinstance(outcome.refusal, ShiftFull)
-            if outcome.refusal:
-                raise outcome.refusal
-
-        form.attempt(act)
-        is_out = form.value("action") == "out"
-        notice = ("已签退。", "Checked out.") if is_out else ("已签到。", "Checked in.")
-        return _respond(shift_id, form, notice, context, is_full=is_full)
+        return _check_in_or_out(shift_id, context)
 
     @routes.post("/roll/undo")
     @allow("volunteer")
@@ -139,30 +120,56 @@ def _add_actions(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def check_in_all(shift_id: str) -> Response:
         """Check in everyone who has not come yet."""
-        form = Form()
-        if not form.attempt(lambda: check_in_everyone(shift_id, current(), context=context)):
-            return render_day(shift_id, form, context)
-        at = form.result.at
-        url = f"/onsite/{shift_id}"
-        undo = Undo(f"{url}/everyone/undo", {"at": at.isoformat()}) if at else None
-        return done(url, *_describe_arrivals(form.result), undo=undo)
+        return _check_in_all(shift_id, context)
 
     @routes.post("/everyone/undo")
     @allow("volunteer")
     def undo_check_in_all(shift_id: str) -> Response:
         """Undo "everyone is here"."""
-        form = Form()
+        return _undo_check_in_all(shift_id, context)
 
-        def act() -> int:
-            at = UndoEveryoneInput().load({"at": form.value("at")})["at"]
-            return undo_everyone(shift_id, at, current(), context=context)
+    return routes
 
-        if not form.attempt(act):
-            return render_day(shift_id, form, context)
-        count = form.result
-        return done(
-            f"/onsite/{shift_id}", f"已撤销{count}人的签到。", f"Check-ins undone: {count}."
-        )
+
+def _check_in_or_out(shift_id: str, context: Context) -> Response:
+    form = Form()
+    is_full = False
+
+    def act() -> None:
+        nonlocal is_full
+        calls = [RollCallEntry(**form.load(CallInput()))]
+        [outcome] = call_roll(Roll(shift_id, calls, current()), context=context)
+        is_full = isinstance(outcome.refusal, ShiftFull)
+        if outcome.refusal:
+            raise outcome.refusal
+
+    form.attempt(act)
+    is_out = form.value("action") == "out"
+    notice = ("已签退。", "Checked out.") if is_out else ("已签到。", "Checked in.")
+    return _respond(shift_id, form, notice, context, is_full=is_full)
+
+
+def _check_in_all(shift_id: str, context: Context) -> Response:
+    form = Form()
+    if not form.attempt(lambda: check_in_everyone(shift_id, current(), context=context)):
+        return render_day(shift_id, form, context)
+    at = form.result.at
+    url = f"/onsite/{shift_id}"
+    undo = Undo(f"{url}/everyone/undo", {"at": at.isoformat()}) if at else None
+    return done(url, *_describe_arrivals(form.result), undo=undo)
+
+
+def _undo_check_in_all(shift_id: str, context: Context) -> Response:
+    form = Form()
+
+    def act() -> int:
+        at = UndoEveryoneInput().load({"at": form.value("at")})["at"]
+        return undo_everyone(shift_id, at, current(), context=context)
+
+    if not form.attempt(act):
+        return render_day(shift_id, form, context)
+    count = form.result
+    return done(f"/onsite/{shift_id}", f"已撤销{count}人的签到。", f"Check-ins undone: {count}.")
 
 
 def day_url(shift_id: str, search: Search) -> str:
