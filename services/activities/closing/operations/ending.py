@@ -15,6 +15,7 @@ from pymongo.client_session import ClientSession
 from services.activities.closing.domain import attendance
 from services.activities.closing.domain import ending as rules
 from services.activities.closing.domain.attendance import Outcome, Times
+from services.activities.closing.domain.undoing import restore_attendance
 from services.activities.closing.operations.archive import archive_changes
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
@@ -223,7 +224,7 @@ def undo_ending(activity_id: str, by: Identity, *, context: Context) -> Activity
             ending["ending_id"], by.volunteer_id, ending["at"], now, context.zone, new_id
         )
         outcomes = [
-            attendance.restore_attendance(row, ending, terms)
+            restore_attendance(row, ending, terms)
             # A limit of 0 reads them all.
             for row in context.store.endings.list_expected(ended_ids, 0, session)
         ]

@@ -9,7 +9,7 @@ from typing import Any
 
 from flask import Response, request
 
-from services.activities.closing.domain.attendance import has_edits
+from services.activities.closing.domain.undoing import has_edits
 from services.activities.closing.operations.archive import AddPhoto, add_photo
 from services.activities.closing.operations.ending import (
     end_activity,
