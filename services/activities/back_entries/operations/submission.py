@@ -12,13 +12,13 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from posixpath import commonpath
+from typing import NamedTuple
 
 from pymongo.client_session import ClientSession
 
 from services.activities.back_entries.domain import refusals
 from services.activities.back_entries.domain.lines import (
     MAX_LINES,
-    Checked,
     Line,
     LineChecker,
     PastShift,
@@ -26,6 +26,7 @@ from services.activities.back_entries.domain.lines import (
     list_service_roles,
 )
 from services.activities.back_entries.domain.records import SENT, Statement, SubmittedBatch
+from services.activities.back_entries.domain.resubmission import keep_first_status, list_superseded
 from services.activities.back_entries.domain.shift_moves import list_waiting_moves
 from services.activities.back_entries.operations.following import update_sign_ups
 from services.activities.back_entries.operations.naming import Naming, WrittenLine
@@ -72,6 +73,12 @@ class NewActivity:
     activity: Activity
     insert: Callable[[ClientSession], None]
     has_photos: bool = False  # they are proof of the hours too
+
+
+class _CheckedLines(NamedTuple):
+    lines: list[Line]  # valid, and without repeats
+    checker: LineChecker
+    earlier: list[Statement]  # of other batches, about the same people or shifts
 
 
 class LinesRefused(Invalid):
@@ -145,11 +152,11 @@ class PreparedBatch:
             # With the locks held, plain reads see every batch that names one of these people.
             if original := store.back_entries.get_batch(self._id):
                 return original
-            checker, earlier, checked = self._check()
+            checked = self._check()
             if self._new_activity:
                 self._new_activity.insert(session)
             self.naming.register(session)
-            return self._store(checked.lines, checker, earlier, session)
+            return self._save(checked, session)
 
         batch = store.back_entries.get_batch(self._id)
         if batch is None:
@@ -174,8 +181,8 @@ class PreparedBatch:
                 log_look_up(ids, "search", filters, self._activity, by, self._context)
             raise
 
-    def _check(self) -> tuple[LineChecker, list[Statement], Checked]:
-        """Return the checker, these people's earlier statements and the valid lines, or raise."""
+    def _check(self) -> _CheckedLines:
+        """Check every line, and raise LinesRefused with all their problems."""
         context = self._context
         store = context.store
         ids = self._list_people_ids()
@@ -205,7 +212,7 @@ class PreparedBatch:
             raise refusals.AlreadyRecorded
         if present_ids := {line.volunteer_id for line in checked.lines if not line.is_absent}:
             self._require_proof(present_ids)
-        return checker, statements, checked
+        return _CheckedLines(checked.lines, checker, earlier=statements)
 
     def _require_proof(self, present_ids: set[str]) -> None:
         """Require a reason or a photo. Somebody who approves her own hours must give a reason."""
@@ -230,13 +237,8 @@ class PreparedBatch:
         submission = self._submission
         return submission.decides_alone and is_alone(submission.by, self._path, self._context)
 
-    def _store(
-        self,
-        lines: list[Line],
-        checker: LineChecker,
-        earlier: list[Statement],
-        session: ClientSession,
-    ) -> SubmittedBatch:
+    def _save(self, checked: _CheckedLines, session: ClientSession) -> SubmittedBatch:
+        lines, checker, earlier = checked
         context = self._context
         statements = self._build_statements(lines, checker)
         present = [
@@ -256,7 +258,7 @@ class PreparedBatch:
             "revision": 0,
         }
         new_statements = [statement for _, statement in statements]
-        _keep_first_status(new_statements, earlier)
+        keep_first_status(new_statements, earlier)
         events = []
         if present:
             data = self._build_event(batch, present, checker)
@@ -266,7 +268,7 @@ class PreparedBatch:
                 statement["state"] = "approved"
         context.store.back_entries.add_batch(batch, events, session)
         context.store.back_entries.delete_statements(
-            _list_superseded(earlier, new_statements), session
+            list_superseded(earlier, new_statements), session
         )
         context.store.back_entries.add_statements(new_statements, session)
         update_sign_ups(new_statements, context, session)
@@ -334,7 +336,8 @@ class PreparedBatch:
 
 def build_line_data(key: str, line: Line, past: PastShift, row: SignUp | None) -> JsonDict:
     """Build a line of the event. ``row`` is the sign-up that has the person's role, if any."""
-    activity, shift, _ = past
+    activity = past.activity
+    shift = past.shift
     check_in_at, check_out_at = line.interval(shift)
     return {
         "back_entry_id": key,
@@ -362,35 +365,3 @@ def find_common_path(shifts: Mapping[str, PastShift], by: Identity) -> str:
     if common == "/" or not by.reaches("organiser", common):
         raise refusals.NoCommonOrganisation
     return common
-
-
-def _keep_first_status(statements: Sequence[Statement], earlier: Sequence[Statement]) -> None:
-    """Make each statement return to the status from before any batch, not to an earlier batch's."""
-    first_statuses = {
-        (statement["shift_id"], statement["volunteer_id"]): statement["was"]
-        for statement in earlier
-        if statement["state"] == "approved" and "was" in statement
-    }
-    for statement in statements:
-        if "was" in statement:
-            statement["was"] = first_statuses.get(
-                (statement["shift_id"], statement["volunteer_id"]), statement["was"]
-            )
-
-
-def _list_superseded(earlier: Sequence[Statement], statements: Sequence[Statement]) -> list[str]:
-    """Return the ids of the statements that these replace.
-
-    Those are the same person's statements that were not approved, and whatever a returned batch
-    left in the form for the same shifts. An approved statement stays, because its batch can still
-    be reversed.
-    """
-    seats = {(statement["shift_id"], statement["volunteer_id"]) for statement in statements}
-    shift_ids = {statement["shift_id"] for statement in statements}
-    ids = []
-    for statement in earlier:
-        is_same_seat = (statement["shift_id"], statement["volunteer_id"]) in seats
-        is_leftover = statement["state"] == "returned" and statement["shift_id"] in shift_ids
-        if (is_same_seat and statement["state"] != "approved") or is_leftover:
-            ids.append(statement["_id"])
-    return ids
