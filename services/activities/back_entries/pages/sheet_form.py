@@ -1,7 +1,6 @@
 """Read the marks that an organiser made on a sheet, and keep the problems beside them.
 
-The sheet is the form for recording attendance after a shift. A "place" is one row of it: one person
-at one shift. Its fields end in its key, K:
+Each of the sheet's places is one person at one shift. Its fields end in its key, K:
 
 came.K        ticked if the person attended
 by.K          the name of a stand-in who came instead

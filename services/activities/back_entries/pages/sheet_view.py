@@ -1,16 +1,11 @@
 """The view model of a sheet: each place with its label, its fields' values and its problem.
 
-The sheet is the form on which an organiser records attendance afterwards, and a batch is one
-submission of it. A "place" is one person at one shift. It is "open" (editable), "attended",
-"pending" (submitted) or "coming" (not editable yet). Only ``MAX_LINES`` places are shown as open,
-which is the most that a batch can have; the rest are shown as "coming".
+Only ``MAX_LINES`` places are shown as open, which is the most that a batch can have; the rest are
+shown as "coming".
 
 Building a ``SheetView`` also adds the lines' problems to the form's errors.
 
-A place's form fields end in its key: ``came`` (the tick), ``by`` (a stand-in's name), ``from`` and
-``to`` (times), ``later`` (leave undecided) and ``sure`` (confirm somebody who has since been
-suspended, left or died). Its ``statement`` is what an earlier batch said about it. A batch is SENT
-until the hours service answers, and ``decides_alone`` if its submitter also approves it.
+sheet_form.py lists a place's form fields.
 """
 
 from collections import Counter
