@@ -36,19 +36,6 @@ def dashboard_pages(context: Context) -> Pages:
     return routes
 
 
-def check_in_phase(shift: ShiftOverview, now: datetime) -> str:
-    """Return a shift's check-in phase: cancelled, early (not yet open), open, over (check-out only)
-    or closed.
-    """
-    if shift["cancelled"] is not None:
-        return "cancelled"
-    if now < shift["opens_at"]:
-        return "early"
-    if now < shift["end"]:
-        return "open"
-    return "over" if now <= shift["closes_at"] else "closed"
-
-
 def screen_pages(context: Context) -> Pages:
     """Build the pages. The person displaying a code cannot check in with it."""
     routes = Pages("screen", __name__, url_prefix="/onsite")
