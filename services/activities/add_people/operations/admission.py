@@ -17,7 +17,7 @@ from services.activities.add_people.operations.identification import PersonFinde
 from services.activities.add_people.operations.lines import LineOutcome, PersonLine
 from services.activities.attendance.domain.check_in_rules import check_in_refusal
 from services.activities.attendance.operations.proofs import get_check_in_rules
-from services.activities.attendance.operations.roll_call import log_search
+from services.activities.attendance.operations.walk_ins import log_search
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, counter_id
 from services.activities.sign_ups.domain.intervals import (

@@ -11,7 +11,8 @@ from urllib.parse import urlencode
 from flask import Response, make_response, redirect, request
 
 from services.activities.attendance.domain.roll_call import RollCallEntry
-from services.activities.attendance.operations.roll_call import Roll, UndoCall, call_roll, undo_call
+from services.activities.attendance.operations.roll_call import Roll, call_roll
+from services.activities.attendance.operations.roll_call_undo import UndoCall, undo_call
 from services.activities.attendance.schemas import CallInput
 from services.activities.context import Context
 from services.activities.day.operations.day_list import Day, Person, Search, get_day, read_list

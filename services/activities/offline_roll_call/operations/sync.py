@@ -15,7 +15,7 @@ from services.activities.attendance.domain.check_in_rules import NotSignedUp, sh
 from services.activities.attendance.domain.codes import read_with_any_key
 from services.activities.attendance.domain.roll_call import Outcome, RollCallEntry, refused_outcome
 from services.activities.attendance.operations.proofs import get_check_in_rules
-from services.activities.attendance.operations.roll_call import resolve_roll_call
+from services.activities.attendance.operations.walk_ins import resolve_roll_call
 from services.activities.context import Context
 from services.activities.offline_roll_call.domain.personal_codes import (
     PersonalCodeNotOurs,
