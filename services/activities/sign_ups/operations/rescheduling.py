@@ -7,13 +7,11 @@ A sign-up holds copies of its shift's details, and its *target* is the values th
 now. Moving a shift from 9:00 to 10:00 first moves the busy times, and then updates each sign-up and
 notifies its volunteer.
 
-A learner has a sign-up for each lesson of a course, but gets one message. So
-``lessons_per_notification`` maps the id of her first sign-up to the number of lessons, and the
-other ids to 0, which means no message. An event marked ``summarised`` is published without a
-message, because another message covers it.
+A learner has a sign-up for each lesson of a course, but gets one message. An event marked
+``summarised`` is published without a message, because another message covers it.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from functools import reduce
 from typing import Any
@@ -22,31 +20,23 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.programme.domain import courses, lifecycle
-from services.activities.programme.domain.records import Activity, required
+from services.activities.programme.domain.records import Activity
 from services.activities.programme.store.series import series_of
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.settings import ActivitySettings
-from services.activities.sign_ups.domain import edit_effects, enrolment, families, payloads, rules
+from services.activities.sign_ups.domain import edit_effects, enrolment, payloads
 from services.activities.sign_ups.domain.intervals import close_interval_early
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
-from services.activities.sign_ups.domain.stand_ins import renewed_offer
-from services.activities.sign_ups.domain.terminations import (
-    ACTIVITY,
-    FAMILY,
-    LEAVING,
-    Termination,
-    final_fields,
-    restored_fields,
+from services.activities.sign_ups.operations.cancelled_shifts import (
+    cancel_rows,
+    is_summarised,
+    restore_rows,
 )
-from services.activities.sign_ups.operations.guardians import find_guardian
 from services.activities.sign_ups.operations.series_notices import combine_notices
-from services.activities.sign_ups.operations.sign_up import EVENTS
 from services.activities.sign_ups.operations.waitlist import (
     placement_notice,
     promote_waitlisted,
 )
-from services.activities.sign_ups.operations.withdrawal import end_sign_up
-from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.sign_ups.store.changes import Change
 from services.activities.sign_ups.store.sign_ups import LONGEST_SHIFT
 from services.activities.store import Store
@@ -56,8 +46,6 @@ from shared.refusal import Changed
 
 BATCH_SIZE = 200
 _ROUNDS_WITHOUT_PROGRESS = 20
-Rows = Sequence[tuple[SignUp, SignUpChanges]]
-"""Pairs of a sign-up and its target field values."""
 People = Mapping[str, VolunteerReplica]
 
 
@@ -72,7 +60,8 @@ def reschedule_sign_ups(activity_id: str, *, context: Context) -> None:
         rows = context.store.sign_up_sync.list_outdated([activity], BATCH_SIZE)
         if not rows:
             break
-        if len(dates := _list_dates(activity, context)) > 1 or courses.lessons(activity):
+        dates = _list_dates(activity, context)
+        if len(dates) > 1 or courses.lessons(activity):
             saved_count = _update_series(dates, context)
         else:
             people = _move_busy_times(rows, dates, context.store)
@@ -101,7 +90,7 @@ def recount(activity_id: str, store: Store) -> None:
 
 def _list_dates(activity: Activity, context: Context) -> list[Activity]:
     """Return the activity with the dates of its series that may have changed with it."""
-    if _is_summarised(activity):
+    if is_summarised(activity):
         return [activity]
     since = context.clock() - LONGEST_SHIFT
     dates = [activity, *context.store.series.list_activities(series_of(activity), since)]
@@ -147,8 +136,8 @@ def _build_changes(
         by_outcome.setdefault(outcome, []).append((row, target))
     cancelled = by_outcome.get(edit_effects.CANCELLED, [])
     restored = by_outcome.get(edit_effects.RESTORED, [])
-    changes = [*_cancel_rows(cancelled, activity, context.store, now)]
-    changes += _restore_rows(restored, activity, context, now)
+    changes = [*cancel_rows(cancelled, activity, context.store, now)]
+    changes += restore_rows(restored, activity, context, now)
     updated = by_outcome.get(edit_effects.UPDATED, [])
     lesson_counts = enrolment.lessons_per_notification(
         row for row, target in updated if edit_effects.affects_all_lessons(row, target)
@@ -157,11 +146,6 @@ def _build_changes(
         lessons = lesson_counts.get(row["_id"], 1)
         changes.append(_update_row(row, target, lessons, people, activity, now, context.settings))
     return changes
-
-
-def _is_summarised(activity: Activity) -> bool:
-    """Return whether the latest change was an edit of its duty, which has notified everyone."""
-    return activity.get("summarised_revision") == activity["revision"]
 
 
 def _target_fields(row: SignUp, activity: Activity, settings: ActivitySettings) -> SignUpChanges:
@@ -194,115 +178,15 @@ def _move_busy_times(
     """Move the volunteers' busy times to the new shift times and return the updated volunteers."""
     ids = {row["volunteer_id"] for row in rows if row["status"] == "accepted"}
     people = store.people.get_many(ids)
-    moved = {
-        key: busy
-        for key, person in people.items()
-        if (busy := reduce(edit_effects.reschedule_busy_times, activities, person["busy"]))
-        != person["busy"]
-    }
+    moved = {}
+    for key, person in people.items():
+        busy = reduce(edit_effects.reschedule_busy_times, activities, person["busy"])
+        if busy != person["busy"]:
+            moved[key] = busy
     if not moved:
         return people
     store.people.replace_busy_times((people[key], busy) for key, busy in moved.items())
     return store.people.get_many(ids)
-
-
-def _cancel_rows(rows: Rows, activity: Activity, store: Store, now: datetime) -> Iterable[Change]:
-    """Yield changes that cancel the sign-ups and check volunteers out at the cancellation time.
-
-    Busy times are freed first, so that an interrupted run still finds the sign-ups.
-    """
-    store.people.remove_busy_times((row["volunteer_id"], row["_id"]) for row, _ in rows)
-    lessons = enrolment.lessons_per_notification(row for row, _ in rows)
-    for row, _ in rows:
-        shift = lifecycle.find_shift(activity, row["shift_id"])
-        reason, since = edit_effects.get_cancellation(activity, shift) or ("", None)
-        termination = Termination(
-            "cancelled", ACTIVITY, reason, is_summarised=_is_summarised(activity)
-        )
-        yield end_sign_up(
-            row,
-            termination,
-            now,
-            at=since,
-            lessons=lessons[row["_id"]],
-            extra_fields={"activity_revision": activity["revision"]},
-        )
-
-
-def _restore_rows(
-    rows: Rows, activity: Activity, context: Context, now: datetime
-) -> Iterable[Change]:
-    """Yield changes that restore active volunteers' sign-ups after a cancellation is undone.
-
-    A volunteer who has since taken a clashing shift keeps both and is asked to choose. A family
-    stays cancelled if one of its members is no longer active. So does a child who would be alone.
-    ``final_fields`` records that cause (FAMILY, or LEAVING for an inactive volunteer), after which
-    nothing restores the sign-up.
-    """
-    restorable: list[tuple[SignUp, SignUpChanges]] = []
-    for row, target in rows:
-        guardian = _find_guardian(row, context.store)
-        if guardian is None or _is_family_incomplete(row, context.store):
-            yield Change(row, {**target, **final_fields(row, FAMILY)}, now)
-        else:
-            restorable.append((row, {**target, **guardian}))
-    rows = restorable
-    accepted = [
-        (row, target) for row, target in rows if required(row["ended"])["was"] == "accepted"
-    ]
-    entries = [
-        (row["volunteer_id"], rules.busy_entry({**row, **target})) for row, target in accepted
-    ]
-    context.store.people.add_busy_times(entries)
-    people = context.store.people.get_many({row["volunteer_id"] for row, _ in rows})
-    previous_rows: Iterable[SignUp] = (
-        {**row, "status": required(row["ended"])["was"]} for row, _ in rows
-    )
-    lessons = enrolment.lessons_per_notification(previous_rows, by_status=True)
-    for row, target in rows:
-        person = people.get(row["volunteer_id"])
-        if person is None or person["status"] != "active":
-            yield Change(row, {**target, **final_fields(row, LEAVING)}, now)
-            continue
-        previous_status = required(row["ended"])["was"]
-        fields: SignUpChanges = {**target, **restored_fields(row), "bound_at": now}
-        # A new ``bound_at`` would close her offer of the place to a stand-in. Keep that offer open
-        # if the shift's times are the same.
-        fields |= renewed_offer(row, fields)
-        after: SignUp = {**row, **fields}
-        extra: dict[str, Any] = {
-            "restored": True,
-            **edit_effects.overlap_event_data(after, target, person),
-        }
-        if previous_status == "waitlisted":
-            extra["position"] = context.store.sign_up_sync.waitlist_position(after)
-        if _is_summarised(activity) and not edit_effects.has_own_restoration_notice(row):
-            extra["summarised"] = True
-        lesson_count = lessons[row["_id"]]
-        extra |= {"lessons": lesson_count} if lesson_count > 1 else {}
-        notice = placement_notice(
-            EVENTS[previous_status], after, activity, context.settings, person["busy"], **extra
-        )
-        yield Change(row, fields, now, notice if lesson_count else None)
-
-
-def _find_guardian(row: SignUp, store: Store) -> SignUpChanges | None:
-    """Return the guardian's fields to save, or None if a restored child would be alone.
-
-    An empty result allows the restoration and changes no guardian.
-    """
-    if not families.needs_guardian(row):
-        return {}
-    status = required(row["ended"])["was"]
-    return store.transaction(lambda session: find_guardian(row, status, Bookings(store, session)))
-
-
-def _is_family_incomplete(row: SignUp, store: Store) -> bool:
-    if not row.get("guardian_id"):
-        return False
-    family = store.sign_ups.list_family(row)
-    people = store.people.get_many(member["volunteer_id"] for member in family)
-    return any(person["status"] != "active" for person in people.values())
 
 
 def _update_row(
@@ -331,7 +215,7 @@ def _update_row(
         person = people.get(row["volunteer_id"])
         extra: dict[str, Any] = edit_effects.overlap_event_data(row, target, person)
         extra |= {"lessons": lessons} if lessons > 1 else {}
-        extra |= {"summarised": True} if _is_summarised(activity) else {}
+        extra |= {"summarised": True} if is_summarised(activity) else {}
         after: SignUp = {**row, **fields, "open": None if interval else row["open"]}
         busy = person["busy"] if person else ()
         notice = placement_notice(
