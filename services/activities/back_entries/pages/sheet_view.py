@@ -29,7 +29,7 @@ from services.activities.back_entries.pages.sheet_form import (
 )
 from services.activities.context import Context
 from services.activities.day.operations.pasted_list import SKIP, EntryDecision, PastedLine
-from services.activities.day.pages.paste import Row, build_row
+from services.activities.day.pages.pasted_rows import Row, build_row
 from services.activities.programme.domain.records import Shift
 from services.activities.sign_ups.domain.intervals import interval_minutes
 from services.activities.sign_ups.domain.records import BACK_ENTRY
