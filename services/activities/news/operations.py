@@ -47,9 +47,9 @@ def write_news(command: WriteNews, *, by: Identity, context: Context) -> str:
     """
     store = context.store.news
     now = context.clock()
-    # ``resize_photo`` returns (JPEG, dimensions). "picture" is the input field that its errors
-    # name.
-    picture = resize_photo(command.picture, LONGEST_SIDE, "picture")[0] if command.picture else None
+    picture = None
+    if command.picture:
+        picture, _dimensions = resize_photo(command.picture, LONGEST_SIDE, field="picture")
     if command.news_id:
         before = _get_editable_news(command.news_id, by, context)
     else:

@@ -92,8 +92,7 @@ def print_sheet(
     access = authorise_roster(criteria, identity, context=context)
     rows = context.store.on_site.list_for_print(shift_id, _STATUSES, MAX_SHEET_ROWS)
     form = PAPER if printed else "page"
-    # The 0 counts unmasked phones: the sheet has only their last digits.
-    log_roster_access(criteria, access, identity, form, len(rows), 0, context)
+    log_roster_access(criteria, access, identity, form, len(rows), whole_phones=0, context=context)
     shown = context.store.people.shareable_names(
         [row["volunteer_id"] for row in rows], context.today
     )

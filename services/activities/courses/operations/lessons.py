@@ -173,8 +173,8 @@ def excuse_absence(sign_up_id: str, by: Identity, *, context: Context) -> SignUp
     row = get_absent_sign_up(sign_up_id, by, context=context)
     if is_retry(row):
         return row
-    # There is no status "excused": a withdrawn lesson is shown as that. "organiser" is who did it.
-    fields = termination_fields(row, Termination("withdrawn", "organiser", cause="excuse"))
+    # There is no status "excused": a withdrawn lesson is shown as that.
+    fields = termination_fields(row, Termination("withdrawn", by="organiser", cause="excuse"))
     return context.store.sign_ups.apply(Change(row, fields, context.clock()))
 
 

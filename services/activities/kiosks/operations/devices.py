@@ -60,8 +60,7 @@ def add_kiosk(place_id: str, name: str, by: Identity, *, context: Context) -> Ki
     kiosk_id = command_id()
     if venue := store.copies.case(place_id):
         by.must_reach("organiser", venue["organisation_path"])
-    # The () allows no venue of a higher organisation, and "place_id" is the field to blame.
-    check_case(venue, [PLACE], by.paths("organiser"), (), "place_id")
+    check_case(venue, [PLACE], by.paths("organiser"), lineage=(), field="place_id")
     key = context.settings.code_keys[0]
     store.kiosks.insert_if_missing(
         {

@@ -209,8 +209,8 @@ def _save_dates(
         dates = counts.pop(key, 0)  # 0 after the first, which sends no message
         if dates > 1:
             pending.extra["dates"] = dates
-        # The second argument counts a course's lessons. Here it is 1 for a message and 0 for none.
-        rows.append(save_prepared(pending, min(dates, 1), context, bookings))
+        lessons = 1 if dates else 0  # 0 sends no message
+        rows.append(save_prepared(pending, lessons, context, bookings))
     return rows
 
 

@@ -82,8 +82,8 @@ def _note(row: SignUp, now: datetime) -> str:
     if row["status"] == "accepted" and row["start"] - now <= _COUNTDOWN:
         # Negating before and after the floor division rounds up: 61 seconds are 2 minutes.
         return t("还有 %s", "in %s") % minutes(-((now - row["start"]) // timedelta(minutes=1)))
-    # ``state`` returns the status's label and its badge colour.
-    return str(state(row)[0])
+    label, _colour = state(row)
+    return str(label)
 
 
 def _link(stage: Stage, row: SignUp) -> tuple[str, str]:
