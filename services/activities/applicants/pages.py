@@ -198,7 +198,6 @@ def render_page(activity_id: str, form: Form, context: Context) -> Response:
         running=running,
         # The time until which the last edit of the activity can be undone.
         undo_deadline=undo_deadline(record, now) if manages else None,
-        # ``needs_somebody`` means that the activity needs a new person in charge.
         can_take_over=activity["needs_somebody"] and manages and not has_ended,
         labels=labels,
     )

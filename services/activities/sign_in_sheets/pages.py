@@ -131,7 +131,6 @@ def pages(context: Context) -> Pages:
                 for role in _find_shift(shift_id, store).get("roles", ())
             ],
             form=form,
-            # "repeated" means that the attendance was already recorded.
             number=sum(entry.status in ("done", "repeated") for entry in entries),
             errors=[
                 (form.value(f"name.{key}"), entry.refusal.text(language()))

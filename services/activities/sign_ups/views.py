@@ -102,7 +102,6 @@ def _deadline_and_conflict(
     settings: ActivitySettings,
 ) -> _DeadlineAndConflict:
     """Return the cancellation deadline and any conflicting shift."""
-    # ``busy`` holds the times of the shifts that the volunteer is booked for.
     busy = people.get(row["volunteer_id"], {"busy": ()})["busy"]
     until = rules.withdraw_until(activity, row, settings.withdrawal_grace, busy)
     live = row["status"] == "accepted" and row["end"] > now

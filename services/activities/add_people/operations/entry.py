@@ -46,7 +46,6 @@ class EnterPeople:
 def enter_people(message: EnterPeople, *, context: Context) -> list[LineOutcome]:
     """Return one outcome per line, in order. Raises NoSuchShift, OutOfScope."""
     activity = get_managed_activity_by_shift(message.shift_id, message.by, context.store)
-    # ``key`` is set if the caller is a program with an API key.
     if message.here and message.by.key and "attendance:write" not in message.by.key.permissions:
         raise PermissionMissing(field="here", permission="attendance:write")
     admission = Admission(activity, message.shift_id, message.by, context, dry_run=message.dry_run)

@@ -229,7 +229,6 @@ class People(TypedReplica[VolunteerReplica]):
             person = people.get(row["person_in_charge_id"], {"name": "", "phone": None})
             name = person["name"]
             # ``contact`` is the activity's public number, which stays unless it is her own.
-            # ``charge_ended`` means that she lost the role through which she was in charge.
             phone = row["contact"] or person["phone"]
             is_gone = person.get("status", "active") != "active" or row.get("charge_ended")
             if is_gone or ("_id" in person and is_left_off(person, left_off_ids)):

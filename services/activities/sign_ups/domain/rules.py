@@ -202,7 +202,6 @@ def was_added_by_organiser(row: SignUp) -> bool:
     """Return whether an organiser, not the volunteer or her guardian, put her on this shift."""
     # ``signed_up_by`` keeps its id when profiles are merged, so earlier ids count too:
     # ``guardian_origin`` for the guardian, ``merged_from`` and ``originals`` for the volunteer.
-    # ``answered_by`` is a guardian who filled in the form.
     family = (row.get("guardian_id"), row.get("guardian_origin"), row.get("answered_by"))
     merged = (original["origin"] for original in row.get("originals", ()))
     own = (row.get("volunteer_id"), row.get("merged_from"), *merged)

@@ -135,7 +135,6 @@ class Change:
                 continue
             # A merge of profiles, or its undo, moved the interval here unchanged.
             state = {"attendance_id": key, "void": interval["void"], "revision": revision}
-            # ``reassignments`` counts how often merges have moved each attendance.
             data = {**reference_data(after), **state, "reassignments": after["reassignments"][key]}
             yield outbox_entry(AttendanceReassigned, after["_id"], data, at=self.at)
 
