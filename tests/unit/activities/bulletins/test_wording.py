@@ -54,7 +54,7 @@ def test_title_that_is_a_sentence_is_the_headline():
             {
                 "dates": ["2026-12-30"],
                 "day_part": "morning",
-                "place": "广场",
+                "location": "广场",
                 "co_hosts": ["乙", "丙"],
             },
             "12月30日上午，甲联合乙、丙在广场开展义诊活动。",
