@@ -29,7 +29,7 @@ from shared.exports.web import download
 from shared.imports import pages as imports
 from shared.imports.display import PEOPLE_IMPORT
 from shared.imports.importer import Importer
-from shared.imports.page_config import Begin
+from shared.imports.page_config import Begin, ImportPageConfig, Sequel
 from shared.imports.review.bar import Declaration
 from shared.pages import Bilingual, Form, Pages, show, t
 from shared.storage.mongo import Document
@@ -143,8 +143,8 @@ def pages(context: Context) -> list[Pages]:
 
     def configure(
         factory: Callable[[Context], Importer], href: str, title: Bilingual
-    ) -> imports.ImportPageConfig:
-        return imports.ImportPageConfig(
+    ) -> ImportPageConfig:
+        return ImportPageConfig(
             partial(factory, context),
             href,
             title,
@@ -168,7 +168,7 @@ def pages(context: Context) -> list[Pages]:
         declarations=list_declarations,
         lists_people=True,
         templates="import_export/people",
-        sequel=imports.Sequel(hours, _CONTINUE, earlier_hours_pages.name_source, has_durations),
+        sequel=Sequel(hours, _CONTINUE, earlier_hours_pages.name_source, has_durations),
     )
     others = (
         configure(OrganisationImporter, "/office/organisations/import", _ORGANISATIONS),

@@ -54,6 +54,7 @@ from shared.cases.fields import Options
 from shared.cases.forms import CaseForms
 from shared.cases.pages import CasePages
 from shared.imports import pages as imports
+from shared.imports.page_config import ImportPageConfig
 from shared.json_types import JsonDict
 from shared.pages import Bilingual, Form, Pages, t, words
 from shared.pages.form_data import load_query
@@ -229,13 +230,13 @@ def pages(context: Context) -> Pages:
 
 
 def import_pages(context: Context) -> Pages:
-    def configure(register_id: str) -> imports.ImportPageConfig:
+    def configure(register_id: str) -> ImportPageConfig:
         by = current()
         url = f"{REGISTERS_URL}/{register_id}"
         importer = open_importer(register_id, by, context)
         title = importer.register["title"]
         paths = entry_paths(importer.register, by, "coordinator", context)
-        return imports.ImportPageConfig(
+        return ImportPageConfig(
             new_importer=partial(RowImporter, importer.register, context),
             href=f"{url}/import",
             title=Bilingual(f"导入{title}", f"Import into {title}"),

@@ -83,17 +83,18 @@ def _judge_date(
 def _judge_yes_or_no(pair: NamePair, texts: Sequence[str]) -> Likeness | None:
     """Judge by the heading, since every such column has the same values."""
     has_answers = mostly(texts, lambda text: find_option(text, pair.column))
-    is_negated = bool(re.search("[未不非]", pair.column_name)) != bool(
-        re.search("[未不非]", pair.heading_name)
-    )
+    is_negated = _has_negation(pair.column_name) != _has_negation(pair.heading_name)
     if pair.is_equal or (pair.is_contained and has_answers and not is_negated):
         return Likeness(Certainty.SURE, 5 + 3 * pair.is_equal)
     if not has_answers or is_negated:
         return None
-    is_worded = mostly(
-        texts, lambda text: pair.column_name in words.unify(text)
-    )  # 状态: 已结清, 未结清
+    # The cells may say what the heading does not: 已结清 (repaid) under 状态 (status).
+    is_worded = mostly(texts, lambda text: pair.column_name in words.unify(text))
     return Likeness(Certainty.LIKELY if is_worded else Certainty.UNKNOWN, pair.shared_words)
+
+
+def _has_negation(name: str) -> bool:
+    return bool(re.search("[未不非]", name))
 
 
 def _judge_choice(pair: NamePair, texts: Sequence[str]) -> Likeness | None:
@@ -139,10 +140,8 @@ def _guess_text_certainty(
     if words.VILLAGE.fullmatch(pair.column_name):
         has_villages = mostly(texts, lambda text: level_of(text) == "village")
         return Certainty.LIKELY if has_villages else None
-    if {
-        column_meaning,
-        heading_meaning,
-    } == _ACCOUNTS and pair.shared_words:  # 走访内容 for 走访情况
+    meanings = {column_meaning, heading_meaning}
+    if meanings == _ACCOUNTS and pair.shared_words:  # 走访内容 for 走访情况
         return Certainty.LIKELY
     if column_meaning in words.PEOPLE or heading_meaning in words.PEOPLE:
         is_possible = column_meaning in words.PEOPLE and holds_names(texts)
@@ -172,7 +171,5 @@ def _is_detail(pair: NamePair, column_meaning: str, heading_meaning: str) -> boo
     short, long = sorted((pair.column_name, pair.heading_name), key=len)
     if column_meaning == heading_meaning or long.endswith((short, f"{short}姓名", f"{short}名称")):
         return False
-    return bool(column_meaning and heading_meaning) or not {
-        column_meaning,
-        heading_meaning,
-    }.isdisjoint(("phone", "place", *words.PEOPLE))
+    meanings = {column_meaning, heading_meaning}
+    return all(meanings) or not meanings.isdisjoint(("phone", "place", *words.PEOPLE))

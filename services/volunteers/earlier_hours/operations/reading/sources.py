@@ -246,11 +246,11 @@ class SourceFinder:
         self._layout.propose(question._replace(options=[present, *question.options[1:]]))
 
     def _is_settled(self, rival: Heading) -> bool:
-        """Check for hours that were not served, only assigned, or those of a whole group."""
-        is_assigned = "recognised" in self._used.values() and "报" in rival.name
+        """Check for hours that were not served, only reported, or those of a whole group."""
+        is_self_reported = "recognised" in self._used.values() and "报" in rival.name
         is_groups = self._findings.is_per_person and self._meanings[rival].is_total
         is_unserved = NOT_SERVED.search(rival.name) or DEDUCTED.search(rival.name)
-        return is_assigned or is_groups or bool(is_unserved)
+        return is_self_reported or is_groups or bool(is_unserved)
 
     def _span_ways(self) -> Iterator[Way]:
         """Yield the ways to read times of day: all spans added up, and then each span alone."""

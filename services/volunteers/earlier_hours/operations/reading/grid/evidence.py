@@ -21,9 +21,9 @@ MONEY = re.compile(
 SCORE = re.compile(
     r"(?:折[算合]|绩效|系数|权重|量化|评[级定比]|[总均加扣减打折计核评效]分|[算合]值)(?:[(（]\w{1,2}[)）])?$"
 )
-# Matches "申报时长" (assigned hours); not "审核时长" (approved hours).
-ASSIGNED = re.compile("[申自上填]报|申请")
-# Matches "审核时长" (approved hours); not "申报时长" (assigned hours).
+# Matches "申报时长" (self-reported hours); not "审核时长" (approved hours).
+SELF_REPORTED = re.compile("[申自上填]报|申请")
+# Matches "审核时长" (approved hours); not "申报时长" (self-reported hours).
 APPROVED = re.compile("[认核审]定|[审复]核|核[准实]|确认|批准")
 
 

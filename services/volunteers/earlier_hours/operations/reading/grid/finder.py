@@ -17,8 +17,8 @@ from services.volunteers.earlier_hours.operations.reading.findings import Slot, 
 from services.volunteers.earlier_hours.operations.reading.grid.candidates import CandidateTest
 from services.volunteers.earlier_hours.operations.reading.grid.evidence import (
     APPROVED,
-    ASSIGNED,
     HOUR_KINDS,
+    SELF_REPORTED,
     GridEvidence,
 )
 from services.volunteers.earlier_hours.operations.reading.grid.selection import HoursSelector
@@ -108,7 +108,7 @@ class GridFinder:
         return served
 
     def _prefer_approved(self) -> None:
-        """Propose the approved hours where the only others are the assigned ones."""
+        """Propose the approved hours where the only others are the self-reported ones."""
         timed = [
             h for h, m in self.meanings.items() if TIME_WORD.search(h.label) and not m.is_dated
         ]
@@ -121,12 +121,12 @@ class GridFinder:
             ]
         if len(timed) != 2:
             return
-        for approved, assigned in (timed, timed[::-1]):  # either column may come first
+        for approved, self_reported in (timed, timed[::-1]):  # either column may come first
             is_approved = APPROVED.match(approved.label) or _APPROVED_BY.fullmatch(approved.label)
-            if is_approved and ASSIGNED.search(assigned.label):
+            if is_approved and SELF_REPORTED.search(self_reported.label):
                 self._layout.assign(approved, "recognised")
                 if not self._layout.is_chosen(approved):
-                    self._layout.covered.add(assigned.name)
+                    self._layout.covered.add(self_reported.name)
 
     def _offer_absences(self) -> None:
         """Offer to read a word such as 假 as no hours. Otherwise its row is refused."""

@@ -4,10 +4,10 @@ from collections.abc import Sequence
 
 from services.volunteers.earlier_hours.operations.reading.grid.evidence import (
     APPROVED,
-    ASSIGNED,
     HOUR_KINDS,
     MONEY,
     SCORE,
+    SELF_REPORTED,
     GridEvidence,
     is_time_of_day,
     names_money_or_score,
@@ -140,7 +140,7 @@ class HoursSelector:
         ]
 
     def _are_separate_services(self, headings: Sequence[Heading]) -> bool:
-        """Check that no heading qualifies its hours, as 申报时长 (assigned hours) does."""
+        """Check that no heading qualifies its hours, as 申报时长 (self-reported hours) does."""
         return not any(self._meanings[item].measure for item in headings)
 
     def _are_hours(self, periods: Sequence[Heading], known: Sequence[Heading]) -> bool:
@@ -196,7 +196,7 @@ class HoursSelector:
         if len(columns) == 2 and not any(self._meanings[item].is_dated for item in columns):
             layout = self._layout
             first, second = sorted(columns, key=lambda item: not APPROVED.search(item.label))
-            is_checked = APPROVED.search(first.label) and ASSIGNED.search(second.label)
+            is_checked = APPROVED.search(first.label) and SELF_REPORTED.search(second.label)
             may_restate = layout.is_on_page or APPROVED.search(first.label)
             if is_checked or (may_restate and is_twin(layout, first, second)):
                 by_measure = {item.name: [item] for item in (first, second)}
