@@ -8,13 +8,13 @@ from datetime import date
 from typing import NamedTuple
 
 from shared.imports.columns import normalise_code
-from shared.parsing.date_words import numeral_to_digits
+from shared.parsing.date_words import MONTH, YEAR, numeral_to_digits
 from shared.parsing.dates import DayUnclear, possible_dates, resolve_date
 from shared.time.births import is_full_date
 
 _AGE = re.compile(r"(\d{1,3}) ?(?:[周虚]?岁|years?(?: old)?)?")
-_YEAR = re.compile(r"((?:19|20)\d\d|[〇零一二三四五六七八九]{4})年?")
-_SHORT_MONTH = re.compile(r"(\d\d) ?年 ?(1[0-2]|0?[1-9]) ?月")
+_YEAR = re.compile(rf"({YEAR}|[〇零一二三四五六七八九]{{4}})年?")
+_SHORT_MONTH = re.compile(rf"(\d\d) ?年 ?({MONTH}) ?月")
 _UNKNOWN = re.compile(r"不详|未知|不清楚?|待补充?|待查|unknown|\?+", re.I)
 _SHORTEST_MONTH = 28
 

@@ -12,7 +12,7 @@ from shared.imports.importer import ParsedRow
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question, answer
 from shared.imports.rows import RowLocation
-from shared.parsing.date_forms import list_numbers, list_shortened_days
+from shared.parsing.date_forms import YEAR_FIRST, list_numbers, list_shortened_days
 from shared.parsing.dates import DayUnclear, fits_format
 from shared.parsing.periods import YearMissing, lacks_year, parse_last_period
 
@@ -28,7 +28,7 @@ YEAR = Column(
     stated_in=stated_year,
 )
 _YEARS_OFFERED = 3
-_DATE = re.compile(r"(?:19|20)\d\d[-/.年\d月日]{0,7}")
+_DATE = re.compile(YEAR_FIRST)
 
 
 class Yearless(NamedTuple):

@@ -47,9 +47,9 @@ _CLOCK = re.compile(
     r"|[点时h]钟?整?(?:(?P<quarters>半|[13]刻)钟?|(?P<minutes>\d\d?)分?)?)?"  # 9点半, 9点30分
     r"|(?P<compact>\d?\d)(?P<last>\d\d))(?!\d)(?:\s*(?P<after>[ap]m))?"  # 0930; then am or pm
 )
-_TO = r"\s*(?:[-－‐-―−~～〜]+|至|到|to|until|till)\s*"
+UNTIL = r"\s*(?:[-－‐-―−~～〜]+|至|到|to|until|till)\s*"
 # Joins two times: "9-11", "9至11", "9 to 11". A space does so in "9:00 11:00", but not in "9 11".
-_RANGE_SEPARATOR = re.compile(rf"(?:起|开始)?(?:{_TO}|\s+(?=\d\d?:))")
+_RANGE_SEPARATOR = re.compile(rf"(?:起|开始)?(?:{UNTIL}|\s+(?=\d\d?:))")
 _BEFORE_DURATION = re.compile(r"(?:起|开始)?[\s,;]*(?P<bracket>\()?\s*(?:共|for)?")
 _QUARTERS = {"半": 30, "1刻": 15, "3刻": 45}
 _NUMERAL = re.compile("[零一二两三四五六七八九十百]+")
@@ -62,7 +62,7 @@ _MARKED_CLOCK = (
     rf"(?: ?[ap]m(?![a-z]))?|{_HOUR} ?[ap]m(?![a-z]))"
 )
 TIMES_IN_TEXT = (
-    rf"(?:(?:{DAY_PART} ?)?(?:{_MARKED_CLOCK}|{_HOUR}){_TO}"
+    rf"(?:(?:{DAY_PART} ?)?(?:{_MARKED_CLOCK}|{_HOUR}){UNTIL}"
     rf"(?:次日|第二天)?{DAY_PART}?{_MARKED_CLOCK}"
     # Alone, a time in words needs its part of the day: 下午两点, but not the 一点 of 献一点爱心.
     rf"|(?:次日)?(?:{DAY_PART} ?|(?=\d)){_MARKED_CLOCK})"

@@ -20,6 +20,9 @@ NUMERIC_DAY = rf"{NUMERIC_MONTH}[-/.]{DAY}"  # 2026-11-02
 COMPACT_MONTH = rf"{YEAR}(?:0[1-9]|1[0-2])"  # 202611
 COMPACT_DAY = rf"{COMPACT_MONTH}[0-3]\d"  # 20261102
 
+YEAR_FIRST = rf"{YEAR}(?:\d\d(?:\d\d)?|[-./年]\d\d?(?:[-./月]\d\d?[日号]?|月)?|年)?"
+"""A date of any precision: 1985, 198503 or 1985年3月12日. Like FULL_DATE, it need not exist."""
+
 LONE_YEAR = rf"{YEAR} ?年度?"  # 2026年
 LONE_MONTH = rf"{MONTH} ?月份?"  # 11月
 LONE_DAY = rf"{DAY} ?[日号]"  # 2日

@@ -10,7 +10,8 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from shared.parsing.clock_times import DAY_PART
-from shared.parsing.date_words import TO, write_numerals_as_digits
+from shared.parsing.date_forms import LONE_MONTH, SHORT_DAY
+from shared.parsing.date_words import MONTH, TO, YEAR, write_numerals_as_digits
 from shared.parsing.dates import (
     MIDNIGHT,
     DayUnclear,
@@ -27,13 +28,10 @@ DAY_PARTS = {
     "晚上": "evening", "晚": "evening", "全天": "all_day",
 }  # fmt: skip
 # A year that is the whole text or starts a range of years: 2019年度, 2018-2019, but not 2019-03.
-_YEAR = re.compile(rf"((?:19|20|21)\d\d)(?:\.0|年度|年?全年|年)?(?=$|{TO}\d{{4}})")
-_MONTH_RANGE = re.compile(rf"(?<=年)(\d\d?)({TO}\d\d?月)")  # 2019年3-5月 is not 5 March
+_YEAR = re.compile(rf"({YEAR})(?:\.0)? ?(?:年度|年?全年|年)?(?=$|{TO}\d{{4}})")
+_MONTH_RANGE = re.compile(rf"(?<=年)({MONTH})({TO}{LONE_MONTH})")  # 2019年3-5月 is not 5 March
 # 3月5日, 3/5 or 3.5-3.7.
-_WITHOUT_YEAR = re.compile(
-    r"(?:\d\d?|[一二三四五六七八九十]{1,2}) ?月|\d\d?[-/.]\d\d?[日号]?$"
-    rf"|\d\d?\.\d\d?{TO}\d\d?\.\d\d?$"
-)
+_WITHOUT_YEAR = re.compile(rf"{LONE_MONTH}|{SHORT_DAY}(?:[日号]|{TO}{SHORT_DAY})?$")
 _MAX_READINGS = 6  # of one day: three orders in two centuries
 # The end of a range without its year: 7日, 4月2日 or 5月. The lookahead excludes 2020 and 11:30.
 _SHORT_END = re.compile(r"(?:(?P<month>\d\d?) ?[-/.月] ?)?(?:(?P<day>\d\d?) ?[日号]?)?(?![\d:])")
@@ -61,7 +59,7 @@ class Span(NamedTuple):
 
 
 def lacks_year(text: str) -> bool:
-    return bool(_WITHOUT_YEAR.match(_normalise(text)))
+    return bool(_WITHOUT_YEAR.match(write_numerals_as_digits(_normalise(text))))
 
 
 def parse_span(text: str, formats: Sequence[str] = ()) -> Span:

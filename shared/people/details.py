@@ -14,6 +14,7 @@ from typing import Any
 import phonenumbers
 
 from shared.parsing.cells import strip_list_marker
+from shared.parsing.date_forms import YEAR_FIRST
 from shared.parsing.identity_numbers import IDENTITY_NUMBER, check_character, redact
 from shared.parsing.text import HAN, clean_text
 from shared.people.emoji import TEXT_EMOJI
@@ -54,10 +55,7 @@ _LONG_NUMBER = re.compile(
     r"|\d{4}[ -]\d{4}[ -]\d{4}|\d{9,}"
     r")(?!\d)"
 )
-_BIRTH = re.compile(
-    r"(?<![\dA-Za-z])((?:19|20)\d\d)"
-    r"(?:(\d\d)(\d\d)?|[-./年](\d\d?)(?:[-./月](\d\d?)[日号]?|月)?|年)?(?:出?生)?(?!\d)"
-)
+_BIRTH = re.compile(rf"(?<![\dA-Za-z]){YEAR_FIRST}(?:出?生)?(?!\d)")
 # 62岁, or a bare number that stands alone or follows the sex: "王芳 62" and "女62", but not
 # "王芳62".
 _AGE = re.compile(
@@ -238,7 +236,7 @@ class _Reader:
         raise InvalidNumber(text=redact(match[0]))
 
     def read_birth(self, match: re.Match[str]) -> str:
-        parts = [part for part in match.groups() if part]
+        parts = re.findall(r"^\d{4}|\d\d?", match[0])  # 19850312 has no separators
         return self._set_birth(parts, InvalidNumber(text=match[0]))
 
     def read_age(self, match: re.Match[str]) -> str:

@@ -25,6 +25,8 @@ from dataclasses import dataclass, field
 from datetime import date
 from itertools import pairwise
 
+from shared.parsing.date_forms import YEAR_FIRST
+from shared.parsing.date_words import YEAR
 from shared.parsing.identity_numbers import IDENTITY_NUMBER, redact
 from shared.parsing.text import HAN
 from shared.people.details import LABELS, is_emoji, parse_person, strip_line_number
@@ -53,7 +55,7 @@ _TOKEN = re.compile(
     # "+1".
     r"|\+\d(?!\d)"
     # A date: "1985-03", "1985.3.12".
-    r"|(?<!\d)(?:19|20)\d\d(?:[-./]\d\d?){1,2}(?!\d)"
+    rf"|(?<!\d){YEAR}(?:[-./]\d\d?){{1,2}}(?!\d)"
     # Several capitalised words, up to a word for the sex: "Mary Lee" in "Mary Lee F".
     r"|[A-Z][A-Za-z'-]+(?: (?![FM]\b|Female\b|Male\b)[A-Z][A-Za-z'.-]*)+"
     # Any other Latin word.
@@ -68,7 +70,7 @@ _DETAIL = re.compile(
     r"[男女]性?|f|m|female|male"  # sex
     r"|[男女]?\d{1,3}(?:周?岁)?[男女]?"  # age, perhaps with the sex: "45岁", "女45"
     r"|\+?[\d -]{7,}(?<!-\d\d)|\d{4,}"  # a phone number or another long number
-    r"|(?:19|20)\d\d(?:[-./年]\d\d?){0,2}[年月日]?(?:出?生)?",  # date of birth: "1985年3月生"
+    rf"|{YEAR_FIRST}(?:出?生)?",  # date of birth: "1985年3月生"
     re.IGNORECASE,
 )
 # A word that only announces a value, and is dropped: 岗位 (role) in "岗位：理发".

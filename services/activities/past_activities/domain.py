@@ -20,7 +20,7 @@ from dataclasses import dataclass
 from datetime import date, time
 
 from shared.parsing.cells import strip_list_marker
-from shared.parsing.clock_times import DAY_PART, TIMES_IN_TEXT
+from shared.parsing.clock_times import DAY_PART, TIMES_IN_TEXT, UNTIL
 from shared.parsing.date_forms import FULL_DATE
 from shared.parsing.dates import parse_date
 from shared.parsing.numbers import head_count_in
@@ -34,14 +34,13 @@ from shared.refusal import Invalid
 _TAG = re.compile(r"[#＃]\s*(?:接龙|接龍|group note)", re.IGNORECASE)
 _CLAUSE_END = re.compile(r"[\n\t，,。；;！!？?【】\[\]|]")
 _NUMBER = r"[\d一二三四五六七八九十两]{1,3}"
-_UNTIL = r"\s*(?:[-－–—~～]+|至|到)\s*"
 
 # "12.28" is a date only if no other word is attached: not in 3.8妇女节 or 2.5小时.
 _SHORT_DATE = r"(?<![\d.:：-])\d\d?[./]\d\d?(?:[日号]|(?=[\s(（周星上中下早晚]|$))"
 _DATE = re.compile(
     rf"(?P<date>{FULL_DATE}[日号]?|{_NUMBER}月{_NUMBER}[日号]?|{_SHORT_DATE})"
     rf"(?:\s*[(（]?[本这]?(?P<weekday>{WEEKDAY})[)）]?)?"
-    rf"(?P<further>(?:{_UNTIL}|、)(?:{_NUMBER}月)?{_NUMBER}[日号])?"  # "12月28日至30日"
+    rf"(?P<further>(?:{UNTIL}|、)(?:{_NUMBER}月)?{_NUMBER}[日号])?"  # "12月28日至30日"
 )
 _RELATIVE_DAY = re.compile(
     rf"[本这上下每]?个?(?:{WEEKDAY}|周末)|[明后昨前][天晚]|明[日早]"
@@ -54,7 +53,7 @@ _DEADLINE = re.compile("截[止至]|报名时间|前.{0,4}(?:报名|接龙)")
 _PERIOD = rf"(?:(?![早晚夜][^晨上间里]){DAY_PART})"  # 早餐 and 晚会 name no part of the day
 _DOTTED_CLOCK = r"\d\d?\.\d\d"
 _TIMES = re.compile(
-    rf"(?<![\d.])(?:{_PERIOD}\s*{_DOTTED_CLOCK}(?:{_UNTIL}{_DOTTED_CLOCK})?"
+    rf"(?<![\d.])(?:{_PERIOD}\s*{_DOTTED_CLOCK}(?:{UNTIL}{_DOTTED_CLOCK})?"
     rf"|{TIMES_IN_TEXT}(?!半?(?:课堂|学校)))"  # 四点半课堂 is an after-school class
     r"(?:\s*(?:准时)?(?P<event>开始|集合|出发|签到|结束)(?!地))?",
     re.IGNORECASE,
@@ -176,7 +175,7 @@ def _take_times(clauses: _Clauses) -> list[time]:
     A range wins over a single time: in "8:00集合，8:30-11:00", the meeting time is not used.
     """
     matches = clauses.find(_TIMES)
-    ranges = [match for match in matches if re.search(_UNTIL, _without_event(match))]
+    ranges = [match for match in matches if re.search(UNTIL, _without_event(match))]
     ends = [match for match in matches if match["event"] == "结束"]
     starts = [match for match in matches if match not in ends]
     starts = [match for match in starts if match["event"] == "开始"] or starts

@@ -21,14 +21,10 @@ BALANCE = re.compile(
 )
 # Matches "活动日期:2019-03-05" (date of the activity); not "填表日期:2019-03-05" (filled in on).
 LABELLED_DAY = re.compile(r"(?:活动|服务)(?:日期|时间) ?: *(.+?)(?=[\s,;]+\D+:|$)")
-# Matches "2019", "2019.0", "2019年度"; not "2019.3".
-_YEAR = re.compile(r"([0-9]{4})(?:\.0)? ?(?:年度?|年?全年)?")
 
 
 def parse_when(text: str, formats: Sequence[str] = ()) -> When:
     """Read a day, month or year, as precise as it is given. Raises DayUnreadable, DayUnclear."""
-    if year := _YEAR.fullmatch(normalise_code(text)):
-        return When(int(year[1]))
     if BALANCE.search(text):
         return When(label=text, is_undated=True)
     try:

@@ -11,6 +11,8 @@ from services.volunteers.earlier_hours.operations.reading.findings import findin
 from services.volunteers.earlier_hours.store import EarlierHours, StoredRow
 from shared.imports.importer import ParsedRow
 from shared.imports.jobs import is_strict
+from shared.parsing.date_forms import HALF_YEAR
+from shared.parsing.date_words import YEAR_IN_TEXT
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 
@@ -18,7 +20,7 @@ SAME = "same"
 DIFFERENT = "different"
 # A period in a file's name. Matches "时长2019.xlsx", "三月.xlsx" (March); not "时长(2).xlsx".
 _PERIOD_IN_NAME = re.compile(
-    r"(?<!\d)(?:19|20)\d\d(?!\d)|[\d一二三四五六七八九十]+(?:月|季)|[上下]半年"
+    rf"{YEAR_IN_TEXT.pattern}|[\d一二三四五六七八九十]+(?:月|季)|{HALF_YEAR}"
 )
 
 

@@ -9,6 +9,7 @@ from shared.imports.columns import normalise_code
 from shared.imports.layout import Heading
 from shared.parsing.durations import DURATION_IN_TEXT, read_minutes
 from shared.parsing.partial_dates import UNKNOWN, When, split_when
+from shared.parsing.weekdays import WEEK_WORD
 
 _UNIT = r"个?小时|分钟|\b(?:hours?|hrs?|minutes?|mins?|h)\b"
 # A word for a duration. Matches "服务时长", "Hours"; not "服务时间" (which may be a date).
@@ -31,7 +32,7 @@ NOT_SERVED = re.compile(
 # Matches "午休" (lunch break), "扣除时长" (deducted hours); not "休息日" (day off).
 DEDUCTED = re.compile(r"(?:扣[减除]?|核减|午休|休息|迟到|早退|请假)(?:$|[时分小(（])|deduct", re.I)
 # Matches "星期一", "(一)" (both Monday); not "一月" (January).
-WEEKDAY = re.compile(r"\(?(?:星期|礼拜|周)[一二三四五六日天几]?\)?|\(?[一二三四五六日]\)?")
+WEEKDAY = re.compile(rf"\(?{WEEK_WORD}[一二三四五六日天几]?\)?|\(?[一二三四五六日]\)?")
 # Matches "合计" (sum), "总时长" (total hours); not "总结会" (review meeting).
 _TOTAL = re.compile(
     r"[合总小共]计|汇总|全年|总(?=时|服务|志愿|工时|小时|数|$)|\b(?:sub)?total\b", re.I

@@ -43,15 +43,14 @@ from shared.imports.surveys import option_text
 from shared.imports.years import YEAR, Yearless, parse_period_or_yearless
 from shared.language.numerals import chinese_numeral
 from shared.parsing.amounts import amount_in
+from shared.parsing.date_forms import FULL_DATE, list_numbers
 from shared.parsing.date_words import numeral_to_digits
 from shared.parsing.dates import DayUnclear
 from shared.parsing.marks import CROSSES, TICKS
 from shared.parsing.periods import parse_first_period
 
 _NONE = re.compile("暂?无|没有|不适用|(?i:none|n/a)")
-_DAY_OF_EVENT = re.compile(
-    r"(?:发放|慰问|活动|培训|捐赠|救助)(?:日期|时间): *(\d{4})[年./-](\d\d?)[月./-](\d\d?)"
-)
+_DAY_OF_EVENT = re.compile(f"(?:发放|慰问|活动|培训|捐赠|救助)(?:日期|时间): *({FULL_DATE})")
 _SAME_ANSWERS = {"是": (*TICKS, "有", "Y"), "否": (*CROSSES, "X", "N")}
 _SPANS = ("小时", "天", "周", "年")
 _MAX_FRACTION = 20
@@ -187,7 +186,7 @@ def _list_labels(choice: str, choices: Sequence[str]) -> tuple[str, ...]:
 def _stated_period(caption: str) -> str | None:
     """Return 2025年, 2025年3月 or the day in 发放时间：2025年3月5日, which dates all rows."""
     if day := _DAY_OF_EVENT.search(normalise_code(caption)):
-        return f"{day[1]}年{int(day[2])}月{int(day[3])}日"
+        return "{}年{}月{}日".format(*list_numbers(day[1]))
     if not (year := stated_year(caption)):
         return None
     month = stated_month(caption)
