@@ -36,7 +36,7 @@ OWN_SOURCE = "Kindhours"  # the source of rows that another installation exporte
 _MAX_COUNT = 100_000
 # Only dashes, slashes or dots, or a survey tool's (空) (empty) and (跳过) (skipped).
 _PLACEHOLDER = re.compile(r"[-‐-―－/／\\、.·\s]+|[(（](?:空|跳过)[)）]")
-_NONE = re.compile(r"(?:暂?无|暂?没有|空|未填写?|不适用|n/a|none)[。.]?", re.I)
+NO_VALUE = re.compile(r"(?:暂?无|暂?没有|空|未填写?|不适用|n/a|none)[。.]?", re.I)
 # A consent, such as 已签 (signed) or 本人已阅读并同意 (I have read and agree).
 # The groups capture the words for "not".
 _AGREEMENT = re.compile(
@@ -241,7 +241,9 @@ class Column:
     def value(self, text: str, dates: Sequence[str]) -> Any:
         """Parse a cell, returning None if it is empty. Raises Invalid, naming this column."""
         text = clean_text(text).strip() if text else text
-        is_none = _NONE.fullmatch(text) and not self.keeps_none and self.parse is not parse_yes_no
+        is_none = (
+            NO_VALUE.fullmatch(text) and not self.keeps_none and self.parse is not parse_yes_no
+        )
         if self.is_remark and (_FORMULA_ERROR.fullmatch(text) or text == UNCALCULATED):
             return None
         try:
@@ -339,7 +341,7 @@ def parse_list(text: str, _formats: Sequence[str] = ()) -> list[str]:
     for option in split_list(text):
         answer = option_text(option)
         items += [answer] if option.endswith(answer) else split_list(answer)  # typed into 其他〖…〗
-    return [item for item in items if item and not _NONE.fullmatch(item)]
+    return [item for item in items if item and not NO_VALUE.fullmatch(item)]
 
 
 def parse_labels(text: str) -> list[str]:

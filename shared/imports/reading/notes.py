@@ -24,10 +24,6 @@ from shared.imports.rows import Row
 _SIGNED = re.compile(r"(?:[人字名]|日期|时间)[:：]\s*[\w./-]+")
 # A label with nothing but names: "领队：王兰、李梅" (leaders), but not "王兰提前离开" (left early).
 _CREDIT = re.compile(r"\w{1,8}[:：][\w、，, ]{2,4}(?:[、，, ]+\w{2,4})*")
-# A section of people who may not belong on the list: 候补 (reserves), 往届 (former members).
-_SET_APART = re.compile(
-    "外出|[候替]补|[后储预]备|[拟待原未不非暂停]|[往上历]届|历任|受助|儿童|老人"
-)
 _MAX_NOTES = 50
 _MAX_MENTIONED = 40
 
@@ -105,12 +101,12 @@ def _list_lone_notes(layout: Layout) -> list[str]:
 
 
 def _sets_apart(title: str, subject: Subject) -> bool:
-    """Tell 二、已退出人员 or 三、家属 from 一、助老组, whose rows count like any other."""
-    return bool(judge_text(title, subject) or _SET_APART.search(title) or _is_about_others(title))
+    """Tell 二、已退出人员 or 三、家属 from 一、助老组, whose rows count like any other.
 
-
-def _is_about_others(title: str) -> bool:
-    return bool(ANOTHERS.search(title)) and not re.search("[组队]长|干部|领导|负责人", title)
+    A title with any other unknown word, such as 候补 (reserves), is left to unused_text.py.
+    """
+    is_about_others = ANOTHERS.search(title) and not re.search("[组队]长|干部|领导|负责人", title)
+    return bool(judge_text(title, subject) or is_about_others or "儿童" in title)
 
 
 def _may_matter(note: str, columns: Sequence[Column]) -> bool:

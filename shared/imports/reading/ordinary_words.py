@@ -50,7 +50,7 @@ _ENGLISH_WORDS = (
 _ORDINARY = frozenset(word for line in _WORDS for word in line.split())
 _ORDINARY_ENGLISH = frozenset(_ENGLISH_WORDS.split())
 # A character of a place's name. Those that negate or cancel are none: 作废东村 leaves 作废.
-_NAME = r"[^\W\d不未非已拟废退除消补]"
+_NAME = r"[^\W\d不未非已拟废退除消补备待暂停]"
 # A place or a group with up to three characters of its own: 青禾村, 助老组. Some kinds of place
 # have longer names: 伊金霍洛旗, 长阳土家族自治县, 经济技术开发区.
 _PLACE = re.compile(

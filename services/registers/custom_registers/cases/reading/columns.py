@@ -36,7 +36,7 @@ from services.registers.custom_registers.domain.definitions import (
 from services.registers.custom_registers.domain.rows import clean_value, parse_row_id
 from services.registers.figures.domain.indicators import Indicator
 from shared.imports.captions import stated_month, stated_year
-from shared.imports.columns import CellUnreadable, Column, normalise_code, text_up_to
+from shared.imports.columns import NO_VALUE, CellUnreadable, Column, normalise_code, text_up_to
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
 from shared.imports.questions import Option
 from shared.imports.surveys import option_text
@@ -49,7 +49,6 @@ from shared.parsing.dates import DayUnclear
 from shared.parsing.marks import CROSSES, TICKS
 from shared.parsing.periods import parse_first_period
 
-_NONE = re.compile("暂?无|没有|不适用|(?i:none|n/a)")
 _DAY_OF_EVENT = re.compile(f"(?:发放|慰问|活动|培训|捐赠|救助)(?:日期|时间): *({FULL_DATE})")
 _SAME_ANSWERS = {"是": (*TICKS, "有", "Y"), "否": (*CROSSES, "X", "N")}
 _SPANS = ("小时", "天", "周", "年")
@@ -149,7 +148,7 @@ def _build_column(register: Register, column: RegisterColumn, today: date) -> Co
         also=(column["name"],),
         unless=(part_key(column),) if column["kind"] == "number" else (),
         # 无 normally counts as an empty cell, but not if it is one of the choices.
-        keeps_none=any(map(_NONE.fullmatch, column["choices"])),
+        keeps_none=any(map(NO_VALUE.fullmatch, column["choices"])),
         # The review page offers to fill such a column with one value for all rows.
         same_for_all=column["kind"] in ("choice", "counting_date"),
         unit=column["unit"],
