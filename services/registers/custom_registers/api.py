@@ -55,8 +55,8 @@ _ROW = f"{_ROWS}/<string:custom_row_id>"
 def blueprints(context: Context) -> list[Blueprint]:
     routes = Blueprint("custom_registers", __name__, url_prefix="/api/v1/custom-registers")
     routes.before_request(allow_uploads)
-    for add in (_add_definitions, _add_lists, _add_rows):
-        add(routes, context)
+    _add_definitions(routes, context)
+    _add_rows(routes, context)
     for name, summary, body in (
         ("end", "Stop counting a row of a stock from a day.", input_schema("row_end", [END_DAY])),
         ("void", "Void a row, so that it counts in no period.", None),
@@ -171,7 +171,7 @@ def _add_definitions(routes: Blueprint, context: Context) -> None:
         return cases.apply(key, "delete_column", {"column": column_key}, by=current())
 
 
-def _add_lists(routes: Blueprint, context: Context) -> None:
+def _add_rows(routes: Blueprint, context: Context) -> None:
     @routes.get(_ROWS)
     @allow("organiser")
     @routes.arguments(schemas.CustomRowArgs(), location="query")
@@ -204,8 +204,6 @@ def _add_lists(routes: Blueprint, context: Context) -> None:
         items, next_cursor = context.store.custom_registers.reads.newest(own, **args)
         return {"items": items, "next_cursor": next_cursor}
 
-
-def _add_rows(routes: Blueprint, context: Context) -> None:
     # A write with an Idempotency-Key normally has its response stored for replay. ``secret=True``
     # turns that off, since a row may hold personal data and the copy would outlast an erasure. A
     # retry runs the route again, and the repository recognises it. Reads are never stored, and a

@@ -87,7 +87,39 @@ def pages(context: Context) -> Pages:
         title = t("台账设置", "Register settings")
         return _show_form(form, register, title=title, back=(url, register["title"]), url=url)
 
-    _add_actions(routes, cases, context)
+    @routes.post(f"{REGISTER}/<any(retire,reopen):action>")
+    @allow("coordinator")
+    def set_status(custom_register_id: str, action: str) -> Response:
+        key = get_own_register(custom_register_id, current(), context)["_id"]
+        cases.apply(key, action, by=current())
+        url = f"{REGISTERS_URL}/{key}"
+        if action == "reopen":
+            return done(url, "已恢复。", "Register restored.")
+        return done(
+            url,
+            "台账已停用，已有记录仍可查看。",
+            "Register retired. You can still read its rows.",
+            undo=Undo(f"{url}/reopen"),
+        )
+
+    @routes.post(f"{REGISTER}/columns/<string:column_key>/<any(restore,delete):action>")
+    @allow("coordinator")
+    def decide_column(custom_register_id: str, column_key: str, action: str) -> Response:
+        lock_for_edit(key := custom_register_id)
+        register = get_own_register(key, current(), context)
+        url = f"{REGISTERS_URL}/{key}/settings"
+        if action == "delete":
+            cases.apply(key, "delete_column", {"column": column_key}, by=current())
+            return done(url, "这一列已永久删除。", "Column deleted.")
+        column = {**get_column(register, column_key), "is_hidden": False}
+        cases.edit(key, {"columns": [column]}, by=current())
+        return done(url, "已恢复。", "Column restored.")
+
+    @routes.get(f"{REGISTER}/accesses")
+    @allow("coordinator")
+    def list_reads(custom_register_id: str) -> Response:
+        return _show_reads(get_own_register(custom_register_id, current(), context), context)
+
     return routes
 
 
@@ -157,41 +189,6 @@ def _create(body: JsonDict, context: Context) -> JsonDict:
         slots = {str(position): str(index) for position, index in enumerate(kept)}
         error.field = error.field and (_renamed(error.field, slots) or error.field)
         raise
-
-
-def _add_actions(routes: Pages, cases: CaseRepository, context: Context) -> None:
-    @routes.post(f"{REGISTER}/<any(retire,reopen):action>")
-    @allow("coordinator")
-    def set_status(custom_register_id: str, action: str) -> Response:
-        key = get_own_register(custom_register_id, current(), context)["_id"]
-        cases.apply(key, action, by=current())
-        url = f"{REGISTERS_URL}/{key}"
-        if action == "reopen":
-            return done(url, "已恢复。", "Register restored.")
-        return done(
-            url,
-            "台账已停用，已有记录仍可查看。",
-            "Register retired. You can still read its rows.",
-            undo=Undo(f"{url}/reopen"),
-        )
-
-    @routes.post(f"{REGISTER}/columns/<string:column_key>/<any(restore,delete):action>")
-    @allow("coordinator")
-    def decide_column(custom_register_id: str, column_key: str, action: str) -> Response:
-        lock_for_edit(key := custom_register_id)
-        register = get_own_register(key, current(), context)
-        url = f"{REGISTERS_URL}/{key}/settings"
-        if action == "delete":
-            cases.apply(key, "delete_column", {"column": column_key}, by=current())
-            return done(url, "这一列已永久删除。", "Column deleted.")
-        column = {**get_column(register, column_key), "is_hidden": False}
-        cases.edit(key, {"columns": [column]}, by=current())
-        return done(url, "已恢复。", "Column restored.")
-
-    @routes.get(f"{REGISTER}/accesses")
-    @allow("coordinator")
-    def list_reads(custom_register_id: str) -> Response:
-        return _show_reads(get_own_register(custom_register_id, current(), context), context)
 
 
 def _initial_values(register: Record) -> JsonDict:
