@@ -69,15 +69,15 @@ def _validate_and_stage(importer: Importer, job: Document, database: Db, clock: 
     """
     jobs = database[COLLECTION]
     job_filter = {"_id": job["_id"]}
-    claimed = jobs.find_one_and_update(
+    leased = jobs.find_one_and_update(
         {**job_filter, "state": "waiting", "dry_run": job["dry_run"]},
         {"$inc": {"tries": 1}},
         ["tries"],
         return_document=ReturnDocument.AFTER,
     )
-    if claimed is None:
+    if leased is None:
         return job | {"state": "another worker was quicker"}
-    if claimed["tries"] > MAX_ATTEMPTS:
+    if leased["tries"] > MAX_ATTEMPTS:
         return _finish_job(job, {"state": "failed"}, database, clock)
     try:
         entries, outcome = check_file(importer, job, database, clock)

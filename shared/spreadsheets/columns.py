@@ -10,8 +10,8 @@ def column_index(letters: str) -> int:
     """Return the position. Raises ValueError unless given one to three letters."""
     if not re.fullmatch("[A-Za-z]{1,3}", letters):
         raise ValueError("a cell has no valid column")
-    places = enumerate(reversed(letters.upper()))
-    return sum((ord(letter) - ord("A") + 1) * int(26**place) for place, letter in places) - 1
+    powers = enumerate(reversed(letters.upper()))
+    return sum((ord(letter) - ord("A") + 1) * int(26**power) for power, letter in powers) - 1
 
 
 def column_name(position: int) -> str:

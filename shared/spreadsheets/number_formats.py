@@ -145,8 +145,10 @@ def _choose_renderer(tokens: list[_Token], brackets: list[str], is_1904: bool) -
     codes = re.sub(r"s\.0+", "s", "".join(token.code for token in tokens))
     if any(mark in codes for mark in (*_DIGITS, *_GENERAL)):
         render = _number_renderer(tokens)
-        marks = (*(token.text for token in tokens), *brackets)
-        return (lambda value: Money(render(value))) if any(map(_CURRENCY.match, marks)) else render
+        symbols = (*(token.text for token in tokens), *brackets)
+        return (
+            (lambda value: Money(render(value))) if any(map(_CURRENCY.match, symbols)) else render
+        )
     if re.search("[ymdhs]|aaa", codes):
         if re.search("[dhs]|aaa", codes):  # a day, a time or a weekday
             shown = "ymd"
@@ -160,10 +162,10 @@ def _choose_renderer(tokens: list[_Token], brackets: list[str], is_1904: bool) -
 
 
 def _number_renderer(tokens: list[_Token]) -> Renderer:
-    places = [at for at, token in enumerate(tokens) if token.code in (*_DIGITS, *_GENERAL)]
-    before = tokens[: places[0]]
-    body = tokens[places[0] : places[-1] + 1]
-    after = tokens[places[-1] + 1 :]
+    digit_indexes = [at for at, token in enumerate(tokens) if token.code in (*_DIGITS, *_GENERAL)]
+    before = tokens[: digit_indexes[0]]
+    body = tokens[digit_indexes[0] : digit_indexes[-1] + 1]
+    after = tokens[digit_indexes[-1] + 1 :]
     if any(token.code == "%" for token in tokens):
         return lambda value: f"{_shift(value, 2)}%"
     unit = "" if _word(after) in _LABELS else _word(after)

@@ -64,7 +64,7 @@ def list_cells(table: SheetTable, row: SheetRow, asked: Set[str] = frozenset()) 
     number = row["number"]
     prefix = f"{table['sheet']}!" * bool(table["sheet"])
     inherited = {cell["position"]: cell for cell in row.get("inherited", ())}
-    marks = _highlight_cells(row, asked)
+    highlights = _highlight_cells(row, asked)
     ends = {span[0]: span[1] for span in row.get("spans", ())}
     last_position = table["columns"][-1]["position"]
     is_spanned = row["result"] in ("title", "header", "unread")
@@ -94,7 +94,7 @@ def list_cells(table: SheetTable, row: SheetRow, asked: Set[str] = frozenset()) 
         is_masked = position in row.get("masked", ())
         styles = {"inherited": source, "edited": is_edited, "unused": not column["field"]}
         styles["pinned"] = position == pinned == covered_until
-        classes = [marks.get(position, ""), *(name for name in styles if styles[name])]
+        classes = [highlights.get(position, ""), *(name for name in styles if styles[name])]
         cells.append(
             CellView(
                 name=f"cell_{number}_{position}",
@@ -103,7 +103,7 @@ def list_cells(table: SheetTable, row: SheetRow, asked: Set[str] = frozenset()) 
                 value="" if is_masked else value,
                 note=t("已修改", "edited") if is_edited else note,
                 span=covered_until - position + 1,
-                is_wrong=marks.get(position) == "wrong-cell",
+                is_wrong=highlights.get(position) == "wrong-cell",
                 is_masked=is_masked,
                 classes=" ".join(filter(None, classes)),
             )
@@ -120,12 +120,12 @@ def find_pinned(table: SheetTable) -> int | None:
 def _highlight_cells(row: SheetRow, asked: Set[str]) -> dict[int, str]:
     """Return by position the classes of the doubtful cells and, overriding those, the wrong."""
     doubts = row.get("doubts", ())
-    marks = {position: "doubtful-cell" for doubt in doubts for position in doubt["positions"]}
+    highlights = {position: "doubtful-cell" for doubt in doubts for position in doubt["positions"]}
     for doubt in (doubt for doubt in doubts if doubt["subject"] in asked):
-        marks |= dict.fromkeys(doubt["positions"], "doubtful-cell asked")
+        highlights |= dict.fromkeys(doubt["positions"], "doubtful-cell asked")
     for problem in (item for item in row.get("problems", ()) if not item["has_question"]):
-        marks |= dict.fromkeys(problem["positions"], "wrong-cell")
-    return marks
+        highlights |= dict.fromkeys(problem["positions"], "wrong-cell")
+    return highlights
 
 
 def word_result(row: SheetRow, status: str, *, lists_people: bool) -> Badge:

@@ -102,10 +102,10 @@ class Review:
         if not show:
             return cast(list[SheetRow], self._read(page_name(table, page)) or [])
         lines = select_lines(self.statuses[table], show)[(page - 1) * PAGE_SIZE : page * PAGE_SIZE]
-        places = [(page_name(table, line // PAGE_SIZE + 1), line % PAGE_SIZE) for line in lines]
-        names = {name for name, _ in places}
+        locations = [(page_name(table, line // PAGE_SIZE + 1), line % PAGE_SIZE) for line in lines]
+        names = {name for name, _ in locations}
         pages = reviews.read_several(self.database, self.importer, self.job, names, self.now)
-        return [pages[name][offset] for name, offset in places if name in pages]
+        return [pages[name][offset] for name, offset in locations if name in pages]
 
     def discard(self) -> Document:
         """Delete a preview's file and review, and return the job. Repeating this has no effect.

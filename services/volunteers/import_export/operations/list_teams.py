@@ -48,7 +48,7 @@ class ListTeams:
         self._context = context
         self._scope = job["organisation_path"]
         self._stored = cache(self._load)
-        self._planned: dict[tuple[str, str], Team] = {}
+        self._unsaved: dict[tuple[str, str], Team] = {}
         self._member_paths: dict[str, set[str]] = defaultdict(set)  # of the new teams, by name
         for row in rows:
             for name in self.split(row.values["team"]):
@@ -86,8 +86,8 @@ class ListTeams:
             common = commonpath([home["path"], *self._member_paths[name]])
             home = self._places.names.find(basename(common))
         team = new_team(name, home, self._context)
-        # Later rows get the team that the first one planned, with the same id.
-        return Membership(self._planned.setdefault((home["_id"], name), team), is_new=True)
+        # Later rows get the team that the first one prepared, with the same id.
+        return Membership(self._unsaved.setdefault((home["_id"], name), team), is_new=True)
 
     def _load(self, name: str) -> list[Team]:
         find = self._context.store.teams.find_by_name

@@ -162,10 +162,10 @@ class OrganisationImporter(OfficeImporter):
             self._unplanned.append(row)
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
-        """Return a row's organisation. The first call plans them all."""
+        """Return a row's organisation. The first call prepares them all."""
         if self._unplanned:
             self._places = Places(job, self._context)
-            self._plan_all()
+            self._prepare_all()
         result = self._results[rows[0].reference]
         if isinstance(result, Refusal):
             raise result
@@ -208,7 +208,7 @@ class OrganisationImporter(OfficeImporter):
             recorder.note_organisation(node)
         recorder.save()
 
-    def _plan_all(self) -> None:
+    def _prepare_all(self) -> None:
         """Plan each row once its parent is known: by its exact name if possible, else by any."""
         names = self._places.names
         while waiting := self._unplanned:
@@ -217,13 +217,13 @@ class OrganisationImporter(OfficeImporter):
                 self._unplanned = []
                 for row in waiting:
                     if not row.values["parent_id"] or find(row.values["parent_id"]):
-                        self._plan(row)
+                        self._prepare(row)
                     else:
                         self._unplanned.append(row)
                 if len(self._unplanned) < len(waiting):
                     break
 
-    def _plan(self, row: ParsedRow) -> None:
+    def _prepare(self, row: ParsedRow) -> None:
         try:
             self._results[row.reference] = self._build_entry(row)
         except Refusal as error:
@@ -254,7 +254,7 @@ class OrganisationImporter(OfficeImporter):
         self._places.names.add(node)
         self._seen.update(keys)
         self._new_ids.add(node["_id"])
-        return Entry(keys, {**node, "places": self._places.planned_in(parent["path"])})
+        return Entry(keys, {**node, "places": self._places.list_unsaved_in(parent["path"])})
 
     def _find_same_place(self, row: ParsedRow, parent: Organisation) -> Organisation | None:
         """Return the stored 青禾村妇联 for a row 青禾村, also if it has since left ``parent``.

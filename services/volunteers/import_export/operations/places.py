@@ -36,7 +36,7 @@ class Places:
         self._job = job
         self._context = context
         self.names = context.store.import_lookups.organisation_names(job["organisation_id"])
-        self._planned: dict[str, Organisation] = {}
+        self._unsaved: dict[str, Organisation] = {}
         self._proposals: dict[str | None, list[Organisation]] = {}
 
     def find(self, row: ParsedRow, field: str = "organisation") -> Organisation:
@@ -77,10 +77,10 @@ class Places:
                 return villages[0]
         return self.find(row)
 
-    def planned_in(self, *paths: str) -> list[Organisation]:
+    def list_unsaved_in(self, *paths: str) -> list[Organisation]:
         """List the organisations on these paths that ``create_places`` has to store first."""
         ids = dict.fromkeys(key for path in paths for key in split_path(path))
-        return [self._planned[key] for key in ids if key in self._planned]
+        return [self._unsaved[key] for key in ids if key in self._unsaved]
 
     def list_departed(self, parent: Organisation, name: str) -> list[Organisation]:
         """List the organisations of this everyday name that moved or merged out of ``parent``."""
@@ -150,7 +150,7 @@ class Places:
             self._proposals[text] = self._propose(text) if text else []
         for node in self._proposals[text]:
             if row.answers.get(key) == node["parent_id"]:
-                self.names.add(self._planned.setdefault(node["_id"], node))
+                self.names.add(self._unsaved.setdefault(node["_id"], node))
                 return node
             parent = self.names.find(node["parent_id"])
             name = node["name"]
@@ -176,15 +176,15 @@ class Places:
 
 
 def create_places(
-    planned: Iterable[Organisation], context: Context, session: ClientSession, recorder: Recorder
+    unsaved: Iterable[Organisation], context: Context, session: ClientSession, recorder: Recorder
 ) -> dict[str, Organisation]:
-    """Store those that do not exist yet, and return all by their planned ids.
+    """Store those that do not exist yet, and return all by their provisional ids.
 
     Raises NoSuchOrganisation or OrganisationClosed if one or its parent has gone since the check.
     """
     organisations = context.store.organisations
     stored: dict[str, Organisation] = {}
-    for node in planned:
+    for node in unsaved:
         parent_id = node["parent_id"] or ""
         parent = stored.get(parent_id) or organisations.get_active(
             parent_id, session, field="organisation"

@@ -72,9 +72,9 @@ class ProfileBuilder:
         return person
 
     def _find_area_code(self, organisation: Organisation) -> str | None:
-        """Return an organisation's area code. A planned one uses its nearest stored ancestor."""
-        planned = self._places.planned_in(organisation["path"])
-        key = (planned[0]["parent_id"] or "") if planned else organisation["_id"]
+        """Return an organisation's area code. An unsaved one uses its nearest stored ancestor."""
+        unsaved = self._places.list_unsaved_in(organisation["path"])
+        key = (unsaved[0]["parent_id"] or "") if unsaved else organisation["_id"]
         if key not in self._areas:
             self._areas[key] = find_area_code(key, self._store)
         return self._areas[key]

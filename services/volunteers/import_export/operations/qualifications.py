@@ -178,7 +178,7 @@ class QualificationImporter(BaseImporter):
         super().__init__(KeyRing("IDENTITY_KEYS", context.settings.identity_keys))
         self._context = context
         self._store = context.store
-        self._planned: dict[str, list[str]] = {}
+        self._unsaved: dict[str, list[str]] = {}
         self._description = ("", "")
         self._people: PeopleOfImport | None = None
 
@@ -205,8 +205,8 @@ class QualificationImporter(BaseImporter):
         self._description = _describe(row, person)
         # Nothing is saved here. ``attest`` raises if the earlier rows and this one exceed the
         # limit.
-        person["qualifications"] = self._planned.get(person["_id"], person["qualifications"])
-        self._planned[person["_id"]] = attest(person, row.name, row.until)["qualifications"]
+        person["qualifications"] = self._unsaved.get(person["_id"], person["qualifications"])
+        self._unsaved[person["_id"]] = attest(person, row.name, row.until)["qualifications"]
         return Entry([json.dumps(row)], row._asdict() | {ALONE_REASON: reason})
 
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:

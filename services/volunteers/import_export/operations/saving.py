@@ -40,7 +40,7 @@ from shared.refusal import Refusal
 from shared.storage.mongo import Document
 
 
-class TeamPlace(TypedDict):
+class TeamToJoin(TypedDict):
     """A person's place in a team, which is created if it does not exist."""
 
     organisation_id: str
@@ -52,7 +52,7 @@ class Listing(TypedDict):
     """The writes that a row needs besides, or instead of, inserting its person."""
 
     places: list[Organisation]
-    teams: list[TeamPlace]
+    teams: list[TeamToJoin]
     completes: str | None  # the id of the profile that the row is about
     key: str | None  # the row's list key or external key
 
@@ -141,30 +141,30 @@ class ListWriter:
                 self._add_remark(remark, record["name"])
 
     def add_listed(self, people: Sequence[Volunteer]) -> dict[str, str]:
-        """Insert those whose list key nobody has yet, and map the planned ids to the stored."""
+        """Insert those whose list key nobody has yet, and map the provisional ids to the stored."""
         ids = {}
         for person in people:
             home_id = self.organisation(person["organisation_id"])["_id"]
-            placed: Volunteer = {**person, "organisation_id": home_id}
-            ids[person["_id"]] = add_newcomer(placed, self._context, self._session)
+            newcomer: Volunteer = {**person, "organisation_id": home_id}
+            ids[person["_id"]] = add_newcomer(newcomer, self._context, self._session)
             self._recorder.note_newcomer(person["_id"], ids[person["_id"]])
         return ids
 
-    def create_places(self, planned: Sequence[Organisation]) -> None:
-        """Create the planned organisations, unless all of them are already known.
+    def create_places(self, unsaved: Sequence[Organisation]) -> None:
+        """Create the unsaved organisations, unless all of them are already known.
 
         Raises NoSuchOrganisation, OrganisationClosed.
         """
-        if any(node["_id"] not in self._places for node in planned):
-            self._places |= create_places(planned, self._context, self._session, self._recorder)
+        if any(node["_id"] not in self._places for node in unsaved):
+            self._places |= create_places(unsaved, self._context, self._session, self._recorder)
 
-    def organisation(self, planned_id: str) -> Organisation:
+    def organisation(self, unsaved_id: str) -> Organisation:
         """Return an organisation as it is now. Raises NoSuchOrganisation, OrganisationClosed."""
-        if planned_id not in self._places:
-            self._places[planned_id] = self._store.organisations.get_active(
-                planned_id, self._session, field="organisation"
+        if unsaved_id not in self._places:
+            self._places[unsaved_id] = self._store.organisations.get_active(
+                unsaved_id, self._session, field="organisation"
             )
-        return self._places[planned_id]
+        return self._places[unsaved_id]
 
     def find_team(self, organisation_id: str, name: str) -> Team:
         """Return the stored team, or else a new one with revision 0 for ``save_team``."""

@@ -148,7 +148,7 @@ class TeamImporter(OfficeImporter):
         super().__init__(context)
         self._members = Members(context)
         self._places: Places | None = None
-        self._planned: dict[str, dict[str, Team]] = defaultdict(dict)  # by name and organisation
+        self._unsaved: dict[str, dict[str, Team]] = defaultdict(dict)  # by name and organisation
         # Each holder's team ids, including those that earlier rows add.
         self._memberships: dict[str, list[str]] = {}
         self._names_in_row: dict[str, str] = {}
@@ -192,8 +192,8 @@ class TeamImporter(OfficeImporter):
         leader_ids = [holders[key]["_id"] for key in row.leader_ids]
         team["leader_ids"] = teams_domain.check_leaders([*team["leader_ids"], *leader_ids])
         self._memberships |= joined
-        self._planned[team["name"]][team["organisation_id"]] = team
-        new = {"places": places.planned_in(home["path"]), "people": self._members.new(holders)}
+        self._unsaved[team["name"]][team["organisation_id"]] = team
+        new = {"places": places.list_unsaved_in(home["path"]), "people": self._members.new(holders)}
         return Entry([json.dumps(row)], row._asdict() | new)
 
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
@@ -230,7 +230,7 @@ class TeamImporter(OfficeImporter):
             try:
                 writer.create_places(record.get("places", ()))
                 team = writer.find_team(record["organisation_id"], record["name"])
-                # This maps planned ids to stored ones, which differ if the person was added since
+                # This maps provisional ids to stored ones, which differ if the person was added since
                 # the check.
                 ids = writer.add_listed(record.get("people", ()))
                 members, leaders = (
@@ -253,11 +253,11 @@ class TeamImporter(OfficeImporter):
         raise TeamRenamed(field="name", names=", ".join(team["name"] for team in renamed))
 
     def _find_team(self, row: ParsedRow, places: Places, job: Document) -> Team:
-        """Return the stored, planned or new team. Without an organisation, the name decides."""
+        """Return the stored, unsaved or new team. Without an organisation, the name decides."""
         name = row.values["name"]
         organisation = row.values["organisation"]
         stored = self._store.teams.find_by_name(name, job["organisation_path"])
-        namesakes = {team["organisation_id"]: team for team in stored} | self._planned[name]
+        namesakes = {team["organisation_id"]: team for team in stored} | self._unsaved[name]
         if row.home and not organisation:
             path = places.find(row)["path"]
             namesakes = {
@@ -289,5 +289,5 @@ class TeamImporter(OfficeImporter):
                 return False
             if named["_id"] in row.leader_ids and holder["_id"] not in team["leader_ids"]:
                 return False
-        # A planned person is not found, so her row is not stored yet.
+        # An unsaved person is not found, so her row is not stored yet.
         return len(people) == len(row.member_ids)

@@ -41,7 +41,7 @@ from services.volunteers.import_export.operations.saving import (
     Listing,
     ListWriter,
     Remark,
-    TeamPlace,
+    TeamToJoin,
 )
 from services.volunteers.import_export.operations.teams import TeamRenamed, find_renamed_teams
 from services.volunteers.import_undo.operations.recording import Recorder
@@ -228,7 +228,7 @@ class VolunteerImporter(OfficeImporter):
             self._is_started = True
 
     def _build_entry(self, row: ParsedRow, job: Document, doubts: Doubts) -> Entry:
-        """Match a row by its IDs, then by its name, and otherwise plan a new volunteer.
+        """Match a row by its IDs, then by its name, and otherwise prepare a new volunteer.
 
         An entry with an empty record means that the person is known and the row adds nothing.
         """
@@ -272,7 +272,7 @@ class VolunteerImporter(OfficeImporter):
             self._phone_limit.check(person["phone"], keys, row)
         if row.parts:
             cast(Document, person).update(add_remark(person, join_remarks(row.parts, "note")))
-        return Entry(keys, dict(self._plan_new(person, row, memberships)))
+        return Entry(keys, dict(self._prepare_new(person, row, memberships)))
 
     def _with_remark(self, entry: Entry, holder: Volunteer, row: ParsedRow, job: Document) -> Entry:
         """Add the row's remark to the entry about a known person, if her note lacks it."""
@@ -300,7 +300,7 @@ class VolunteerImporter(OfficeImporter):
         occurrence = self._occurrences[listed.key()]
         return "", listed.key(occurrence), occurrence
 
-    def _plan_new(
+    def _prepare_new(
         self, person: Volunteer, row: ParsedRow, memberships: Sequence[Membership]
     ) -> ListedRecord:
         """Build a new volunteer's record, with the places and teams that must be created for it."""
@@ -309,7 +309,7 @@ class VolunteerImporter(OfficeImporter):
         record = cast(ListedRecord, dict(person))
         stored_ids = (each.team["_id"] for each in memberships if not each.is_new)
         record["team_ids"] = [*dict.fromkeys(stored_ids)]
-        places = self._places.planned_in(person["organisation_path"])
+        places = self._places.list_unsaved_in(person["organisation_path"])
         if places or new_teams:
             record["listing"] = Listing(places=places, teams=new_teams, completes=None, key=None)
         if self._has_listed_rows:
@@ -359,7 +359,7 @@ class VolunteerImporter(OfficeImporter):
         if joining:
             self._check_team_not_renamed(row.values, job)
         listing = Listing(
-            places=self._places.planned_in(person["organisation_path"]),
+            places=self._places.list_unsaved_in(person["organisation_path"]),
             teams=self._join_teams(kept, row, joining) if can_join else [],
             completes=holder["_id"],
             key=external_key,
@@ -376,7 +376,7 @@ class VolunteerImporter(OfficeImporter):
 
     def _join_teams(
         self, person: Volunteer, row: ParsedRow, memberships: Sequence[Membership]
-    ) -> list[TeamPlace]:
+    ) -> list[TeamToJoin]:
         """Add the teams to ``person`` in place, and check the limits, counting earlier rows.
 
         A role such as 队长 (leader) counts only if the row names one team, and that team is new.
@@ -393,7 +393,7 @@ class VolunteerImporter(OfficeImporter):
                     [*team["leader_ids"], person["_id"]]
                 )
             places.append(
-                TeamPlace(organisation_id=team["organisation_id"], name=team["name"], leads=leads)
+                TeamToJoin(organisation_id=team["organisation_id"], name=team["name"], leads=leads)
             )
         return places
 
