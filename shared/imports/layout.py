@@ -3,9 +3,9 @@
 Take a sheet with the title 2025年服务时长, the header 姓名 | 时长, and the lines 王芳 | 2 and
 合计 | 2.
 
-The title is in ``above`` and the last two lines are in ``below``. Of those, 王芳's is in
-``data`` and the total in ``skipped``. ``fields`` gives each heading its *meaning*, a field of the
-import, and ``stated`` may hold the year from the title.
+The title is in ``above`` and the last two lines are in ``below``. Of those, 王芳's is in ``data``
+and the total in ``skipped``. ``fields`` gives each heading its field, and ``stated`` may hold the
+year from the title.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence

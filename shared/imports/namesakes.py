@@ -1,8 +1,8 @@
 """Ask the uploader which volunteer a row means, where its cells do not prove it.
 
-A row may say only 王芳, and two volunteers may have that name (*namesakes*). The row's village,
-its team and any *masked* number, such as 138****8000, narrow the candidates. One answer applies to
-all rows with the same name and details, unless the uploader asks to choose row by row.
+A row may say only 王芳, and two volunteers may have that name. The row's village, its team and any
+masked number, such as 138****8000, narrow the candidates. One answer applies to all rows with the
+same name and details, unless the uploader asks to choose row by row.
 
 ``row.answers`` maps a question's key to a volunteer number, SKIP or BY_ROW.
 """

@@ -1,8 +1,6 @@
 """Find and write organisation names in spreadsheets, where several villages may share a name.
 
-The *selected* organisation is the one chosen at upload, and the root of the subtree that is
-searched. A *place* is an organisation's name without the word for its office: 青禾村 for 青禾村妇联
-(place_names.py). A *grid* (网格) is the level below a village.
+Only the subtree of the organisation that was selected at upload is searched.
 
 A ``Node`` is an organisation's record, with ``_id``, ``name``, ``code`` (area code), ``status`` and
 ``path`` ("/root id/…/own id/"). A question's option is (replacement text, Chinese, English).

@@ -1,7 +1,7 @@
 """Parse the cells of rows into the values of an import's fields.
 
-A number is *masked* if some digits are hidden, as in 138****8000. A field that ``repeats`` may have
-several columns, such as hours for each year, and gets one ``Part`` for each filled cell.
+A field that ``repeats`` may have several columns, such as hours for each year, and gets one
+``Part`` for each filled cell.
 
 A ``Row`` has ``cells`` (texts by heading), ``stated`` (texts by field, from titles or the sheet's
 name), ``origins`` (by heading, the earlier row that supplied a cell) and ``doubts`` (problems found

@@ -1,6 +1,6 @@
 """Find the units that a table states in its headings, titles and notes.
 
-A field's *native* unit is the one that a plain number counts, such as hours or yuan. A table may
+A field's native unit is the one that a plain number counts, such as hours or yuan. A table may
 state another, such as 万元 (10,000 yuan), and its numbers are then converted:
 
 >>> stated_units(["金额单位：万元"], native=YUAN)

@@ -1,9 +1,9 @@
 """Validate the rows of an import and classify them as new, already imported or invalid.
 
-Parsed rows are collected into *groups*, the rows of one record; by default each row is alone.
-The importer turns a group into an *entry*: the record, and the keys that identify it. An entry
-counts as ``repeated`` if one of its keys is already stored (``known``). One invalid row makes its
-whole group ``refused``. The optional ``recorder`` receives each row's result for the review page.
+Parsed rows are collected into groups, the rows of one record; by default each row is alone. The
+importer turns a group into an entry: the record, and the keys that identify it. An entry counts as
+``repeated`` if one of its keys is already stored (``known``). One invalid row makes its whole group
+``refused``. The optional ``recorder`` receives each row's result for the review page.
 """
 
 import time

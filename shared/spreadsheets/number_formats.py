@@ -1,9 +1,9 @@
 """Turn a stored number into text that means what its cell shows, without rounding it.
 
 A format adds what the number lacks: that it is a date, a month or a duration, its unit, or its
-leading zeros. Decoration such as colours, currency signs and thousands separators is left out.
-So 0.25 in the format 0% gives "25%", 7 in 000 gives "007", and 1.5 in [h]:mm gives "36:00".
-A format's *code* has *sections*, separated by ";", for positive, negative and zero values.
+leading zeros. Decoration such as colours, currency signs and thousands separators is left out. So
+0.25 in the format 0% gives "25%", 7 in 000 gives "007", and 1.5 in [h]:mm gives "36:00". A format's
+code has sections, separated by ";", for positive, negative and zero values.
 """
 
 import operator

@@ -1,12 +1,9 @@
 """Import honours and training records. A row equal to a stored record, even revoked, is skipped.
 
-The import framework (shared/imports) calls ``entry`` to validate each row, ``known`` to find those
-already stored, and ``write`` to store the rest.
-
 A row's ``occurrence`` numbers a person's identical records (1, 2, …), so that they are not taken
-for duplicates. The *named* id is the profile that the row refers to, which may be a merged
-duplicate. An uploader may import a row about herself only if she has no colleague to do it, and
-gives a reason (``ALONE_REASON``).
+for duplicates. ``named`` is the profile that the row refers to, which may be a merged duplicate. An
+uploader may import a row about herself only if she has no colleague to do it, and gives a reason
+(``ALONE_REASON``).
 
 In a record, ``unit`` is the awarding body or the training's provider. The column ``lessons`` is a
 duration in class hours (学时), whose length the uploader is asked for. ``Content`` is the part of a

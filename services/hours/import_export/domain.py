@@ -1,6 +1,6 @@
 """Decide whether an imported honour or training record is one that is stored already.
 
-Records are on the *same subject* if their title and ``unit`` (the awarding body or provider) are
+Records are on the same subject if their title and ``unit`` (the awarding body or provider) are
 equal and their dates overlap. A row that only omits details of such a record, such as its level, is
 already stored. One that says "city" where the record says "county" is a conflict.
 """

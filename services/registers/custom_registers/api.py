@@ -1,9 +1,5 @@
 """The routes at /api/v1/custom-registers, and those of a register's imports.
 
-A register (台账) is a table whose columns an office defines. In a *stock* register, such as one of
-clubs, a row counts in every period until it is ended. In the other kind, such as one of loans
-granted, a row counts only in the period of its date and cannot be ended.
-
 The API nests a row's cells by column key, as in {"values": {"c1": "王芳", "c2": "12.5"}}. A stored
 row has c1 and c2 at its top level. Numbers, dates and ids are all stored and returned as strings,
 which keeps decimals exact. Only a file's value is a dict.

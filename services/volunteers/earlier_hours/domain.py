@@ -1,10 +1,4 @@
-"""The stored form of an import, the errors of its approval, and the hours in a spreadsheet row.
-
-An import brings hours that were served before the office used Kindhours. Some files come from a
-*time bank*, where volunteers deposit hours and spend them on rewards. One person's figures there
-are an *account*, and its balance is *carried over* into her *wallet* of time credits. For example,
-10 hours served and 3 spent give 10 hours of service and 7 in the wallet.
-"""
+"""The stored form of an import, the errors of its approval, and the hours in a spreadsheet row."""
 
 import re
 from collections.abc import Iterable

@@ -1,8 +1,8 @@
 """Pages for reviewing, approving and reversing imports of earlier hours.
 
 A submitted import needs a second coordinator's approval, unless there is none and the submitter
-approves it *alone*. A background job then credits the hours. *Reversing* takes back only the hours,
-whereas the import's *undo* also removes the people whom it added. ``carried_minutes`` are a time
+approves it alone. A background job then credits the hours. Reversing takes back only the hours,
+whereas the import's undo also removes the people whom it added. ``carried_minutes`` are a time
 bank's balances that became time credits.
 """
 

@@ -2,9 +2,9 @@
 
 See earlier_hours/domain.py for the documents. They hold no names, phones or ID numbers.
 
-A *group* is one volunteer's rows in one import. A row's key is "<content hash>.<position among
-identical rows>". A parameter ``records`` maps a volunteer's id to the ids of all profiles merged
-with hers. ``bank`` is the balance from a time bank's file, which becomes time credits.
+A row's key is "<content hash>.<position among identical rows>". A parameter ``records`` maps a
+volunteer's id to the ids of all profiles merged with hers. ``bank`` is the balance from a time
+bank's file, which becomes time credits.
 
 FIELD is a document's outbox of events. ``_credits`` is this service's replica of the hours ledger,
 with the latest journal of each entry.

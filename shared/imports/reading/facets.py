@@ -1,8 +1,8 @@
 """Ask which rows to import, where an unused column suggests that some should be left out.
 
 A list of volunteers may have a column 状态 (status) that no field uses, with the values 在册
-(enrolled) and 已退出 (has left). Each value with its rows is a *facet*. ``void_values`` gives it a
-``Verdict``, ``list_facets`` asks the uploader about it, and ``keep_counted`` applies the answers.
+(enrolled) and 已退出 (has left). ``void_values`` gives each value a ``Verdict``, ``list_facets``
+asks the uploader about it, and ``keep_counted`` applies the answers.
 
 Verdicts rise from HARMLESS, which is 0 and so false. UNCLEAR and DOUBTFUL values get a checkbox
 (``Tick``) with no preselected answer (``is_open``). UNLIKELY and VOID ones are proposed to be left

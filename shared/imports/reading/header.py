@@ -1,8 +1,8 @@
 """Locate a table's header, which may have several lines, and name its columns.
 
-A *group* is an upper heading that spans several columns. With 监护人 (guardian) above 姓名 and
-电话, the first column's *parts* are ("监护人", "姓名") and its name is 监护人姓名. A *form* line,
-such as 填报单位：青山镇 (reporting office), stands above the table and is no part of its header.
+An upper heading may span several columns. With 监护人 (guardian) above 姓名 and 电话, the first
+column's parts are ("监护人", "姓名") and its name is 监护人姓名. A line of a form, such as
+填报单位：青山镇 (reporting office), stands above the table and is no part of its header.
 """
 
 import re

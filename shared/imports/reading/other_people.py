@@ -5,7 +5,7 @@ That raises two questions, which this module answers from the headings or puts t
 
 1. Which column names the person to import? Its heading is called ``own`` throughout.
 2. Whose is the phone number? The columns between one name column and the next are that name's
-   *block*, and a detail in another person's block may be that person's.
+   block, and a detail in another person's block may be that person's.
 """
 
 import re

@@ -1,10 +1,10 @@
 """Collect the guesses made in reading a file, so that the uploader can confirm them.
 
-A column's *meaning* is the field that it is read as. It needs no confirmation if its values fit the
-field and its whole heading is declared (listed by the import), chosen by the uploader or
-*confirmed* earlier. Any other meaning becomes a ``Tick``, a checkbox such as 奖励金 100 → 时长 100
-小时（E3）, whichever rule assigned it. So do units and values that come from a caption: a sheet's
-name, title or section title. All ticks form one proposal, the question "Is this read correctly?".
+A column's field needs no confirmation if its values fit the field and its whole heading is
+declared, chosen by the uploader or confirmed earlier. Any other field becomes a ``Tick``, a
+checkbox such as 奖励金 100 → 时长 100 小时（E3）, whichever rule assigned it. So do units and
+values that come from a caption. All ticks form one proposal, the question "Is this read
+correctly?".
 """
 
 import re

@@ -2,7 +2,7 @@
 
 A second header further down starts a new table if its headings differ or it has its own title. A
 header that repeats from left to right, as in 姓名 | 电话 | 姓名 | 电话, gives one table for each
-*block* of columns. Each table is returned as a ``Layout``.
+block of columns. Each table is returned as a ``Layout``.
 
 Internally a table is a pair: the index of its first line, titles included, and its ``Header``,
 which has the indexes of the first and last header lines. Indexes are into ``sheet.lines``, and

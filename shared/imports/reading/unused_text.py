@@ -1,10 +1,10 @@
 """Find the text around a table that reading did not use, and have the uploader settle it.
 
-A sheet's name, a title, a section title and a note about the rows each *govern* rows. If such a
-text has words that nothing used, the rows are doubtful: a sheet named 原表（作废） (former table,
-void) must not be imported unseen, although no rule here understands those words. The review page
-asks whether to import the rows, and the answer is remembered for the same text in later files.
-The API and the command are only told.
+A sheet's name, a title, a section title and a note about the rows each govern rows. If such a text
+has words that nothing used, the rows are doubtful: a sheet named 原表（作废） (former table, void)
+must not be imported unseen, although no rule here understands those words. The review page asks
+whether to import the rows, and the answer is remembered for the same text in later files. The API
+and the command are only told.
 
 Other text, such as a signature or a slogan, governs nothing and is only listed.
 """

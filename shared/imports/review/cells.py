@@ -1,8 +1,7 @@
 """The view models of the rows and cells of a reviewed sheet.
 
 They turn a stored ``SheetRow`` (model.py) into what the import's review page draws: each cell's
-text, input and CSS classes, and the row's badge. A *position* is a column's index in the sheet, and
-an *address* names a cell as Excel does: "C7", or "2019年!C7" in a file with several sheets.
+text, input and CSS classes, and the row's badge.
 
 A row's ``doubts`` mark the cells that an open question is about, and ``problems`` its errors.
 ``inherited`` cells take their text from an earlier row, and ``spans`` are the [first, last]

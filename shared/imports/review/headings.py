@@ -1,7 +1,7 @@
 """The view model of a reviewed sheet's headings, which say what each column is read as.
 
-Each column of the uploaded sheet has a drop-down of the importer's fields, its possible *meanings*,
-with the likely ones first. ``SheetColumn`` is a column of the file; ``Column`` is such a field.
+Each column of the uploaded sheet has a drop-down of the importer's fields, with the likely ones
+first. ``SheetColumn`` is a column of the file; ``Column`` is such a field.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

@@ -1,8 +1,7 @@
 """List the choices of a mapping in words, for the reviewer and for an approver.
 
-A *mapping* holds a user's corrections to an import, each of them a *choice*. Its parts, such as
-"cells", "counted" and "confirmed", are described in shared/imports/choices.py. An answer may be
-stored as a bare id, so its wording, "question → option", is saved as a *label* when it is given.
+An answer may be stored as a bare id, so its wording, "question → option", is saved as a label when
+it is given.
 """
 
 import json

@@ -1,16 +1,12 @@
 """The stored parts of a review. Their texts are masked, except names that choices refer to.
 
-A *review* shows how an uploaded file was understood, before it is imported. Each part is stored
-under a name, so that a page loads only what it shows:
+Each part is stored under a name, so that a page loads only what it shows:
 
-    overview    an ``Overview``: the tables, their columns, and the user's corrections (*choices*)
+    overview    an ``Overview``: the tables, their columns, and the user's choices
     questions   a list of ``OpenQuestion`` (open_questions.py)
     statuses    for each table, a letter for each line (statuses.py)
-    concerns    a ``Concern`` for each *subject*: a question, or a yes-or-no part (*tick*) of one
+    concerns    a ``Concern`` for each subject: a question, or a yes-or-no part of one
     rows 0 2    the ``SheetRow`` list of the first table's second page
-
-A *position* is a column's index in the sheet. *Masked* means that asterisks hide ID numbers and
-other secret values.
 """
 
 from typing import Literal, NotRequired, TypedDict

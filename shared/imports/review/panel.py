@@ -1,10 +1,10 @@
 """The view model of the review's side panel, which words one card as a question with answers.
 
-A *card* is one decision about an uploaded file (cards.py), and has one of four kinds:
+A card (cards.py) has one of four kinds:
 
     options     pick one option, or enter a text
     tick        answer yes or no: Import column “电话” as “Phone”?
-    checklist   answer several such *ticks* with checkboxes
+    checklist   answer several such ticks with checkboxes
     group       accept the first option of several similar questions
 
 A tick's ``on`` and ``off`` hold the corrections (shared/imports/choices.py) that yes and no would

@@ -1,8 +1,8 @@
 """Record a review while a file is checked. Pages are held compressed to save memory.
 
-The *review* is the uploaded sheet with each row's result, in pages of rows (model.py). Results are
-collected apart from the lines, as notes of the form [row number, result, payload, keys]. ``pages``
-merges the two at the end, when it is known which keys belong to records that are already stored.
+Results are collected apart from the lines, as notes of the form [row number, result, payload,
+keys]. ``pages`` merges the two at the end, when it is known which keys belong to records that are
+already stored.
 """
 
 import time

@@ -1,9 +1,7 @@
 """Read a preview's review, and repair the preview with further choices or discard it.
 
-A *preview* is an import job that has checked its file and awaits confirmation until ``kept_until``;
-shared/imports/jobs.py lists its keys. *Choices* are the user's corrections, such as a new text for
-cell C7. A repair queues a new job with the same file and the new choices, and the old job points to
-it with ``replaced_by``.
+A repair queues a new job with the same file and the new choices, and the old job points to it with
+``replaced_by``.
 """
 
 import json

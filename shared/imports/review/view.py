@@ -1,9 +1,8 @@
 """The view model of the review page, on which a user checks an uploaded file before importing it.
 
-The page has a tab for each table, *chips* that filter its rows by status, and the rows themselves.
-A side panel shows one *card*, a decision to take (cards.py), and the *bar* has the import button. A
-*query* is the query string of a link to another view of the same review, such as
-"table=0&page=1&show=wrong".
+The page has a tab for each table, chips that filter its rows by status, and the rows themselves. A
+side panel shows one card, and the bar has the import button. A link to another view of the same
+review has a query string such as "table=0&page=1&show=wrong".
 
 In a ``Position``, ``show`` is the row filter, ``edit`` the number of the row being edited, ``ask``
 the index of the card, and ``each`` whether grouped questions are asked one by one. Rows refer to

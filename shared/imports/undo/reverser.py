@@ -1,9 +1,9 @@
 """The interface with which a service undoes one kind of change made by an import.
 
 steps.py calls ``judge`` to learn which changes must stay, and ``revert`` for the rest. Someone may
-begin to *use* (refer to) a record while it is being removed, as by signing up an imported
-volunteer. So ``judge_again`` checks once more, and ``bring_back`` restores such a record.
-``finish`` comes last. Of these methods, a preview calls only ``judge``.
+begin to refer to a record while it is being removed, as by signing up an imported volunteer. So
+``judge_again`` checks once more, and ``bring_back`` restores such a record. ``finish`` comes last.
+Of these methods, a preview calls only ``judge``.
 """
 
 from abc import ABC, abstractmethod

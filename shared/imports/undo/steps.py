@@ -6,8 +6,8 @@ ask_again    ask about the removed records, which the services answer once they 
 judge_again  bring back those that were used in between
 finish       count the outcomes
 
-A preview skips the two "again" steps. A *change* is a record that the import added or edited;
-shared/imports/store/changes.py defines it and its outcomes.
+A preview skips the two "again" steps. shared/imports/store/changes.py defines a change and its
+outcomes.
 
 A change's outcome is "going" (a preview would revert it), "undone", "staying" (kept for its
 ``reason``) or "gone" (already reverted by hand). A service's reply sets ``use`` on the changes that

@@ -1,9 +1,9 @@
 """Ask other services whether they use some records, and answer their questions.
 
-Undoing an import must not remove a record that something else refers to (*uses*). Before removing
-imported people, for example, the volunteers service publishes their ids in numbered *parts*. The
-activities, hours and registers services each reply to every part with the ids that they use. The
-job's ``undo.awaited`` lists the missing replies, such as "hours/0".
+Undoing an import must not remove a record that something else refers to. Before removing imported
+people, for example, the volunteers service publishes their ids in numbered parts. The activities,
+hours and registers services each reply to every part with the ids that they use. The job's
+``undo.awaited`` lists the missing replies, such as "hours/0".
 
 Questions, replies and the events of deleted records are published from ``imports_outbox``.
 """

@@ -1,8 +1,6 @@
 """Turn an uploaded template into a blank: a file without examples, and the layout of its table.
 
-A *template* is a spreadsheet, such as another platform's upload form, that Kindhours is to fill.
-Its *body* is the rows to fill, and its *foot* the total, signatures and notes below them.
-*Examples* are body rows that already have content. They may name real people, so they are removed.
+Example rows may name real people, so they are removed.
 
 Rows are numbered from 1 and column positions from 0. ``sheet.formulas()`` yields (row, position,
 XML node). In the XML, "f" is a formula, its "t" the type and "si" the id of a shared one. A cell's

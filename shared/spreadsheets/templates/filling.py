@@ -1,8 +1,7 @@
 """Write rows into a copy of a blank.
 
-A *blank* is an uploaded spreadsheet template without its example rows (blanking.py). The rows go
-into its *body*, and its *foot*, the total and notes below, moves down if they need more room.
-In a cell's XML, "s" is the style ("0" by default), "f" the formula and "v" the value.
+The foot moves down if the rows need more room than the body has. In a cell's XML, "s" is the style
+("0" by default), "f" the formula and "v" the value.
 """
 
 import re

@@ -1,8 +1,7 @@
 """Make room for the rows in a worksheet, and keep everything that refers to its cells right.
 
-A template's *body* is the rows to fill, and its *foot* the total and notes below them. If 300 rows
-go into a body of rows 4 to 13, the foot *moves* from row 14 to 304, and SUM(D4:D13) *stretches* to
-SUM(D4:D303). In the XML, "ref" holds one range and "sqref" a list of them.
+If 300 rows go into a body of rows 4 to 13, the foot moves from row 14 to 304, and SUM(D4:D13)
+stretches to SUM(D4:D303). In the XML, "ref" holds one range and "sqref" a list of them.
 """
 
 import re

@@ -1,8 +1,4 @@
-"""Locate the table in an uploaded spreadsheet template, so that it can be filled with rows.
-
-From the top, a template has titles, one or more rows of headings, perhaps rows of instructions,
-the *body* (empty or example rows), and perhaps a *foot* (a total, signatures and notes).
-"""
+"""Locate the table in an uploaded spreadsheet template, so that it can be filled with rows."""
 
 import re
 from collections.abc import Callable, Mapping, Sequence, Set

@@ -1,7 +1,6 @@
 """Adjust the cell references of formulas and ranges when a formula is copied or a table grows.
 
-A *blank* is an empty spreadsheet template. Its *body* is the rows to fill, and its *foot* the total
-and notes below them. An *area* is any range of cells; it uses the type ``Merge`` even if unmerged.
+Any range of cells has the type ``Merge`` even if unmerged.
 """
 
 import re

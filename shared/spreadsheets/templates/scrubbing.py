@@ -1,9 +1,9 @@
 """Remove example rows from a workbook, with every trace that its other parts keep of them.
 
-The rows to fill (the *body*) of an uploaded template may still name real people. Emptying their
-cells is not enough: other files of the XLSX archive (*parts*) keep shared strings, comments and a
-thumbnail. In the XML, "c" is a cell, "f" its formula, "v" its value, "si" a shared string, "is" an
-inline one and "t" a run of text. A cell with t="s" holds the index of a shared string.
+The body of an uploaded template may still name real people. Emptying its cells is not enough: other
+parts of the archive keep shared strings, comments and a thumbnail. In the XML, "c" is a cell, "f"
+its formula, "v" its value, "si" a shared string, "is" an inline one and "t" a run of text. A cell
+with t="s" holds the index of a shared string.
 
 ``clear_cell`` removes a value, but keeps the cell's style and formula.
 """

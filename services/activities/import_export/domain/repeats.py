@@ -7,10 +7,10 @@ up to 0.3 derived it from the key alone; their activities are compared with the 
 Those older activities are recognised by having no "key" in ``imported``.
 
 For example, number 17 was imported, and a later file has a number 17 too. If its filled cells
-agree, it is a *repeat*. With another title it is a new activity. If only a detail such as the
+agree, it is a repeat. With another title it is a new activity. If only a detail such as the
 description differs, ActivityDiffers is raised.
 
-A repeat is skipped. A past activity is imported as an *archive*: it is closed and was never
+A repeat is skipped. A past activity is imported as an archive: it is closed and was never
 published. If only its month or year is known, ``held_in`` has the first and last, such as
 ["2024-03", "2024-05"], and ``starts_at`` is the beginning of the first. ``head_counts`` are the
 numbers of volunteers that the rows state, as [{start, count}].

@@ -1,12 +1,4 @@
-"""Undo an import of activities: delete its drafts, and void its archived activities.
-
-An *archived* activity is a past one, imported as a closed record. Both classes are ``Reverser``s:
-
-1. ``judge`` gives each record a reason to keep it, such as "edited", or None to undo it.
-2. ``revert`` deletes or voids it.
-3. ``judge_again`` looks for a use that arose at the same moment, and ``bring_back`` then restores
-   the voided activity.
-"""
+"""Undo an import of activities: delete its drafts, and void its archived activities."""
 
 from services.activities.context import Context
 from services.activities.programme.domain import payloads

@@ -2,9 +2,8 @@
 
 Imports use the same spreadsheet columns.
 
-A *journal* is a ledger entry, whose first line has the volunteer's minutes. Its ``day`` is the
-shift's start on the day attended, in minutes since 1970. A row (``Cells``) maps column names to
-values.
+A journal's first line has the volunteer's minutes. Its ``day`` is the shift's start on the day
+attended, in minutes since 1970. A row (``Cells``) maps column names to values.
 """
 
 from collections import Counter

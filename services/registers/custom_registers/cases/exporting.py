@@ -1,8 +1,8 @@
 """Export a custom register's rows as a table that can be imported again.
 
 The table serves three uses: a download, the export of an organisation that moves to another
-installation (``move_out_files``), and the annual archive. A *row* is a stored record, and a *line*
-is its list of cells. ``until`` is the day on which a row ended.
+installation (``move_out_files``), and the annual archive. A line is the list of cells of one stored
+row. ``until`` is the day on which a row ended.
 """
 
 import re

@@ -1,8 +1,8 @@
 """Define a register from a spreadsheet, and pass the same file on to the register's import.
 
 A coordinator uploads a file and gets a suggested definition. Until she confirms that, the file is
-*held*: stored as a preview job of the dummy importer ``new-register``. It is encrypted like any
-upload, opens only for her, and is deleted after a day or an account deletion.
+held as a preview job of the dummy importer ``new-register``. It is encrypted like any upload, opens
+only for her, and is deleted after a day or an account deletion.
 
 A column's ``source`` is its letter in the sheet, such as "C". Once the file has been used, its
 job's ``replaced_by`` names the real import.

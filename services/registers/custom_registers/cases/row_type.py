@@ -1,14 +1,12 @@
 """Build the case type of a register's rows from its definition.
 
-A register (台账) is a table whose columns an office defines. Its rows are cases, so that they get
-the usual forms, history and access checks. Each column becomes a field named by its key: c1, c2 and
-so on. The office that defined the register may always enter rows, and those below it only if their
-level, such as "town", is in ``levels``. In a "stock" register, a row counts until it ends.
+The rows are cases, so that they get the usual forms, history and access checks. Each column becomes
+a field named by its key: c1, c2 and so on. The office that defined the register may always enter
+rows, and those below it only if their level, such as "town", is in ``levels``.
 
-A *path* stands for an organisation's subtree. ``successor_path`` is that of the defining office, or
-of the one into which it has merged. ``role_for`` gives "coordinator" for a register with personal
-data, and otherwise "organiser". COUNTED has the kinds of column that totals need: sums and the
-counting date.
+``successor_path`` is the path of the defining office, or of the one into which it has merged.
+``role_for`` gives "coordinator" for a register with personal data, and otherwise "organiser".
+COUNTED has the kinds of column that totals need: sums and the counting date.
 """
 
 from collections.abc import Iterable

@@ -1,11 +1,10 @@
 """The pages that define a register, change it and show who has read it.
 
-A custom *register* (台账) is a table whose columns an office defines, such as a list of loans. A
-*retired* one can be read, but takes no new rows. A *hidden* column keeps its values until it is
-deleted. ``form.first`` holds a form's initial values, and ``form.sent`` says that it was submitted.
+A retired register can be read, but takes no new rows. A hidden column keeps its values until it is
+deleted.
 
-In the form, each column has a *slot*: its key if it is stored ("columns.c2.name"), or a number if
-it is new ("columns.5.name"). The schema takes a list without gaps, so saving renames slots to
+In the form, each column has a slot: its key if it is stored ("columns.c2.name"), or a number if it
+is new ("columns.5.name"). The schema takes a list without gaps, so saving renames slots to
 positions, and renames the errors back. ``held`` is an uploaded spreadsheet from which the
 definition was suggested.
 """

@@ -1,18 +1,11 @@
 """The pages that list, enter, change, export and import the rows of a custom register.
 
-Each row is a *case*, a record with a form and a workflow, so these pages extend the generic
-``CasePages``. In a "stock" register, such as one of clubs, a row counts every year until it ends.
-In any other, such as one of donations, it counts only in the period of its date.
-
 A row has four transitions, none of which deletes it:
 
 end     Stop counting a stock row from a given day, as when a club closes. Its past still counts.
 void    Stop counting the row in any period, as when it was entered by mistake.
 reopen  Undo either of those.
 erase   Delete chosen values and files for good, with their history. Totals do not change.
-
-``copies`` is this service's replica of organisations and people. A *path* is an organisation's
-place in the tree, and stands for its whole subtree. ``current()`` is the signed-in caller.
 """
 
 from collections.abc import Callable, Collection, Sequence

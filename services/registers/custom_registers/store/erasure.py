@@ -1,9 +1,9 @@
 """Erase values with their history and files, and tell a volunteer what a row says about her.
 
-The rows belong to custom registers. A *mention* (in ``_people``) records that a column linked a
-volunteer, with her name at the time. A row is *about* her if it is named after her. ``record_ids``
-are the ids of all her profiles. ``_digests`` are hashes of a row's values, by which imports
-recognise it. ``COUNTED`` columns are those that statistics need: sums and the counting date.
+A mention (in ``_people``) records that a column linked a volunteer, with her name at the time. A
+row is about her if it is named after her. ``record_ids`` are the ids of all her profiles.
+``_digests`` are hashes of a row's values, by which imports recognise it. ``COUNTED`` columns are
+those that statistics need: sums and the counting date.
 """
 
 from collections.abc import Collection, Sequence

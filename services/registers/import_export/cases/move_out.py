@@ -3,13 +3,11 @@
 The files are not encrypted and go to any coordinator above, so they hold nothing confidential:
 no confidential case, and no value of a confidential indicator.
 
-*Move out* is the export of an organisation's data, to which each service contributes files.
-
 Records are read as SYSTEM, without access checks, so the filters here alone decide what leaves.
-``lineage`` adds the organisations above, whose definitions apply here too. A *return* is one
-recipient's record of a notice. In its answer, ``own_figures`` is what the recipient entered, and
-``figures`` adds the answers collected from below. A reported figure's ``fact`` is its indicator's
-key, and a committee member's ``title`` is her name.
+``lineage`` adds the organisations above, whose definitions apply here too. In a return's answer,
+``own_figures`` is what the recipient entered, and ``figures`` adds the answers collected from
+below. A reported figure's ``fact`` is its indicator's key, and a committee member's ``title`` is
+her name.
 """
 
 import re

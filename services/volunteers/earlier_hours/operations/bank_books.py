@@ -1,14 +1,14 @@
 """Work out what an account adds to a wallet, given the accounts that were carried over before.
 
-A *book* is the accounts that one time bank gave for one person. Its latest balance counts: after
+A book is the accounts that one time bank gave for one person. Its latest balance counts: after
 February's 12 hours, March's 14 add 2, and January's 10 add nothing.
 
-A *complete* account states the whole balance, while an incomplete one only lists lines that may
+A complete account states the whole balance, while an incomplete one only lists lines that may
 continue earlier ones.
 
-A *cumulative* account states the spending of all time, and ``until`` is the last period that an
-account covers. A *group* is what one earlier import holds for the person. In a ``CarriedAccount``,
-the deposited and spent minutes are the change to the wallet, and not the file's figures.
+A cumulative account states the spending of all time, and ``until`` is the last period that an
+account covers. In a ``CarriedAccount``, the deposited and spent minutes are the change to the
+wallet, and not the file's figures.
 """
 
 from collections import Counter

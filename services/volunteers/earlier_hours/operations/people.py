@@ -4,8 +4,8 @@ A name alone has to be confirmed, unless the person was created from the same fi
 her village and nobody else has the name.
 
 A row is matched by volunteer number, else by ID number, else by phone. A record's ``holder`` is the
-profile that it was merged into, or else itself. A *masked* cell, such as 138****8000, is not
-searched for. Call ``PersonFinder.look_up`` for a batch before ``require`` for each of its rows.
+profile that it was merged into, or else itself. A masked cell, such as 138****8000, is not searched
+for. Call ``PersonFinder.look_up`` for a batch before ``require`` for each of its rows.
 """
 
 import re

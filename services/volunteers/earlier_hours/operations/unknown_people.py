@@ -1,7 +1,7 @@
 """Offer to add the unregistered people in a file of hours, so that no list must come first.
 
-A *newcomer* is such a person. Her profile is built in the preview, and stored only when the
-import is written. Rows with the same details share one profile.
+Such a person's profile is built in the preview, and stored only when the import is written. Rows
+with the same details share one profile.
 
 ``documents`` are the possible readings of the row's one ID number. ``listed.key()`` identifies a
 person by organisation, name, phone, birth date and sex.

@@ -1,7 +1,7 @@
-"""Find the teams that a list of people names, and plan those that do not exist yet.
+"""Find the teams that a list of people names, and prepare those that do not exist yet.
 
-To *plan* a team is to build it without storing it yet. If people from two villages name the same
-new team, the user chooses between one team in the nearest organisation above both, and one in each.
+If people from two villages name the same new team, the user chooses between one team in the nearest
+organisation above both, and one in each.
 
 ``home`` is a member's organisation.
 """

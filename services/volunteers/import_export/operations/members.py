@@ -1,7 +1,6 @@
-"""Find the people whom a list of teams names, and plan incomplete profiles for the unknown.
+"""Find the people whom a list of teams names, and prepare incomplete profiles for the unknown.
 
-A cell names people as in "李梅、张兰 13800138000". To *plan* a profile is to build it without
-storing it yet. A profile's *holder* is the one that it was merged into, or else itself.
+A cell names people as in "李梅、张兰 13800138000".
 """
 
 import re

@@ -2,7 +2,7 @@
 
 For example, a row for 王兰 is about the stored 王兰 if their phones match and nothing contradicts
 it, and about someone else if their birth dates differ. If they share only the name and village, the
-user is asked. An *occurrence* numbers the file's identical rows from 1.
+user is asked.
 
 ``listed`` is the person as the row gives her. A birth date may be "1970-05-01", "1970-05", "1970"
 or "". A profile is ``by_name_only`` while it is incomplete, and ``from_list`` if it was imported

@@ -1,8 +1,8 @@
 """Import organisations from a spreadsheet in any order, with or without their levels.
 
-To *plan* a row is to build its organisation without storing it, so that a village can name a town
-from further down the file. An ``Entry`` with an empty record stands for an organisation that exists
-already or was in an earlier row.
+All rows are prepared before any is stored, so that a village can name a town from further down the
+file. An ``Entry`` with an empty record stands for an organisation that exists already or was in an
+earlier row.
 
 A row's "parent_id" is the parent's name as typed. A record's ``places`` are missing ancestors that
 the user chose to create.

@@ -1,10 +1,7 @@
 """Find the organisations that a list names, and let an administrator create missing ones.
 
-A *place* is an organisation. For an unknown 柯桥街道新民村, the user is offered to create the
-village 新民村 under the town 柯桥街道. It is then *planned*: later rows can find it, and
-``create_places`` stores it when the import is written.
-
-An *everyday name* lacks the suffix 妇联.
+For an unknown 柯桥街道新民村, the user is offered to create the village 新民村 under the town
+柯桥街道. Later rows can find it, and ``create_places`` stores it when the import is written.
 """
 
 from collections.abc import Iterable, Sequence

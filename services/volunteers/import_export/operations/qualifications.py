@@ -1,12 +1,8 @@
 """Import volunteers' qualifications. An import adds or extends them and never shortens one.
 
 A row may name a profile that has been merged. ``named`` is then that profile, and ``person`` the
-one that was kept (its *holder*). Both get the qualification, so that it stays with the named one if
-the merge is undone.
-
-To *attest* a qualification is to record it on a coordinator's word. ``entry`` checks a row without
-storing it, and ``write`` stores it later. A row that can no longer be written by then is reported
-as *outdated*.
+one that holds it now. Both get the qualification, so that it stays with the named one if the merge
+is undone.
 """
 
 import json

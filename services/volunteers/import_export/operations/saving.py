@@ -1,12 +1,10 @@
 """Store the people of a list, after the places and teams that their rows need.
 
-A *place* is an organisation. The check of the file *planned* records with their ids, and one of
-them may exist under another id by now. A row *completes* a known profile by filling in its blanks.
-It is *outdated* if a change since the check prevents writing it, and is then reported and skipped.
-``named`` is the profile that a row names, and ``holder`` the one it was merged into, or itself.
+An unsaved record may exist under another id by now. A row about a known profile fills in its
+blanks.
 
 The ``Recorder`` notes each write for the import's undo, and needs changed records as they were
-before. A *list key* identifies a row without an ID by its details.
+before.
 """
 
 from collections.abc import Sequence

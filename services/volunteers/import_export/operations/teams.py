@@ -1,7 +1,6 @@
 """Import teams with their leaders and members, who may be new. A stored team only gains details.
 
-A team may take several rows. ``entry`` *plans* each row without storing anything, and ``write``
-stores the result. A profile's *holder* is the one that it was merged into, or else itself.
+A team may take several rows.
 
 A record has the fields of ``_TeamRow``, and the organisations (``places``) and ``people`` to create
 first.

@@ -6,8 +6,6 @@ The shared reader takes a unit from the heading, the title or a note. This modul
 - The heading states a rate, such as 元/人.
 - The size contradicts the unit: 850000 is probably yuan, although the register stores 万元.
 
-The *native* unit is that of the register's column. 万元 is 10,000 yuan.
-
 Only the kind "number" is summed. ``cells`` and ``numbers`` are keyed by row number.
 ``size_of("万元", "元")`` is 10,000, and None for units that do not convert. A ``Money`` text comes
 from a cell with a currency format.

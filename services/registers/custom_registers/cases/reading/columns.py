@@ -1,9 +1,8 @@
 """The import columns of a register, and the parsers of their cells.
 
 A ``RegisterColumn`` is a column that an office defined. A ``Column`` tells the import framework how
-to find and parse it. Every register also gets import columns for the row's organisation (its
-*owner*), its exported id and a year. A "stock" register, whose rows count until they end, gets one
-for the end date.
+to find and parse it. Every register also gets import columns for the row's owner, its exported id
+and a year. A "stock" register gets one for the end date.
 
 In an "amount" register, a row counts in the year of its "counting_date". The kind "number" is
 summed. A parser receives a cell's text and the date formats of the import's mapping. Dates that

@@ -1,7 +1,6 @@
 """Find a register's columns under other headings, and ask before a summed one stays empty.
 
-A *column* belongs to the register, and a *heading* to the uploaded sheet. ``likeness`` rates each
-pair, and ``HeadingMatcher`` assigns the best pairs.
+``likeness`` rates each pair, and ``HeadingMatcher`` assigns the best pairs.
 
 On the review page (``layout.is_on_page``) the user confirms each proposal, so a likely match is
 enough. Any other import needs a sure one.

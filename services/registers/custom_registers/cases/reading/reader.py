@@ -1,15 +1,14 @@
 """Interpret the tables of a file for one register, and complete the values of their rows.
 
 ``interpret`` runs first, and edits each table's ``Layout`` in place. It matches the sheet's
-headings to the register's columns, decides dates and units, and adds questions and *offers*
-(checkboxes on the review page). ``complete`` then runs for each row. For example, it reads 3月5日
-under a title with 2025年 as 2025-03-05, and adds the *parts* 男 and 女 to get 人数.
+headings to the register's columns, decides dates and units, and adds questions and offers.
+``complete`` then runs for each row. For example, it reads 3月5日 under a title with 2025年 as
+2025-03-05, and adds 男 and 女 to get 人数.
 
 ``title_key`` is the column that names a row. ``_period_key`` is the date column by whose year rows
 count, or "" if they count for as long as they exist.
 
-``_own`` has the register's columns that a sheet can fill. OWNER_COLUMN (the row's organisation),
-ENDED_COLUMN, ID_COLUMN and YEAR are built in.
+OWNER_COLUMN (the row's organisation), ENDED_COLUMN, ID_COLUMN and YEAR are built in.
 """
 
 import re

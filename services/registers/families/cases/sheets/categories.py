@@ -1,7 +1,6 @@
 """The everyday and official names of a family's situations, in cells, headings and titles.
 
-A *situation*, or type, is the reason why a family needs care: a key of ``FAMILY_TYPES``. For
-example, the cell 低保户 and the title 农村低保名单 both mean "low_income".
+The cell 低保户 and the title 农村低保名单 both mean "low_income", a key of ``FAMILY_TYPES``.
 """
 
 import re

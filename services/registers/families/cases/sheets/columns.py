@@ -1,6 +1,6 @@
 """The columns of the family import.
 
-``FAMILY_COLUMNS`` are those of the template. ``COLUMNS`` adds *unlisted* ones, which offices' own
+``FAMILY_COLUMNS`` are those of the template. ``COLUMNS`` adds unlisted ones, which offices' own
 tables or our export may have. A ``relative_…`` column holds a detail of another person in the same
 row, such as 父亲电话. A required column may be missing if the table has one named in ``unless``.
 """

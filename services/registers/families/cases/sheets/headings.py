@@ -1,6 +1,6 @@
 """Read whom a heading of a family table names, and which detail its column holds.
 
-In 父亲电话, the *owner* is 父亲 (father) and the *detail* is a phone number. 性别 has no owner.
+In 父亲电话, the owner is 父亲 (father) and the detail is a phone number. 性别 has no owner.
 """
 
 import re

@@ -1,9 +1,8 @@
 """Combine a household's rows into a family, in which every detail stays with its person.
 
-Each row has its *own person* in ``row.values``, and may describe *relatives* in further columns,
-such as 父亲电话. Those cells are in ``row.parts``, each with a heading that names its person. HEAD
-is 户主, the head of household. The first person becomes the family's *main person*, and the rest
-its ``members``.
+A row's own person is in ``row.values``. The cells about relatives are in ``row.parts``, each with a
+heading that names its person. HEAD is 户主, the head of household. The first person becomes the
+family's main person, and the rest its ``members``.
 
 A person is a dict of PERSON_FIELDS. Its ``age`` is "adult", "child" or None, not a number. The
 temporary key ``is_adult`` says that her role implies an adult.

@@ -4,8 +4,8 @@ One row can describe several people:
 
     儿童姓名 | 性别 | 父亲姓名 | 父亲电话
 
-The child is the row's *own person*. A heading that names nobody, such as 性别, is judged by the
-name column to its left. Where that leaves doubt, the user is asked.
+The child is the row's own person. A heading that names nobody, such as 性别, is judged by the name
+column to its left. Where that leaves doubt, the user is asked.
 """
 
 import re

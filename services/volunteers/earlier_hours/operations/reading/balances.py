@@ -3,8 +3,8 @@
 For example, running totals of 2, 5 and 9 hours are services of 2, 3 and 4 hours. The rules store a
 row's corrected amounts in ``findings.adjusted``, and those are imported instead of its cells.
 
-A ``Service`` is one valid row, and its ``own`` are the amounts in its cells. A *series* is one
-person's totals, oldest first.
+A ``Service`` is one valid row, and its ``own`` are the amounts in its cells. A person's totals are
+compared from the oldest.
 
 A service's ``own`` is None if its duration is blank, and ``amounts`` includes the corrections so
 far. ``origin`` is the row whose merged cell it shares, or 0. ``running`` is its cell in a column of

@@ -1,9 +1,9 @@
 """Read an attendance sheet that has marks instead of hours under its days.
 
-A *mark* is one or two characters without a digit, such as √ or 假 (leave). The *key* is the legend
+A mark has one or two characters without a digit, such as √ or 假 (leave). The ``Key`` is the legend
 in the sheet's titles or notes, which is read as in the import of a duty's rota. Each mark becomes a
-duration, "0" or a *tick*, whose length is settled in grid/ticks.py. For example, a mark that the
-key explains as a shift from 8:00 to 12:00 becomes 240 minutes.
+duration, "0" or a tick, whose length is settled in grid/ticks.py. For example, a mark that the key
+explains as a shift from 8:00 to 12:00 becomes 240 minutes.
 
 "amounts" is the field of the columns under days. ``layout.choices.values["amounts"]`` maps a cell's
 text to the text that is read in its place. ``served`` are the columns imported as hours, and

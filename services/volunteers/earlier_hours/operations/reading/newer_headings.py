@@ -1,8 +1,8 @@
 """Keep headings that releases up to 0.3 ignored from changing how their files are read.
 
-These *newer* headings name a list of people, an activity or the hours per person. Such a column is
-left out (assigned "") if another column has the same purpose. The exception is a table with several
-names in a row: there 每人 or 人均 (per person) wins over the other hours, the group's total.
+These headings name a list of people, an activity or the hours per person. Such a column is left out
+(assigned "") if another column has the same purpose. The exception is a table with several names in
+a row: there 每人 or 人均 (per person) wins over the other hours, the group's total.
 """
 
 from services.volunteers.earlier_hours.operations.columns import (

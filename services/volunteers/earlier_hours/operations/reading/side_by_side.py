@@ -1,7 +1,7 @@
 """Keep apart the hours of two people who stand in one row.
 
 In 日期 | 姓名 | 到岗 | 离岗 | 姓名 | 到岗 | 离岗 (date, then name, arrival and departure twice),
-each name has its own *block* of columns. Blocks with equal headings are already separate tables.
+each name has its own block of columns. Blocks with equal headings are already separate tables.
 These share a column or differ in one, so they are refused unless the user chooses a name column.
 """
 

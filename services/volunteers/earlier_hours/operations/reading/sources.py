@@ -1,8 +1,8 @@
 """Ask which columns give a table's hours, if it has no source for them or more than one.
 
-A *way* is one possible answer: a column of hours, a start and an end (a *span*), or a count times a
-length. Each is shown with a real row, as in 服务次数 12 × 每次时长 2 → 24 h. A *rival* is an unused
-column that may hold hours too.
+A *way* is one possible answer: a column of hours, a start and an end, or a count times a length.
+Each is shown with a real row, as in 服务次数 12 × 每次时长 2 → 24 h. A *rival* is an unused column
+that may hold hours too.
 """
 
 import re

@@ -1,7 +1,7 @@
 """Add up the time between a row's starts and ends, and ask where that is not clear.
 
-A *span* is a start and an end. 8:30-11:30 and 14:00-16:30 make 330 minutes. For 9:00-2:00, the user
-is asked whether it ends that afternoon or the next day.
+8:30-11:30 and 14:00-16:30 make 330 minutes. For 9:00-2:00, the user is asked whether it ends that
+afternoon or the next day.
 """
 
 from collections.abc import Sequence

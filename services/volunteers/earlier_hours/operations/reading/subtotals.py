@@ -1,10 +1,10 @@
 """Find the totals among columns of hours, and the columns that each one adds up.
 
-In 1月 | 2月 | 3月 | 一季度, the months are the *parts*, and the quarter *covers* them. Reading a
-row checks a subtotal against the parts that it covers, and never adds it to them.
+In 1月 | 2月 | 3月 | 一季度, the months are the parts, and the quarter covers them. Reading a row
+checks a subtotal against the parts that it covers, and never adds it to them.
 
-"amounts" are the parts and the *balances* (hours brought forward). A row is refused if its "total"
-or "subtotals" differ from them, but only warned of if its "running" total does.
+"amounts" are the parts and the balances. A row is refused if its "total" or "subtotals" differ from
+them, but only warned of if its "running" total does.
 """
 
 from collections.abc import Sequence

@@ -1,6 +1,7 @@
 """Read the books of an existing time bank, where hours served, hours spent and balance differ.
 
-In a time bank, volunteers deposit the hours that they serve and spend them on rewards::
+A table has a line for each person, or is a *passbook*, with one for each deposit or withdrawal.
+This is the first kind::
 
     姓名 | 上月结余 | 本月存入 | 本月兑换 | 余额
     王兰 | 10       | 4        | 2        | 12

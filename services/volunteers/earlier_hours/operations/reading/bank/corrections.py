@@ -1,8 +1,7 @@
 """Choose the deposits of a passbook from which a correction is subtracted.
 
-A *passbook* lists a volunteer's deposits of hours served, and a *correction* is a later line that
-cancels some. After deposits of 60 and 120 minutes, a correction of 60 cancels the first. One of 150
-takes 120 from the second and 30 from the first.
+A later line may cancel hours that were deposited. After deposits of 60 and 120 minutes, a
+correction of 60 cancels the first. One of 150 takes 120 from the second and 30 from the first.
 """
 
 from collections.abc import Sequence

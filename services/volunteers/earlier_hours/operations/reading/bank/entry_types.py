@@ -1,6 +1,6 @@
 """Decide what each line of a passbook is: by its sign, its running balance and its words.
 
-A *passbook* is a time bank's table with one line for each deposit or withdrawal::
+For example::
 
     摘要 (description)       | 时长 (hours) | 余额 (balance)
     上年结转 (brought forward) | 10           | 10                OPENING
@@ -11,8 +11,8 @@ The user is asked about the words of lines that remain UNKNOWN. In ``names_depos
 ``names_spending``, "names" is a verb: the lines mention them.
 
 SERVED counts a line's hours as service. RECEIVED (a gift), REFUND and SPENT change only the
-balance, CORRECTION cancels earlier service, and TOTAL repeats other lines. An *index* counts the
-table's data rows from 0, whereas a *number* is the row's number in the sheet.
+balance, CORRECTION cancels earlier service, and TOTAL repeats other lines. An index counts the
+table's data rows from 0, whereas a number is the row's number in the sheet.
 """
 
 import re

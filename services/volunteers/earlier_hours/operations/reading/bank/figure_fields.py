@@ -1,7 +1,7 @@
 """Give each of a time bank's columns of figures its field: spending, balance, service or opening.
 
-Beside 服务时长 (hours served), a column such as 存入 (deposited) holds *wallet deposits*: it raises
-the balance in place of the hours served.
+Beside 服务时长 (hours served), a column such as 存入 (deposited) raises the balance in place of the
+hours served.
 """
 
 import re

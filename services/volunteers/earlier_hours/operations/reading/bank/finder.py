@@ -1,7 +1,6 @@
 """Recognise a table of a time bank, and decide whether it is a passbook and counts in points.
 
-A *passbook* has a line for each deposit or withdrawal, and a column that holds both gets the field
-"change". Other tables have a line for each person.
+In a passbook, a column that holds both deposits and withdrawals gets the field "change".
 """
 
 import re

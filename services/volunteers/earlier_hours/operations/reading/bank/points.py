@@ -1,8 +1,8 @@
 """Ask what the points of a time bank are worth. They become hours only by the office's answer.
 
-Some offices count points (积分) instead of hours. The *rate* is the points for one hour: at 10, a
-balance of 30 points becomes 3 hours of time credits in the volunteer's wallet. RATE and SERVICE
-are the keys of two questions. The second asks whether the points also count as hours served.
+Some offices count points (积分) instead of hours. The rate is the points for one hour: at 10, a
+balance of 30 points becomes 3 hours of time credits in the volunteer's wallet. RATE and SERVICE are
+the keys of two questions. The second asks whether the points also count as hours served.
 """
 
 import re
