@@ -229,7 +229,7 @@ class TeamImporter(OfficeImporter):
             try:
                 writer.create_places(record.get("places", ()))
                 team = writer.find_team(record["organisation_id"], record["name"])
-                # This maps provisional ids to stored ones, which differ if the person was added since
+                # Maps provisional ids to stored ones, which differ if the person was added since
                 # the check.
                 ids = writer.add_listed(record.get("people", ()))
                 members, leaders = (
