@@ -60,6 +60,13 @@ def test_declining_a_section_title_leaves_out_only_its_rows():
     assert not any("旁听" in tick.zh for tick in ticks)
 
 
+@pytest.mark.parametrize("title", ["候补", "后备队", "往届人员", "暂停组", "受助老人", "儿童"])
+def test_a_section_of_people_who_may_not_belong_is_asked_about(title):
+    tables = {"名单": f"姓名,性别|王兰,女|二、{title}|李梅,女"}
+    [tick] = [tick for tick in review(tables)[1] if title in tick.zh]
+    assert [row.cells["姓名"] for row in review(tables, tick.off)[0].rows] == ["王兰"]
+
+
 def test_a_note_about_the_amounts_is_asked_about():
     def ask(note, *choices):
         return review({"台账": f"姓名,时长|王兰,2|{note}"}, *choices, importer=HOURS)[1]
