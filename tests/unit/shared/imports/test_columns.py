@@ -198,7 +198,7 @@ def test_columns_with_the_same_name_must_agree() -> None:
     [
         ("dates = []", "fields"),
         ("[fields", "Expected"),
-        ('fields = "x"', "items"),
+        ('fields = "x"', "names and values"),
         ("[fields]\nname = 3", "3"),
         ('[fields]\nnickname = "{FIRST}"', "nickname"),
         ('[fields]\nname = "{NOWHERE}"', "NOWHERE"),
@@ -208,7 +208,7 @@ def test_columns_with_the_same_name_must_agree() -> None:
         ('[fields]\nname = { in = "FIRST", after = "" }', "FIRST"),
         ('[fields]\nname = "{FIRST}"\n[extra]\n', "extra"),
         ('[fields]\nname = "{FIRST}"\n[where]\nZIP = "*"', "ZIP"),
-        ('where = 5\n[fields]\nname = "{FIRST}"', "items"),
+        ('where = 5\n[fields]\nname = "{FIRST}"', "names and values"),
         ('dates = 5\n[fields]\nname = "{FIRST}"', "iterable"),
         ("\x00\x01", ""),
         ("[" * 100_000, ""),
