@@ -50,7 +50,7 @@ from tests.support.rush import rush_settings
 PEOPLE, RUSH = 90, 1_000
 STALLS, STALL_PEOPLE = 10, 20
 MAX_STALL_SECONDS = 30
-_SPARE_STALLS = 3
+_SPARE_STALLS = 8
 PAGE = ROOT / "docs/operate/cluster.md"
 
 

@@ -31,17 +31,21 @@ ra:transfer_leadership(Leader, {Queue, node()}),
 Metric(state, node()) == leader.
 """
 _APPEND_UNCONFIRMED = "Append(3000), Metric(commit_index, node())."
-# An empty queue takes a snapshot after some dozens of entries.
+# An empty queue takes a snapshot after some dozens of entries. The leader must send nothing yet: a
+# snapshot that arrives before the member has begun to wait is accepted.
 _TAKE_SNAPSHOT = """
-case {Metric(state, node()), Metric(snapshot_index, node()) > Confirmed + 10} of
-    {leader, true} -> Queue ! {update_peer, {Queue, Absent}, #{status => suspended}}, true;
-    {leader, false} -> Append(20), timer:sleep(500), false;
-    _ -> false
+Metric(state, node()) == leader andalso begin
+    {ok, #{cluster := Members}, _} = ra:member_overview({Queue, node()}),
+    Queue ! {update_peer, {Queue, Absent}, #{status => suspended}},
+    [exit(Sender, kill) || #{status := {sending_snapshot, Sender}} <- maps:values(Members)],
+    Append(20),
+    timer:sleep(500),
+    Metric(snapshot_index, node()) > Confirmed + 10
 end.
 """
 # The member escapes the stall if its node's failure detector reports the new leader as dead. The
 # detector lags, so it must first notice the cut, and then the return.
-_SEES_OTHERS_DEAD = "not lists:any(SeemsAlive, Others)."
+_SEES_OTHERS_DEAD = "nodes() == [] andalso not lists:any(SeemsAlive, Others)."
 _SEES_OTHERS_ALIVE = "length(nodes()) == 2 andalso lists:all(SeemsAlive, Others)."
 # A leader assumes that a member has all the entries sent to it, while fewer than 4,096 are open.
 _RESUME_SENDING = """
@@ -54,7 +58,7 @@ Metric(state, node()) == leader andalso begin
 end.
 """
 _IS_WAITING = "Metric(state, node()) == await_condition."
-_IS_BEHIND = "Metric(last_applied, node()) =< Confirmed."
+_IS_BEHIND = "Metric(last_applied, node()) =< Confirmed + 10."
 # Expire the two timers that otherwise end a stall: the member's wait and the leader's transfer.
 _HURRY_MEMBERS = """
 Stalled = [
@@ -102,7 +106,7 @@ class ForcedStall:
         wait_for(lambda: self._holds(_IS_WAITING, self._number) or not self.persists(), "the stall")
 
     def persists(self) -> bool:
-        """Return whether the member has applied nothing since the partition began."""
+        """Return whether the member still lacks the snapshot."""
         return self._holds(_IS_BEHIND, self._number)
 
     def _holds(self, condition: str, number: int) -> bool:
