@@ -39,7 +39,7 @@ RESERVED = {
     "Merger": ["services/volunteers/records/domain/types.py"],
     "Plan": ["services/registers/plans/views/document.py"],
     "Question": ["shared/imports/questions.py"],
-    "Reading": ["services/registers/figures/views/indicators.py"],
+    "Reading": ["services/registers/figures/domain/readings.py"],
 }
 
 

@@ -16,13 +16,11 @@ from decimal import Decimal
 from functools import cached_property
 from typing import NamedTuple
 
-from services.registers.figures.domain.entries import (
-    Entry,
-    combine_amounts,
-    combine_stocks,
-)
+from services.registers.figures.domain.amounts import combine_amounts
+from services.registers.figures.domain.entries import Entry
 from services.registers.figures.domain.figures import Period
 from services.registers.figures.domain.rows import organisation_id_of
+from services.registers.figures.domain.stocks import combine_stocks
 
 
 class Placement(NamedTuple):

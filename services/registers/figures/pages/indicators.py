@@ -14,13 +14,13 @@ from services.registers.context import Context
 from services.registers.figures.cases.indicators import INDICATOR, label_indicators
 from services.registers.figures.domain.figures import period_of
 from services.registers.figures.domain.indicators import INSTRUCTIONS, KINDS, Indicator
+from services.registers.figures.domain.readings import Reading
 from services.registers.figures.domain.registers import REGISTERS_URL
 from services.registers.figures.pages.reported import URL as REPORTED_URL
 from services.registers.figures.pages.rows import list_rows
 from services.registers.figures.schemas import IndicatorValuesArgs
 from services.registers.figures.views.entries import format_value
 from services.registers.figures.views.figures import FigureScope, figure_api_url, figure_page_url
-from services.registers.figures.views.indicators import Reading
 from services.registers.figures.views.opening_year import find_opening_year
 from services.registers.figures.views.queries import read_usable_indicators
 from services.registers.replicas.views import resolve_organisation

@@ -47,15 +47,16 @@ from services.registers.figures.domain.privacy import (
     could_identify_people,
     is_confidential,
 )
+from services.registers.figures.domain.readings import Reading
 from services.registers.figures.domain.registers import rows_url
 from services.registers.figures.domain.rows import organisation_id_of
 from services.registers.figures.domain.series import count_for, slots_of
 from services.registers.figures.store.held import HeldQuery
-from services.registers.figures.store.rows import SumsQuery, any_of, build_filter, only_readable
+from services.registers.figures.store.row_filters import any_of, build_filter, only_readable
+from services.registers.figures.store.rows import SumsQuery
 from services.registers.figures.views.case_statistics import CaseStatistics
 from services.registers.figures.views.confidential_types import counted_types
 from services.registers.figures.views.indicators import (
-    Reading,
     read_indicators,
     replaced_rows,
     usable_indicators,

@@ -16,41 +16,33 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from functools import cached_property, partial
-from typing import NamedTuple
 
 from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
-from services.registers.figures.domain.entries import (
-    RECORDED,
-    Entry,
-    combine_amounts,
-    combine_stocks,
-    counted_stocks,
-    entry_of,
-    has_added_entry,
-    replacing_entry,
-)
+from services.registers.figures.domain.amounts import combine_amounts, replacing_entry
+from services.registers.figures.domain.entries import RECORDED, Entry, entry_of, has_added_entry
 from services.registers.figures.domain.figures import Figure, Period, period_of
 from services.registers.figures.domain.indicators import (
     CONFIDENTIAL,
     INDICATORS,
     Indicator,
-    ratio_of,
     recorded_figures,
     session_aggregate,
     sum_of,
 )
 from services.registers.figures.domain.mergers import Mergers
 from services.registers.figures.domain.privacy import RELEASED_LEVELS, could_identify_people
+from services.registers.figures.domain.readings import Reading, reading_from_parts
 from services.registers.figures.domain.registers import (
     FIRST_YEAR,
     cuts_of,
     days_of_periods,
 )
 from services.registers.figures.domain.rows import Line, organisation_id_of
+from services.registers.figures.domain.stocks import combine_stocks, counted_stocks
 from services.registers.figures.store.indicators import at_paths, spanning
-from services.registers.figures.store.rows import build_filter
+from services.registers.figures.store.row_filters import build_filter
 from services.registers.figures.views.case_statistics import CaseStatistics
 from services.registers.figures.views.confidential_types import counted_types
 from services.registers.figures.views.mergers import load_mergers
@@ -59,25 +51,6 @@ from shared.contracts.envelope import format_instant
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
-
-
-class Reading(NamedTuple):
-    """An indicator's value for an organisation, including those below it, and a period."""
-
-    value: Decimal | None = None
-    """None if there is no answer, or if it is suppressed or unknown."""
-    recorded: Decimal | None = None
-    """The value counted from the records, without any entry."""
-    is_suppressed: bool = False
-    is_unknown: bool = False
-    """A running total lacks the earlier entry to subtract."""
-    has_entries: bool = False
-    may_count_twice: bool = False
-    """Entries were added to records, and could describe the same work."""
-    from_cases: int = 0
-    """The part of ``recorded`` that comes from confidential cases."""
-    has_returns: bool = False
-    """An entry is the answer to a notice."""
 
 
 def usable_indicators(
@@ -139,15 +112,9 @@ def read_indicators(
             ):
                 values[key] = Reading(is_suppressed=True)
         readings[organisation["_id"]] = {
-            indicator.key: _reading_from_parts(indicator, values) for indicator in wanted
+            indicator.key: reading_from_parts(indicator, values) for indicator in wanted
         }
     return readings
-
-
-def _reading_from_parts(indicator: Indicator, parts: dict[str, Reading]) -> Reading:
-    if indicator.kind == "ratio":
-        return _ratio(indicator, *(parts[key] for key in indicator.parts))
-    return parts[indicator.key]
 
 
 def replaced_rows(
@@ -180,17 +147,6 @@ def fit_entries(
     cuts = frozenset(cuts_of(Period(entry.first, entry.day) for entry in entries))
     view = _Year([indicator], [], period_of(year), year, by, context, cuts)
     return view.fit(indicator, [row._replace(path=view.path_then(row.path)) for row in entries])
-
-
-def _ratio(indicator: Indicator, numerator: Reading, denominator: Reading) -> Reading:
-    return Reading(
-        ratio_of(indicator, numerator.value, denominator.value),
-        ratio_of(indicator, numerator.recorded, denominator.recorded),
-        numerator.is_suppressed or denominator.is_suppressed,
-        numerator.is_unknown or denominator.is_unknown,
-        numerator.has_entries or denominator.has_entries,
-        has_returns=numerator.has_returns or denominator.has_returns,
-    )
 
 
 def _over_years(

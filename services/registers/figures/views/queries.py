@@ -10,10 +10,10 @@ from services.registers.figures.domain.figures import (
 )
 from services.registers.figures.domain.indicators import Indicator
 from services.registers.figures.domain.privacy import UnknownCaseType
+from services.registers.figures.domain.readings import Reading
 from services.registers.figures.views.case_statistics import CaseStatistics
 from services.registers.figures.views.confidential_types import counted_types
 from services.registers.figures.views.figures import FigureScope
-from services.registers.figures.views.indicators import Reading
 from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseRepository
 from shared.json_types import JsonDict

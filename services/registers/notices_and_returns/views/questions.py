@@ -12,7 +12,8 @@ from typing import Literal
 
 from services.registers.context import Context
 from services.registers.figures.domain.indicators import Indicator, sum_of
-from services.registers.figures.views.indicators import Reading, read_indicators
+from services.registers.figures.domain.readings import Reading
+from services.registers.figures.views.indicators import read_indicators
 from services.registers.notices_and_returns.domain.asks import asked_of, period_asked
 from services.registers.notices_and_returns.domain.records import Asks, Return
 from services.registers.notices_and_returns.domain.sums import Cells, adjust_rows
