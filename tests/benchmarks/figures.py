@@ -19,6 +19,7 @@ from services.registers.figures.domain.figures import Figure
 from services.registers.figures.domain.rows import Line
 from services.registers.figures.store.rollups import MONTHS, rollup_deltas
 from services.registers.figures.store.rows import COLLECTION, INDEXES
+from services.registers.figures.views.figure_rows import read_figure_rows
 from services.registers.plans.views.progress import plan_of
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
@@ -149,7 +150,9 @@ def main(count: int, publish: bool) -> None:
         of_kind = Figure("different:who", {"what": "presence", "kind": KINDS[0]})
         worst["people of a kind"] = _milliseconds(lambda: report().scope.compute(of_kind))
         listed = Figure(filters={"what": "presence"})
-        worst["a page of its list"] = _milliseconds(lambda: report().scope.page(listed, None, 50))
+        worst["a page of its list"] = _milliseconds(
+            lambda: read_figure_rows(report().scope, listed, None, 50)
+        )
         for name, took in sorted(worst.items(), key=lambda one: -one[1])[:5]:
             click.echo(f"{took:7.0f} ms  {name}")
         rows = [row(f"Slowest of {len(worst)} figures", max(worst.values()), "ms", 100)]

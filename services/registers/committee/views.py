@@ -29,7 +29,7 @@ def credited_hours(member: Record, year: int, context: Context) -> float | None:
         return None
     figure = Figure("sum:minutes")
     rows = {"what": "presence", "who": person["_id"], "day": days_within(*period_of(year))}
-    return figure.to_display_units(context.store.lines.figure(figure, rows, None))
+    return figure.to_display_units(context.store.lines.sums.compute(figure, rows, rollup=None))
 
 
 def villages_to_cover(organisation: Record, context: Context) -> list[OrganisationReplica]:

@@ -18,6 +18,7 @@ from services.registers.figures.views.case_statistics import (
     CaseTable,
     build_table,
 )
+from services.registers.figures.views.figure_rows import read_figure_rows
 from services.registers.figures.views.queries import (
     parse_figure_query,
     parse_statistics_query,
@@ -136,7 +137,7 @@ def figures_blueprint(context: Context) -> Blueprint:
     def get_figure(args: JsonDict) -> JsonDict:
         """Get a figure and its underlying rows, newest first."""
         definition, scope = parse_figure_query(args, current(), context)
-        return scope.page(definition, args["cursor"], args["limit"])
+        return read_figure_rows(scope, definition, args["cursor"], args["limit"])
 
     @routes.get("/indicators")
     @allow("coordinator")

@@ -4,6 +4,7 @@ from typing import Any, NamedTuple
 
 from services.registers.context import Context
 from services.registers.figures.domain.figures import Figure, Period
+from services.registers.figures.views.figure_rows import read_figure_rows
 from services.registers.figures.views.figures import FigureScope, figure_api_url, figure_page_url
 from services.registers.figures.views.timelines import activity_events
 from services.registers.plans.domain import Target
@@ -65,8 +66,8 @@ def budget_usage(
 def sessions_of(project: Record, *, by: Identity, context: Context) -> list[dict[str, Any]]:
     """Return the project's latest 500 sessions in date order."""
     figure = Figure(filters={"what": "session", "ids": project["_id"]})
-    items: list[dict[str, Any]] = _project_scope(project, by, context).page(
-        figure, None, _MAX_SESSIONS
+    items: list[dict[str, Any]] = read_figure_rows(
+        _project_scope(project, by, context), figure, None, _MAX_SESSIONS
     )["items"]
     return items[::-1]
 

@@ -73,6 +73,7 @@ def _cut_into_pieces(entries: Iterable[Entry]) -> list[_Piece]:
     for path in sorted(by_path, key=len, reverse=True):
         pieces[path] = _own_pieces(by_path[path], pieces)
         for totals in _group_totals_by_area(by_path[path]):
+            # Only an organisation with others below it needs a search through all pieces.
             candidates = pieces if path in parents else (path,)
             below = [piece for key in candidates if totals[0].covers(key) for piece in pieces[key]]
             pieces[path] += _apply_spans(totals, [], below)
@@ -121,7 +122,7 @@ def _apply_spans(spans: list[Entry], series: list[_Piece], below: list[_Piece]) 
     It may be negative: a town's total of 25 over villages with 30 adds -5. The pieces in ``below``
     are edited in place but not returned.
     """
-    # Three stable sorts: by last day, then the shorter span first, then in the order of entry.
+    # By last day, then the shorter span first, then in the order of entry. The sorts are stable.
     spans = sorted(spans, key=lambda entry: (entry.at, entry.value))
     spans.sort(key=lambda entry: entry.first, reverse=True)
     for entry in sorted(spans, key=lambda entry: entry.day):
@@ -129,7 +130,8 @@ def _apply_spans(spans: list[Entry], series: list[_Piece], below: list[_Piece]) 
         first = _shift(max(earlier), 1) if earlier else entry.first
         rest = entry.value
         for piece in below:
-            piece.lacks_base &= not _lies_within(piece, entry)
+            if _lies_within(piece, entry):
+                piece.lacks_base = False
         overlapping = []
         for piece in (*series, *below):
             if _lies_within(piece, entry):
@@ -172,13 +174,19 @@ def replacing_entry(entry: Entry, others: Iterable[Entry]) -> Entry | None:
 
 
 def _replaces(span: Entry, entry: Entry) -> bool:
-    if not (span.first and span.first <= (entry.first or entry.day) and entry.day <= span.day):
+    if not span.first:
+        return False
+    is_within_span = span.first <= (entry.first or entry.day) and entry.day <= span.day
+    if not is_within_span:
         return False
     if entry.path in span.includes and entry.is_stated:
         return True
-    if (span.path, span.is_total) != (entry.path, entry.is_total):
+    is_same_series = span.path == entry.path and span.is_total == entry.is_total
+    if not is_same_series:
         return span.is_total and span.covers(entry.path)
-    return _precedence(span) > _precedence(entry) if entry.first else entry.meaning == "amount"
+    if entry.first:
+        return _precedence(span) > _precedence(entry)
+    return entry.meaning == "amount"
 
 
 def _precedence(span: Entry) -> tuple[str, int, str, Decimal]:

@@ -28,7 +28,9 @@ class Entry(NamedTuple):
     meaning: str = ""
     """amount, running, stock, RECORDED, or empty if it was never stated."""
     first: str = ""
+    """The first day, if the value is the whole figure for the span from then until ``day``."""
     is_total: bool = False
+    """The value includes the organisations below."""
     at: str = ""
     """When it was entered. Of two entries for the same span, the later one counts."""
     excludes: tuple[str, ...] = ()
@@ -56,10 +58,19 @@ class Entry(NamedTuple):
 
 def entry_row(key: str, indicator: Indicator, entry: Entry) -> Line:
     """Build an entry's fact row. ``people`` and ``fen`` serve the queries of earlier releases."""
-    row: Line = {"_id": key, "what": "reported", "kind": indicator.key, "ids": []}
-    row |= {"day": entry.day, "path": entry.path, "value": str(entry.value), "at": entry.at}
-    first = f"{entry.day[:4]}-01-01" if entry.meaning == "running" else entry.first
-    row |= {"meaning": entry.meaning, "first": first, "is_total": entry.is_total}
+    row: Line = {
+        "_id": key,
+        "what": "reported",
+        "kind": indicator.key,
+        "ids": [],
+        "day": entry.day,
+        "path": entry.path,
+        "value": str(entry.value),
+        "at": entry.at,
+        "meaning": entry.meaning,
+        "first": f"{entry.day[:4]}-01-01" if entry.meaning == "running" else entry.first,
+        "is_total": entry.is_total,
+    }
     if entry.includes_merged and entry.meaning == "running":
         row["includes_merged"] = True
     if indicator.unit == YUAN:
@@ -70,35 +81,35 @@ def entry_row(key: str, indicator: Indicator, entry: Entry) -> Line:
 def reported_rows(record: Mapping[str, Any]) -> dict[str, Line | None]:
     """Build a reported figure's row, or delete it once voided."""
     key = record["_id"]
-    path = record["organisation_path"]
-    day = record["day"]
     if record["status"] == "void":
         return {key: None}
     indicator = INDICATORS.get(record["fact"]) or Indicator(record["fact"], "", "", record["unit"])
     entry = Entry(
-        path,
-        day,
-        Decimal(record.get("value") or record["number"]),
-        record.get("meaning") or "",
-        record.get("first") or "",
-        bool(record.get("is_total")),
-        f"{record['at']:%Y-%m-%dT%H:%M:%S.%f}"[:-3] + "Z",
+        path=record["organisation_path"],
+        day=record["day"],
+        value=Decimal(record.get("value") or record["number"]),
+        meaning=record.get("meaning") or "",
+        first=record.get("first") or "",
+        is_total=bool(record.get("is_total")),
+        at=f"{record['at']:%Y-%m-%dT%H:%M:%S.%f}"[:-3] + "Z",
         includes_merged=bool(record.get("includes_merged")),
     )
     return {key: entry_row(key, indicator, entry)}
 
 
 def entry_of(row: Line, path: str) -> Entry:
-    """Read a fact row, placing it at ``path``."""
-    if "value" not in row:
+    """Read a fact row as an entry of the organisation at ``path``."""
+    if "value" not in row:  # stored by an earlier release
         value = Decimal(row["fen"]) / 100 if "fen" in row else Decimal(row["people"])
         return Entry(path, row["day"], value)
-    details = (row["meaning"], row["first"], row["is_total"], row["at"])
     return Entry(
-        path,
-        row["day"],
-        Decimal(row["value"]),
-        *details,
+        path=path,
+        day=row["day"],
+        value=Decimal(row["value"]),
+        meaning=row["meaning"],
+        first=row["first"],
+        is_total=row["is_total"],
+        at=row["at"],
         # Only the answer to a notice stores a URL.
         is_return=bool(row.get("url")),
         includes_merged=row["meaning"] == "stock" or bool(row.get("includes_merged")),

@@ -77,6 +77,11 @@ class Figure:
     timing: str = "in"
     denominator: str = ""
 
+    def filter_values(self, name: str) -> tuple[str, ...]:
+        """Return the values that a filter accepts, or none if the figure has no such filter."""
+        value = self.filters.get(name, ())
+        return value if isinstance(value, tuple) else (value,)
+
     def to_display_units(self, value: float) -> float:
         """Convert a raw value to display units: minutes to hours, fen to yuan."""
         if self.denominator:
@@ -148,11 +153,7 @@ def value_from_groups(figure: Figure, groups: Iterable[Sums]) -> int:
     These groups are not by linked record. Each is {_id: {kind, level}, rows, people, minutes, fen},
     with at least the keys that the figure needs.
     """
-    wanted = {
-        name: value if isinstance(value, tuple) else (value,)
-        for name, value in figure.filters.items()
-        if name in GROUPED_FIELDS
-    }
+    wanted = {name: figure.filter_values(name) for name in GROUPED_FIELDS if name in figure.filters}
     return sum(
         int(group[figure.aggregate.removeprefix("sum:")])
         for group in groups

@@ -1,11 +1,13 @@
 """An indicator's reading, and how those of its parts and of several years combine."""
 
+from collections.abc import Sequence
 from decimal import Decimal
 from typing import NamedTuple
 
 from services.registers.figures.domain.indicators import (
     Indicator,
     ratio_of,
+    sum_of,
 )
 
 
@@ -36,10 +38,24 @@ def reading_from_parts(indicator: Indicator, parts: dict[str, Reading]) -> Readi
 
 def _ratio(indicator: Indicator, numerator: Reading, denominator: Reading) -> Reading:
     return Reading(
-        ratio_of(indicator, numerator.value, denominator.value),
-        ratio_of(indicator, numerator.recorded, denominator.recorded),
-        numerator.is_suppressed or denominator.is_suppressed,
-        numerator.is_unknown or denominator.is_unknown,
-        numerator.has_entries or denominator.has_entries,
+        value=ratio_of(indicator, numerator.value, denominator.value),
+        recorded=ratio_of(indicator, numerator.recorded, denominator.recorded),
+        is_suppressed=numerator.is_suppressed or denominator.is_suppressed,
+        is_unknown=numerator.is_unknown or denominator.is_unknown,
+        has_entries=numerator.has_entries or denominator.has_entries,
         has_returns=numerator.has_returns or denominator.has_returns,
+    )
+
+
+def add_readings(readings: Sequence[Reading]) -> Reading:
+    """Add up an amount's readings of consecutive years. One unknown year makes the sum unknown."""
+    is_unknown = any(reading.is_unknown for reading in readings)
+    return Reading(
+        value=None if is_unknown else sum_of(reading.value for reading in readings),
+        recorded=sum_of(reading.recorded for reading in readings),
+        is_unknown=is_unknown,
+        has_entries=any(reading.has_entries for reading in readings),
+        may_count_twice=any(reading.may_count_twice for reading in readings),
+        from_cases=sum(reading.from_cases for reading in readings),
+        has_returns=any(reading.has_returns for reading in readings),
     )

@@ -57,6 +57,15 @@ def organisation_id_of(path: str) -> str:
     return path.rstrip("/").rpartition("/")[2]
 
 
+def paths_from_root(path: str) -> list[str]:
+    """Return a path and all those above it.
+
+    >>> paths_from_root("/town/village/")
+    ['/', '/town/', '/town/village/']
+    """
+    return [path[: index + 1] for index, character in enumerate(path) if character == "/"]
+
+
 def day_of(instant: str, zone: tzinfo) -> str:
     """Return the local date of an RFC 3339 instant."""
     return datetime.fromisoformat(instant).astimezone(zone).date().isoformat()

@@ -10,6 +10,7 @@ from decimal import Decimal
 from services.registers.figures.domain.entries import RECORDED, Entry, paths_with_descendants
 from services.registers.figures.domain.figures import Period
 from services.registers.figures.domain.indicators import sum_of
+from services.registers.figures.domain.rows import paths_from_root
 
 
 def combine_stocks(
@@ -20,20 +21,22 @@ def combine_stocks(
     RECORDED entries are a register's changes. A total includes those up to its day.
     """
     known = [entry for entry in entries if entry.day <= period.last]
-    stocks = counted_stocks((row for row in known if row.meaning != RECORDED), period, closures)
-    totals = {entry.path: entry for entry in stocks if entry.is_total}
-
-    def is_included(change: Entry) -> bool:
-        paths = (change.path[: end + 1] for end, sign in enumerate(change.path) if sign == "/")
-        above = (totals[path] for path in paths if path in totals)
-        return any(total.covers(change.path) and change.day <= total.day for total in above)
-
-    changes = (
-        row for row in known if row.meaning == RECORDED and not (totals and is_included(row))
-    )
+    reported = [entry for entry in known if entry.meaning != RECORDED]
+    changes = [entry for entry in known if entry.meaning == RECORDED]
+    stocks = counted_stocks(reported, period, closures)
+    if totals := {entry.path: entry for entry in stocks if entry.is_total}:
+        changes = [change for change in changes if not _is_in_total(change, totals)]
     value = sum_of(entry.value for entry in (*stocks, *changes))
     # None (no answer) stays None.
     return value and max(value, Decimal(0))
+
+
+def _is_in_total(change: Entry, totals_by_path: Mapping[str, Entry]) -> bool:
+    """Check whether a total at or above a register's change already includes it."""
+    above = (
+        totals_by_path[path] for path in paths_from_root(change.path) if path in totals_by_path
+    )
+    return any(total.covers(change.path) and change.day <= total.day for total in above)
 
 
 def counted_stocks(

@@ -20,6 +20,7 @@ from services.registers.figures.pages.reported import URL as REPORTED_URL
 from services.registers.figures.pages.rows import list_rows
 from services.registers.figures.schemas import IndicatorValuesArgs
 from services.registers.figures.views.entries import format_value
+from services.registers.figures.views.figure_rows import read_figure_rows
 from services.registers.figures.views.figures import FigureScope, figure_api_url, figure_page_url
 from services.registers.figures.views.opening_year import find_opening_year
 from services.registers.figures.views.queries import read_usable_indicators
@@ -136,7 +137,9 @@ class IndicatorPages(CasePages):
         now, earlier = (each.readings([key])[key] for each in (scope, _year_before(scope, None)))
         row = _indicator_row(indicator, now, earlier, scope)
         entries = (
-            scope.page(indicator.figure, None, _LATEST_ENTRIES)["items"] if row.entries_href else []
+            read_figure_rows(scope, indicator.figure, None, _LATEST_ENTRIES)["items"]
+            if row.entries_href
+            else []
         )
         return {
             "reading": row,

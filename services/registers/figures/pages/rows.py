@@ -27,6 +27,7 @@ from services.registers.figures.domain.indicators import (
 from services.registers.figures.domain.service_rows import IMPORTED
 from services.registers.figures.schemas import FigureArgs
 from services.registers.figures.views.entries import format_value
+from services.registers.figures.views.figure_rows import read_figure_rows
 from services.registers.figures.views.figures import FigureScope
 from services.registers.figures.views.queries import parse_figure_query
 from shared.cases.dates import format_day
@@ -133,7 +134,7 @@ def pages(context: Context) -> Pages:
         except ValidationError:
             raise NoSuchFigure from None
         definition, scope = parse_figure_query(args, current(), context)
-        page = scope.page(definition, args["cursor"], args["limit"])
+        page = read_figure_rows(scope, definition, args["cursor"], args["limit"])
         # A custom register's rows are not listed here. Without entries, show the register instead.
         if "register_url" in page and not page["items"]:
             return make_response(redirect(page["register_url"], 303))

@@ -1,6 +1,6 @@
 """MongoDB filters that select the fact rows of a figure."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from typing import Any
 
 from services.registers.figures.domain.figures import (
@@ -19,35 +19,50 @@ def build_filter(
     figure: Figure,
     period: Period,
     organisations: Document,
-    linked_ids: Mapping[str, list[str]],
-    now: str | None,
-) -> dict[str, Any]:
-    """Build the MongoDB filter for a figure's fact rows.
+    *,
+    linked_ids: Iterable[str] = (),
+    now: str | None = None,
+) -> Document:
+    """Build the filter for a figure's fact rows.
 
-    ``linked_ids`` maps each of the figure's ids to all ids whose rows count towards it.
-    ``organisations`` comes from ``Moves.subtree_filter``. Without ``now``, sessions and courses
+    ``organisations`` comes from ``Moves.subtree_filter``. If the figure filters by ``ids``, then
+    ``linked_ids`` are all ids whose rows count towards it. Without ``now``, sessions and courses
     that are only scheduled match too.
     """
     conditions = {name: _one_of(value) for name, value in figure.filters.items()}
     if "ids" in conditions:
-        conditions["ids"] = {"$in": sorted({key for keys in linked_ids.values() for key in keys})}
+        conditions["ids"] = {"$in": sorted({*linked_ids})}
     if (field := figure.aggregate.removeprefix("sum:")) in SUM_FIELDS:
         conditions[field] = {"$gt": 0}  # do not list rows that add nothing
-    # ``days_within`` lists under "$nin" the bare months and years that reach beyond the period.
-    when: dict[str, Any] = {"day": days_within(*period)}
-    if isinstance(period, PeriodToDate) and figure.filters["what"] in ("honour", "session"):
-        when["day"].pop("$nin", None)  # also those dated only by the running month or year
-    if figure.filters["what"] in FOUNDED_TYPES:
-        # A row whose founding date is unknown is new in no period.
-        when["stated"] = {"$ne": ""}
-    # "standing" counts what exists on the period's last day, whenever it began.
     if figure.timing == "standing":
-        when = {"day": {"$lte": period.last}, "until": {"$not": {"$lte": period.last}}}
-        closed = {"day": {"$lte": period.last}, "until": {"$gt": period.last}}
-        when["gaps"] = {"$not": {"$elemMatch": closed}}
+        conditions |= _valid_on(period.last)
+    else:
+        conditions |= _dated_within(period, figure)
     if now and figure.filters["what"] in TIMED_TYPES:
-        when["ends"] = {"$lte": now}
-    return {**conditions, **when, **organisations}
+        conditions["ends"] = {"$lte": now}
+    return conditions | organisations
+
+
+def _valid_on(day: str) -> Document:
+    """Match what exists on a day, whenever it began."""
+    gap_on_that_day = {"day": {"$lte": day}, "until": {"$gt": day}}
+    return {
+        "day": {"$lte": day},
+        "until": {"$not": {"$lte": day}},
+        "gaps": {"$not": {"$elemMatch": gap_on_that_day}},
+    }
+
+
+def _dated_within(period: Period, figure: Figure) -> Document:
+    row_type = figure.filters["what"]
+    # ``days_within`` lists under "$nin" the bare months and years that reach beyond the period.
+    days = days_within(*period)
+    if isinstance(period, PeriodToDate) and row_type in ("honour", "session"):
+        days.pop("$nin", None)  # also match those dated only by the running month or year
+    if row_type in FOUNDED_TYPES:
+        # A row whose founding date is unknown is new in no period.
+        return {"day": days, "stated": {"$ne": ""}}
+    return {"day": days}
 
 
 def only_readable(

@@ -7,17 +7,14 @@ A county's year has 184,000 attendance rows but only 10,000 monthly sums. Sessio
 are summed in held.py, and distinct volunteers in histories.py.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Iterable, Mapping
 
 from pymongo import ASCENDING, DESCENDING, DeleteOne, IndexModel, InsertOne, ReplaceOne, UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.registers.figures.domain.figures import (
-    GROUPED_FIELDS,
     SCHEDULED_TYPES,
     SUM_FIELDS,
-    Figure,
     Period,
 )
 from services.registers.figures.domain.held import HELD_FIELDS
@@ -32,12 +29,11 @@ from services.registers.figures.store.moves import Moves
 from services.registers.figures.store.rollups import (
     MONTHS,
     ROLLUP_FIELDS,
-    field_expression,
     rollup_deltas,
 )
+from services.registers.figures.store.row_sums import RowSums
 from shared.storage import paging
 from shared.storage.aggregation import aggregate_in_memory
-from shared.storage.joint_reads import Read, read_together
 from shared.storage.mongo import Db, Document
 from shared.storage.read_cache import cacheable
 from shared.storage.rows import days_within
@@ -46,7 +42,6 @@ COLLECTION = "lines"
 _ORDER = paging.Keyset(DESCENDING, {"day": paging.checked(str), "_id": paging.checked(str)})
 _QUERY_PREFIX = [(name, ASCENDING) for name in ("what", "day", "path")]
 _COUNTED = {"what": {"$exists": True}}  # an attendance has no type until it is credited
-_MAX_UNIONS = 100  # MongoDB refuses a pipeline of several hundred
 INDEXES = {
     COLLECTION: [
         IndexModel([("ids", ASCENDING), *_ORDER.sort], name="ids"),
@@ -82,37 +77,30 @@ INDEXES = {
 }
 
 
-class SumsQuery(NamedTuple):
-    """Plain sums of the rows that ``match``, read from the collection ``rollup`` if it is given."""
-
-    figures: Sequence[Figure]
-    match: Document
-    rollup: str | None
-
-
 class Lines:
-    """Transactional writes and aggregate queries for fact rows."""
+    """Write fact rows together with their precomputed sums, and look rows up."""
 
     def __init__(self, database: Db) -> None:
-        self._collections = {name: database[name] for name in (COLLECTION, MONTHS)}
+        self._rows = database[COLLECTION]
+        self._months = database[MONTHS]
         self._moves = Moves(database)
         self._histories = Histories(database)
         self.held = HeldSums(database)
+        self.sums = RowSums(self._rows)
 
     def get_many(self, keys: Iterable[str], session: ClientSession) -> dict[str, Line]:
         """Return the stored rows by id."""
-        rows = self._collections[COLLECTION].find({"_id": {"$in": [*keys]}}, session=session)
+        rows = self._rows.find({"_id": {"$in": [*keys]}}, session=session)
         return {line["_id"]: line for line in rows}
 
     def list_for_people(self, ids: Iterable[str], session: ClientSession) -> dict[str, Line]:
         """Return these volunteers' rows by id."""
-        rows = self._collections[COLLECTION].find({"who": {"$in": [*ids]}}, session=session)
+        rows = self._rows.find({"who": {"$in": [*ids]}}, session=session)
         return {line["_id"]: line for line in rows}
 
     def move_batch(self, path: str, limit: int, session: ClientSession) -> int:
         """Give some rows at exactly this path their organisation's current one; return how many."""
-        rows = self._collections[COLLECTION]
-        found = rows.find(
+        found = self._rows.find(
             {"path": path}, {*ROLLUP_FIELDS, *HELD_FIELDS}, limit=limit, session=session
         )
         before = {line["_id"]: line for line in found}
@@ -120,7 +108,9 @@ class Lines:
         if after == before:
             return 0
         [current] = {line["path"] for line in after.values() if line}
-        rows.update_many({"_id": {"$in": [*before]}}, {"$set": {"path": current}}, session=session)
+        self._rows.update_many(
+            {"_id": {"$in": [*before]}}, {"$set": {"path": current}}, session=session
+        )
         self._update_rollup(rollup_deltas(before.values(), after.values()), session)
         self.held.record(before.values(), after.values(), session)
         return len(before)
@@ -145,7 +135,7 @@ class Lines:
                 writes.append(ReplaceOne({"_id": key}, new))
             else:
                 writes.append(InsertOne({**new, "_id": key}))
-        self._collections[COLLECTION].bulk_write(writes, ordered=False, session=session)
+        self._rows.bulk_write(writes, ordered=False, session=session)
         replaced = [before.get(key) for key in changed]
         self._update_rollup(rollup_deltas(replaced, changed.values()), session)
         self._histories.record(replaced, changed.values(), session)
@@ -161,8 +151,8 @@ class Lines:
         if course_ids:
             self._lock_courses(session)
             courses = self.get_many(course_ids, session)
-        # A shift that spans months has an extra row for each later one. Mark all former rows for
-        # deletion (None), then overwrite those that still exist.
+        # A shift that spans months has an extra row for each later one. Set all former rows to
+        # None, which deletes them, and then overwrite those that still exist.
         rows: dict[str, Line | None] = {}
         for row in before.values():
             rows |= dict.fromkeys(attendance_rows(row, None))
@@ -178,7 +168,7 @@ class Lines:
             self._lock_courses(session)
             # Requiring ``for`` leaves out the head counts of classes that had no enrolled learners.
             query = {"ids": {"$in": course_ids}, "what": "learner", "for": "learner"}
-            rows = self._collections[COLLECTION].find(query, session=session)
+            rows = self._rows.find(query, session=session)
             learners = {row["_id"]: row for row in rows}
             self.put_attendances(learners, learners, session)
 
@@ -186,93 +176,29 @@ class Lines:
         """Make a course's change conflict with a concurrent new learner, which it cannot see."""
         # Two transactions that write the same document conflict, even if it is deleted again.
         lock = {"_id": "courses-lock"}
-        rows = self._collections[COLLECTION]
-        rows.insert_one(lock, session=session)
-        rows.delete_one(lock, session=session)
+        self._rows.insert_one(lock, session=session)
+        self._rows.delete_one(lock, session=session)
 
-    def _update_rollup(self, sums: Mapping[str, Document], session: ClientSession) -> None:
+    def _update_rollup(self, deltas: Mapping[str, Document], session: ClientSession) -> None:
         """Apply the deltas. MongoDB inserts in bulk but upserts row by row, so read first.
 
         Each delta has the rollup's identifying fields under "of", and the changes under "sums".
         """
-        rollup = self._collections[MONTHS]
-        if not (keys := sorted(key for key, delta in sums.items() if any(delta["sums"].values()))):
+        keys = sorted(key for key, delta in deltas.items() if any(delta["sums"].values()))
+        if not keys:
             return
-        stored = rollup.find({"_id": {"$in": keys}}, ["rows"], session=session)
+        stored = self._months.find({"_id": {"$in": keys}}, ["rows"], session=session)
         counts = {row["_id"]: row["rows"] for row in stored}
         writes: list[Write] = []
         for key in keys:
-            amounts = sums[key]["sums"]
+            amounts = deltas[key]["sums"]
             if counts.get(key, 0) + amounts["rows"] == 0:
                 writes.append(DeleteOne({"_id": key}))
             elif key in counts:
                 writes.append(UpdateOne({"_id": key}, {"$inc": amounts}))
             else:
-                writes.append(InsertOne({"_id": key, **sums[key]["of"], **amounts}))
-        rollup.bulk_write(writes, ordered=False, session=session)
-
-    def figure(self, figure: Figure, match: Document, sums: str | None) -> int:
-        """Compute a figure, from the rollup collection ``sums`` if one is given."""
-        aggregate, _, field = figure.aggregate.partition(":")
-        rows: Any
-        if aggregate == "sum":
-            rows = field_expression(field)
-        elif sums:
-            rows = "$rows"  # a rollup stores the number of fact rows that it sums
-        else:
-            rows = 1
-        pipeline: list[Document] = [{"$match": match}]
-        if aggregate == "different":
-            pipeline += [{"$group": {"_id": f"${field}"}}, {"$count": "n"}]
-        else:
-            pipeline += [{"$group": {"_id": None, "n": {"$sum": rows}}}]
-        result = next(iter(self._aggregate(sums or COLLECTION, pipeline)), {"n": 0})
-        return int(result["n"])
-
-    def grouped_sums(self, queries: Sequence[SumsQuery]) -> list[list[Document]]:
-        """Group the rows of each query, in one round trip, reading only the fields it needs."""
-        reads = []
-        for figures, match, rollup in queries:
-            keys = {name for figure in figures for name in GROUPED_FIELDS if name in figure.filters}
-            fields = {figure.aggregate.removeprefix("sum:") for figure in figures} - {"rows"}
-            group = {
-                "_id": {name: f"${name}" for name in sorted(keys)},
-                "rows": {"$sum": "$rows" if rollup else 1},
-                **{name: {"$sum": {"$max": [f"${name}", 0]}} for name in sorted(fields)},
-            }
-            reads.append(Read(rollup or COLLECTION, [{"$match": match}, {"$group": group}]))
-        return read_together(self._collections[COLLECTION].database, reads)
-
-    def sums_by_key(
-        self, filters: Mapping[str, Document], now: str, *, also: Iterable[str] = ()
-    ) -> dict[str, list[Document]]:
-        """Sum the rows matching each key's filter, in one round trip for every hundred keys.
-
-        ``also`` adds the optional aggregates "goods" and "who".
-        """
-        # ``ahead`` separates what is only scheduled from what has taken place.
-        kinds = {"what": "$what", "ahead": {"$gt": ["$ends", now]}}
-        optional = {"goods": {"$push": "$goods"}, "who": {"$addToSet": "$who"}}
-        sums: Document = {name: {"$sum": f"${name}"} for name in SUM_FIELDS}
-        sums |= {name: optional[name] for name in also} | {"rows": {"$sum": 1}}
-        results: dict[str, list[Document]] = {key: [] for key in filters}
-        branches = [
-            [
-                {"$match": match},
-                {"$group": {"_id": kinds, **sums}},
-                {"$set": {"key": {"$literal": key}}},
-            ]
-            for key, match in filters.items()
-        ]
-        for start in range(0, len(branches), _MAX_UNIONS):
-            first, *rest = branches[start : start + _MAX_UNIONS]
-            unions = [{"$unionWith": {"coll": COLLECTION, "pipeline": branch}} for branch in rest]
-            for row in self._aggregate(COLLECTION, [*first, *unions]):
-                results[row["key"]].append(row)
-        return results
-
-    def _aggregate(self, name: str, pipeline: list[Document]) -> list[Document]:
-        return aggregate_in_memory(self._collections[name], pipeline)
+                writes.append(InsertOne({"_id": key, **deltas[key]["of"], **amounts}))
+        self._months.bulk_write(writes, ordered=False, session=session)
 
     @cacheable
     def first_days(self) -> dict[str, str]:
@@ -282,20 +208,20 @@ class Lines:
             {"$sort": {"what": 1, "day": 1}},
             {"$group": {"_id": "$what", "day": {"$first": "$day"}}},
         ]
-        return {row["_id"]: row["day"] or "" for row in self._aggregate(COLLECTION, pipeline)}
+        return {row["_id"]: row["day"] or "" for row in aggregate_in_memory(self._rows, pipeline)}
 
     def types_until(self, last_day: str) -> set[str]:
         """Return the row types that anyone had recorded by that day. The others need no query."""
         return {what for what, first in self.first_days().items() if first <= last_day}
 
     def linked_ids(self, match: Document) -> set[str]:
-        return set(self._collections[COLLECTION].distinct("ids", match))
+        return set(self._rows.distinct("ids", match))
 
     def has_any(self, types: Iterable[str], path: str, period: Period) -> bool:
         """Check whether a subtree has a row of these types in the period."""
         rows = {"what": {"$in": [*types]}, "day": days_within(*period)}
         query = {"$and": [rows, self._moves.subtree_filter(path, period)]}
-        return self._collections[COLLECTION].find_one(query, {"_id": 1}) is not None
+        return self._rows.find_one(query, {"_id": 1}) is not None
 
     def last_days(self, keys: Iterable[str]) -> dict[str, str]:
         """Return the latest session or course date for each linked id that has one."""
@@ -306,7 +232,7 @@ class Lines:
             {"$match": id_filter},
             {"$group": {"_id": "$ids", "day": {"$max": "$day"}}},
         ]
-        return {row["_id"]: row["day"] for row in self._aggregate(COLLECTION, pipeline)}
+        return {row["_id"]: row["day"] for row in aggregate_in_memory(self._rows, pipeline)}
 
     def session_totals(
         self, keys: Iterable[str], first: str, last: str, now: str
@@ -321,7 +247,7 @@ class Lines:
             {"$match": id_filter},
             {"$group": {"_id": "$ids", **sums}},
         ]
-        return {row.pop("_id"): row for row in self._aggregate(COLLECTION, pipeline)}
+        return {row.pop("_id"): row for row in aggregate_in_memory(self._rows, pipeline)}
 
     def attendance_by_day(
         self, what: str, activity_ids: Iterable[str]
@@ -336,9 +262,9 @@ class Lines:
                 }
             },
         ]
-        rows = self._aggregate(COLLECTION, pipeline)
+        rows = aggregate_in_memory(self._rows, pipeline)
         return {(row["_id"]["id"], row["_id"]["day"]): row["n"] for row in rows}
 
     def page(self, match: Document, cursor: str | None, limit: int) -> paging.Page[Line]:
         """Return a page of matching rows, newest first."""
-        return _ORDER.find(self._collections[COLLECTION], match, cursor, limit, {"parts": 0})
+        return _ORDER.find(self._rows, match, cursor, limit, {"parts": 0})

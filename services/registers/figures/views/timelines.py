@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from services.registers.figures.domain.figures import SCHEDULED_TYPES, Figure
+from services.registers.figures.views.figure_rows import read_figure_rows
 from services.registers.figures.views.figures import FigureScope
 from shared.cases import TimelineEvent
 from shared.language.english import agree
@@ -26,7 +27,7 @@ def activity_events(key: str, scope: FigureScope) -> list[TimelineEvent]:
             href=f"/organise/{row['activity_id']}",
         )
         for figure in figures
-        for row in scope.page(figure, None, MAX_EVENTS)["items"]
+        for row in read_figure_rows(scope, figure, None, MAX_EVENTS)["items"]
         if "activity_id" in row and is_day(row["day"])
     ]
 

@@ -1,6 +1,6 @@
 """The registers of activities, courses, volunteer teams and honours.
 
-``scope.page`` lists the records behind a statistic, newest first. The type "presence" is a
+``read_figure_rows`` lists the records behind a statistic, newest first. The type "presence" is a
 volunteer's attendance, and the timing "standing" selects what exists on the period's last day.
 """
 
@@ -10,6 +10,7 @@ from typing import Any
 
 from services.registers.figures.domain.figures import Figure
 from services.registers.figures.domain.rows import day_of
+from services.registers.figures.views.figure_rows import read_figure_rows
 from services.registers.figures.views.figures import FigureScope
 from services.registers.logbooks.cases.definition import DAY, MAX_ROWS, UNIT, Register, Row
 from services.registers.logbooks.domain import Column
@@ -53,7 +54,7 @@ def _activity_id(item: Mapping[str, Any]) -> str:
 def _activity_rows(scope: FigureScope) -> list[Row]:
     """Return one row per activity and day, merging that day's sessions."""
     rows: dict[tuple[str, str], dict[str, object]] = {}
-    items = scope.page(_SESSIONS, None, MAX_ROWS)["items"]
+    items = read_figure_rows(scope, _SESSIONS, None, MAX_ROWS)["items"]
     attendances = scope.context.store.lines.attendance_by_day(
         "presence", {item["activity_id"] for item in items if "activity_id" in item}
     )
@@ -88,7 +89,7 @@ def _imported_head_counts(activity_ids: set[str], scope: FigureScope) -> Counter
 
 
 def _course_rows(scope: FigureScope) -> list[Row]:
-    items = scope.page(_COURSES, None, MAX_ROWS)["items"]
+    items = read_figure_rows(scope, _COURSES, None, MAX_ROWS)["items"]
     course_ids = {_activity_id(item) for item in items}
     attendances = scope.context.store.lines.attendance_by_day("learner", course_ids)
     learners: Counter[str] = Counter()
@@ -164,7 +165,7 @@ COURSES = Register(
 
 def _team_rows(scope: FigureScope) -> list[Row]:
     """Return the teams that exist on the last day of the period."""
-    rows = scope.page(_TEAMS, None, MAX_ROWS)["items"]
+    rows = read_figure_rows(scope, _TEAMS, None, MAX_ROWS)["items"]
     copies = scope.context.store.copies
     teams = copies.teams(row["id"] for row in rows)
     people = copies.people({key for team in teams.values() for key in team["leader_ids"]})
@@ -182,7 +183,7 @@ def _team_rows(scope: FigureScope) -> list[Row]:
 
 
 def _honour_rows(scope: FigureScope) -> list[Row]:
-    rows = scope.page(_HONOURS, None, MAX_ROWS)["items"]
+    rows = read_figure_rows(scope, _HONOURS, None, MAX_ROWS)["items"]
     people = scope.context.store.copies.people({row["volunteer_id"] for row in rows})
     honours = scope.context.store.honours.get_many(row["id"] for row in rows)
     return [

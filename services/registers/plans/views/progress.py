@@ -147,7 +147,7 @@ def _progress(
         for name, target in TARGETS.items()
         if item.get(name)
     }
-    sums = scope.linked_sums([*figures.values()])
+    sums = scope.sums.linked([*figures.values()])
     progress: dict[str, list[Progress]] = {key: [] for key in items_by_id}
     for (key, name), figure in figures.items():
         done = arranged = value_from_sums(figure, completed(sums[key]))

@@ -4,10 +4,10 @@ Each row has a ``name``, this period's totals (``now``) and the previous year's 
 
 Rows are in calendar or tree order and are deliberately not ranked.
 
-``report.record["sent"]`` is the snapshot stored on submission, or None. ``scope.held`` sums the
-sessions that have ended into groups: ``_id`` has the month ("2026-05") or organisation, ``rows``
-counts the sessions, and ``people`` those reached. A ``Series`` holds a year's totals of volunteer
-service, of which ``Slots`` select a period. There, "people" counts attendances.
+``report.record["sent"]`` is the snapshot stored on submission, or None. ``scope.sums.held`` sums
+the sessions that have ended into groups: ``_id`` has the month ("2026-05") or organisation,
+``rows`` counts the sessions, and ``people`` those reached. A ``Series`` holds a year's totals of
+volunteer service, of which ``Slots`` select a period. There, "people" counts attendances.
 """
 
 from collections import defaultdict
@@ -137,7 +137,7 @@ def by_month(report: Report) -> list[JsonDict]:
         return snapshot
     totals = _blank_rows()
     for when, scope in _scopes(report).items():
-        for group in scope.held("session"):
+        for group in scope.sums.held("session"):
             if name := group["_id"]["month"][5:].lstrip("0"):  # an import may give only a year
                 _add_sessions(totals[name][when], group)
         for month in range(int(scope.period.first[5:7]), int(scope.period.last[5:7]) + 1):
@@ -158,7 +158,7 @@ def by_organisation(report: Report) -> list[JsonDict]:
         year = int(scope.period.first[:4])
         names |= (units := store.copies.units_in_year(report.organisation["path"], year))
         paths = [row["path"] for row in store.copies.organisations(units).values()]
-        for group in scope.held("session", paths):
+        for group in scope.sums.held("session", paths):
             key = group["_id"]["organisation_id"]
             _add_sessions(totals[key][when], group)
             if key != root:

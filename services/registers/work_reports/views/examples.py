@@ -59,7 +59,7 @@ class Examples:
     def held(self) -> list[Sums]:
         """Return the totals of the sessions and courses that have ended."""
         return _without_classes(
-            group for what in SCHEDULED_TYPES for group in self.scope.held(what)
+            group for what in SCHEDULED_TYPES for group in self.scope.sums.held(what)
         )
 
     @cached_property
@@ -72,7 +72,9 @@ class Examples:
 
     @cached_property
     def _linked(self) -> list[Sums]:
-        return _without_classes(completed(self.scope.held_for({DUTIES, *self._owners_by_link})))
+        return _without_classes(
+            completed(self.scope.sums.held_for({DUTIES, *self._owners_by_link}))
+        )
 
     def count_unplanned(self, field: str) -> Counter[str]:
         """Count the "rows" or finished "activities" outside plan, projects and duties, by kind."""
@@ -86,7 +88,7 @@ class Examples:
     def candidate_ids(self) -> set[str]:
         """Return all activities if they are few, or else each paragraph's largest."""
         items = self.scope.context.store.items
-        held = self.scope.row_filter(Figure(filters={"what": "session"}))
+        held = self.scope.sums.row_filter(Figure(filters={"what": "session"}))
         rows = items.largest_rows(held, _ROWS_AT_ONCE) if self.held else []
         if len(rows) < _ROWS_AT_ONCE:
             return {row["ids"][0] for row in rows}

@@ -38,7 +38,7 @@ def load_awards(scope: FigureScope) -> dict[str, list[Honour]]:
 
 
 def _latest_rows(scope: FigureScope, what: str) -> list[Document]:
-    match = scope.row_filter(Figure(filters={"what": what}))
+    match = scope.sums.row_filter(Figure(filters={"what": what}))
     rows, _ = scope.context.store.lines.page(match, None, _MAX_ROWS)
     return rows
 

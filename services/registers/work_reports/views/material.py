@@ -184,7 +184,9 @@ class MaterialLoader:
         facts = {}
         for kind in sorted({group["_id"]["kind"] for group in self._examples.held}):
             if (category := _category_name(kind)) in (*self._groups, *self.quoted_ids):
-                rows = [row for row in self.scope.held("session") if row["_id"]["kind"] == kind]
+                rows = [
+                    row for row in self.scope.sums.held("session") if row["_id"]["kind"] == kind
+                ]
                 for name, target, value in (
                     ("sessions", "sessions", sum(row["rows"] for row in rows)),
                     ("guests", "people", sum(row["people"] for row in rows)),
@@ -214,7 +216,9 @@ class MaterialLoader:
     @cached_property
     def class_count(self) -> int:
         """Count the activities that also count as courses."""
-        return sum(row["rows"] for row in self.scope.held("course") if row["_id"]["kind"] == LOGGED)
+        return sum(
+            row["rows"] for row in self.scope.sums.held("course") if row["_id"]["kind"] == LOGGED
+        )
 
     def _planned_classes(self) -> list[ActivityTotals]:
         """Return the totals of those classes that belong to a plan item or a project."""
@@ -399,7 +403,7 @@ class MaterialLoader:
         return highlights
 
     def _filter(self, what: str) -> Document:
-        return self.scope.row_filter(Figure(filters={"what": what}))
+        return self.scope.sums.row_filter(Figure(filters={"what": what}))
 
 
 def _plan_order(item: Document) -> tuple[float, str]:

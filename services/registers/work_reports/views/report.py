@@ -134,7 +134,7 @@ class Report:
     def sentences(self) -> list[Sentence]:
         """Return the sentence templates, including one per plan item and project."""
         plan = self._plan
-        goods = self.scope.goods([item["_id"] for item in plan])
+        goods = self.scope.sums.goods([item["_id"] for item in plan])
         planned = [
             yearly.plan_item_sentence(item["_id"], item["title"], goods[item["_id"]])
             for item in plan

@@ -92,7 +92,7 @@ class County:
         for organisation in self.store.copies.within(["/"]):
             for period in PERIODS:
                 scope = FigureScope(organisation, period, STAFF, self.context)
-                rows = list(self.store.database["lines"].find(scope.row_filter(FIGURES[0])))
+                rows = list(self.store.database["lines"].find(scope.sums.row_filter(FIGURES[0])))
                 assert all(count_for(figure, period) for figure in FIGURES)
                 assert [*map(scope.compute, FIGURES)] == [
                     len({row["who"] for row in rows}),
