@@ -59,7 +59,7 @@ from services.registers.today.pages import list_tasks
 from services.registers.venues import pages as venues_pages
 from services.registers.venues.cases.types import TYPES_URL, VENUE_TYPES
 from services.registers.work_reports import api as reports_api
-from services.registers.work_reports import pages as reports_pages
+from services.registers.work_reports.pages import routes as reports_pages
 from shared.annual_archives import routes as archives
 from shared.annual_archives.service import Archives
 from shared.cases.pages import CasePages

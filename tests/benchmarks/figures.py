@@ -145,7 +145,8 @@ def main(count: int, publish: bool) -> None:
             return Report(county, YEAR, None, by, context)
 
         worst: dict[str, float] = {}
-        for name, (figure, _) in report().figures.items():
+        for name, clause in report().figures.clauses.items():
+            figure = clause.figure
             worst[name] = _milliseconds(lambda one=figure: report().scope.compute(one))
         of_kind = Figure("different:who", {"what": "presence", "kind": KINDS[0]})
         worst["people of a kind"] = _milliseconds(lambda: report().scope.compute(of_kind))

@@ -21,7 +21,7 @@ from services.registers.today.cases.returns import list_return_tasks
 from services.registers.today.cases.reviews import list_review_tasks
 from services.registers.today.cases.rights_desk import list_desk_tasks
 from services.registers.work_reports.domain.outline import due_on
-from services.registers.work_reports.pages import report_url
+from services.registers.work_reports.pages.report import report_url
 from shared.office.task_pages import task_fragment
 from shared.office.tasks import Task, TaskKind
 from shared.pages import Bilingual, Pages, t

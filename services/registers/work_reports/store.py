@@ -137,6 +137,13 @@ class Among(NamedTuple):
     seen: list[str]
 
 
+class FormerRecords(NamedTuple):
+    """Plan items and projects that have left a report, but that its edited text refers to."""
+
+    plan_items: list[Document]
+    projects: list[Document]
+
+
 class Items:
     """The records named in a work report. Each method is one round trip."""
 
@@ -147,12 +154,15 @@ class Items:
         self._tasks = database["tasks"]
         self._nominations = database["nominations"]
 
-    def former(self, ids: Collection[str]) -> tuple[list[Document], list[Document]]:
+    def former(self, ids: Collection[str]) -> FormerRecords:
         """Return the plan items and projects among these ids, wherever they are now."""
         if not ids:
-            return [], []
+            return FormerRecords(plan_items=[], projects=[])
         query = {"_id": {"$in": [*ids]}}
-        return [*self._tasks.find(query, {"outbox": 0})], [*self._projects.find(query, ["title"])]
+        return FormerRecords(
+            plan_items=[*self._tasks.find(query, {"outbox": 0})],
+            projects=[*self._projects.find(query, ["title"])],
+        )
 
     def activity_ids(self, match: Document, linked_ids: list[str]) -> set[str]:
         rows = self._lines.find(match | {"ids": {"$in": linked_ids}}, ["ids"])

@@ -14,7 +14,8 @@ from services.registers.work_reports.views.document import (
     title_of,
 )
 from services.registers.work_reports.views.exports import FILE_FORMATS
-from services.registers.work_reports.views.report import LANGUAGES, Report
+from services.registers.work_reports.views.report import Report
+from services.registers.work_reports.views.report_figures import LANGUAGES
 from shared.precedence import giving_way
 from shared.web import current
 from shared.web.files import FileName, serve_file

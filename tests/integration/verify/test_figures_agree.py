@@ -206,7 +206,7 @@ class Office:
         """Return an organisation's figures, after checking that every view agrees on them."""
         annual = annual_statistics(key, year, STAFF, context=self.hours)
         scope = self.scope(key, period_of(year))
-        numbers = Report(scope.organisation, year, None, STAFF, self.registers).numbers
+        numbers = Report(scope.organisation, year, None, STAFF, self.registers).figures.numbers
         reported = [numbers[f"volunteers.{name}"].value for name in ("people", "times", "hours")]
         assert reported == [
             annual["active"],
@@ -245,7 +245,7 @@ class Office:
             totals(rows, "attendances")[0]
             for rows in ([annual], annual["by_month"], self.by_organisation(EAST, 2026), months)
         ]
-        sums.append(report.numbers["volunteers.times"].value)
+        sums.append(report.figures.numbers["volunteers.times"].value)
         attendances = Figure("sum:people", {"what": "presence"})
         without_series = Period("2026-01-02", "2026-12-31")  # so the fact rows are read
         sums.append(self.scope(EAST, without_series).compute(attendances))

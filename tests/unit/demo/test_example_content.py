@@ -26,7 +26,7 @@ from deploy.example.talks import annual_events
 from services.activities.programme.domain.payloads import summary_excerpt
 from services.registers.figures.domain.figures import period_of
 from services.registers.plans.domain import pro_rata_goal
-from services.registers.work_reports.pages import default_period
+from services.registers.work_reports.pages.routes import default_period
 from shared.time.dates import year_in_review
 
 DAYS = [date(2026, 1, 1) + timedelta(days=days) for days in range(4 * 365 + 1)]

@@ -46,7 +46,7 @@ from services.registers.notices_and_returns.views.wechat import write_for_wechat
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.pages.rows import format_targets
 from services.registers.plans.views.progress import progress_of
-from services.registers.work_reports.pages import report_url
+from services.registers.work_reports.pages.report import report_url
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.repository import PAGE_SIZE
 from shared.office.hours_table_links import attach_table_url

@@ -56,7 +56,7 @@ def imported_note(report: Report, language: str) -> str:
     """Return the note for tables and charts whose hours include imported ones, or ""."""
     if not any(
         year["volunteers.imported"].value
-        for year in (report.numbers, report.previous_of(["volunteers.imported"]))
+        for year in (report.figures.numbers, report.figures.previous_of(["volunteers.imported"]))
     ):
         return ""
     if language == "en":
@@ -111,11 +111,13 @@ def breakdown_cell(totals: JsonDict, measure: str, language: str) -> str:
 
 def _main_figures(report: Report, english: bool) -> Table:
     language = "en" if english else "zh"
-    compared = report.has_comparison
+    compared = report.figures.has_comparison
     rows: dict[str, list[Cell]] = {}
     for sentence in report.included_sentences(language):
         for figure in sentence["figures"]:
-            fact = report.facts.get(figure["name"])  # a submitted report outlives a deleted item
+            fact = report.figures.facts.get(
+                figure["name"]
+            )  # a submitted report outlives a deleted item
             unit, now, before = _amounts(report, figure, sentence, language)
             rows[figure["name"]] = [
                 fact.subject[english] if fact else "",
@@ -154,7 +156,9 @@ def _amounts(
     if unit == PERCENT and value and format_exact(value, "", language) in texts:
         base_unit = ""  # an earlier release may have submitted it with two decimal places
     shown_unit = table_unit(value, unit, language)
-    before = report.previous_year[name].value if name in report.previous_year else None
+    before = (
+        report.figures.previous_year[name].value if name in report.figures.previous_year else None
+    )
     return (
         shown_unit,
         format_cell(value, base_unit, language, shown_unit),
@@ -173,7 +177,7 @@ def _in_order_of_text(names: Iterable[str], paper: Paper) -> list[str]:
 def _breakdown(
     report: Report, title: Words, first: Words, rows: Sequence[JsonDict], english: bool
 ) -> Table:
-    periods = ("now", "before") if report.has_comparison else ("now",)
+    periods = ("now", "before") if report.figures.has_comparison else ("now",)
     heads = [first]
     for measure in _MEASURES.values():
         heads += [measure, _earlier(report)][: len(periods)]

@@ -28,6 +28,7 @@ from services.registers.work_reports.domain.outline import (
     included,
 )
 from services.registers.work_reports.views.report import Report
+from services.registers.work_reports.views.snapshots import read_snapshot
 from shared.cases.attachments import CaseFiles, StoredFile
 from shared.json_types import JsonDict
 from shared.office.overview.series import Series, Slots, month_slots
@@ -63,7 +64,10 @@ def paper_of(report: Report, language: str) -> Paper:
     return {
         **paper,
         "sections": [
-            {**section, "paragraphs": report.from_snapshot(section["paragraphs"], language)}
+            {
+                **section,
+                "paragraphs": read_snapshot(section["paragraphs"], report.figures, language),
+            }
             for section in paper["sections"]
         ],
     }
@@ -172,7 +176,7 @@ def by_organisation(report: Report) -> list[JsonDict]:
 
 
 def _scopes(report: Report) -> dict[str, FigureScope]:
-    return {"now": report.scope, "before": report.previous_scope}
+    return {"now": report.scope, "before": report.figures.previous_scope}
 
 
 def build_breakdowns(report: Report) -> dict[str, list[JsonDict]]:

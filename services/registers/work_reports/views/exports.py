@@ -74,8 +74,8 @@ def tables_of(report: Report, language: str) -> Iterator[Table]:
     Each includes the previous year's values if there are any.
     """
     language_index = 1 if language == "en" else 0
-    compared = report.has_comparison
-    before = report.previous_year
+    compared = report.figures.has_comparison
+    before = report.figures.previous_year
     rows: list[list[Cell]] = [
         [
             sentence["text"] if index == 0 else "",

@@ -30,7 +30,7 @@ def month_chart(report: Report, language: str) -> MonthChart | None:
         return None
     months = range(min(rows), max(rows) + 1)
     cells = [rows.get(month) for month in months]
-    years = {"before": report.year - 1} if report.has_comparison else {}
+    years = {"before": report.year - 1} if report.figures.has_comparison else {}
     years["now"] = report.year
     charted = "sessions" if any(row["now"]["sessions"] for row in rows.values()) else "hours"
     series = [

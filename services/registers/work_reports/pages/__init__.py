@@ -1,0 +1,1 @@
+"""The work report's page (/desk/report)."""
