@@ -133,9 +133,7 @@ def blueprint(context: Context) -> Blueprint:
     def get_report(args: JsonDict, year: str) -> Tagged | Response:
         """Get the annual or half-year work report as JSON, Word or Excel."""
         report = load_report(year, args["half"], args["organisation_id"], context)
-        if args["format"] != "json":
-            return as_file(report, args["format"])
-        return serialise_report(report), etag(report.record)
+        return _in_format(report, args["format"])
 
     @routes.post("/<string:year>/sentences")
     @allow("coordinator")
@@ -189,11 +187,6 @@ def blueprint(context: Context) -> Blueprint:
         """Withdraw a submitted report so that it can be edited."""
         return _apply_change(year, args, context, withdraw_report)
 
-    _add_photo_routes(routes, context)
-    return routes
-
-
-def _add_photo_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("/<string:year>/photos")
     @allow("coordinator")
     @routes.arguments(WhichArgs(), location="query")
@@ -228,10 +221,19 @@ def _add_photo_routes(routes: Blueprint, context: Context) -> None:
         report = load_report(year, args["half"], args["organisation_id"], context)
         return photo_response(report, report_photo_id)
 
-    @routes.before_request
-    def raise_upload_limit() -> None:
-        if request.endpoint == "reports.post_photo":
-            request.max_content_length = MAX_UPLOAD_BODY_BYTES
+    routes.before_request(_raise_upload_limit)
+    return routes
+
+
+def _in_format(report: Report, name: str) -> Tagged | Response:
+    if name != "json":
+        return as_file(report, name)
+    return serialise_report(report), etag(report.record)
+
+
+def _raise_upload_limit() -> None:
+    if request.endpoint == "reports.post_photo":
+        request.max_content_length = MAX_UPLOAD_BODY_BYTES
 
 
 def _requested_report(context: Context) -> Report:

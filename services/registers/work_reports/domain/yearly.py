@@ -4,9 +4,7 @@ Each clause has a name, Chinese and English wording, a unit and the figure (stat
 in. ``prose/statements.py`` has its words in the report's paragraphs.
 
 For example, HELD reads "12 sessions held" when the figure of its first clause, ``held.sessions``,
-is 12. In a wording, {} stands for the number, and "[s]" or "[person|people]" agrees with it. A
-clause's optional sixth argument is the Chinese separator before it. A sentence's optional third
-argument is the Chinese and English text before its first clause.
+is 12. In a wording, {} stands for the number, and "[s]" or "[person|people]" agrees with it.
 """
 
 from collections.abc import Iterable
@@ -92,7 +90,14 @@ COURSES = Sentence(
     "courses",
     (
         Clause("courses", "举办{}期培训", "{} course[s]", "期", _figure("course")),
-        Clause("learners", "{}人次", "{} learner[s]", "人次", _figure("learner", "sum:people"), ""),
+        Clause(
+            "learners",
+            "{}人次",
+            "{} learner[s]",
+            "人次",
+            _figure("learner", "sum:people"),
+            joint="",
+        ),
     ),
 )
 HELP = Sentence(
@@ -105,14 +110,14 @@ HELP = Sentence(
             "人次",
             _reported_count("visits"),
         ),
-        Clause("calls", "来电{}人次", "{} by phone", "人次", _reported_count("calls"), "、"),
+        Clause("calls", "来电{}人次", "{} by phone", "人次", _reported_count("calls"), joint="、"),
         Clause(
             "legal_aid", "法律援助{}人", "{} received legal aid", "人", _reported_count("legal_aid")
         ),
         Clause("mediated", "调解纠纷{}件", "{} mediated", "件", _reported_count("mediated")),
         Clause("handled", "处理率{}%", "{}% handled", "%", RATE_FIGURES["handled_rate"]),
     ),
-    ("", "Help requests: "),
+    lead=("", "Help requests: "),
 )
 CONSOLED = Sentence(
     "consoled",
@@ -151,7 +156,7 @@ CHILDREN = Sentence(
             "children", "受益{}人", "{} [child|children] helped", "人", _reported_count("children")
         ),
     ),
-    ("", "For children: "),
+    lead=("", "For children: "),
 )
 MODELS_AND_CHILDREN = Sentence(
     "places",
@@ -169,7 +174,7 @@ MODELS_AND_CHILDREN = Sentence(
             "{} children's centre[s]",
             "个",
             _figure("place", timing="standing", kind="children"),
-            "；",
+            joint="；",
         ),
     ),
 )
@@ -189,10 +194,10 @@ HOMES = Sentence(
             "{} volunteer station[s]",
             "个",
             _figure("place", timing="standing", kind="station"),
-            "、",
+            joint="、",
         ),
     ),
-    ("现有", "Venues in use: "),
+    lead=("现有", "Venues in use: "),
 )
 MODELS = Sentence(
     "models",
@@ -203,7 +208,7 @@ MODELS = Sentence(
             f"{{}} model {en}[s] at {LEVELS[level][1]} level",
             unit,
             _figure("place", timing="standing", kind=f"{kind}_model", level=level),
-            "、",
+            joint="、",
         )
         for kind, zh, en, unit in (
             ("women", "妇女之家", "women's centre", "个"),
@@ -213,7 +218,7 @@ MODELS = Sentence(
         )
         for level in ("province", "city", "county")
     ),
-    ("现有", "Venues: "),
+    lead=("现有", "Venues: "),
 )
 SCHOOLS = Sentence(
     "schools",
@@ -240,12 +245,12 @@ SCHOOLS = Sentence(
             _figure("session", "sum:people", ids=ALL_SCHOOLS),
         ),
     ),
-    ("", "Parents' schools: "),
+    lead=("", "Parents' schools: "),
 )
 VISITS = Sentence(
     "home_visits",
     (Clause("visits", "上门走访困难妇女和家庭{}次", "{} home visit[s]", "次", _figure("visit")),),
-    ("", "Women and families in need: "),
+    lead=("", "Women and families in need: "),
 )
 POSTS = Sentence(
     "posts",
@@ -263,7 +268,7 @@ POSTS = Sentence(
             "{} at city level",
             "个",
             _reported_count("posts_city"),
-            "、",
+            joint="、",
         ),
         Clause(
             "province",
@@ -271,7 +276,7 @@ POSTS = Sentence(
             "{} at provincial level",
             "个",
             _reported_count("posts_province"),
-            "、",
+            joint="、",
         ),
         Clause(
             "nation",
@@ -279,10 +284,10 @@ POSTS = Sentence(
             "{} at national level",
             "个",
             _figure("award", kind="workplace", level="nation"),
-            "、",
+            joint="、",
         ),
     ),
-    ("表彰", "Women's model workplace awards: "),
+    lead=("表彰", "Women's model workplace awards: "),
 )
 AWARDS = Sentence(
     "awards",
@@ -293,7 +298,7 @@ AWARDS = Sentence(
         Clause("families", "先进家庭{}户", "{} to families", "个", _figure("award", kind="family")),
         Clause("groups", "先进集体{}个", "{} to groups", "个", _figure("award", kind="group")),
     ),
-    ("选树", "Awards made: "),
+    lead=("选树", "Awards made: "),
 )
 HONOURS = Sentence(
     "honours",
@@ -318,7 +323,7 @@ HONOURS = Sentence(
             "county", "县级{}人次", "{} at county level", "人次", _figure("honour", level="county")
         ),
     ),
-    ("志愿者获得荣誉", "Honours awarded to volunteers: "),
+    lead=("志愿者获得荣誉", "Honours awarded to volunteers: "),
 )
 TEAMS = Sentence(
     "teams",
@@ -326,7 +331,7 @@ TEAMS = Sentence(
         Clause("founded", "新成立{}支", "{} founded", "支", _figure("team")),
         Clause("standing", "现有{}支", "{} in total", "支", _figure("team", timing="standing")),
     ),
-    ("志愿服务队", "Volunteer teams: "),
+    lead=("志愿服务队", "Volunteer teams: "),
 )
 UNITS = Sentence(
     "units",
@@ -340,7 +345,7 @@ UNITS = Sentence(
         ),
         Clause("share", "组建率{}%", "{}% coverage", "%", RATE_FIGURES["units_rate"]),
     ),
-    ("", "Workplace women's federations: "),
+    lead=("", "Workplace women's federations: "),
 )
 COMMITTEE = Sentence(
     "committee",
@@ -361,7 +366,7 @@ COMMITTEE = Sentence(
         ),
         Clause("duties", "执委和代表履职{}次", "{} recorded [duty|duties]", "次", _figure("duty")),
     ),
-    ("", "Committees: "),
+    lead=("", "Committees: "),
 )
 OTHERS = Sentence(
     "others",
@@ -375,9 +380,9 @@ OTHERS = Sentence(
         ),
         Clause("loans", "发放小额贷款{}", "{} in small loans", "元", _reported_money("loans")),
     ),
-    ("", "Reported by other bodies: "),
+    lead=("", "Reported by other bodies: "),
 )
-OTHERS_FROM_RETURNS = Sentence(OTHERS.name, OTHERS.clauses, ("", "Reported: "))
+OTHERS_FROM_RETURNS = Sentence(OTHERS.name, OTHERS.clauses, lead=("", "Reported: "))
 """The wording for figures that the federation's own organisations sent in."""
 BEFORE_THE_PLAN = (HELD, VOLUNTEERS)
 AFTER_THE_PLAN = (
@@ -417,7 +422,7 @@ def homes_sentence(own_types: Iterable[VenueType]) -> Sentence:
             f"{{}} {en}",
             "个",
             _figure("place", timing="standing", kind=key),
-            "、",
+            joint="、",
         )
         for key, (zh, en) in names.items()
     )
@@ -457,7 +462,7 @@ def plan_item_sentence(key: str, title: str, goods: tuple[str, ...]) -> Sentence
                 en_object="{} in aid",
             ),
         ),
-        (title, f"{title}: "),
+        lead=(title, f"{title}: "),
     )
 
 
@@ -492,5 +497,5 @@ def project_sentence(key: str, title: str) -> Sentence:
                 _figure("session", "sum:fen", ids=key),
             ),
         ),
-        (f"{title}：", f"{title}: "),
+        lead=(f"{title}：", f"{title}: "),
     )
