@@ -164,7 +164,7 @@ def _pieces(report: EditableReport, edit: SentenceEdit) -> list[Piece]:
     """
     name = edit.name or ""
     language = edit.language
-    labels = report.figures.labels[edit.language]
+    labels = report.labels[edit.language]
     text = edit.text.replace("\r\n", "\n")
     stored = report.edited(name, language)
     paragraphs = {row.name: row.pieces for row in report.draft(language).paragraphs()}

@@ -16,7 +16,7 @@ from services.registers.figures.views.figures import FigureScope, figure_api_url
 from services.registers.plans.domain import (
     TARGETS,
 )
-from services.registers.plans.domain.document import Span
+from services.registers.plans.domain.spans import Span
 from services.registers.store import Store
 from services.registers.work_reports.domain.headings import is_list_of_tasks, subheadings
 from services.registers.work_reports.domain.material import (

@@ -118,6 +118,11 @@ class Report:
     def figures(self) -> ReportFigures:
         return ReportFigures(self.scope, self._records)
 
+    @property
+    def labels(self) -> dict[str, dict[str, str]]:
+        """Return the placeholder labels that edited text may use, by language and figure name."""
+        return self.figures.labels
+
     def is_orphan(self, name: str) -> bool:
         """Check whether a paragraph was typed for an item or project that has left the report."""
         material = self._records.material
