@@ -16,7 +16,8 @@ from services.registers.logbooks.cases.catalogue import REGISTERS, register_rows
 from services.registers.logbooks.cases.definition import MAX_ROWS, NUMBER
 from services.registers.monitoring.views import monitoring_tables
 from services.registers.plans.cases.items import TASKS
-from services.registers.plans.domain.document import Span, full_text, has_text, paragraphs
+from services.registers.plans.domain.document import full_text, has_text, paragraphs
+from services.registers.plans.domain.spans import Span
 from services.registers.plans.views.document import Plan
 from services.registers.work_reports.views.annex import figure_tables
 from services.registers.work_reports.views.document import (

@@ -17,7 +17,7 @@ from services.registers.figures.domain.indicators import INDICATORS, MAX_VALUE
 from services.registers.figures.views.indicators import usable_indicators
 from services.registers.monitoring import domain
 from services.registers.monitoring.store import COLLECTION, list_monitored
-from services.registers.plans.domain.document import MAX_YEARS, Span
+from services.registers.plans.domain.spans import MAX_YEARS, Span
 from shared.cases import (
     CaseChange,
     CaseField,

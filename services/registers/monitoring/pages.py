@@ -11,7 +11,7 @@ from services.registers.documents.pages import BackLink, table_response
 from services.registers.monitoring import domain, views
 from services.registers.monitoring.cases import MONITORED, enter_values
 from services.registers.monitoring.store import list_monitored
-from services.registers.plans.domain.document import Span
+from services.registers.plans.domain.spans import Span
 from services.registers.plans.pages.document import HREF, YEAR
 from services.registers.plans.schemas import PlanArgs
 from services.registers.plans.views.document import plan_url

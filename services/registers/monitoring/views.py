@@ -18,7 +18,7 @@ from services.registers.figures.views.indicators import read_indicators
 from services.registers.monitoring import domain
 from services.registers.monitoring.domain import MonitoringRow, YearResult
 from services.registers.monitoring.store import list_monitored
-from services.registers.plans.domain.document import Span
+from services.registers.plans.domain.spans import Span
 from shared.documents.tables import Cell, Table
 from shared.fields import Words
 from shared.replicas.records import OrganisationReplica

@@ -22,9 +22,10 @@ from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.registers.case_forms.store.collections import TASKS
-from services.registers.plans.domain.document import Span, TextBlock, visible
+from services.registers.plans.domain.document import TextBlock, visible
 from services.registers.plans.domain.draft_text import add_positions
 from services.registers.plans.domain.review import Draft, NoSuchDraft, unrepaired
+from services.registers.plans.domain.spans import Span
 from shared.context import command_key
 from shared.ids import id_from
 from shared.replicas.records import OrganisationReplica

@@ -17,8 +17,8 @@ from services.registers.notices_and_returns.cases.types import NOTICES, RETURNS
 from services.registers.notices_and_returns.domain.records import NOTICES_URL, RETURNS_URL
 from services.registers.notices_and_returns.store import addressed_to, sent_by
 from services.registers.notices_and_returns.views.organisations import own_organisation_ids
-from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.review import short_title
+from services.registers.plans.domain.spans import Span
 from services.registers.plans.views.document import plan_url
 from services.registers.search.domain import CaseNumber, parse_case_number
 from shared.cases import SYSTEM, CaseRepository

@@ -14,8 +14,8 @@ from services.registers.notices_and_returns.cases.writes import Writes
 from services.registers.notices_and_returns.domain.records import ItemProgress, no_asks
 from services.registers.notices_and_returns.domain.sums import current_answer
 from services.registers.plans.domain import last_day
-from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.item_text import text_of_item
+from services.registers.plans.domain.spans import Span
 from services.registers.plans.views.progress import progress_of
 from shared.cases import CaseChange, Principal, Record
 from shared.cases.principals import actor_id

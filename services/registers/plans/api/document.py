@@ -11,9 +11,10 @@ from services.registers.plans import schemas
 from services.registers.plans.cases.document import BlockChange, ItemChoice, editor_of
 from services.registers.plans.cases.review import load_draft, read_plan, repair_draft
 from services.registers.plans.cases.saving import save_review
-from services.registers.plans.domain.document import Span, visible
-from services.registers.plans.domain.repairs import Repair
+from services.registers.plans.domain.document import visible
+from services.registers.plans.domain.draft_editor import Repair
 from services.registers.plans.domain.review import Decisions, Draft, chosen
+from services.registers.plans.domain.spans import Span
 from services.registers.plans.schemas import PlanArgs, PlanDraft, PlanText
 from services.registers.plans.views.document import Plan
 from services.registers.plans.web import word_response

@@ -16,7 +16,9 @@ from services.registers.plans.cases.items import TASKS, field_values
 from services.registers.plans.domain import (
     NothingToCopy,
 )
-from services.registers.plans.domain.document import Span, copied_text, has_text
+from services.registers.plans.domain.document import has_text
+from services.registers.plans.domain.item_blocks import copied_text
+from services.registers.plans.domain.spans import Span
 from services.registers.plans.store import copy_id, position_of
 from shared.cases import (
     CaseRepository,

@@ -14,15 +14,10 @@ from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
 from services.registers.plans.cases.items import TASKS, new_item_values
-from services.registers.plans.domain import document
-from services.registers.plans.domain.document import (
-    ITEM,
-    NoEarlierText,
-    Span,
-    TableShapeWrong,
-    TextBlock,
-    index_of,
-)
+from services.registers.plans.domain import document, editing, item_blocks
+from services.registers.plans.domain.document import ITEM, TextBlock, index_of
+from services.registers.plans.domain.editing import NoEarlierText, TableShapeWrong
+from services.registers.plans.domain.spans import Span
 from services.registers.plans.domain.targets import ItemNotInPlan
 from services.registers.plans.store import StoredPlan
 from services.registers.plans.views.document import Plan
@@ -107,13 +102,13 @@ class PlanEditor:
         def change(plan: StoredPlan, _: ClientSession) -> None:
             _apply(plan["blocks"][index_of(plan["blocks"], key)], values)
             if direction:
-                document.move(plan["blocks"], key, is_up=direction == "up")
+                editing.move(plan["blocks"], key, is_up=direction == "up")
 
         self._write(change)
 
     def remove(self, key: str) -> None:
         """Remove a block. Its items stay in the plan. Raises NoSuchBlock."""
-        self._write(lambda plan, _: document.remove(plan["blocks"], key))
+        self._write(lambda plan, _: editing.remove(plan["blocks"], key))
 
     def restore(self, key: str) -> None:
         """Put a removed block back in its place. Raises NoSuchBlock."""
@@ -122,7 +117,7 @@ class PlanEditor:
             blocks = plan["blocks"]
             block = blocks[index_of(blocks, key, is_removed=True)]
             # An item that has since been attached to another text stays there.
-            elsewhere = document.items_beside_text(blocks)
+            elsewhere = item_blocks.items_beside_text(blocks)
             block["item_ids"] = [item for item in block["item_ids"] if item not in elsewhere]
             block["is_removed"] = False
 
@@ -153,7 +148,10 @@ class PlanEditor:
             if blocks[index]["kind"] == ITEM:
                 raise FieldMissing(field="text")
             if not choice.get("task_id"):
-                values = {**self._new_item(choice), "chapter": document.chapter_at(blocks, index)}
+                values = {
+                    **self._new_item(choice),
+                    "chapter": item_blocks.chapter_at(blocks, index),
+                }
                 CaseRepository(TASKS, self.context, session).create(
                     new_item_values(values, self.home, self.span), by=self.by, case_id=item_id
                 )
@@ -192,17 +190,17 @@ class PlanEditor:
         def write(session: ClientSession) -> None:
             plan = plans.get(self.home, self.span, session)
             if not is_retry(plan):
-                plan["blocks"] = document.with_items(plan["blocks"], self._items(session))
-                chapters = document.chapters(plan["blocks"])
+                plan["blocks"] = item_blocks.with_items(plan["blocks"], self._items(session))
+                chapters = item_blocks.chapters(plan["blocks"])
                 change(plan, session)
                 labels = {
                     chapters[key]: label
-                    for key, label in document.chapters(plan["blocks"]).items()
+                    for key, label in item_blocks.chapters(plan["blocks"]).items()
                     if chapters.get(key, label) != label
                 }
                 plans.rename_chapters(self._items(session), labels, session)
-                plan["blocks"] = document.with_items(plan["blocks"], self._items(session))
-                document.check_size(plan["blocks"])
+                plan["blocks"] = item_blocks.with_items(plan["blocks"], self._items(session))
+                editing.check_size(plan["blocks"])
                 plans.save(plan, session)
 
         self.context.store.transaction(write)
@@ -222,9 +220,9 @@ def _apply(block: TextBlock, values: BlockChange) -> None:
             for cell, text in zip(row, texts, strict=True):
                 cell["text"] = text
     if "add_row" in values:
-        document.add_row(block, values["add_row"])
+        editing.add_row(block, values["add_row"])
     if "remove_row" in values:
-        document.remove_row(block, values["remove_row"])
+        editing.remove_row(block, values["remove_row"])
     if block["rows"] or (block["kind"] == ITEM and not values.get("text")):
         return
     if block["kind"] == ITEM:

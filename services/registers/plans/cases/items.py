@@ -20,7 +20,7 @@ from services.registers.plans.domain import (
     TARGETS,
     validate_months,
 )
-from services.registers.plans.domain.document import Span
+from services.registers.plans.domain.spans import Span
 from services.registers.plans.domain.targets import indicator_targets
 from services.registers.plans.store import new_position
 from services.registers.plans.views.document import month_options, plan_url, schedule_of

@@ -5,16 +5,17 @@ from collections.abc import Callable
 from services.registers.context import Context
 from services.registers.plans.cases.document import block_ids
 from services.registers.plans.domain import review
-from services.registers.plans.domain.document import Span
+from services.registers.plans.domain.draft_editor import Outcome, Repair
 from services.registers.plans.domain.drafts import new_draft
 from services.registers.plans.domain.measures import Measure
 from services.registers.plans.domain.outline import PlanUnreadable
 from services.registers.plans.domain.outline_files import read_file
 from services.registers.plans.domain.outline_reader import read_text
-from services.registers.plans.domain.repairs import Outcome, Repair, apply_repair
+from services.registers.plans.domain.repairs import apply_repair
 from services.registers.plans.domain.review import (
     Draft,
 )
+from services.registers.plans.domain.spans import Span
 from services.registers.plans.views.measures import usable_measures
 from services.registers.replicas.views import resolve_organisation
 from shared.ids import command_id

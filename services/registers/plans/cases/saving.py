@@ -21,8 +21,13 @@ from services.registers.figures.domain.indicators import Indicator, IndicatorKin
 from services.registers.plans.cases.document import block_ids
 from services.registers.plans.cases.items import TASKS, new_item_values
 from services.registers.plans.cases.review import load_draft
-from services.registers.plans.domain import TARGETS, EndMonthBeforeStart, document, review
-from services.registers.plans.domain.document import Span
+from services.registers.plans.domain import (
+    TARGETS,
+    EndMonthBeforeStart,
+    document,
+    item_blocks,
+    review,
+)
 from services.registers.plans.domain.draft_text import DraftText, cut_at_added_items
 from services.registers.plans.domain.review import (
     ConfirmedTarget,
@@ -32,6 +37,7 @@ from services.registers.plans.domain.review import (
     NoSuchProposal,
     PlanHasText,
 )
+from services.registers.plans.domain.spans import Span
 from services.registers.plans.domain.targets import (
     MAX_INDICATOR_TARGETS,
     TargetRepeated,
@@ -147,7 +153,9 @@ class _Saving:
             plan["earlier_blocks"] = plan["blocks"]
         is_cut = self.decisions["only_part"]
         blocks = review.chosen_blocks(self.draft) if is_cut else self.draft["blocks"]
-        plan["blocks"] = document.with_items(blocks, plans.items(home["_id"], self.span, session))
+        plan["blocks"] = item_blocks.with_items(
+            blocks, plans.items(home["_id"], self.span, session)
+        )
         plans.save(plan, session)
 
     def _check_decisions(self) -> None:
@@ -190,7 +198,7 @@ class _Saving:
                 joined = text.blocks[text.index_at(part["position"])].setdefault("joined", {})
                 joined.setdefault(item_id, []).extend((draft["items"][key]["title"], part["title"]))
             if not item:
-                chapter = document.chapter_at(blocks, index)
+                chapter = item_blocks.chapter_at(blocks, index)
                 position = new_position(now, number)
                 values = {**targets[key], "chapter": chapter, "position": position}
                 writes[item_id] = self._creation(key, item_id, values)

@@ -7,17 +7,18 @@ import re
 from collections.abc import Sequence
 
 from services.registers.plans.domain import review
-from services.registers.plans.domain.document import Span, compact
+from services.registers.plans.domain.document import compact
 from services.registers.plans.domain.draft_text import DraftText
 from services.registers.plans.domain.measures import Measure
 from services.registers.plans.domain.outline import Source
-from services.registers.plans.domain.outline_items import find_months
+from services.registers.plans.domain.outline_months import find_months
 from services.registers.plans.domain.outline_titles import cut_title
 from services.registers.plans.domain.review import (
     Draft,
     ProposedItem,
     ProposedTarget,
 )
+from services.registers.plans.domain.spans import Span
 
 
 class DraftItems:

@@ -10,7 +10,7 @@ offset in the whole text.
 from services.registers.plans.domain import review
 from services.registers.plans.domain.draft_items import DraftItems
 from services.registers.plans.domain.outline import Outline
-from services.registers.plans.domain.outline_items import find_reviews
+from services.registers.plans.domain.outline_asides import find_reviews
 from services.registers.plans.domain.outline_reader import read_blocks
 from services.registers.plans.domain.parts import divide_range, standing_alone
 from services.registers.plans.domain.proposals import proposals, stated_span

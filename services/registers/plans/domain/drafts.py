@@ -4,13 +4,13 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from services.registers.plans.domain import review
-from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.draft_range import RangeReader
 from services.registers.plans.domain.measures import Measure
 from services.registers.plans.domain.outline import Outline
 from services.registers.plans.domain.parts import dates_only_a_review, find_parts, standing_alone
 from services.registers.plans.domain.proposals import stated_span
 from services.registers.plans.domain.review import MAX_PROPOSALS, Draft
+from services.registers.plans.domain.spans import Span
 
 _TOO_MANY_PROPOSALS = (
     f"只列出前{MAX_PROPOSALS}项工作和目标。正文全部保留，其余可在保存后设为工作事项。",

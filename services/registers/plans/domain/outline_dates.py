@@ -85,7 +85,7 @@ class Period(NamedTuple):
     """Months named at ``start:end`` of a text.
 
     ``first`` is None for a deadline (6月前), and ``last`` for a start (6月起). ``year`` is set only
-    if it is stated. Keep the order of the fields: ``find_months`` compares a slice of them.
+    if it is stated.
     """
 
     start: int

@@ -23,9 +23,10 @@ from services.registers.plans.domain.outline import (
     Years,
     too_long,
 )
+from services.registers.plans.domain.outline_asides import find_reviews, is_remark
 from services.registers.plans.domain.outline_blocks import divide
 from services.registers.plans.domain.outline_dates import find_periods, find_years, is_schedule
-from services.registers.plans.domain.outline_items import find_items, find_reviews, is_remark
+from services.registers.plans.domain.outline_items import find_items
 from services.registers.plans.domain.outline_lines import restore_paragraphs
 from services.registers.plans.domain.outline_tables import Row, read_table
 from services.registers.plans.domain.outline_targets import find_targets, looks_back

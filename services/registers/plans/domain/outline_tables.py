@@ -16,8 +16,8 @@ from services.registers.plans.domain.outline import (
     TargetProposal,
 )
 from services.registers.plans.domain.outline_dates import is_schedule, read_digit_period
-from services.registers.plans.domain.outline_items import find_months
 from services.registers.plans.domain.outline_markers import find_markers
+from services.registers.plans.domain.outline_months import find_months
 from services.registers.plans.domain.outline_targets import find_targets
 from services.registers.plans.domain.outline_text import fold
 from services.registers.plans.domain.outline_titles import cut_title

@@ -8,7 +8,7 @@ import re
 from collections import Counter
 from collections.abc import Callable, Sequence
 
-from services.registers.plans.domain.document import MAX_YEARS, Span, compact
+from services.registers.plans.domain.document import compact
 from services.registers.plans.domain.draft_text import DraftText
 from services.registers.plans.domain.measures import (
     Measure,
@@ -25,6 +25,7 @@ from services.registers.plans.domain.review import (
     short_title,
     stated_months,
 )
+from services.registers.plans.domain.spans import MAX_YEARS, Span
 
 _YEARS = range(2000, 2101)
 _PER_UNIT = re.compile("每(?!年)|各")

@@ -11,7 +11,6 @@ from datetime import datetime
 from typing import Any, NotRequired, TypedDict, cast
 
 from services.registers.plans.domain.document import (
-    Span,
     TableCell,
     TextBlock,
     compact,
@@ -27,6 +26,7 @@ from services.registers.plans.domain.outline import (
     Months,
 )
 from services.registers.plans.domain.parts import Part
+from services.registers.plans.domain.spans import Span
 from shared.refusal import Conflict, Invalid, NotFound
 
 MAX_PROPOSALS = 500

@@ -17,10 +17,11 @@ from services.registers.plans import schemas
 from services.registers.plans.cases.copying import copy_plan
 from services.registers.plans.cases.document import BlockChange, ItemChoice, editor_of
 from services.registers.plans.cases.items import TASKS
-from services.registers.plans.domain import document
-from services.registers.plans.domain.document import ITEM, NoSuchBlock, Span, TextBlock
+from services.registers.plans.domain import document, editing
+from services.registers.plans.domain.document import ITEM, NoSuchBlock, TextBlock
 from services.registers.plans.domain.item_text import text_of_item
 from services.registers.plans.domain.review import short_title
+from services.registers.plans.domain.spans import Span
 from services.registers.plans.domain.stated_targets import is_stated
 from services.registers.plans.pages.rows import (
     Line,
@@ -186,7 +187,7 @@ def _open_editor(plan: Plan, mode: str, key: str) -> Editor | None:
     values = {"marker": block["marker"], "text": block["text"], "style": document.style_of(block)}
     for top, row in enumerate(block["rows"]):
         values |= {f"cells.{top}.{left}.text": cell["text"] for left, cell in enumerate(row)}
-    up, down = (document.can_move(plan.blocks, key, is_up=is_up) for is_up in (True, False))
+    up, down = (editing.can_move(plan.blocks, key, is_up=is_up) for is_up in (True, False))
     return Editor(mode, EditForm(values, record=plan.stored), block, up, down)
 
 

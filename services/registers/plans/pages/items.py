@@ -14,8 +14,8 @@ from services.registers.plans.cases.assignment import (
 )
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.cases.targets import set_targets
-from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.shares import Allocation
+from services.registers.plans.domain.spans import Span
 from services.registers.plans.domain.targets import indicator_targets
 from services.registers.plans.pages.document import HREF
 from services.registers.plans.schemas import PlanItemTargets

@@ -27,9 +27,10 @@ from services.registers.plans import schemas
 from services.registers.plans.cases.review import load_draft, read_plan, repair_draft
 from services.registers.plans.cases.saving import save_review
 from services.registers.plans.domain import TARGETS, document, review
-from services.registers.plans.domain.document import Span, TextBlock
+from services.registers.plans.domain.document import TextBlock
 from services.registers.plans.domain.outline import MAX_CHARACTERS
 from services.registers.plans.domain.review import Draft, ProposedItem, ProposedTarget
+from services.registers.plans.domain.spans import Span
 from services.registers.plans.pages import review_form, review_tools
 from services.registers.plans.pages.document import HREF
 from services.registers.plans.pages.rows import (

@@ -17,9 +17,9 @@ from werkzeug.datastructures import MultiDict
 
 from services.registers.figures.domain.indicators import Indicator, parse_value
 from services.registers.plans import schemas
-from services.registers.plans.domain.document import Span
-from services.registers.plans.domain.repairs import Outcome, Repair
+from services.registers.plans.domain.draft_editor import Outcome, Repair
 from services.registers.plans.domain.review import Decisions, Draft, EntryChange
+from services.registers.plans.domain.spans import Span
 from shared.pages import Form, t
 from shared.pages.form_data import flatten_record, form_to_json
 from shared.refusal import Invalid

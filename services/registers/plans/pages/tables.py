@@ -18,7 +18,8 @@ from services.registers.documents.cases import cell_of
 from services.registers.documents.pages import BackLink, is_download, table_label, table_response
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.domain import TARGETS, Progress, suggested_points
-from services.registers.plans.domain.document import Span, visible
+from services.registers.plans.domain.document import visible
+from services.registers.plans.domain.spans import Span
 from services.registers.plans.pages.document import HREF
 from services.registers.plans.pages.rows import (
     PlanRow,

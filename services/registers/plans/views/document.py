@@ -10,8 +10,9 @@ from itertools import groupby
 
 from services.registers.context import Context
 from services.registers.documents.domain import format_quantity
-from services.registers.plans.domain import Progress, document
-from services.registers.plans.domain.document import CLOSING_KINDS, ITEM, Span, TextBlock
+from services.registers.plans.domain import Progress, document, item_blocks
+from services.registers.plans.domain.document import CLOSING_KINDS, ITEM, TextBlock
+from services.registers.plans.domain.spans import Span
 from services.registers.plans.store import StoredPlan, plan_id
 from services.registers.plans.views.progress import long_term_plan_of, plan_of
 from shared.documents.tables import Table
@@ -60,7 +61,7 @@ class Plan:
     @cached_property
     def blocks(self) -> list[TextBlock]:
         """The text, in which every item has a place."""
-        return document.with_items(self.stored["blocks"], [*self.items.values()])
+        return item_blocks.with_items(self.stored["blocks"], [*self.items.values()])
 
     @property
     def has_text(self) -> bool:

@@ -22,8 +22,8 @@ from services.registers.figures.views.figures import FigureScope, figure_api_url
 from services.registers.figures.views.indicators import read_indicators
 from services.registers.figures.views.timelines import activity_events
 from services.registers.plans.domain import TARGETS, Progress, indicator_shortfall, pro_rata_goal
-from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.rates import RATES
+from services.registers.plans.domain.spans import Span
 from services.registers.plans.domain.targets import indicator_targets
 from services.registers.plans.store import copy_id
 from services.registers.plans.views.measures import get_measures, read_rate

@@ -7,7 +7,7 @@ from decimal import Decimal
 import pytest
 
 from services.registers.plans.domain import chapter_sort_key
-from services.registers.plans.domain.document import add_row, remove_row
+from services.registers.plans.domain.editing import add_row, remove_row
 from services.registers.plans.domain.outline import MAX_CHARACTERS, Block, Cell, PlanUnreadable
 from services.registers.plans.domain.outline_dates import find_periods
 from services.registers.plans.domain.outline_reader import read_text
