@@ -29,6 +29,7 @@ from services.registers.plans.domain import (
     review,
 )
 from services.registers.plans.domain.draft_text import DraftText, cut_at_added_items
+from services.registers.plans.domain.matching import match_existing
 from services.registers.plans.domain.review import (
     ConfirmedTarget,
     Decisions,
@@ -102,7 +103,7 @@ class _Saving:
         self._current_text = context.store.plans.get(home, self.span)["blocks"]
         self._current_items = context.store.plans.items(home["_id"], self.span)
         # The plan's stored items that match a proposal, by the proposal's key.
-        self._existing = review.match_existing(draft, self._current_items, self._current_text)
+        self._existing = match_existing(draft, self._current_items, self._current_text)
         self._indicators = usable_measures(home, context)
         self._new_indicators: dict[str, Indicator] = {}  # by the field that names it
         # The indicators that targets name, by key, as they were when the amounts were read.

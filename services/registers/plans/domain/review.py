@@ -6,7 +6,7 @@ are keyed by numbers written as strings.
 """
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable
 from datetime import datetime
 from typing import Any, NotRequired, TypedDict, cast
 
@@ -16,7 +16,6 @@ from services.registers.plans.domain.document import (
     compact,
     full_text,
     new_block,
-    visible,
 )
 from services.registers.plans.domain.outline import (
     MAX_TITLE_LENGTH,
@@ -131,7 +130,7 @@ class EntryChange(TypedDict):
 
 
 class UndoStep(TypedDict):
-    """The place of a repair, and the values that it replaced: None for a proposal that it added.
+    """The block of a repair, and the values that it replaced: None for a proposal that it added.
 
     ``earlier`` has the groups "items" and "targets" (by key), "looks" (styles, by block id) and
     "settings" (by the draft's field name).
@@ -291,36 +290,6 @@ def chosen(draft: Draft) -> Draft:
         if target["position"] in inside and target["item"] in view["items"]
     }
     return view
-
-
-def match_existing(
-    draft: Draft, items: Sequence[Mapping[str, Any]], current: Iterable[TextBlock]
-) -> dict[str, Mapping[str, Any]]:
-    """Pair proposals with the plan's items: by their title, or else by their unchanged text.
-
-    The result maps proposal keys to saved items, each used once. ``current`` is the saved plan's
-    text.
-    """
-    unmatched = [*items]
-    matches = {}
-    texts = {key: _wording(block) for block in visible(current) for key in block["item_ids"]}
-    new_texts = {block["id"]: _wording(block) for block in draft["blocks"]}
-    for by_title in (True, False):
-        for key, proposal in draft["items"].items():
-            wanted = proposal["title"] if by_title else new_texts[proposal["block"]]
-            if key in matches:
-                continue
-            for item in unmatched:
-                if wanted == (item["title"] if by_title else texts.get(item["_id"])):
-                    matches[key] = item
-                    unmatched.remove(item)
-                    break
-    return matches
-
-
-def _wording(block: TextBlock) -> str:
-    """Return a block's text without its number, which a revision may change."""
-    return block["text"] or full_text(block)
 
 
 def months_of(item: ConfirmedItem) -> tuple[int, int]:

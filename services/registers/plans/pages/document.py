@@ -1,33 +1,32 @@
-"""The plan's page: its text with each item's progress, and the editor of one block.
-
-The query opens an editor: ?edit=<block id> changes the block, ?add=<block id> adds text after it
-(?add=end below the body), and ?item=<block id> attaches a plan item to it.
+"""The plan's page: its text with each item's progress.
 
 An item without a paragraph has a placeholder block of the kind ITEM, for which a sentence is
-generated.
+generated. block_editor.py has the form that edits the text.
 """
 
-from dataclasses import replace
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from flask import Response, request
 
 from services.registers.context import Context
 from services.registers.plans import schemas
 from services.registers.plans.cases.copying import copy_plan
-from services.registers.plans.cases.document import BlockChange, ItemChoice, editor_of
+from services.registers.plans.cases.document import editor_of
 from services.registers.plans.cases.items import TASKS
-from services.registers.plans.domain import document, editing
+from services.registers.plans.domain import document
 from services.registers.plans.domain.document import ITEM, NoSuchBlock, TextBlock
-from services.registers.plans.domain.item_text import text_of_item
-from services.registers.plans.domain.review import short_title
 from services.registers.plans.domain.spans import Span
-from services.registers.plans.domain.stated_targets import is_stated
+from services.registers.plans.pages.block_editor import (
+    MODES,
+    Editor,
+    open_editor,
+    page_url,
+    save_editor,
+)
 from services.registers.plans.pages.rows import (
     Line,
     PlanRow,
     english_unit,
-    format_targets,
     grid_of,
     plan_rows,
     style_options,
@@ -39,8 +38,8 @@ from services.registers.replicas.pages import selected_organisation
 from shared.cases.display import format_state
 from shared.documents.titles import break_title
 from shared.language.english import agree
-from shared.pages import EditForm, Form, Pages, done, show, t
-from shared.pages.form_data import form_to_json, load_query
+from shared.pages import Form, Pages, done, show, t
+from shared.pages.form_data import load_query
 from shared.pages.notices import Undo
 from shared.storage.repeats import is_retry
 from shared.web import allow, current
@@ -49,9 +48,6 @@ from shared.web.revisions import lock_for_edit
 
 HREF = "/desk/plan"
 YEAR = "/<int(min=2000, max=2100):year>"
-_END = "end"
-_MODES = ("edit", "add", "item")
-_ROW_ACTIONS = ("add_row", "remove_row")
 
 
 class Passage(NamedTuple):
@@ -63,16 +59,6 @@ class Passage(NamedTuple):
     @property
     def is_item(self) -> bool:
         return self.paragraphs[0][0].style == ITEM
-
-
-class Editor(NamedTuple):
-    """The open form, in one of _MODES. Without a block it stands below the text."""
-
-    mode: str
-    form: Form
-    block: TextBlock | None = None
-    can_move_up: bool = False
-    can_move_down: bool = False
 
 
 class YearlyResult(NamedTuple):
@@ -109,28 +95,24 @@ def selected_plan(context: Context, year: int) -> Plan:
     return Plan(selected_organisation(context), span, current(), context)
 
 
-def _url(plan: Plan, block_id: str = "") -> str:
-    return plan_url(plan.home["_id"], plan.span) + (f"#block-{block_id}" if block_id else "")
-
-
 def _respond(plan: Plan) -> Response:
     if request.args.get("format") == "docx":
         return word_response(plan)
     if request.method == "POST":
         lock_for_edit(plan.stored_id)
-    mode = next((name for name in _MODES if name in request.args), "")
+    mode = next((name for name in MODES if name in request.args), "")
     if not mode:
         form = Form({"organisation_id": plan.home["_id"]})
         is_done = form.sent and form.attempt(lambda: _run_action(plan))
         return form.result if is_done else _page(plan, form, None)
-    editor = _open_editor(plan, mode, request.args[mode])
+    editor = open_editor(plan, mode, request.args[mode])
     if editor is None:
         # The block may be gone because an earlier attempt of this same request removed it.
         if is_retry(plan.stored):
-            return done(_url(plan), "已保存。", "Saved.")
-        return done(_url(plan), NoSuchBlock.zh, NoSuchBlock.en, is_refusal=True)
+            return done(page_url(plan), "已保存。", "Saved.")
+        return done(page_url(plan), NoSuchBlock.zh, NoSuchBlock.en, is_refusal=True)
     form = editor.form
-    if form.sent and not form.trouble and form.attempt(lambda: _save(plan, editor)):
+    if form.sent and not form.trouble and form.attempt(lambda: save_editor(plan, editor)):
         response: Response = form.result
         return response
     return _page(plan, form, editor)
@@ -140,14 +122,14 @@ def _run_action(plan: Plan) -> Response:
     """Undo a removal or a replacement. A POST that names neither copies last year's plan."""
     if key := request.form.get("restore"):
         editor_of(plan).restore(key)
-        return done(_url(plan, key), "已恢复该段。", "Paragraph restored.")
+        return done(page_url(plan, key), "已恢复该段。", "Paragraph restored.")
     if "earlier" in request.form:
         editor_of(plan).restore_earlier()
         return done(
-            _url(plan),
+            page_url(plan),
             "已换回替换前的正文，工作事项和进展不变。",
             "The earlier text is back. Items and their progress are unchanged.",
-            undo=Undo(_url(plan), {"earlier": "1"}),
+            undo=Undo(page_url(plan), {"earlier": "1"}),
         )
     had_text = plan.has_text
     count = len(copy_plan(plan.home["_id"], plan.span.year, by=plan.by, context=plan.context))
@@ -158,115 +140,7 @@ def _run_action(plan: Plan) -> Response:
     ):
         zh += "正文也已复制，请核对其中的年份和日期。"
         en += " The text was copied too: check its years and dates."
-    return done(_url(plan), zh, en)
-
-
-def _open_editor(plan: Plan, mode: str, key: str) -> Editor | None:
-    """Build the requested form. If its block is gone, offer to add what the user typed."""
-    block = next((row for row in document.visible(plan.blocks) if row["id"] == key), None)
-    if block is None:
-        form = Form({"style": "prose"})
-        if mode == "add" and key == _END:
-            return Editor(mode, form)
-        cells = [text for name, text in request.form.items() if name.startswith("cells.") and text]
-        typed = request.form.get("marker", "") + request.form.get("text", "") or "\n".join(cells)
-        if not typed or request.form.get("action") == "remove" or is_retry(plan.stored):
-            return None
-        form.submitted = request.form.copy()
-        form.submitted["text"] = typed
-        form.status = 409
-        form.trouble = t(
-            NoSuchBlock.zh + "您填写的内容仍在下方，可添加到文末。",
-            NoSuchBlock.en + " Your text is still below, and you can add it at the end.",
-        )
-        return Editor("add", form)
-    if mode == "add":
-        return Editor(mode, Form({"style": "prose"}), block)
-    if mode == "item":
-        return Editor(mode, Form({"title": short_title(block["text"])}), block)
-    values = {"marker": block["marker"], "text": block["text"], "style": document.style_of(block)}
-    for top, row in enumerate(block["rows"]):
-        values |= {f"cells.{top}.{left}.text": cell["text"] for left, cell in enumerate(row)}
-    up, down = (editing.can_move(plan.blocks, key, is_up=is_up) for is_up in (True, False))
-    return Editor(mode, EditForm(values, record=plan.stored), block, up, down)
-
-
-def _save(plan: Plan, editor: Editor) -> Response:
-    """Apply the open editor's form, and redirect.
-
-    ``action`` is the pressed button. Every button of the edit form except "remove" saves the text
-    first, including those that open another editor.
-    """
-    commands = editor_of(plan)
-    form = editor.form
-    block = editor.block
-    if editor.mode == "add" or block is None:
-        values = form.load(schemas.NewPlanBlock())
-        key = commands.add(values["text"], values["style"], block["id"] if block else None)
-        return done(_url(plan, key), "已添加。", "Text added.")
-    key = block["id"]
-    action = form.submitted.get("action")
-    if editor.mode == "item":
-        commands.attach_item(key, cast(ItemChoice, form.load(schemas.PlanBlockItem())))
-        return done(_url(plan, key), "已设为工作事项。", "The paragraph is now a plan item.")
-    if action == "remove":
-        commands.remove(key)
-        undo = Undo(_url(plan), {"restore": key})
-        if any(item_id in plan.items for item_id in block["item_ids"]):
-            zh = "这段正文已删除，对应的工作事项仍在计划中。"
-            en = "Paragraph removed. Its items stay in the plan."
-            return done(_url(plan), zh, en, undo=undo)
-        return done(_url(plan), "已删除该段。", "Paragraph removed.", undo=undo)
-    before = plan.blocks
-    commands.edit(key, _entered(form, block), action if action in ("up", "down") else None)
-    # replace() makes a copy without the cached properties, so the edited text is loaded.
-    saved = _confirmation(replace(plan), before)
-    if action in _MODES:
-        return done(f"{_url(plan)}&{action}={key}#editor", *saved)
-    if action in _ROW_ACTIONS:
-        return done(f"{_url(plan)}&edit={key}#editor", *saved)
-    if action in ("up", "down"):
-        return done(f"{_url(plan)}&edit={key}#editor", "已移动。", "Moved.")
-    return done(_url(plan, key), *saved)
-
-
-def _confirmation(plan: Plan, before: list[TextBlock]) -> tuple[str, str]:
-    """Confirm an edit, and name the first item with targets that its text no longer states."""
-    for item, targets in plan.rows:
-        old = text_of_item(before, item)
-        new = text_of_item(plan.blocks, item)
-        changed = targets if old != new else []
-        if dropped := [
-            goal for goal in changed if is_stated(goal, old) and not is_stated(goal, new)
-        ]:
-            goals = format_targets(dropped, "wanted")
-            title = item["title"]
-            return (
-                f"已保存。“{title}”仍按原目标（{goals}）跟踪；如需调整，请打开该事项修改。",
-                f"Saved. The old target is still tracked ({goals}). Open “{title}” to change it.",
-            )
-    return "已保存。", "Saved."
-
-
-def _entered(form: Form, block: TextBlock) -> BlockChange:
-    """Load a block's edit form. A table's fields are named cells.<row>.<column>.text."""
-    schema = schemas.ChangedPlanBlock()
-    body = form_to_json(schema, form.submitted)
-    if block["rows"]:
-        body["cells"] = [
-            [
-                form.submitted.get(f"cells.{top}.{left}.text", cell["text"])
-                for left, cell in enumerate(row)
-            ]
-            for top, row in enumerate(block["rows"])
-        ]
-        removed = f"cells.{len(block['rows'])}."  # by a colleague, while it was still empty
-        if any(text for name, text in form.submitted.items() if name.startswith(removed)):
-            body["cells"].append([])  # which is refused, so that nothing is dropped unnoticed
-        if (action := form.submitted.get("action")) in _ROW_ACTIONS:
-            body[action] = form.submitted.get("row") or len(block["rows"]) - 1
-    values: BlockChange = schema.load(body)
-    return values
+    return done(page_url(plan), zh, en)
 
 
 def _page(plan: Plan, form: Form, editor: Editor | None) -> Response:
@@ -285,7 +159,7 @@ def _page(plan: Plan, form: Form, editor: Editor | None) -> Response:
         form=form,
         status=form.status,
         filter=Form({"organisation_id": home["_id"]}, name="filter"),
-        here=_url(plan),
+        here=page_url(plan),
         spans=[(plan_url(home["_id"], other), other.label, other == span) for other in spans],
         units=store.copies.choices(plan.by.paths("organiser")),
         passages=[_passage(group, rows) for group in groups],
