@@ -4,8 +4,6 @@ The form asks for the recipient's own part, to which the answers collected from 
 Beside each input it shows what the system's records give, for comparison.
 """
 
-from dataclasses import dataclass
-from decimal import Decimal
 from http import HTTPStatus
 
 from flask import Response, request
@@ -13,35 +11,28 @@ from flask import Response, request
 from services.registers.context import Context
 from services.registers.notices_and_returns import schemas
 from services.registers.notices_and_returns.cases import answers, notices, reading
-from services.registers.notices_and_returns.cases.reading import OpenReturn, Version
+from services.registers.notices_and_returns.cases.reading import OpenReturn
 from services.registers.notices_and_returns.domain import status
 from services.registers.notices_and_returns.domain.asks import (
     CHILDREN,
     find_reported_period,
-    period_asked,
 )
 from services.registers.notices_and_returns.domain.records import (
     MAX_ROWS,
     NOTICES_URL,
     RETURNS_URL,
-    Answer,
     Notice,
 )
-from services.registers.notices_and_returns.domain.sums import (
-    rates_above_100,
-    sum_figures,
-    with_ratios,
-)
 from services.registers.notices_and_returns.pages import forms
+from services.registers.notices_and_returns.pages.answer_fields import answer_field
 from services.registers.notices_and_returns.pages.sent import recipient_rows
+from services.registers.notices_and_returns.pages.versions import shown_version
 from services.registers.notices_and_returns.views import labels, sheets
 from services.registers.notices_and_returns.views.files import serve_attachment
-from services.registers.notices_and_returns.views.mergers import MergedUnit
 from services.registers.notices_and_returns.views.organisations import (
     active_below,
     names_of,
 )
-from services.registers.notices_and_returns.views.questions import AskedIndicator
 from services.registers.notices_and_returns.views.wechat import write_for_wechat
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.pages.rows import format_targets
@@ -52,7 +43,6 @@ from shared.cases.repository import PAGE_SIZE
 from shared.office.hours_table_links import attach_table_url
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.carried_files import read_carried_file
-from shared.pages.words import full_date, when
 from shared.web import allow, current
 
 
@@ -157,151 +147,6 @@ def _pass_on_page(key: str, context: Context) -> Response:
     )
 
 
-@dataclass(frozen=True, slots=True)
-class _Field:
-    name: str
-    label: str
-    hint: str
-
-
-@dataclass(frozen=True, slots=True)
-class _ShownFigure:
-    label: str
-    value: str
-    parts: str
-    counted: str
-    """The records' value, if the answer differs from it."""
-    is_above_100: bool
-
-
-@dataclass(frozen=True, slots=True)
-class _ShownVersion:
-    answer: Answer
-    heading: str
-    byline: str
-    figures: list[_ShownFigure]
-    table: sheets.Grid
-    organisations: list[str]
-    progress: str
-    reason: str
-
-
-def _merger_hints(
-    question: AskedIndicator, units: list[MergedUnit], *, is_prefilled: bool
-) -> list[str]:
-    """Say which merged organisations' amounts the value includes or leaves out.
-
-    A form that is shown again holds the user's input, so there the hints are instructions.
-    """
-    added = t("应含{0}的 {1}。", "Include {1} from {0}.")
-    removed = t("不应含{0}的 {1}。", "Leave out {1} from {0}.")
-    if is_prefilled:
-        added = t("已含{0}的 {1}。", "Includes {1} from {0}.")
-        removed = t("已减去{0}的 {1}。", "No longer includes {1} from {0}.")
-    return [
-        (added if unit.change > 0 else removed).format(
-            unit.organisation["name"], labels.format_value(abs(value))
-        )
-        for unit in units
-        if (value := question.merged.get(unit.organisation["_id"])) is not None
-    ]
-
-
-def _field(question: AskedIndicator, opened: OpenReturn, form: Form) -> _Field:
-    indicator = question.indicator
-    asks = opened.notice["asks"]
-    hints = _merger_hints(question, opened.own_part.units, is_prefilled=not form.sent)
-    if question.collected is not None:
-        below = labels.format_value(question.collected)
-        hints.append(
-            t(
-                f"下级已报送 {below}，会自动加上，不用再填。",
-                f"The {below} sent from below is added for you.",
-            )
-        )
-    if question.counted is not None:
-        counted = labels.format_value(question.counted)
-        hints.append(
-            t(
-                f"按系统记录统计为 {counted}，供您核对。",
-                f"For comparison, your records give {counted}.",
-            )
-        )
-    # A confidential indicator has no ``counted``, even if the records prefilled it.
-    elif question.source == "records":
-        hints.append(
-            t(
-                "这个数已按系统记录填好，请核对。",
-                "This number was filled in from your records. Check it.",
-            )
-        )
-    if question.source == "entries":
-        hints.append(
-            t(
-                "其中已包含此前在“数据填报”中填过的数。",
-                "It includes what was entered earlier under Reported figures.",
-            )
-        )
-    if indicator.kind == "stock":
-        last = full_date(period_asked(asks).last)
-        hints.append(t(f"填{last}当天实际有多少。", f"Enter how many there are on {last}."))
-    elif indicator.kind == "running":
-        first = full_date(period_asked(asks).first)
-        hints.append(t(f"填{first}以来的累计数。", f"Enter the total since {first}."))
-    if indicator.confidential:
-        hints.append(
-            t(
-                "这是保密数据，报送后上级能看到这个数。",
-                "This figure is confidential, but the offices above will see it once you send it.",
-            )
-        )
-    return _Field(f"figures.{indicator.key}", labels.input_label(indicator), t("", " ").join(hints))
-
-
-def _shown_figures(answer: Answer, opened: OpenReturn) -> list[_ShownFigure]:
-    values = with_ratios(sum_figures([answer["figures"]]), opened.indicators)
-    figures = []
-    for indicator in opened.indicators:
-        key = indicator.key
-        parts = ""
-        if answer["is_own_part"] and key in answer["own_figures"]:
-            part = Decimal(answer["own_figures"][key])
-            own, below = map(labels.format_value, (part, Decimal(answer["figures"][key]) - part))
-            parts = t(f"（下级 {below} + 本级 {own}）", f"({below} from below + {own} own)")
-        counted = answer["counted"][key] if labels.differs_from_records(answer, key) else None
-        figures.append(
-            _ShownFigure(
-                labels.indicator_heading(indicator),
-                labels.format_value(values[key]),
-                parts,
-                labels.format_value(counted) if counted else "",
-                bool(rates_above_100(answer["figures"], [indicator])),
-            )
-        )
-    return figures
-
-
-def _shown_version(
-    version: Version, opened: OpenReturn, names: dict[str, str], context: Context
-) -> _ShownVersion:
-    answer = version.answer
-    number = version.answer["version"]
-    # (Chinese, English, badge tone), or None if the answer is not about a plan item.
-    state = labels.ITEM_STATES.get(answer["item_status"] or "")
-    on_behalf = t("上级代录", "Recorded on its behalf") if answer["is_on_behalf"] else ""
-    byline = (names.get(answer["author_id"]), when(answer["sent_at"]), on_behalf)
-    return _ShownVersion(
-        answer,
-        t(f"第{number}次报送", f"Version {number}"),
-        " · ".join(filter(None, byline)),
-        _shown_figures(answer, opened),
-        sheets.rows_grid(opened.notice["asks"]["columns"], answer["rows"]),
-        sheets.organisation_names(answer["rows"], context),
-        " · ".join(filter(None, (state and t(*state[:2]), labels.progress_label(answer)))),
-        version.rejection["reason"] if version.rejection else "",
-    )
-
-
 def _targets(task_id: str | None, context: Context) -> str:
     """Format the recipient's share of an assigned item's targets."""
     if not task_id:
@@ -316,7 +161,7 @@ def _return_page(opened: OpenReturn, form: Form, rejection: Form, context: Conte
     asks = opened.notice["asks"]
     people = [receipt["by"] for receipt in record["readers"]]
     names = names_of([*people, *(row.answer["author_id"] for row in opened.versions)], context)
-    versions = [_shown_version(version, opened, names, context) for version in opened.versions]
+    versions = [shown_version(version, opened, names, context) for version in opened.versions]
     # A work report is submitted from its own page, and not through this form.
     can_answer = bool(opened.answerer) and record["needs_answer"] and not record["report"]
     is_due = standing.is_missing or status.is_outdated(record)
@@ -369,7 +214,7 @@ def _return_page(opened: OpenReturn, form: Form, rejection: Form, context: Conte
         can_pass_on=can_pass_on,
         has_below=has_below,
         units=opened.own_part.units,
-        fields=[_field(question, opened, form) for question in opened.questions],
+        fields=[answer_field(question, opened, form) for question in opened.questions],
         row_count=row_count,
         can_add_rows=asks["has_many_rows"] and row_count < MAX_ROWS,
         report_url=report and report_url(record["organisation_id"], report["year"], report["half"]),
