@@ -14,6 +14,7 @@ from threading import Lock
 from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
+from services.registers.figures.domain.activity_rows import activity_rows, linked_ids
 from services.registers.figures.domain.classes import (
     class_row_ids,
     class_rows,
@@ -23,12 +24,10 @@ from services.registers.figures.domain.office_rows import apply_unit_change
 from services.registers.figures.domain.rows import Line
 from services.registers.figures.domain.service_rows import (
     ROW_TYPE_BY_CREDIT,
-    activity_rows,
     apply_attendance,
     apply_credit,
     apply_honour,
     apply_imported_entry,
-    linked_ids,
     reassign_rows,
 )
 from services.registers.store import Store

@@ -1,8 +1,7 @@
-"""Fact rows for sessions, courses, attendance (人次), imported hours and honours.
+"""Fact rows for attendance (人次), imported hours and honours.
 
-An activity has one session row per shift, and a course one row at its last lesson. Attendance has
-one row per volunteer and shift, or per learner and course. Imported hours have one row per entry,
-which is an attendance if it has a full date.
+Attendance has one row per volunteer and shift, or per learner and course. Imported hours have one
+row per entry, which is an attendance if it has a full date.
 
 The activities service reports attendance and the hours service reports credited minutes. ``parts``
 stores the latest of both for each attendance interval:
@@ -20,107 +19,21 @@ from collections.abc import Mapping
 from datetime import date, datetime, timedelta, tzinfo
 from typing import Any
 
-from services.registers.figures.domain.figures import DUTIES
 from services.registers.figures.domain.rows import EventData, Line, day_of
 from shared.contracts.event import Event
 from shared.hour_counting import is_imported_attendance
-
-_COUNTED_STATUSES = ("published", "ended", "closed")
 
 _EARLY = timedelta(hours=2)
 """A long shift counts once per 24 hours, from two hours before its start, as in the ledger."""
 _COUNTED = ("what", "day", "people", "minutes", "ends")
 _DIMENSIONS = ("kind", "path", "ids", "who")
+_CREDIT_RANK = "1"
+_ATTENDANCE_RANK = "2"
 Part = Mapping[str, Any]
 ROW_TYPE_BY_CREDIT = {"service": "presence", "training": "learner"}
 
 IMPORTED = "imported"
 """The ``kind`` of these presence rows."""
-
-
-def _counted_shifts(activity: EventData, event_time: str) -> list[EventData]:
-    """Return the shifts that count in the statistics, in order of their start."""
-    shifts: list[EventData] = sorted(
-        activity["shifts"], key=lambda shift: (shift["start"], shift["shift_id"])
-    )
-    if "duty_id" in activity:
-        shifts = [shift for shift in shifts if shift["shift_id"] in activity["staffed_shift_ids"]]
-    if activity["status"] in _COUNTED_STATUSES:
-        return shifts
-    if activity["status"] == "cancelled":
-        cancelled_at = activity.get("cancelled_at", event_time)
-        return [shift for shift in shifts if shift["end"] <= cancelled_at]
-    return []
-
-
-def activity_rows(activity: EventData, event_time: str, zone: tzinfo) -> list[Line]:
-    """Build the rows for an activity's latest state.
-
-    Results go on the course row, or else on the last shift's. For a cancelled activity, only shifts
-    that ended before the cancellation count, and for a duty's day only those that were attended.
-    """
-    if activity.get("voided"):
-        return []
-    shifts = _counted_shifts(activity, event_time)
-    held_at: str = activity.get("held_at") or ""
-    if activity["status"] not in _COUNTED_STATUSES:
-        held_at = ""
-    if not (shifts or held_at):
-        return []
-    ids = [activity["activity_id"], *linked_ids(activity)]
-    common = {"kind": activity["kind"], "path": activity["organisation_path"], "ids": ids}
-    if others := len(ids) - 1 - len(_summed_ids(activity)):
-        common["other_links"] = others  # the teams and the venue, which end ``ids``
-    if not shifts:
-        # An activity that was held without shifts counts as one session.
-        # ``held_in`` is "2025-03" or "2025" if only the month or year is known.
-        day = activity.get("held_in") or day_of(held_at, zone)
-        session = {"_id": activity["activity_id"], "what": "session", "day": day}
-        return [{**session, "ends": held_at, **common, **_results(activity)}]
-    # A course's lessons count together as one course. Its other shifts are sessions.
-    lessons = [shift for shift in shifts if activity.get("course") and is_lesson(shift)]
-    lines = [
-        {"_id": shift["shift_id"], "what": "session", **shift_dates(shift, zone), **common}
-        for shift in shifts
-        if shift not in lessons
-    ]
-    if lessons:
-        dates = shift_dates(lessons[-1], zone)
-        lines.append({"_id": activity["activity_id"], "what": "course", **dates, **common})
-    lines[-1] |= _results(activity)
-    return lines
-
-
-def shift_dates(shift: EventData, zone: tzinfo) -> dict[str, str]:
-    """Return the date that a shift counts on, and the instant from which it counts."""
-    return {"day": day_of(shift["start"], zone), "ends": shift["end"]}
-
-
-def is_lesson(shift: EventData) -> bool:
-    """Check whether a course's shift is a lesson, which is the default."""
-    return "training" in shift.get("gives", ["training"])
-
-
-def linked_ids(activity: EventData) -> list[str]:
-    """Return the ids of the activity's plan items and projects, DUTIES, its teams and venue."""
-    venue_id = activity.get("place_id")
-    ids = [*_summed_ids(activity), *activity.get("team_ids", ())]
-    return [*ids, venue_id] if venue_id else ids
-
-
-def _summed_ids(activity: EventData) -> list[str]:
-    """Return the links that have running sums.
-
-    ``belongs_to`` has the ids of the activity's plan items and projects.
-    """
-    ids = [*activity.get("belongs_to", ())]
-    return [*ids, DUTIES] if "duty_id" in activity else ids
-
-
-def _results(activity: EventData) -> dict[str, Any]:
-    """Return the people reached and the goods and money distributed."""
-    results = activity.get("results") or {"guests": 0, "goods": {}, "fen": 0}
-    return {"people": results["guests"], "goods": dict(results["goods"]), "fen": results["fen"]}
 
 
 def apply_attendance(line: Line | None, event: Event, zone: tzinfo) -> Line:
@@ -136,11 +49,10 @@ def apply_attendance(line: Line | None, event: Event, zone: tzinfo) -> Line:
         # 0 for a check-in on the shift's first day, 1 on its second, and so on.
         "turn": (check_in - shift_start + _EARLY) // timedelta(days=1),
     }
+    line = _with_part(line, data["attendance_id"], part, version_key="revision")
     what = ROW_TYPE_BY_CREDIT[data.get("gives", "service")]
     dimensions = _dimensions(what, data, [data["activity_id"], *data.get("team_ids", ())])
-    return _merge_part(
-        line, data["attendance_id"], part, "revision", ("2" + event["id"], dimensions)
-    )
+    return _with_dimensions(line, dimensions, rank=_ATTENDANCE_RANK + event["id"])
 
 
 def apply_credit(line: Line | None, event: Event, zone: tzinfo) -> Line:
@@ -158,10 +70,9 @@ def apply_credit(line: Line | None, event: Event, zone: tzinfo) -> Line:
     }
     if "day" in data:
         part |= {"ledger_day": data["day"], "stands": not data.get("void")}
+    line = _with_part(line, data["attendance_id"], part, version_key="journal")
     dimensions = _dimensions("presence", data, [data["activity_id"]])
-    return _merge_part(
-        line, data["attendance_id"], part, "journal", ("1" + event["id"], dimensions)
-    )
+    return _with_dimensions(line, dimensions, rank=_CREDIT_RANK + event["id"])
 
 
 def _dimensions(what: str, data: EventData, ids: list[str]) -> Line:
@@ -171,27 +82,21 @@ def _dimensions(what: str, data: EventData, ids: list[str]) -> Line:
     return {"for": what, "kind": kind, "path": path, "ids": ids, "who": data["volunteer_id"]}
 
 
-def _merge_part(
-    line: Line | None,
-    attendance_id: str,
-    part: Line,
-    version_key: str,
-    ranked_dimensions: tuple[str, Line],
-) -> Line:
-    """Merge a part into the row if it is newer. The highest-ranked event sets the dimensions.
-
-    Attendance outranks credits, then the later event wins. ``told`` stores the winning rank.
-
-    A rank is the event's id after "2" for an attendance or "1" for a credit, compared as text.
-    """
+def _with_part(line: Line | None, attendance_id: str, part: Line, *, version_key: str) -> Line:
+    """Merge a part into the row, unless the row has that version of it or a newer one."""
     line = line or {"parts": {}, "told": ""}
     old = line["parts"].get(attendance_id, {})
-    if version_key not in old or old[version_key] < part[version_key]:
-        line = {**line, "parts": {**line["parts"], attendance_id: {**old, **part}}}
-    rank, dimensions = ranked_dimensions
-    if line["told"] < rank:
-        line = {**line, **dimensions, "told": rank}
-    return line
+    if version_key in old and old[version_key] >= part[version_key]:
+        return line
+    return {**line, "parts": {**line["parts"], attendance_id: {**old, **part}}}
+
+
+def _with_dimensions(line: Line, dimensions: Line, *, rank: str) -> Line:
+    """Let the highest-ranked event set the dimensions. ``told`` stores its rank.
+
+    Ranks are compared as text, so attendance outranks credits, and then the later event wins.
+    """
+    return {**line, **dimensions, "told": rank} if line["told"] < rank else line
 
 
 def attendance_rows(line: Line, course: Line | None) -> dict[str, Line]:

@@ -9,9 +9,10 @@ from zoneinfo import ZoneInfo
 from pymongo import ReplaceOne, UpdateOne
 from pymongo.client_session import ClientSession
 
+from services.registers.figures.domain.activity_rows import is_lesson, shift_dates
 from services.registers.figures.domain.classes import LOGGED, class_rows
 from services.registers.figures.domain.held import HELD_FIELDS
-from services.registers.figures.domain.service_rows import IMPORTED, is_lesson, shift_dates
+from services.registers.figures.domain.service_rows import IMPORTED
 from services.registers.figures.store import subjects
 from services.registers.figures.store.held import HELD_SUMS, SCHEDULED, HeldSums
 from services.registers.figures.store.histories import (

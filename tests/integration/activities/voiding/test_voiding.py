@@ -15,7 +15,7 @@ from services.activities.closing.operations.closing import end_activities
 from services.activities.sign_ups.store.changes import Change
 from services.activities.voiding import operations as voiding_operations
 from services.notifications.messages.domain.builders import build_group_message
-from services.registers.figures.domain.service_rows import activity_rows
+from services.registers.figures.domain.activity_rows import activity_rows
 from tests.integration.activities.browsers import organiser_browser
 from tests.integration.activities.courses.builders import FIRST_AID_TERMS, LEARNER_ROLE
 from tests.integration.activities.samples import (
