@@ -27,8 +27,7 @@ Confidential records:
 Statistics:
 
 - ``figures``: fact rows, indicators, and the privacy rules for showing their values.
-- ``overview``: the overview page, and the figures at the top of Today.
-- ``team_figures``: a team's figures for the year, shown on the team's page.
+- ``overview``: the overview page, and the figures on Today and on a team's page.
 
 Finding work and records:
 

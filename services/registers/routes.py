@@ -35,7 +35,8 @@ from services.registers.notices_and_returns.api import routes as returns_api
 from services.registers.notices_and_returns.pages import papers, received, sent
 from services.registers.notices_and_returns.pages.plan_items import PlanItemPages
 from services.registers.overview import api as overview_api
-from services.registers.overview import pages as overview_pages
+from services.registers.overview.pages import overview as overview_pages
+from services.registers.overview.pages.team import team_fragment
 from services.registers.plans.api import document as plan_text_api
 from services.registers.plans.api import items as plans_api
 from services.registers.plans.pages import document as plan_pages
@@ -53,7 +54,6 @@ from services.registers.rights_desk import api as rights_desk_api
 from services.registers.rights_desk.pages import desks, help_requests, incidents, public_help
 from services.registers.search import cases as search_cases
 from services.registers.store import Store
-from services.registers.team_figures import pages as team_figures_pages
 from services.registers.today import pages as today_pages
 from services.registers.today.pages import list_tasks
 from services.registers.venues import pages as venues_pages
@@ -178,7 +178,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         incidents.pages(context),
         public_help.pages(context),
         public_help.link_fragment(context),
-        team_figures_pages.team_fragment(context),
+        team_fragment(context),
         PlanItemPages(context).blueprint(),
         *kinds,
         *(forms_pages.pages(path, kind, context) for path, kind in KINDS.items()),

@@ -9,7 +9,7 @@ An entry's ``key`` must never change, because its file number depends on it. A `
 from collections.abc import Iterator
 from functools import partial
 
-from services.registers.annual_archives.views import table_section
+from services.registers.annual_archives.cases import table_section
 from services.registers.context import Context
 from services.registers.custom_registers.cases.exporting import archive_entries
 from services.registers.logbooks.cases.catalogue import REGISTERS, register_rows

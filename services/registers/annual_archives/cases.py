@@ -14,7 +14,6 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Any
 
-from services.registers.annual_archives.views import table_section
 from services.registers.awards.cases.documents import summary_table
 from services.registers.awards.cases.nominations import NOMINATIONS
 from services.registers.awards.cases.rounds import ROUNDS
@@ -33,6 +32,7 @@ from shared.cases.names import Names
 from shared.cases.retention import RETENTION
 from shared.cases.timeline import entry_fields, entry_label
 from shared.cases.transitions import merged_inputs
+from shared.documents.tables import Table
 from shared.pages.words import amount
 from shared.security.auth import Identity
 
@@ -186,3 +186,8 @@ def _text(field: CaseField, value: Any, names: Names, context: Context) -> str:
         rows = (_labelled_values(field.members, row, names, context) for row in value or ())
         return "\n".join(map("；".join, rows))
     return "" if field.kind in ("case", "phone") else paper_value(field, value, names, context)
+
+
+def table_section(table: Table) -> Section:
+    """Convert a document's table to a section of an archive item."""
+    return Section(table.title, table.note, table.heads, table.rows_with_total)

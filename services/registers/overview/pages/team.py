@@ -1,4 +1,4 @@
-"""The fragment for a team's page."""
+"""A team's figures for the year, as a fragment of its page."""
 
 from collections.abc import Collection
 
@@ -58,7 +58,7 @@ def team_fragment(context: Context) -> Pages:
             ]
             for year in sorted(shown_years)
         }
-        return fragment("team_figures/team_part.html", years=years)
+        return fragment("overview/team_part.html", years=years)
 
     return routes
 

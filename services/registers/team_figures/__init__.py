@@ -1,1 +1,0 @@
-"""A team's figures for the year, as a fragment of the team's page."""
