@@ -150,7 +150,8 @@ def _check_span(indicator: Indicator, entry: Entry) -> None:
     """
     new_year = f"{entry.day[:4]}-01-01"
     needs_start = entry.is_total and entry.meaning == "amount"
-    if not (new_year <= entry.first <= entry.day if needs_start else not entry.first):
+    is_start_valid = new_year <= entry.first <= entry.day if needs_start else not entry.first
+    if not is_start_valid:
         raise InvalidStart(field="first")
     span = Period(entry.first or new_year, entry.day)
     if entry.is_total and indicator.confidential and not span.is_whole_half_years:
@@ -266,8 +267,7 @@ REPORTED = CaseType(
                 "这个数已包含下级的，请勾选。同一时期下级填报的数和系统统计的数就不再重复计入。",
                 (
                     "Tick this if the figure already includes the organisations below. Their "
-                    "entries "
-                    "and the system's own count for that period are then not added again."
+                    "entries and the system's own count for that period are then not added again."
                 ),
             ),
         ),
@@ -282,8 +282,7 @@ REPORTED = CaseType(
                 "勾选了“含下级的合计数”且填的是本期数时，请填从哪天算起；其他情况留空。",
                 (
                     "If this is an amount for a period that includes lower organisations, enter "
-                    "the "
-                    "period's first day. Otherwise leave it empty."
+                    "the period's first day. Otherwise leave it empty."
                 ),
             ),
         ),

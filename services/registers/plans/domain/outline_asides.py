@@ -49,11 +49,10 @@ _WISH = re.compile(
 def find_reviews(blocks: Sequence[Block], first_year: int | None) -> set[int]:
     """Return the blocks of the sections that look back. They hold no items and no targets.
 
-    ``level`` is that of the open review section, or 0 outside one. 做好工作总结 is work, not a
-    review.
+    做好工作总结 is work, not a review.
     """
     reviews = set()
-    level = 0
+    level = 0  # of the open review section, or 0 outside one
     for at, block in enumerate(blocks):
         if 0 < block.level <= level:
             level = 0

@@ -109,7 +109,7 @@ class _GroupCollector:
 
 
 def gather_groups(blocks: Sequence[Block]) -> list[Group]:
-    """Group the blocks before the closing wishes into groups, in the order of the text."""
+    """Group the blocks before the closing wishes, in the order of the text."""
     collector = _GroupCollector(blocks)
     end = find_closing_wishes(blocks)
     steps = _find_steps(blocks, end)
