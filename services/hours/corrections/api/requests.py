@@ -10,11 +10,11 @@ from services.hours.corrections.api.proofs import add_proof_routes
 from services.hours.corrections.domain.refusals import EitherLineOrShift
 from services.hours.corrections.domain.requests import CorrectionInput, Verdict
 from services.hours.corrections.operations.conditions import with_conditions
-from services.hours.corrections.operations.requests import (
+from services.hours.corrections.operations.request_decisions import (
     check_correction,
     decide_correction,
-    file_correction,
 )
+from services.hours.corrections.operations.requests import file_correction
 from services.hours.corrections.operations.submissions import withdraw_submission
 from services.hours.corrections.views.submissions import (
     SubmissionFilter,

@@ -41,7 +41,7 @@ from services.hours.corrections.operations.back_entries import apply_approved, d
 from services.hours.corrections.operations.batch_review import BatchReview, OpenLine
 from services.hours.corrections.operations.batch_state import refresh_batch
 from services.hours.corrections.operations.conditions import must_await_review
-from services.hours.corrections.operations.requests import (
+from services.hours.corrections.operations.request_decisions import (
     DecisionTransaction,
     record_check,
     record_decision,

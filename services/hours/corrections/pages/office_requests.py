@@ -7,7 +7,10 @@ from marshmallow import fields, validate
 
 from services.hours.corrections.domain.requests import Verdict
 from services.hours.corrections.operations.conditions import must_be_uninvolved, with_conditions
-from services.hours.corrections.operations.requests import check_correction, decide_correction
+from services.hours.corrections.operations.request_decisions import (
+    check_correction,
+    decide_correction,
+)
 from services.hours.corrections.pages.back_entries import ALL
 from services.hours.corrections.pages.proofs import add_proof_pages
 from services.hours.corrections.schemas import CheckBody, DecideBody
