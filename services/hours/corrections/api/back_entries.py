@@ -9,6 +9,7 @@ from services.hours.context import Context
 from services.hours.corrections import schemas
 from services.hours.corrections.api.proofs import add_proof_routes
 from services.hours.corrections.domain.back_entries import Presence
+from services.hours.corrections.domain.records import Submission
 from services.hours.corrections.operations.back_entries import (
     approve_back_entry,
     decline_back_entry,
@@ -69,7 +70,7 @@ def blueprint(context: Context) -> Routes:
     @routes.post("/<string:key>/withdraw")
     @allow("organiser")
     @routes.response(200, schemas.BackEntry())
-    def post_withdrawal(key: str) -> dict[str, Any]:
+    def post_withdrawal(key: str) -> Submission:
         """Withdraw a back-entry you submitted."""
         by = current()
         return serialise_submission(
@@ -82,7 +83,7 @@ def blueprint(context: Context) -> Routes:
     @routes.arguments(schemas.ApproveBody())
     @routes.response(200, schemas.BackEntry())
     @routes.alt_response(412)
-    def post_approval(body: dict[str, Any], key: str) -> dict[str, Any]:
+    def post_approval(body: dict[str, Any], key: str) -> Submission:
         """Approve a back-entry submitted by someone else and credit its hours."""
         approved = approve_back_entry(key, body["proof_sha256"], by=current(), context=context)
         return serialise_submission(approved, store=context.store)
@@ -91,7 +92,7 @@ def blueprint(context: Context) -> Routes:
     @allow("coordinator")
     @routes.arguments(schemas.DeclineBody())
     @routes.response(200, schemas.BackEntry())
-    def post_rejection(body: dict[str, Any], key: str) -> dict[str, Any]:
+    def post_rejection(body: dict[str, Any], key: str) -> Submission:
         """Reject a back-entry, giving a reason."""
         declined = decline_back_entry(key, body["reason"], by=current(), context=context)
         return serialise_submission(declined, store=context.store)

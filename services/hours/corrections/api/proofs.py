@@ -9,6 +9,7 @@ from werkzeug.exceptions import RequestEntityTooLarge
 
 from services.hours.context import Context
 from services.hours.corrections import schemas
+from services.hours.corrections.domain.records import Submission
 from services.hours.corrections.domain.refusals import ProofTooLarge
 from services.hours.corrections.domain.submissions import MAX_MEGABYTES, MEDIA_TYPES, Upload
 from services.hours.corrections.operations.submissions import attach_proof
@@ -18,7 +19,6 @@ from services.hours.corrections.views.submissions import serialise_submission
 from services.hours.corrections.web import as_download
 from shared.imports.http import Routes
 from shared.pictures import MAX_BYTES
-from shared.storage.mongo import Document
 from shared.web import allow, current, sends
 from shared.web.problems import on_http, on_refusal
 
@@ -40,7 +40,7 @@ def add_proof_routes(
     @allow(role)
     @routes.arguments(schemas.ProofForm(), location="files", unknown=None)
     @routes.response(200, answer)
-    def post_proof(form: dict[str, FileStorage], key: str) -> Document:
+    def post_proof(form: dict[str, FileStorage], key: str) -> Submission:
         """Upload or replace the evidence before a decision is made."""
         file = form["file"]
         upload = Upload(file.read(), file.filename or "", file.mimetype or "")

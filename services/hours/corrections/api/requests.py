@@ -7,6 +7,7 @@ from typing import Any
 from services.hours.context import Context
 from services.hours.corrections import schemas
 from services.hours.corrections.api.proofs import add_proof_routes
+from services.hours.corrections.domain.records import Submission
 from services.hours.corrections.domain.refusals import EitherLineOrShift
 from services.hours.corrections.domain.requests import CorrectionInput, Verdict
 from services.hours.corrections.operations.conditions import with_conditions
@@ -70,7 +71,7 @@ def blueprint(context: Context) -> Routes:
     @allow("volunteer")
     @routes.arguments(schemas.CorrectionBody())
     @routes.response(201, schemas.CorrectionRequest())
-    def post_correction(body: dict[str, Any]) -> dict[str, Any]:
+    def post_correction(body: dict[str, Any]) -> Submission:
         """Request a correction to your hours."""
         if (body["journal_id"] is None) == (body["shift_id"] is None):
             raise EitherLineOrShift(field="journal_id")
@@ -80,7 +81,7 @@ def blueprint(context: Context) -> Routes:
     @routes.post("/<string:key>/withdraw")
     @allow("volunteer")
     @routes.response(200, schemas.CorrectionRequest())
-    def post_withdrawal(key: str) -> dict[str, Any]:
+    def post_withdrawal(key: str) -> Submission:
         """Withdraw your correction request."""
         by = current()
         return serialise_submission(
@@ -92,7 +93,7 @@ def blueprint(context: Context) -> Routes:
     @allow("organiser")
     @routes.arguments(schemas.CheckBody())
     @routes.response(200, schemas.CorrectionRequest())
-    def post_check(body: dict[str, Any], key: str) -> dict[str, Any]:
+    def post_check(body: dict[str, Any], key: str) -> Submission:
         """Record the result of checking a request. Someone else decides it."""
         checked = check_correction(key, body["finding"], by=current(), context=context)
         return serialise_submission(checked, store=context.store)
@@ -101,7 +102,7 @@ def blueprint(context: Context) -> Routes:
     @allow("coordinator")
     @routes.arguments(schemas.DecideBody())
     @routes.response(200, schemas.CorrectionRequest())
-    def post_decision(body: dict[str, Any], key: str) -> dict[str, Any]:
+    def post_decision(body: dict[str, Any], key: str) -> Submission:
         """Approve a request, optionally with different times, or reject it."""
         verdict = Verdict(body.pop("decision") == "accept", **body)
         decided = decide_correction(key, verdict, by=current(), context=context)

@@ -18,6 +18,7 @@ from datetime import datetime, timedelta, tzinfo
 from typing import Any, NamedTuple
 
 from services.hours.corrections.domain import refusals
+from services.hours.corrections.domain.records import Submission
 from services.hours.ledger.domain.time_claims import BACK_ENTRY, TimeClaim, build_claim
 from services.hours.rules.domain.book import Source
 from services.hours.rules.domain.values import Rules
@@ -53,7 +54,7 @@ class Presence(NamedTuple):
         return ":".join((self.volunteer_id, self.shift_id, *times))
 
 
-def attendance_fields(activity: Mapping[str, Any], presence: Presence) -> dict[str, Any]:
+def attendance_fields(activity: Mapping[str, Any], presence: Presence) -> Submission:
     """Return the attendance's fields, named as in journals."""
     shift = next(
         candidate for candidate in activity["shifts"] if candidate["shift_id"] == presence.shift_id

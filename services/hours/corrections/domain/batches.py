@@ -6,71 +6,13 @@ a correction request instead (``is_request``). The batch's status follows from i
 
 import hashlib
 from collections.abc import Sequence
-from datetime import datetime
-from typing import Any, NotRequired, TypedDict
 
-from services.hours.corrections.domain.submissions import Submission
+from services.hours.corrections.domain.records import Batch, Submission, Waiting
 from services.hours.ledger.domain.times import to_epoch_minute
 from shared.ids import id_from
 
 # A correction request's statuses in the terms of a back-entry. "filed" means awaiting a decision.
 _LINE_STATUSES = {"checked": "filed", "accepted": "approved"}
-
-
-class SheetPhoto(TypedDict):
-    """A photo or scan of the paper sheet, in the form of a submission's proof."""
-
-    file_id: Any  # in GridFS
-    sha256: str
-    kind: str
-    bytes: int
-    at: datetime
-
-
-class Step(TypedDict):
-    """A record of who decided or reversed, and when."""
-
-    by: str
-    number: str
-    reason: str | None
-    at: datetime
-    decided_alone: NotRequired[bool]
-
-
-class Waiting(TypedDict):
-    """The back-entries of a batch that await a decision."""
-
-    count: int
-    back_entry_id: str  # the earliest
-    since: datetime  # the end of its shift, from which the legal deadline runs
-    volunteer_id: str | None  # if all of them are one person's
-
-
-class Batch(TypedDict, total=False):
-    """A document of the ``back_entry_batches`` collection; an update holds only some keys."""
-
-    _id: str
-    title: str
-    organisation_id: str
-    organisation_path: str
-    shift_id: str  # of its first line, from which the page that recorded it is found
-    first_start: datetime
-    last_start: datetime
-    filed_by: str
-    filed_number: str
-    filed_at: datetime
-    reason: str
-    photos: list[SheetPhoto]
-    line_count: int
-    minutes: int  # as submitted; the hour rules may credit fewer
-    absent: int
-    status: str  # one of BATCH_STATUSES
-    waiting: Waiting | None
-    decision: Step | None  # the first
-    reversal: Step | None
-    revision: int
-    commands: list[str]
-    moved_shifts: list[dict[str, Any]]  # only a correction has this key; as in the event
 
 
 def is_request(line: Submission) -> bool:
@@ -93,15 +35,14 @@ def status_of(line: Submission) -> str:
     """Return a line's status, as one of BATCH_STATUSES."""
     if line.get("is_reversed"):
         return "reversed"
-    status: str = line["status"]
-    return _LINE_STATUSES.get(status, status)
+    return _LINE_STATUSES.get(line["status"], line["status"])
 
 
 def attendance_id_of(line: Submission) -> str:
     """Return the id under which the ledger has, or will have, the line's hours."""
     if is_request(line):
         return id_from("correction", line["_id"])
-    return str(line["_id"])
+    return line["_id"]
 
 
 def minutes_of(line: Submission) -> int:

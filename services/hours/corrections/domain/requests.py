@@ -6,8 +6,9 @@ and a second person decides.
 
 from collections.abc import Mapping
 from datetime import datetime
-from typing import Any, Final, NamedTuple
+from typing import Any, Final, NamedTuple, cast
 
+from services.hours.corrections.domain.records import Submission
 from services.hours.corrections.domain.refusals import NothingToCorrect
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.merges import origin_field
@@ -46,12 +47,14 @@ class Verdict(NamedTuple):
     check_out_at: datetime | None = None
 
 
-def corrected_fields(
-    journal: Journal, check_in_at: datetime, check_out_at: datetime
-) -> dict[str, Any]:
+def corrected_fields(journal: Journal, check_in_at: datetime, check_out_at: datetime) -> Submission:
     """Return the journal's attendance fields with new check-in and check-out times."""
     times = {"check_in_at": check_in_at, "check_out_at": check_out_at}
-    return {name: journal[name] for name in _JOURNAL_FIELDS} | times
+    return cast(Submission, {name: journal[name] for name in _JOURNAL_FIELDS} | times)
+
+
+def checker_id_of(request: Submission) -> str | None:
+    return request["check"]["by"] if request["check"] else None
 
 
 def must_differ(record: Mapping[str, Any], last: Journal) -> None:

@@ -5,18 +5,16 @@ statement.
 """
 
 import hashlib
-from collections.abc import Mapping
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
+from services.hours.corrections.domain.records import Batch, Proof, Submission
 from services.hours.corrections.domain.refusals import (
     NotTheSubmitter,
     ProofKindWrong,
     ProofTooLarge,
     Settled,
 )
-
-Submission = Mapping[str, Any]
 
 MAX_MEGABYTES = 10
 MAX_BYTES = MAX_MEGABYTES * 1024 * 1024
@@ -38,7 +36,7 @@ _ALIASES = {"image/jpg": "image/jpeg", "image/pjpeg": "image/jpeg"}
 _GENERIC_TYPES = ("", "application/octet-stream")
 
 
-def must_be_submitter(caller_id: str, record: Submission) -> None:
+def must_be_submitter(caller_id: str, record: Submission | Batch) -> None:
     """Raise NotTheSubmitter unless the caller submitted the record."""
     if caller_id != record["filed_by"]:
         raise NotTheSubmitter
@@ -86,7 +84,7 @@ def extension_for(kind: str) -> str:
     return _EXTENSIONS[kind][0]
 
 
-def statement_proof(text: str, at: datetime) -> dict[str, Any]:
+def statement_proof(text: str, at: datetime) -> Proof:
     """Return a written statement in the form of a proof."""
     encoded = text.encode()
     sha256 = hashlib.sha256(encoded).hexdigest()

@@ -10,6 +10,7 @@ the batch to which a back-entry belongs, if any.
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
+from typing import cast
 
 from pymongo.client_session import ClientSession
 
@@ -23,6 +24,7 @@ from services.hours.corrections.domain.back_entries import (
     must_not_exceed_shift,
 )
 from services.hours.corrections.domain.batches import earns_credit
+from services.hours.corrections.domain.records import Step, Submission
 from services.hours.corrections.domain.refusals import (
     BackEntryOff,
     NoSuchShift,
@@ -58,7 +60,9 @@ from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import command_id_field, is_retry
 
 
-def file_back_entry(presence: Presence, reason: str, *, by: Identity, context: Context) -> Document:
+def file_back_entry(
+    presence: Presence, reason: str, *, by: Identity, context: Context
+) -> Submission:
     """Create and return the back-entry, or return the existing one for the same attendance.
 
     Raises NoSuchShift, OutOfScope, OwnHours (the hours are the caller's), NoSuchVolunteer,
@@ -66,7 +70,7 @@ def file_back_entry(presence: Presence, reason: str, *, by: Identity, context: C
     """
     activity, waiver = _authorise_filing(presence, by, context)
 
-    def find_existing(session: ClientSession) -> Document | None:
+    def find_existing(session: ClientSession) -> Submission | None:
         return find_duplicate_or_release(presence.key, store=context.store, session=session)
 
     if existing := context.store.transaction(find_existing):
@@ -80,17 +84,22 @@ def file_back_entry(presence: Presence, reason: str, *, by: Identity, context: C
     must_be_within_shift(record, rules, now=now, zone=context.zone)
     must_not_exceed_shift(record)
     require(volunteer_conditions(record, context))
-    submitter = {"filed_by": by.volunteer_id, "filed_number": by.number, "filed_at": now}
-    state = {"status": "filed", "standing": presence.key, "proof": None, "decision": None}
-    row = {
-        "_id": command_id(),
+    key = command_id()
+    entry: Submission = {
+        "_id": key,
         **record,
         "reason": reason,
-        **submitter,
-        **state,
-        **command_id_field(),
+        "filed_by": by.volunteer_id,
+        "filed_number": by.number,
+        "filed_at": now,
+        "status": "filed",
+        "standing": presence.key,
+        "proof": None,
+        "decision": None,
+        **cast(Submission, command_id_field()),
+        **decide_alone(waiver, "back_entry", key),
     }
-    return context.store.back_entries.add({**row, **decide_alone(waiver, "back_entry", row["_id"])})
+    return context.store.back_entries.add(entry)
 
 
 def _authorise_filing(
@@ -112,7 +121,7 @@ def _authorise_filing(
 
 def approve_back_entry(
     key: str, proof_sha256: str | None = None, *, by: Identity, context: Context
-) -> Document:
+) -> Submission:
     """Approve and return the back-entry, writing status, journals and events in one transaction.
 
     ``proof_sha256`` is the hash of the file the approver reviewed.
@@ -123,7 +132,7 @@ def approve_back_entry(
     """
     entries = context.store.back_entries
 
-    def write(session: ClientSession) -> Document:
+    def write(session: ClientSession) -> Submission:
         entry = entries.get(key, session)
         by.must_reach("coordinator", context.store.copies.path_of(entry))
         waiver = must_be_uninvolved(by, entry, entry["filed_by"], context)
@@ -133,14 +142,14 @@ def approve_back_entry(
         require(back_entry_conditions(entry, context, session))
         _must_have_reviewed_proof(entry, proof_sha256)
         at = context.clock()
-        decision = {
+        decision: Step = {
             "by": by.volunteer_id,
             "number": by.number,
             "reason": None,
             "at": at,
             **decide_alone(waiver, "back_entry", key, session),
         }
-        approved = {"status": "approved", "decision": decision}
+        approved: Submission = {"status": "approved", "decision": decision}
         saved = entries.save(key, approved, session)
         apply_approved([saved], context=context, session=session, at=at)
         follow_line(saved, context, session)
@@ -149,7 +158,7 @@ def approve_back_entry(
     return context.store.transaction(write)
 
 
-def _must_have_reviewed_proof(entry: Document, proof_sha256: str | None) -> None:
+def _must_have_reviewed_proof(entry: Submission, proof_sha256: str | None) -> None:
     if entry["proof"] is None:
         raise ProofMissing
     if proof_sha256 not in (None, entry["proof"]["sha256"]):
@@ -157,7 +166,7 @@ def _must_have_reviewed_proof(entry: Document, proof_sha256: str | None) -> None
 
 
 def apply_approved(
-    entries: Sequence[Document], *, context: Context, session: ClientSession, at: datetime
+    entries: Sequence[Submission], *, context: Context, session: ClientSession, at: datetime
 ) -> None:
     """Reverse what the newly approved back-entries correct, and credit them."""
     replaced = reverse_corrected(entries, context=context, session=session, at=at)
@@ -166,7 +175,7 @@ def apply_approved(
 
 
 def credit_back_entries(
-    entries: Sequence[Document],
+    entries: Sequence[Submission],
     *,
     context: Context,
     session: ClientSession,
@@ -198,7 +207,7 @@ def credit_back_entries(
     post_journals(posted, context=context, session=session, at=at)
 
 
-def decline_back_entry(key: str, reason: str, *, by: Identity, context: Context) -> Document:
+def decline_back_entry(key: str, reason: str, *, by: Identity, context: Context) -> Submission:
     """Reject and return the back-entry and notify the submitter, who may submit it again.
 
     Raises NoSuchBackEntry, OutOfScope, OwnHours (the hours are the caller's), NeedsSecondPerson,
@@ -206,7 +215,7 @@ def decline_back_entry(key: str, reason: str, *, by: Identity, context: Context)
     """
     entries = context.store.back_entries
 
-    def write(session: ClientSession) -> Document:
+    def write(session: ClientSession) -> Submission:
         entry = entries.get(key, session)
         by.must_reach("coordinator", context.store.copies.path_of(entry))
         waiver = must_be_uninvolved(by, entry, entry["filed_by"], context, follows_merges=False)
@@ -214,14 +223,14 @@ def decline_back_entry(key: str, reason: str, *, by: Identity, context: Context)
             return entry
         must_await_review(entry, "filed", context)
         at = context.clock()
-        decision = {
+        decision: Step = {
             "by": by.volunteer_id,
             "number": by.number,
             "reason": reason,
             "at": at,
             **decide_alone(waiver, "back_entry", key, session),
         }
-        changes = {"status": "declined", "decision": decision}
+        changes: Submission = {"status": "declined", "decision": decision}
         event = declined_event(entry, reason, at, context.store)
         saved = entries.save(key, changes, session, events=[event], allow_resubmission=True)
         follow_line(saved, context, session)
@@ -231,15 +240,17 @@ def decline_back_entry(key: str, reason: str, *, by: Identity, context: Context)
 
 
 def declined_event(
-    entry: Document, reason: str, at: datetime, store: Store, *, count: int = 0
+    entry: Submission, reason: str, at: datetime, store: Store, *, count: int = 0
 ) -> OutboxEntry:
     """Build the message to the submitter. In a batch, ``entry`` is the first of ``count``."""
     person = store.copies.person(entry["volunteer_id"]) or {}
     data = {
         "volunteer_id": entry["filed_by"],
         "back_entry_id": entry["_id"],
-        **{name: entry[name] for name in ("activity_id", "activity_title")},
-        **{name: entry[name].isoformat() for name in ("check_in_at", "check_out_at")},
+        "activity_id": entry["activity_id"],
+        "activity_title": entry["activity_title"],
+        "check_in_at": entry["check_in_at"].isoformat(),
+        "check_out_at": entry["check_out_at"].isoformat(),
         "number": person.get("number", "—"),
         "reason": reason,
     }
@@ -250,7 +261,7 @@ def declined_event(
 
 def find_duplicate_or_release(
     unique_key: str, *, store: Store, session: ClientSession
-) -> Document | None:
+) -> Submission | None:
     """Return the pending or credited back-entry with this uniqueness key, if any.
 
     If its credit was reversed, release the key so that another back-entry can use it.

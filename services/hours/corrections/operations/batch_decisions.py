@@ -27,7 +27,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.corrections.domain import batches
-from services.hours.corrections.domain.batches import Batch, Step
+from services.hours.corrections.domain.records import Batch, Step, Submission
 from services.hours.corrections.domain.refusals import (
     CorrectAgain,
     NothingToReverse,
@@ -55,7 +55,6 @@ from shared.language.stored_texts import CHECKED_WITH_BATCH
 from shared.refusal import Changed
 from shared.security.auth import Identity, OutOfScope
 from shared.sole_decisions.waivers import Waiver, decide_alone, strictest, waive
-from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 
 SOLE_DECISION = "back_entry_batch"
@@ -128,7 +127,11 @@ def _select_struck(waiting: Sequence[OpenLine], approval: Approval) -> list[Open
 
 
 def _review(
-    batch: Batch, lines: Sequence[Document], by: Identity, context: Context, session: ClientSession
+    batch: Batch,
+    lines: Sequence[Submission],
+    by: Identity,
+    context: Context,
+    session: ClientSession,
 ) -> list[OpenLine]:
     """Return the waiting lines in the caller's scope.
 
@@ -138,12 +141,14 @@ def _review(
     waiting = BatchReview(by, context, session).list_open(_select_in_scope(filed, by, context))
     if not waiting:
         # This raises the more helpful error, with the reviewer's name, if the batch was decided.
-        must_await_review({**batch}, "filed", context)
+        must_await_review(batch, "filed", context)
         raise Settled
     return waiting
 
 
-def _select_in_scope(lines: Sequence[Document], by: Identity, context: Context) -> list[Document]:
+def _select_in_scope(
+    lines: Sequence[Submission], by: Identity, context: Context
+) -> list[Submission]:
     """Return the lines whose host the caller coordinates today.
 
     Raises OutOfScope if there are lines, and she coordinates none of their hosts.
@@ -191,10 +196,10 @@ def _approve_lines(
 ) -> None:
     context, at, session = transaction
     entries = []
-    # Two bulk writes, because only the lines that needed a waiver are marked ``decided_alone``.
+    # Two bulk writes, because only the lines that needed a waiver get ``decided_alone``.
     for is_alone in (False, True):
-        decision = step | {"decided_alone": True} if is_alone else step
-        changes = {"status": "approved", "decision": decision}
+        decision: Step = {**step, "decided_alone": True} if is_alone else step
+        changes: Submission = {"status": "approved", "decision": decision}
         own = [row.line for row in rows if bool(row.waiver) == is_alone]
         own = [line for line in own if not batches.is_request(line)]
         context.store.back_entries.update_many([line["_id"] for line in own], changes, session)
@@ -214,7 +219,7 @@ def _decline_lines(
     reason = step["reason"] or ""
     entries = [row.line for row in rows if not batches.is_request(row.line)]
     if entries:
-        changes = {"status": "declined", "decision": step}
+        changes: Submission = {"status": "declined", "decision": step}
         ids = [entry["_id"] for entry in entries]
         store.back_entries.update_many(ids, changes, session, allow_resubmission=True)
         event = declined_event(entries[0], reason, at, store, count=len(entries))
@@ -300,7 +305,9 @@ def withdraw_batch(key: str, *, by: Identity, context: Context) -> Batch:
     return store.transaction(write)
 
 
-def _withdraw_waiting(lines: Sequence[Document], context: Context, session: ClientSession) -> bool:
+def _withdraw_waiting(
+    lines: Sequence[Submission], context: Context, session: ClientSession
+) -> bool:
     """Return whether any line was waiting."""
     ids = [line["_id"] for line in lines if batches.status_of(line) == "filed"]
     # Each id is in only one of the two collections, and matches nothing in the other.
@@ -334,7 +341,7 @@ def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
         reverse_credits(session, active, reason, context=context, at=now)
         close_findings(filter(is_withheld, last.values()), store, session)
         # Clear ``voided``, or restoring a voided activity would credit these lines again.
-        changes = {"is_reversed": True, "voided": False}
+        changes: Submission = {"is_reversed": True, "voided": False}
         store.back_entries.update_many(attendance_ids, changes, session, allow_resubmission=True)
         request_ids = [line["_id"] for line in approved if batches.is_request(line)]
         store.corrections.update_many(request_ids, {"is_reversed": True}, session)
@@ -345,8 +352,8 @@ def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
 
 
 def _select_reversible(
-    batch: Batch, lines: Sequence[Document], by: Identity, context: Context
-) -> tuple[list[Document], Waiver | None]:
+    batch: Batch, lines: Sequence[Submission], by: Identity, context: Context
+) -> tuple[list[Submission], Waiver | None]:
     """Return the approved lines that the caller may reverse, and the waiver for her own."""
     # Reversing a correction would leave its volunteers with neither their old hours nor the new.
     if batches.is_correction(batch):

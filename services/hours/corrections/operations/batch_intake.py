@@ -11,14 +11,14 @@ herself, in a *sole decision*.
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from functools import partial
-from typing import Any
+from typing import Any, cast
 
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.corrections.domain import batches
 from services.hours.corrections.domain.back_entries import Presence
-from services.hours.corrections.domain.batches import Batch
+from services.hours.corrections.domain.records import Batch, Submission
 from services.hours.corrections.domain.refusals import NeedsSecondPerson
 from services.hours.corrections.operations.batch_decisions import Approval, approve_in_transaction
 from services.hours.corrections.operations.batch_review import BatchReview
@@ -68,7 +68,8 @@ def _store(event: Event, context: Context, session: ClientSession) -> None:
     if store.batches.find(data["batch_id"], session):
         return
     # An organisation may have moved in the tree since the event was published.
-    attendances = with_current_paths(store.database, map(_parse_line, data["lines"]))
+    parsed = with_current_paths(store.database, map(_parse_line, data["lines"]))
+    attendances = cast(list[Submission], parsed)
     batch = _build_batch(event, attendances, context, session)
     sole_decider = _find_sole_decider(batch, context) if data["decides_alone"] else None
     entries = [
@@ -104,7 +105,7 @@ def _parse_line(line: Mapping[str, Any]) -> Document:
 
 
 def _build_batch(
-    event: Event, lines: Sequence[Document], context: Context, session: ClientSession
+    event: Event, lines: Sequence[Submission], context: Context, session: ClientSession
 ) -> Batch:
     [data] = with_current_paths(context.store.database, [event["data"]])
     earliest = min(lines, key=lambda line: line["shift_start"])
@@ -155,7 +156,7 @@ def _find_sole_decider(batch: Batch, context: Context) -> Identity | None:
     return by
 
 
-def _common_fields(batch: Batch, position: int) -> Document:
+def _common_fields(batch: Batch, position: int) -> Submission:
     return {
         "batch_id": batch["_id"],
         "position": position,
@@ -168,7 +169,7 @@ def _common_fields(batch: Batch, position: int) -> Document:
     }
 
 
-def _as_back_entry(line: Document, batch: Batch) -> Document:
+def _as_back_entry(line: Submission, batch: Batch) -> Submission:
     times = (line["check_in_at"], line["check_out_at"])
     unique_key = Presence(line["shift_id"], line["volunteer_id"], *times).key
     if not batches.earns_credit(line):  # it must not keep a back-entry from having these times

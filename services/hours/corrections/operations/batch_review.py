@@ -16,6 +16,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.corrections.domain import batches
+from services.hours.corrections.domain.records import Submission
 from services.hours.corrections.domain.refusals import (
     AlsoSubmitted,
     BackEntryOff,
@@ -47,7 +48,7 @@ class OpenLine:
     it alone.
     """
 
-    line: Document
+    line: Submission
     unmet: list[Unmet]
     denial: Refusal | None
     waiver: Waiver | None
@@ -74,7 +75,7 @@ class BatchReview:
         self._profiles: dict[str, Document] = {}
         self._authority: dict[tuple[str, ...], tuple[Refusal | None, Waiver | None]] = {}
 
-    def list_open(self, lines: Sequence[Document]) -> list[OpenLine]:
+    def list_open(self, lines: Sequence[Submission]) -> list[OpenLine]:
         """Review those of the lines that wait."""
         waiting = [line for line in lines if batches.status_of(line) == "filed"]
         if not waiting:
@@ -95,7 +96,7 @@ class BatchReview:
         return reviewed
 
     def _list_unmet(
-        self, line: Document, activity: Document, is_id_required: bool
+        self, line: Submission, activity: Document, is_id_required: bool
     ) -> Iterator[Unmet]:
         context = self._context
         person = self._get_profile(line["volunteer_id"])
@@ -117,7 +118,7 @@ class BatchReview:
             submitter = self._get_profile(line["filed_by"])
             yield from attendance_conditions(line, activity, person, submitter, context.zone)
 
-    def _find_authority(self, line: Document) -> tuple[Refusal | None, Waiver | None]:
+    def _find_authority(self, line: Submission) -> tuple[Refusal | None, Waiver | None]:
         """Return why the caller may not decide the line, and any waiver that lets her decide alone.
 
         The result depends on the line's volunteer only if that is the caller or a present or former

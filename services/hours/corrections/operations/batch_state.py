@@ -4,8 +4,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.corrections.domain import batches
-from services.hours.corrections.domain.batches import Batch
-from services.hours.corrections.domain.submissions import Submission
+from services.hours.corrections.domain.records import Batch, Submission
 from shared.contracts.hours_batches import BackEntryBatchChanged
 from shared.storage.outbox import outbox_entry
 

@@ -12,11 +12,13 @@ current one.
 
 from collections.abc import Iterator
 from datetime import tzinfo
+from typing import cast
 
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.corrections.domain.batches import earns_credit, is_request
+from services.hours.corrections.domain.records import Batch, Submission
 from services.hours.corrections.domain.refusals import (
     BackEntryOff,
     CorrectionOverlaps,
@@ -30,6 +32,7 @@ from services.hours.corrections.domain.refusals import (
     WitnessIsVolunteer,
     WitnessSuspended,
 )
+from services.hours.corrections.domain.requests import checker_id_of
 from services.hours.corrections.operations.corrected_credits import corrected_conditions
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import entry_number, unreversed_claims
@@ -53,18 +56,18 @@ _OUTCOMES = {
 }
 
 
-def must_await_review(record: Document, status: str, context: Context) -> None:
+def must_await_review(record: Submission | Batch, status: str, context: Context) -> None:
     """Raise Settled, naming the reviewer who was first, unless the request has this status."""
     if record["status"] == status:
         return
-    step = record.get("decision") or record.get("check")
+    step = record.get("decision") or cast(Submission, record).get("check")
     if step and (outcome := _OUTCOMES.get(record["status"])):
         reviewer = context.store.copies.person(step["by"])
         raise with_decision(Settled(), reviewer, outcome, step["at"], context.zone)
     raise Settled
 
 
-def rules_for_shift(record: Document, context: Context) -> Rules:
+def rules_for_shift(record: Submission, context: Context) -> Rules:
     """Return the rules of the record's organisation on the local date its shift began."""
     day = to_local_time(to_epoch_minute(record["shift_start"]), context.zone)[0]
     return context.store.rules.book().rules_for(record["organisation_path"], day)
@@ -72,7 +75,7 @@ def rules_for_shift(record: Document, context: Context) -> Rules:
 
 def must_be_uninvolved(
     by: Identity,
-    record: Document,
+    record: Submission,
     earlier_actor_id: str | None,
     context: Context,
     *,
@@ -102,7 +105,7 @@ def must_be_uninvolved(
 
 
 def volunteer_conditions(
-    record: Document, context: Context, session: ClientSession | None = None
+    record: Submission, context: Context, session: ClientSession | None = None
 ) -> Iterator[Unmet]:
     """Yield what stands against crediting the volunteer on the day of the record."""
     person = kept_profile(context.store.copies, record["volunteer_id"], session)
@@ -111,7 +114,7 @@ def volunteer_conditions(
 
 
 def back_entry_conditions(
-    entry: Document, context: Context, session: ClientSession | None = None
+    entry: Submission, context: Context, session: ClientSession | None = None
 ) -> Iterator[Unmet]:
     if earns_credit(entry) and not rules_for_shift(entry, context).back_entry_allowed:
         yield Unmet(BackEntryOff())
@@ -120,9 +123,9 @@ def back_entry_conditions(
 
 
 def correction_conditions(
-    request: Document, context: Context, session: ClientSession | None = None
+    request: Submission, context: Context, session: ClientSession | None = None
 ) -> Iterator[Unmet]:
-    checker_id = (request["check"] or {}).get("by")
+    checker_id = checker_id_of(request)
     journals = context.store.journals
     yield from _look_up_conditions(request, checker_id, context, session)
     # Without an attendance id, the request is for hours that are missing altogether.
@@ -131,9 +134,9 @@ def correction_conditions(
             yield Unmet(ShiftAlreadyCredited())
         return
     last = max(journals.chains([request["attendance_id"]], session), key=entry_number)
-    # Another back-entry has taken this one's place, perhaps on another day.
-    entry = context.store.back_entries.find(request["attendance_id"], session) or {}
-    if entry.get("has_successor"):
+    # Another back-entry has replaced this one, perhaps on another day.
+    entry = context.store.back_entries.find(request["attendance_id"], session)
+    if entry and entry.get("has_successor"):
         yield Unmet(EntryHasSuccessor())
         return
     # Warn if the ledger entry has changed since the volunteer asked for its correction.
@@ -147,7 +150,7 @@ def correction_conditions(
 
 
 def _overlaps_another(
-    request: Document, corrected: Journal, store: Store, session: ClientSession | None
+    request: Submission, corrected: Journal, store: Store, session: ClientSession | None
 ) -> bool:
     """Check for times that the roster would refuse. Merged profiles' attendances may overlap."""
     journals = store.journals.at_shift(
@@ -165,7 +168,7 @@ def _overlaps_another(
     )
 
 
-def with_conditions(record: Document, by: Identity, context: Context) -> Document:
+def with_conditions(record: Submission, by: Identity, context: Context) -> Document:
     """Add a pending submission's unmet conditions. They name staff, so its volunteer gets none."""
     # Only correction requests have the key "check".
     conditions = correction_conditions if "check" in record else back_entry_conditions
@@ -176,7 +179,7 @@ def with_conditions(record: Document, by: Identity, context: Context) -> Documen
 
 
 def _look_up_conditions(
-    record: Document, witness_id: str | None, context: Context, session: ClientSession | None
+    record: Submission, witness_id: str | None, context: Context, session: ClientSession | None
 ) -> Iterator[Unmet]:
     copies = context.store.copies
     activity = copies.activity(record["activity_id"]) or {}
@@ -186,7 +189,7 @@ def _look_up_conditions(
 
 
 def attendance_conditions(
-    record: Document, activity: Document, person: Document, witness: Document | None, zone: tzinfo
+    record: Submission, activity: Document, person: Document, witness: Document | None, zone: tzinfo
 ) -> Iterator[Unmet]:
     """Check the activity, the volunteer and the witness, who submitted or checked the times."""
     if activity.get("void_reason") is not None:
@@ -200,7 +203,7 @@ def attendance_conditions(
     if witness["_id"] == person["_id"]:
         # The submitter of a batch may list herself, because her line rests on its approver.
         # Otherwise, witnessing one's own hours is allowed only as a recorded sole decision. A
-        # request has that mark on its check, and a back-entry on the record itself.
+        # request records that on its check, and a back-entry on the record itself.
         is_batch_line = "batch_id" in record and not is_request(record)
         if not is_batch_line and not (record.get("check") or record).get("decided_alone"):
             yield Unmet(WitnessIsVolunteer())

@@ -12,6 +12,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.corrections.domain.batches import earns_credit
+from services.hours.corrections.domain.records import Submission
 from services.hours.corrections.domain.refusals import CorrectedEntryGone
 from services.hours.ledger.domain.journals import minutes_of
 from services.hours.ledger.domain.merges import last_journals
@@ -19,11 +20,10 @@ from services.hours.ledger.operations.reversal import reverse_credits
 from services.hours.store import Store
 from shared.conditions import Unmet
 from shared.json_types import JsonDict
-from shared.storage.mongo import Document
 
 
 def corrected_conditions(
-    line: Document, store: Store, session: ClientSession | None
+    line: Submission, store: Store, session: ClientSession | None
 ) -> Iterator[Unmet]:
     """Yield the obstacle if the back-entry that the line corrects no longer counts.
 
@@ -39,12 +39,12 @@ def corrected_conditions(
 
 
 def reverse_corrected(
-    lines: Sequence[Document], *, context: Context, session: ClientSession, at: datetime
+    lines: Sequence[Submission], *, context: Context, session: ClientSession, at: datetime
 ) -> dict[str, JsonDict]:
     """Reverse what these approved lines of one batch replace or remove.
 
     The activities service revises or voids a check-in, whose next revision then corrects the
-    ledger. It is reversed here only if a back-entry takes its place, so that both never count.
+    ledger. It is reversed here only if a back-entry replaces it, so that both never count.
 
     Return the further fields of each replacing line's event, by its id. The volunteer then gets one
     message, "corrected from 3 hours to 2", and none about the reversal.
@@ -62,7 +62,7 @@ def reverse_corrected(
     succeeded_ids = [key for key, line in corrections.items() if earns_credit(line)]
     summarised = {key: {"summarised": True} for key in succeeded_ids}
     reverse_credits(session, corrected, reason, context=context, at=at, event_fields=summarised)
-    changes = {"is_replaced": True}
+    changes: Submission = {"is_replaced": True}
     store.back_entries.update_many([*corrections], changes, session, allow_resubmission=True)
     store.back_entries.update_many(succeeded_ids, {"has_successor": True}, session)
     return {
@@ -74,7 +74,7 @@ def reverse_corrected(
     }
 
 
-def with_origin(line: Document, store: Store, session: ClientSession) -> Document:
+def with_origin(line: Submission, store: Store, session: ClientSession) -> Submission:
     """Keep a corrected back-entry with the profile that it returns to if a merge is undone."""
     if "corrects" not in line:
         return line

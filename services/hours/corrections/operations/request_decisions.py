@@ -9,7 +9,7 @@ request's file, or else the checker's written statement.
 """
 
 from datetime import datetime
-from typing import NamedTuple
+from typing import Final, NamedTuple, cast
 
 from pymongo.client_session import ClientSession
 
@@ -19,6 +19,7 @@ from services.hours.corrections.domain.back_entries import (
     must_be_within_shift,
     must_not_exceed_shift,
 )
+from services.hours.corrections.domain.records import Check, Step, Submission
 from services.hours.corrections.domain.refusals import (
     BackEntryWaits,
     NotCheckedYet,
@@ -26,6 +27,7 @@ from services.hours.corrections.domain.refusals import (
 )
 from services.hours.corrections.domain.requests import (
     Verdict,
+    checker_id_of,
     correction_event_data,
     must_differ,
 )
@@ -54,7 +56,6 @@ from shared.contracts.hours_people import (
 from shared.ids import id_from
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import AloneMark, decide_alone
-from shared.storage.mongo import Document
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
@@ -67,7 +68,7 @@ class DecisionTransaction(NamedTuple):
     session: ClientSession
 
 
-def check_correction(key: str, finding: str, *, by: Identity, context: Context) -> Document:
+def check_correction(key: str, finding: str, *, by: Identity, context: Context) -> Submission:
     """Store the organiser's conclusion (``finding``) and return the request, now checked.
 
     A different person then decides the request.
@@ -76,7 +77,7 @@ def check_correction(key: str, finding: str, *, by: Identity, context: Context) 
     decided or withdrawn).
     """
 
-    def write(session: ClientSession) -> Document:
+    def write(session: ClientSession) -> Submission:
         request = context.store.corrections.get(key, session)
         by.must_reach("organiser", context.store.copies.path_of(request))
         # Nobody has acted before the checker, hence None. A check grants no hours, so merged
@@ -93,23 +94,29 @@ def check_correction(key: str, finding: str, *, by: Identity, context: Context) 
 
 
 def record_check(
-    request: Document,
+    request: Submission,
     finding: str,
     by: Identity,
     alone: AloneMark,
     transaction: DecisionTransaction,
-) -> Document:
+) -> Submission:
     """Store the check of a request, once the caller is authorised, and return the request."""
     context, at, session = transaction
     key = request["_id"]
-    check = {"by": by.volunteer_id, "number": by.number, "finding": finding, "at": at, **alone}
+    check: Check = {
+        "by": by.volunteer_id,
+        "number": by.number,
+        "finding": finding,
+        "at": at,
+        **alone,
+    }
     data = correction_event_data(request, request["volunteer_id"]) | {"finding": finding}
     events = [outbox_entry(CorrectionChecked, key, data, at=at)]
-    changes = {"status": "checked", "check": check}
+    changes: Submission = {"status": "checked", "check": check}
     return context.store.corrections.save(key, changes, session, events=events)
 
 
-def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Context) -> Document:
+def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Context) -> Submission:
     """Record the decision and its effects in one transaction, and return the request.
 
     Raises NoSuchCorrection, OutOfScope, OwnHours (the hours are the caller's), NeedsSecondPerson,
@@ -118,10 +125,10 @@ def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Cont
     corrections/domain/back_entries.py.
     """
 
-    def write(session: ClientSession) -> Document:
+    def write(session: ClientSession) -> Submission:
         request = context.store.corrections.get(key, session)
         by.must_reach("coordinator", context.store.copies.path_of(request))
-        checker_id = (request["check"] or {}).get("by")
+        checker_id = checker_id_of(request)
         waiver = must_be_uninvolved(by, request, checker_id, context)
         if is_retry(request):
             return request
@@ -139,31 +146,31 @@ def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Cont
 
 
 def record_decision(
-    request: Document,
+    request: Submission,
     verdict: Verdict,
     by: Identity,
     alone: AloneMark,
     transaction: DecisionTransaction,
-) -> Document:
+) -> Submission:
     """Store the decision on a checked request with its effects, and return the request."""
     at = transaction.at
     key = request["_id"]
     status = "accepted" if verdict.accepted else "declined"
-    decision = {
+    decision: Step = {
         "by": by.volunteer_id,
         "number": by.number,
         "reason": verdict.reason,
         "at": at,
         **alone,
     }
-    decided: Document = {"status": status, "decision": decision}
+    decided: Submission = {"status": status, "decision": decision}
     events = []
     if verdict.accepted:
         # The decider may approve other times than those requested, which are then overwritten.
         decided["check_in_at"] = verdict.check_in_at or request["check_in_at"]
         decided["check_out_at"] = verdict.check_out_at or request["check_out_at"]
         request = {**request, **decided}
-        if entry := _apply_correction(request, transaction):
+        if entry := _apply_correction(request, verdict.reason, transaction):
             decided["back_entry_id"] = entry["_id"]
         else:
             decision_fields = {"decided_by": by.volunteer_id, "reason": verdict.reason}
@@ -180,7 +187,9 @@ def record_decision(
     )
 
 
-def _apply_correction(request: Document, transaction: DecisionTransaction) -> Document | None:
+def _apply_correction(
+    request: Submission, reason: str, transaction: DecisionTransaction
+) -> Submission | None:
     """Create and return the back-entry, or None if the activities service makes the correction."""
     context = transaction.context
     session = transaction.session
@@ -201,29 +210,17 @@ def _apply_correction(request: Document, transaction: DecisionTransaction) -> Do
         # Only a back-entry has ``evidence``, so this attendance was checked in.
         if "evidence" not in last:
             return None
-        reason = request["decision"]["reason"]
-        reverse_in_transaction(
-            session,
-            last,
-            reason,
-            context=context,
-            at=transaction.at,
-        )
+        reverse_in_transaction(session, last, reason, context=context, at=transaction.at)
     elif last and is_withheld(last):
         # Undoing the merge must not bring the old times back beside the corrected ones.
         replaced_ids = [last["attendance_id"]]
         context.store.back_entries.update_many(replaced_ids, {"is_replaced": True}, session)
         close_findings([last], context.store, session)
     must_not_exceed_shift(request)
-    return enter_correction(
-        request,
-        context=context,
-        at=transaction.at,
-        session=session,
-    )
+    return enter_correction(request, context=context, at=transaction.at, session=session)
 
 
-_COPIED_FIELDS = (
+_COPIED_FIELDS: Final = (
     "volunteer_id",
     "activity_id",
     "activity_title",
@@ -241,20 +238,23 @@ _COPIED_FIELDS = (
 
 
 def enter_correction(
-    request: Document, *, context: Context, at: datetime, session: ClientSession
-) -> Document:
+    request: Submission, *, context: Context, at: datetime, session: ClientSession
+) -> Submission:
     """Create, credit and return the back-entry in the open transaction.
 
     Raises BackEntryWaits (an identical back-entry is pending).
     """
     check = request["check"]
+    if check is None:
+        raise NotCheckedYet
     times = (request["check_in_at"], request["check_out_at"])
     unique_key = Presence(request["shift_id"], request["volunteer_id"], *times).key
     if find_duplicate_or_release(unique_key, store=context.store, session=session):
         raise BackEntryWaits
-    entry = {
+    copied = cast(Submission, {name: request[name] for name in _COPIED_FIELDS})
+    entry: Submission = {
         "_id": id_from("correction", request["_id"]),
-        **{name: request[name] for name in _COPIED_FIELDS},
+        **copied,
         "reason": request["text"],
         "filed_by": check["by"],
         "filed_number": check["number"],

@@ -4,6 +4,7 @@ Each entry or missing shift can have one pending request.
 """
 
 from datetime import datetime
+from typing import cast
 
 from pymongo.client_session import ClientSession
 
@@ -16,6 +17,7 @@ from services.hours.corrections.domain.back_entries import (
     must_be_within_shift,
     must_not_exceed_shift,
 )
+from services.hours.corrections.domain.records import Submission
 from services.hours.corrections.domain.refusals import (
     CorrectionWaits,
     NoSuchShift,
@@ -45,12 +47,11 @@ from shared.contracts.hours_people import (
 from shared.ids import command_id
 from shared.replicas.moves import with_current_paths
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
-from shared.storage.outbox import FIELD, OutboxEntry, outbox_entry
+from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import command_id_field
 
 
-def file_correction(correction: CorrectionInput, *, by: Identity, context: Context) -> Document:
+def file_correction(correction: CorrectionInput, *, by: Identity, context: Context) -> Submission:
     """Create the request and notify the volunteer and the activity's person in charge.
 
     A duplicate returns the first request.
@@ -61,14 +62,15 @@ def file_correction(correction: CorrectionInput, *, by: Identity, context: Conte
     """
     now = context.clock()
 
-    def build_record(session: ClientSession) -> Document:
+    def build_record(session: ClientSession) -> Submission:
         if correction.journal_id:
             return _record_for_entry(correction, by, context, now, session)
         return _record_for_shift(correction, by, context, now, session)
 
-    [record] = with_current_paths(context.store.database, [context.store.transaction(build_record)])
+    validated = context.store.transaction(build_record)
+    [record] = cast(list[Submission], with_current_paths(context.store.database, [validated]))
     require(volunteer_conditions(record, context))
-    request = {
+    request: Submission = {
         "_id": command_id(),
         **record,
         "text": correction.text,
@@ -79,13 +81,15 @@ def file_correction(correction: CorrectionInput, *, by: Identity, context: Conte
         "proof": None,
         "check": None,
         "decision": None,
-        **command_id_field(),
+        **cast(Submission, command_id_field()),
     }
-    saved = context.store.corrections.add(
-        {**request, FIELD: _submission_events(request, context.store, now)}
-    )
+    events = _submission_events(request, context.store, now)
+    saved = context.store.corrections.add(request, events=events)
     # ``add`` returns the pending request if there is one. With other times, this is no duplicate.
-    if any(saved[name] != record[name] for name in ("check_in_at", "check_out_at")):
+    if (saved["check_in_at"], saved["check_out_at"]) != (
+        record["check_in_at"],
+        record["check_out_at"],
+    ):
         raise CorrectionWaits
     return saved
 
@@ -95,7 +99,7 @@ def last_journal(attendance_id: str, store: Store, session: ClientSession) -> Jo
     return max(store.journals.chains([attendance_id], session), key=entry_number)
 
 
-def must_have_no_credit(record: Document, store: Store, session: ClientSession) -> None:
+def must_have_no_credit(record: Submission, store: Store, session: ClientSession) -> None:
     """Raise ShiftAlreadyCredited if the volunteer has an active credit for the shift."""
     if unreversed_claims(store.journals.at_shift(record, session)):
         raise ShiftAlreadyCredited
@@ -107,7 +111,7 @@ def _record_for_entry(
     context: Context,
     now: datetime,
     session: ClientSession,
-) -> Document:
+) -> Submission:
     """Validate new times for an existing ledger entry, and return the request's fields."""
     journal = context.store.journals.find(correction.journal_id or "", session)
     if journal is None or journal["volunteer_id"] != by.volunteer_id:
@@ -127,7 +131,7 @@ def _record_for_entry(
     )
     must_differ(record, last)
     attendance_id = last["attendance_id"]
-    ids = {"journal_id": correction.journal_id, "attendance_id": attendance_id}
+    ids: Submission = {"journal_id": correction.journal_id, "attendance_id": attendance_id}
     return {**record, **ids, "standing": f"line:{attendance_id}"}
 
 
@@ -137,7 +141,7 @@ def _record_for_shift(
     context: Context,
     now: datetime,
     session: ClientSession,
-) -> Document:
+) -> Submission:
     """Validate the times for a shift that has no credit, and return the request's fields."""
     activity = context.store.copies.activity_for_shift(correction.shift_id or "")
     if activity is None:
@@ -150,11 +154,11 @@ def _record_for_shift(
     must_be_within_shift(record, rules_for_shift(record, context), now=now, zone=context.zone)
     must_not_exceed_shift(record)
     must_have_no_credit(record, context.store, session)
-    ids = {"journal_id": None, "attendance_id": None}
+    ids: Submission = {"journal_id": None, "attendance_id": None}
     return {**record, **ids, "standing": f"shift:{presence.shift_id}:{by.volunteer_id}"}
 
 
-def _submission_events(request: Document, store: Store, at: datetime) -> list[OutboxEntry]:
+def _submission_events(request: Submission, store: Store, at: datetime) -> list[OutboxEntry]:
     volunteer_id = request["volunteer_id"]
     key = request["_id"]
     events = [

@@ -12,7 +12,7 @@ from datetime import timedelta
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.corrections.domain.batches import Batch, SheetPhoto
+from services.hours.corrections.domain.records import Batch, Proof, Submission
 from services.hours.corrections.domain.refusals import Settled, TooManyPhotos
 from services.hours.corrections.domain.submissions import (
     Upload,
@@ -55,7 +55,7 @@ def upload_photos(uploads: Sequence[Upload], *, by: Identity, context: Context) 
 
 def take_photos(
     photo_ids: Sequence[str], uploader_id: str, context: Context, session: ClientSession
-) -> list[SheetPhoto]:
+) -> list[Proof]:
     """Return those of the photos that this person may use, and protect them from deletion."""
     proofs = context.store.proofs
     photos = [
@@ -81,7 +81,7 @@ def _may_use(file: Document, uploader_id: str, context: Context, session: Client
     )
 
 
-def _as_photo(file: Document) -> SheetPhoto:
+def _as_photo(file: Document) -> Proof:
     metadata = file["metadata"]
     return {
         "file_id": file["_id"],
@@ -92,10 +92,10 @@ def _as_photo(file: Document) -> SheetPhoto:
     }
 
 
-def proof_of_lines(batch: Batch) -> Document | None:
+def proof_of_lines(batch: Batch) -> Proof | None:
     """Return the proof that each line carries: the first photo, or else the stated reason."""
     if batch["photos"]:
-        return {**batch["photos"][0]}
+        return batch["photos"][0].copy()
     if batch["reason"]:
         return statement_proof(batch["reason"], batch["filed_at"])
     return None
@@ -130,7 +130,7 @@ def add_photos(
         files = store.proofs.list_uploaded_by(by.volunteer_id, photo_ids, session)
         new_ids = [str(file["_id"]) for file in files if file["metadata"]["sha256"] not in known]
         photos = [*batch["photos"], *take_photos(new_ids, by.volunteer_id, context, session)]
-        proof = {"proof": proof_of_lines(batch | {"photos": photos})}
+        proof: Submission = {"proof": proof_of_lines(batch | {"photos": photos})}
         line_ids = [line["_id"] for line in store.batch_lines.load(batch_id, session)]
         store.back_entries.update_many(line_ids, proof, session)
         store.corrections.update_many(line_ids, proof, session)

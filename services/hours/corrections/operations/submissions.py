@@ -13,6 +13,7 @@ from bson import ObjectId
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
+from services.hours.corrections.domain.records import Proof, Submission
 from services.hours.corrections.domain.submissions import (
     MAX_BYTES,
     Upload,
@@ -36,14 +37,14 @@ _ENCRYPT_BATCH_SIZE = 20
 
 def withdraw_submission(
     key: str, *, by: Identity, repository: Submissions, context: Context
-) -> Document:
+) -> Submission:
     """Withdraw and return the record. Idempotent.
 
     Raises NoSuchBackEntry, NoSuchCorrection, NotTheSubmitter (the caller is not the submitter),
     Settled (already decided or withdrawn).
     """
 
-    def write(session: ClientSession) -> Document:
+    def write(session: ClientSession) -> Submission:
         record = repository.get(key, session)
         must_be_submitter(by.volunteer_id, record)
         if record["status"] == "withdrawn":
@@ -71,7 +72,7 @@ def prepare_proof(upload: Upload) -> Upload:
 
 def attach_proof(
     key: str, upload: Upload, *, by: Identity, repository: Submissions, context: Context
-) -> Document:
+) -> Submission:
     """Attach the file, replacing any earlier one, and return the record. Idempotent.
 
     The file is stored first and then linked in a transaction; ``clear_proofs`` deletes unlinked
@@ -88,13 +89,13 @@ def attach_proof(
         return record
     must_be_open(record, "filed", "checked")
     at = context.clock()
-    metadata = {"sha256": sha256, "kind": kind, "bytes": len(upload.data), "at": at}
+    metadata: Proof = {"sha256": sha256, "kind": kind, "bytes": len(upload.data), "at": at}
     file_id = context.store.proofs.save(upload.data, {**metadata, "proves": key}, at)
 
-    def link_file(session: ClientSession) -> Document:
+    def link_file(session: ClientSession) -> Submission:
         record = _get_own_record(key, by, repository, session)
         must_be_open(record, "filed", "checked")
-        old_file_id: ObjectId | None = (record["proof"] or {}).get("file_id")
+        old_file_id: ObjectId | None = record["proof"].get("file_id") if record["proof"] else None
         context.store.proofs.record_link(file_id, old_file_id, at, session)
         return repository.save(key, {"proof": {"file_id": file_id, **metadata}}, session)
 
@@ -107,7 +108,7 @@ def attach_proof(
 
 def _get_own_record(
     key: str, by: Identity, repository: Submissions, session: ClientSession | None = None
-) -> Document:
+) -> Submission:
     record = repository.get(key, session)
     must_be_submitter(by.volunteer_id, record)
     return record

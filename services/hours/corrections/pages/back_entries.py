@@ -12,6 +12,7 @@ from urllib.parse import urlencode
 from flask import Response, make_response, redirect, request
 from marshmallow import fields, validate
 
+from services.hours.corrections.domain.records import Batch, Submission
 from services.hours.corrections.operations.back_entries import (
     approve_back_entry,
     decline_back_entry,
@@ -43,7 +44,6 @@ from shared.office.back_entry_links import BATCHES_URL, LIST_URL, RECORD_URL
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.sole_decisions.waivers import is_alone
-from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import CursorArgs, Id
@@ -161,14 +161,15 @@ def _build_query(args: dict[str, Any]) -> SubmissionFilter:
     return SubmissionFilter(args["organisation_id"], status, with_batches=False)
 
 
-def _is_callers_turn(batch: Document, context: OfficeContext) -> bool:
+def _is_callers_turn(batch: Batch, context: OfficeContext) -> bool:
     """Return whether the caller did not submit the batch, or has nobody else to decide it."""
     by = current()
     if batch["filed_by"] != by.volunteer_id:
         return by.reaches("coordinator", batch["organisation_path"])
     # This id is set if all the waiting lines are one person's. She cannot decide her own hours, so
     # she does not count as a colleague who could.
-    excluded_id = batch["waiting"]["volunteer_id"] or ""
+    waiting = batch["waiting"]
+    excluded_id = (waiting["volunteer_id"] if waiting else None) or ""
     return is_alone(by, batch["organisation_path"], context, [excluded_id])
 
 
@@ -190,7 +191,7 @@ def _submit_decision(forms: dict[str, Form], key: str, context: OfficeContext) -
     )
 
 
-def _denial_reason(entry: Any, context: OfficeContext) -> str | None:
+def _denial_reason(entry: Submission, context: OfficeContext) -> str | None:
     """Return the reason the caller cannot decide, or None if they can."""
 
     def check() -> None:

@@ -5,6 +5,7 @@ from typing import Any
 from flask import Response, request
 
 from services.hours.context import Context
+from services.hours.corrections.domain.records import Submission
 from services.hours.corrections.domain.refusals import ProofMissing
 from services.hours.corrections.domain.requests import CorrectionInput
 from services.hours.corrections.domain.submissions import Upload
@@ -75,7 +76,7 @@ def _add_list_route(routes: Pages, store: Store) -> None:
 
 
 def _add_request_route(routes: Pages, context: Context) -> None:
-    def submit(form: Form, subject: Document) -> Document:
+    def submit(form: Form, subject: Document) -> Submission:
         """Submit the request, validating the evidence first so that a bad file stores nothing."""
         details = CorrectionInput(
             **form.load(CorrectionBody(exclude=("journal_id", "shift_id"))), **subject

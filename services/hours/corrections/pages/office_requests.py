@@ -5,7 +5,8 @@ from typing import Any
 from flask import Response
 from marshmallow import fields, validate
 
-from services.hours.corrections.domain.requests import Verdict
+from services.hours.corrections.domain.records import Submission
+from services.hours.corrections.domain.requests import Verdict, checker_id_of
 from services.hours.corrections.operations.conditions import must_be_uninvolved, with_conditions
 from services.hours.corrections.operations.request_decisions import (
     check_correction,
@@ -82,7 +83,10 @@ def pages(context: OfficeContext) -> Pages:
         by = current()
         corrections = context.store.corrections
         correction = read_submission(key, by=by, repository=corrections, context=context)
-        times = {name: correction[name] for name in ("check_in_at", "check_out_at")}
+        times = {
+            "check_in_at": correction["check_in_at"],
+            "check_out_at": correction["check_out_at"],
+        }
         forms = {"check": Form(name="check"), "decide": Form(times, name="decide")}
         if state := _submit_review(forms, key, context):
             query = SubmissionFilter(None, state, waiting=by.has("coordinator"))
@@ -137,12 +141,12 @@ def _submit_review(forms: dict[str, Form], key: str, context: OfficeContext) -> 
     return "checked" if decide.sent and decide.attempt(act) else ""
 
 
-def _denial_reason(request: Any, context: OfficeContext) -> str | None:
+def _denial_reason(request: Submission, context: OfficeContext) -> str | None:
     """Return the reason the caller cannot take the request's next step, if it has one."""
     role = _NEXT_ROLES.get(request["status"])
     if role is None:
         return None
-    checked_by = (request["check"] or {}).get("by") if role == "coordinator" else None
+    checked_by = checker_id_of(request) if role == "coordinator" else None
 
     def check() -> None:
         current().must_reach(role, context.store.copies.path_of(request))

@@ -4,8 +4,8 @@ from collections.abc import Iterable
 
 from pymongo.client_session import ClientSession
 
+from services.hours.corrections.domain.records import Submission
 from services.hours.corrections.store.submissions import Submissions
-from shared.storage.mongo import Document
 
 
 class BatchLines:
@@ -14,7 +14,7 @@ class BatchLines:
     def __init__(self, repositories: Iterable[Submissions]) -> None:
         self._repositories = [*repositories]
 
-    def load(self, batch_id: str, session: ClientSession | None = None) -> list[Document]:
+    def load(self, batch_id: str, session: ClientSession | None = None) -> list[Submission]:
         """Return the lines in the order in which they were submitted."""
         lines = [
             line

@@ -6,11 +6,12 @@ from typing import cast
 from bson import ObjectId
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
 
-from services.hours.corrections.domain.batches import Batch
+from services.hours.corrections.domain.records import Batch
 from services.hours.corrections.domain.refusals import NoSuchBackEntry
 from shared.storage import paging
-from shared.storage.mongo import Db, Document
+from shared.storage.mongo import Db
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
 from shared.storage.repeats import push_command_id
 from shared.storage.subtrees import in_subtrees
@@ -30,10 +31,10 @@ class Batches:
     """Repository of batches."""
 
     def __init__(self, database: Db) -> None:
-        self._rows = database[BATCHES]
+        self._rows = cast("Collection[Batch]", database[BATCHES])
 
     def find(self, key: str, session: ClientSession | None = None) -> Batch | None:
-        return cast(Batch | None, self._rows.find_one({"_id": key}, _PROJECTION, session=session))
+        return self._rows.find_one({"_id": key}, _PROJECTION, session=session)
 
     def get(self, key: str, session: ClientSession | None = None) -> Batch:
         """Return the batch. Raises NoSuchBackEntry."""
@@ -47,10 +48,10 @@ class Batches:
     ) -> list[Batch]:
         """Return the batches that have this file among their photos."""
         rows = self._rows.find({"photos.file_id": file_id}, _PROJECTION, session=session)
-        return cast(list[Batch], list(rows))
+        return list(rows)
 
     def add(self, batch: Batch, session: ClientSession) -> None:
-        self._rows.insert_one({**batch}, session=session)
+        self._rows.insert_one(batch.copy(), session=session)
 
     def save(self, key: str, changes: Batch, event: OutboxEntry, session: ClientSession) -> None:
         """Store ``changes`` with their event and the current command id."""
@@ -59,7 +60,7 @@ class Batches:
 
     def list_page(
         self, paths: Sequence[str], status: str | None, cursor: str | None, limit: int
-    ) -> paging.Page[Document]:
+    ) -> paging.Page[Batch]:
         """Return a page of batches, newest first. A batch is "filed" while any line waits."""
         query = in_subtrees("organisation_path", paths)
         if status == "filed":

@@ -1,34 +1,15 @@
-"""The ``back_entries`` and ``corrections`` collections.
-
-Common fields:
-_id, filed_by, filed_number, filed_at   the submitter's id and volunteer number, and the time
-volunteer_id, activity_id, activity_title, activity_kind, organisation_id, organisation_path,
-shift_id, shift_start, shift_end, role, check_in_at, check_out_at   the requested attendance
-proof            None | {file_id, sha256, kind, bytes, at}; a written statement has ``text``
-                 instead of ``file_id``
-status           filed | approved | declined | withdrawn; a correction: filed | checked | accepted |
-                 declined | withdrawn
-standing         uniqueness key that prevents duplicates; removed to allow resubmission
-decision         None | {by, number, reason, at}
-batch_id, position   of a batch's line; ``is_reversed`` once the batch's reversal has reached it
-commands, outbox idempotency keys and unpublished events
-
-back_entries     ``reason``; ``correction_id`` if created from a correction request;
-                 ``is_replaced`` if one replaced it while a merge withheld its hours, or a batch
-                 corrected it, with ``has_successor`` unless that removed it; ``corrects`` on a line
-                 of such a batch, as in its event
-corrections      ``text``, ``journal_id`` (None for a missing entry), ``check``: None |
-                 {by, number, finding, at}, ``back_entry_id`` if it created one; ``is_folded`` while
-                 its batch stands for it in the lists of tasks
-"""
+"""The ``back_entries`` and ``corrections`` collections, whose documents are submissions."""
 
 from collections.abc import Sequence
+from typing import cast
 
 from bson import ObjectId
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
 from pymongo.errors import DuplicateKeyError
 
+from services.hours.corrections.domain.records import Submission
 from services.hours.corrections.domain.refusals import NoSuchBackEntry, NoSuchCorrection
 from shared.storage import paging
 from shared.storage.mongo import Db, Document
@@ -65,12 +46,12 @@ class Submissions:
 
     def __init__(self, database: Db, name: str) -> None:
         self.name = name
-        self._rows = database[name]
+        self._rows = cast("Collection[Submission]", database[name])
 
-    def find(self, key: str, session: ClientSession | None = None) -> Document | None:
+    def find(self, key: str, session: ClientSession | None = None) -> Submission | None:
         return self._rows.find_one({"_id": key}, _PROJECTION, session=session)
 
-    def get(self, key: str, session: ClientSession | None = None) -> Document:
+    def get(self, key: str, session: ClientSession | None = None) -> Submission:
         """Return the record. Raises NoSuchBackEntry, NoSuchCorrection."""
         if row := self.find(key, session):
             return row
@@ -78,25 +59,32 @@ class Submissions:
 
     def find_by_unique_key(
         self, standing: str, session: ClientSession | None = None
-    ) -> Document | None:
+    ) -> Submission | None:
         """Return the record with this uniqueness key, if any."""
         return self._rows.find_one({"standing": standing}, _PROJECTION, session=session)
 
-    def add(self, row: Document, session: ClientSession | None = None) -> Document:
+    def add(
+        self,
+        row: Submission,
+        session: ClientSession | None = None,
+        *,
+        events: Sequence[OutboxEntry] = (),
+    ) -> Submission:
         """Insert and return the record, or return an existing duplicate.
 
         In a transaction, a duplicate raises DuplicateKeyError instead.
         """
+        document = cast(Submission, {**row, FIELD: [*events]}) if events else row
         try:
-            self._rows.insert_one(row, session=session)
+            self._rows.insert_one(document, session=session)
         except DuplicateKeyError:
             if session is not None:
                 raise
             duplicate_query = {"$or": [{"_id": row["_id"]}, {"standing": row["standing"]}]}
             return self._rows.find_one(duplicate_query, _PROJECTION) or row
-        return {name: value for name, value in row.items() if name != FIELD}
+        return row
 
-    def add_many(self, rows: Sequence[Document], session: ClientSession) -> None:
+    def add_many(self, rows: Sequence[Submission], session: ClientSession) -> None:
         """Insert a batch's lines. One whose uniqueness key is taken is stored without a key.
 
         The ledger counts no minute twice, so such a twin can be approved or rejected safely.
@@ -105,7 +93,7 @@ class Submissions:
             return
         query = {"standing": {"$in": [row["standing"] for row in rows]}}
         taken = {*self._rows.distinct("standing", query, session=session)}
-        documents = [{**row} for row in rows]
+        documents = [row.copy() for row in rows]
         for document in documents:
             if document["standing"] in taken:
                 del document["standing"]
@@ -114,7 +102,7 @@ class Submissions:
     def update_many(
         self,
         keys: Sequence[str],
-        changes: Document,
+        changes: Submission,
         session: ClientSession,
         *,
         allow_resubmission: bool = False,
@@ -125,11 +113,11 @@ class Submissions:
             query = {"_id": {"$in": keys}}
             self._rows.update_many(query, {"$set": changes, **release}, session=session)
 
-    def list_for_batch(self, batch_id: str, session: ClientSession | None) -> list[Document]:
+    def list_for_batch(self, batch_id: str, session: ClientSession | None) -> list[Submission]:
         return list(self._rows.find({"batch_id": batch_id}, _PROJECTION, session=session))
 
     def find_other_places(
-        self, lines: Sequence[Document], session: ClientSession | None
+        self, lines: Sequence[Submission], session: ClientSession | None
     ) -> set[tuple[str, str]]:
         """Return (shift id, volunteer id) of pending submissions outside any batch.
 
@@ -147,12 +135,12 @@ class Submissions:
     def save(
         self,
         key: str,
-        changes: Document,
+        changes: Submission,
         session: ClientSession,
         *,
         events: Sequence[OutboxEntry] = (),
         allow_resubmission: bool = False,
-    ) -> Document:
+    ) -> Submission:
         """Store ``changes`` with their events and the current command id; return the record."""
         writes: Document = {"$set": changes}
         if allow_resubmission:
@@ -162,8 +150,8 @@ class Submissions:
             writes["$push"] = appended
         return self._update(key, writes, session)
 
-    def withdraw(self, key: str, session: ClientSession) -> Document:
-        """Mark the record as withdrawn, allow its resubmission and return it."""
+    def withdraw(self, key: str, session: ClientSession) -> Submission:
+        """Withdraw the record, allow its resubmission and return it."""
         return self._update(key, {"$set": {"status": "withdrawn"}, **_RELEASE_UNIQUE_KEY}, session)
 
     def allow_resubmission(self, key: str, session: ClientSession) -> None:
@@ -172,8 +160,8 @@ class Submissions:
     def set_voided(self, key: str, voided: bool, session: ClientSession) -> None:
         self._update(key, {"$set": {"voided": voided}}, session)
 
-    def _update(self, key: str, writes: Document, session: ClientSession) -> Document:
-        row: Document | None = self._rows.find_one_and_update(
+    def _update(self, key: str, writes: Document, session: ClientSession) -> Submission:
+        row = self._rows.find_one_and_update(
             {"_id": key}, writes, _PROJECTION, return_document=True, session=session
         )
         if row is None:
@@ -192,14 +180,14 @@ class Submissions:
         """Return the ids of an activity's back-entries that were credited."""
         return self._rows.distinct("_id", {"activity_id": activity_id, **WAS_CREDITED})
 
-    def list_for_attendance(self, volunteer_id: str, attendance_id: str) -> Sequence[Document]:
+    def list_for_attendance(self, volunteer_id: str, attendance_id: str) -> Sequence[Submission]:
         """Return a volunteer's requests about one attendance, newest first."""
         query = {"volunteer_id": volunteer_id, "attendance_id": attendance_id}
         return list(self._rows.find(query, _PROJECTION).sort(_ORDER.sort))
 
     def list_for_volunteer(
         self, volunteer_id: str, cursor: str | None, limit: int
-    ) -> paging.Page[Document]:
+    ) -> paging.Page[Submission]:
         """Return a page of a volunteer's records, newest first."""
         return _ORDER.find(self._rows, {"volunteer_id": volunteer_id}, cursor, limit, _PROJECTION)
 
@@ -212,7 +200,7 @@ class Submissions:
         limit: int,
         *,
         with_batches: bool = True,
-    ) -> paging.Page[Document]:
+    ) -> paging.Page[Submission]:
         """Return a page of the records that ``review_query`` matches, newest first."""
         query = review_query(paths, status, reviewer_id)
         if not with_batches:

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from services.hours.access.views import log_read
 from services.hours.context import Context
 from services.hours.corrections.domain import batches
-from services.hours.corrections.domain.batches import Batch
+from services.hours.corrections.domain.records import Batch, Submission
 from services.hours.corrections.views.submissions import READER
 from services.hours.ledger.domain.journals import minutes_of
 from services.hours.ledger.domain.merges import is_withheld, last_journals
@@ -40,7 +40,7 @@ class LineView(NamedTuple):
     reason: str | None  # of its rejection
     credited: int | None
     held: int  # minutes over the daily limit
-    record: Document
+    record: Submission
 
 
 class BatchView(NamedTuple):
@@ -95,6 +95,7 @@ def read_batch(key: str, *, by: Identity, context: Context) -> BatchView:
     views = []
     for line in lines:
         status = batches.status_of(line)
+        decision = line["decision"]
         journal = journals.get(batches.attendance_id_of(line))
         credit = journal if journal and journal["kind"] == "credit" else None
         if journal and not credit:
@@ -114,7 +115,7 @@ def read_batch(key: str, *, by: Identity, context: Context) -> BatchView:
                 minutes=batches.minutes_of(line),
                 status=status,
                 is_own=are_one_person(line["volunteer_id"], batch["filed_by"], people),
-                reason=line["decision"]["reason"] if status == "declined" else None,
+                reason=decision["reason"] if decision and status == "declined" else None,
                 credited=minutes_of(credit) if credit else None,
                 held=credit.get("held", 0) if credit else 0,
                 record=line,

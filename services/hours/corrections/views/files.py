@@ -11,13 +11,13 @@ from typing import NamedTuple
 from bson import ObjectId
 
 from services.hours.corrections.domain.batches import is_request
+from services.hours.corrections.domain.records import Submission
 from services.hours.corrections.domain.refusals import NoProof
 from services.hours.corrections.domain.submissions import STATEMENT, extension_for
 from services.hours.corrections.store.submissions import Submissions
 from services.hours.corrections.views.submissions import READER
 from services.hours.store import Store
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 
 
 class Download(NamedTuple):
@@ -45,17 +45,17 @@ def read_proof(key: str, *, by: Identity, repository: Submissions, store: Store)
     return Download(store.proofs.read(proof["file_id"]), proof["kind"], name)
 
 
-def can_read_proof(record: Document, by: Identity, store: Store) -> bool:
+def can_read_proof(record: Submission, by: Identity, store: Store) -> bool:
     """Return whether a page should offer the record's proof to the caller."""
     path = _find_guarding_path(record, by, store)
     return path is None or by.reaches(READER, path)
 
 
-def _find_guarding_path(record: Document, by: Identity, store: Store) -> str | None:
+def _find_guarding_path(record: Submission, by: Identity, store: Store) -> str | None:
     """Return the organisation whose staff may read the proof, or None if it is the caller's own."""
     if batch_id := record.get("batch_id"):
         batch = store.batches.get(batch_id)
-        file_id = (record["proof"] or {}).get("file_id")
+        file_id = record["proof"].get("file_id") if record["proof"] else None
         if any(photo["file_id"] == file_id for photo in batch["photos"]):
             return store.copies.path_of(batch)
     # A volunteer proves her own request. The proof of a back-entry may be a sheet with other names.

@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 from services.hours.access.views import COORDINATOR, log_read
 from services.hours.context import Context
 from services.hours.corrections.domain.back_entries import must_be_past_service
+from services.hours.corrections.domain.records import Submission
 from services.hours.corrections.domain.refusals import EitherLineOrShift, NoSuchShift
 from services.hours.corrections.store.submissions import Submissions
 from services.hours.ledger.domain.journal_types import Journal
@@ -23,6 +24,13 @@ from shared.sole_decisions.waivers import has_no_colleague
 from shared.storage.mongo import Document
 
 READER = "organiser"
+
+
+class NamedSubmission(Submission):
+    """A submission as pages and the API show it."""
+
+    names: dict[str, str | None]  # of everyone involved, by id
+    people: dict[str, Document]  # the volunteer's profile, by id
 
 
 class SubmissionFilter(NamedTuple):
@@ -72,7 +80,7 @@ def list_own_submissions(
 
 def read_submission(
     key: str, *, by: Identity, repository: Submissions, context: Context
-) -> dict[str, Any]:
+) -> NamedSubmission:
     """Return one request, for its volunteer or an organiser in scope.
 
     Raises NoSuchBackEntry, NoSuchCorrection, OutOfScope.
@@ -85,7 +93,7 @@ def read_submission(
     return serialise_submission(record, store=store)
 
 
-def serialise_submission(record: Document, *, store: Store) -> dict[str, Any]:
+def serialise_submission(record: Submission, *, store: Store) -> NamedSubmission:
     """Return the record with the names of the people involved."""
     return next(_with_names([record], store))
 
@@ -100,8 +108,7 @@ def _paths_in_scope(filters: SubmissionFilter, by: Identity, store: Store) -> Se
     return paths
 
 
-def _with_names(rows: Sequence[Document], store: Store) -> Iterator[dict[str, Any]]:
-    """Add ``names`` of everyone involved, and ``people`` with the volunteer's profile, by id."""
+def _with_names(rows: Sequence[Submission], store: Store) -> Iterator[NamedSubmission]:
     people = store.copies.people({person_id for row in rows for person_id in _involved_ids(row)})
     for row in rows:
         names = {
@@ -111,12 +118,12 @@ def _with_names(rows: Sequence[Document], store: Store) -> Iterator[dict[str, An
         yield {**row, "names": names, "people": volunteer}
 
 
-def _involved_ids(row: Document) -> Iterator[str]:
+def _involved_ids(row: Submission) -> Iterator[str]:
     yield row["volunteer_id"]
     yield row["filed_by"]
-    for step in ("check", "decision"):
-        if row.get(step):
-            yield row[step]["by"]
+    for step in (row.get("check"), row.get("decision")):
+        if step:
+            yield step["by"]
 
 
 def get_correction_subject(
@@ -179,7 +186,7 @@ def read_credit(
 
 
 def entry_for_correction(
-    request: Document, *, context: Context, language: str
+    request: Submission, *, context: Context, language: str
 ) -> StatementEntry | None:
     """Return the statement entry that a correction request refers to, if there is one."""
     journal = context.store.journals.find(request["journal_id"]) if request["journal_id"] else None
