@@ -4,9 +4,7 @@ Events from the volunteers service update the replicas of people and organisatio
 events from the activities service credit minutes. There is no compensation event: a corrected or
 voided attendance arrives as a later revision, which reverses the old credit and writes any new one.
 
-A handler named ``keep_…`` maintains a replica. ``follow_merges`` moves hours from a duplicate
-profile (a merge's ``origin``) to the profile that it was merged into. *Held* hours wait outside the
-ledger, for example for an ID number.
+A handler named ``keep_…`` maintains a replica.
 """
 
 from collections.abc import Callable

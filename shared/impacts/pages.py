@@ -1,7 +1,6 @@
 """The confirmation page, and the wording of an impact for every page that shows one.
 
-An *impact* lists the people and shifts that an action would affect; see domain.py. The page runs
-the action even for a GET, as a preview that stops before anything is saved.
+The page runs the action even for a GET, as a preview that stops before anything is saved.
 """
 
 from collections.abc import Callable, Sequence

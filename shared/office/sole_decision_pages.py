@@ -1,7 +1,6 @@
 """The office's list of sole decisions, and each service's contribution to it.
 
-A *sole decision* normally needs a second person, but was taken alone because the office had nobody
-else. shared/pages/gathering.py explains how the services' lists are joined.
+shared/pages/gathering.py explains how the services' lists are joined.
 """
 
 from flask import Response

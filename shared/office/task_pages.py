@@ -1,7 +1,7 @@
 """A service's contribution to Today: its tasks and its cards.
 
-Today is the office's start page, which joins the tasks of all services (shared/pages/gathering.py).
-A *card* is a box of HTML beside that list, such as the shifts that are short of people.
+Today joins the tasks of all services (shared/pages/gathering.py). A card is a box of HTML beside
+that list, such as the shifts that are short of people.
 """
 
 import time

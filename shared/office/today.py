@@ -1,7 +1,7 @@
 """Today, the office's start page: one list of the tasks that all services have for the user.
 
 ``show_today`` renders the frame. nginx then fetches each service's ``Share``, its tasks and the
-HTML *cards* beside the list, and posts them to ``show_gathered_tasks`` (shared/pages/gathering.py).
+HTML cards beside the list, and posts them to ``show_gathered_tasks`` (shared/pages/gathering.py).
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping

@@ -178,7 +178,7 @@ class EditForm(Form):
         """Return whether saving would overwrite a change that the user has not seen.
 
         Each group has three sets of digests: as the form was ``opened``, as it is ``stored`` now,
-        and as the user ``entered`` it. A group that only someone else changed is *adopted*: its
+        and as the user ``entered`` it. A group that only someone else changed is adopted: its
         stored values replace those in ``self.submitted``.
         """
         revision = self.submitted.get("revision")

@@ -1,8 +1,8 @@
 """Error handlers that render exceptions as translated HTML error pages.
 
-A *refusal* is a domain error. A URL with "/parts/" is a fragment that is embedded in another page,
+A refusal is a domain error. A URL with "/parts/" is a fragment that is embedded in another page,
 so it fails with an empty body. A client that prefers JSON gets the API's problem document.
-*Confirmation* means that staff verify in person who owns an account.
+Confirmation means that staff verify in person who owns an account.
 
 An account is *provisional* (NotVouched) while staff have helped to set its password or phone and
 nobody has confirmed it. An error with ``can_decide_alone`` is a two-person rule that the user may

@@ -1,6 +1,6 @@
 """Show the example's content in the language of the page.
 
-The *example* is the demonstration data. Its *catalogue* is a TOML file that gives the English for
+The example is the demonstration data. Its catalogue is a TOML file that gives the English for
 each Chinese phrase.
 
 The example is stored in Chinese, or in English if an earlier release created it. While it is

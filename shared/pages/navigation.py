@@ -1,12 +1,10 @@
 """The menu, tabs and breadcrumbs that a user sees on an office page.
 
-menu.py declares all sections, tabs and pages; this module filters them for one user. An *area* is
-an optional feature, such as kiosks. It is *unused* until the user's organisations have a record in
-it, and its pages are then left out of the tabs, or offered under More to those who can add one.
+menu.py declares all sections, tabs and pages; this module filters them for one user. An area is
+unused until the user's organisations have a record in it. Its pages are then left out of the tabs,
+or offered under More to those who can add one.
 
-A page's ``once_used`` names its areas, the role that can add the first record (``starter``) and the
-role that always sees it (``always_for``). ``not_for`` is a role that has a better page. A user's
-``roles`` include all lower ones. The *rights desk* handles confidential help requests.
+A user's ``roles`` include all lower ones.
 """
 
 import re

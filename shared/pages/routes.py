@@ -1,6 +1,6 @@
 """The base blueprint for pages: authentication, CSRF, idempotency, headers and error handling.
 
-Each rendered form has a token in its hidden field ``command``. The *command id* is derived from it,
+Each rendered form has a token in its hidden field ``command``. The command id is derived from it,
 so that a form submitted twice is recognised as a retry. A URL with "/parts/" is a fragment of
 another page, and is never redirected to renew the session.
 """

@@ -1,6 +1,6 @@
 """Access control for the guided tour, which signs visitors in without asking for a password.
 
-The tour exists only with the *example*, the demonstration data, and only for a browser on the
+The tour exists only with the example, the demonstration data, and only for a browser on the
 server's own machine. It uses the example's accounts, which tour_accounts.py reads from a file.
 """
 

@@ -4,8 +4,8 @@ A request belongs to a screen if its URL, or else its Referer, has ``?tour_scree
 reads and writes that screen's cookies, such as ``tour_volunteer_session``, in place of the
 visitor's own, and only this site may frame its page. The pages themselves know nothing of it.
 
-Only an *example*, an installation with demonstration data, installs these hooks. They do nothing
-unless ``current_tour`` admits the visitor.
+Only an installation with the example data installs these hooks. They do nothing unless
+``current_tour`` admits the visitor.
 """
 
 import re

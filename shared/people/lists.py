@@ -1,7 +1,7 @@
 """Split a pasted list of people into lines: typed, a WeChat 接龙, or rows of a spreadsheet.
 
-A 接龙 (*group note*) is a numbered list to which each member of a chat adds a line. Of the lines
-"#接龙", "周六扫街", "1. 王芳" and "2. 李梅", the first two are ignored and the others are people.
+In a group note (接龙) with the lines "#接龙", "周六扫街", "1. 王芳" and "2. 李梅", the first two
+are ignored and the others are people.
 """
 
 import re

@@ -1,9 +1,9 @@
 """Erase a person from one service's database and dead-letter queues. Safe to rerun.
 
-The service's *inventory* (shared/storage/inventory.py) says for each collection whether the
+The service's inventory (shared/storage/inventory.py) says for each collection whether the
 person's documents are deleted or kept, and which keys are dropped. Those kept as evidence of
-volunteering are the *service record*. A ``Redactor`` then replaces the person's phone numbers and
-email addresses with *** in other documents, in the *history* of published events, and in dead
+volunteering are the service record. A ``Redactor`` then replaces the person's phone numbers and
+email addresses with *** in other documents, in the history of published events, and in dead
 letters.
 
 Data that cannot be edited is discarded for all users: waiting downloads, unconfirmed import

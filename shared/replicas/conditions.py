@@ -1,6 +1,6 @@
 """Look up the current state of the people and organisations that a request names.
 
-A *request* here is something that awaits a decision, and things may change while it waits. Each
+A request here is something that awaits a decision, and things may change while it waits. Each
 ``Unmet`` is a condition that no longer holds. It either blocks approval, as when the organisation
 has closed, or only warns the decider. ``copies`` are the service's replicas.
 """

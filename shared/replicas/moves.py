@@ -9,7 +9,6 @@ A service calls it when an organisation changes, and from a job, for writes that
 
 For example, a village moves from town A to town B. Each stored "/county/A/village/" becomes
 "/county/B/village/": a path consists of ids, so its last one finds the current path.
-The *inventory* is the service's list of its collections (shared/storage/inventory.py).
 """
 
 import time

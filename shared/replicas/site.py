@@ -2,7 +2,7 @@
 
 Each service's ``site`` collection has the site's document, and one for each branch with settings of
 its own, in which None means inherited. The volunteers service owns them, and the others replicate
-them in their ``keep_site`` handlers. A *branch* is an organisation directly under the top one.
+them in their ``keep_site`` handlers. A branch is an organisation directly under the top one.
 """
 
 import base64

@@ -1,4 +1,4 @@
-"""Define the review of anomalies (possible fraud), which are stored as *findings*.
+"""Define the review of anomalies (possible fraud), which are stored as findings.
 
 A coordinator dismisses a finding, or freezes wallets of time credits during an investigation. Its
 ``people`` are the credited volunteers, and its ``recorders`` the staff who recorded or approved the

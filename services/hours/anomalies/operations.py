@@ -62,7 +62,7 @@ def _has_only_subjects_as_readers(anomaly: Anomaly, store: Store) -> bool:
 def _save_findings(anomalies: Iterable[Anomaly], now: datetime, store: Store) -> int:
     """Store the anomalies as findings, and return how many are new.
 
-    A *base* identifies an anomaly's subject across scans, such as night hours at one activity. Its
+    A base identifies an anomaly's subject across scans, such as night hours at one activity. Its
     ``size`` is the number of credits in evidence. An open finding is updated as it grows. One that
     was decided at 5 credits is followed by a new finding at 10 (``REOPEN_FACTOR``).
     """

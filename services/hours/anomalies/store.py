@@ -22,9 +22,9 @@ device     keyed hash of the device id, if the phone sent one
 distance   metres from the activity's location, for check-ins by location
 at         the check-in time
 
-A *finding* is a stored anomaly. Its *subject* is its kind with what it is about, such as one device
-on one day, so every scan arrives at the same ``base`` for it. ``asked_at`` is when somebody last
-requested a scan. The findings of the kind ``own_approval`` are written by held_hours/store.py.
+A finding's ``base`` is its kind with what it is about, such as one device on one day, so every scan
+arrives at the same one. ``asked_at`` is when somebody last requested a scan. The findings of the
+kind ``own_approval`` are written by held_hours/store.py.
 """
 
 from collections.abc import Iterable, Iterator, Sequence

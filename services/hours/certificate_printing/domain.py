@@ -1,7 +1,6 @@
 """A print's request, record, limits and errors.
 
-A *print* is one batch of certificates that a coordinator issues for selected volunteers and
-downloads as one PDF. She can download it again for ``RETENTION_DAYS``.
+A coordinator can download a print again for ``RETENTION_DAYS``.
 """
 
 from collections.abc import Sequence

@@ -1,9 +1,8 @@
 """The office pages that print certificates for one volunteer or a selection.
 
-A *print* is one batch of issued certificates. The form posts a ``step``: "preview" shows the
-drafts, "edit" returns from there to the form, and "issue", the default, issues them. A ``period``
-is [from, to] as entered, where "" leaves that end open. *Signatories* are the staff named on a
-certificate; an organisation without its own uses those of the nearest one above.
+The form posts a ``step``: "preview" shows the drafts, "edit" returns from there to the form, and
+"issue", the default, issues them. A ``period`` is [from, to] as entered, where "" leaves that end
+open. An organisation without signatories of its own uses those of the nearest one above.
 """
 
 from contextlib import suppress

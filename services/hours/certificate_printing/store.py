@@ -1,9 +1,6 @@
 """The ``certificate_prints`` collection; its fields are in certificate_printing/domain.py.
 
 Its outbox reports a print to the holders' access logs. The certificates outlive their print.
-
-A *print* is a batch of certificates that a coordinator issued together, and the *holders* are the
-volunteers whom they name.
 """
 
 from typing import cast

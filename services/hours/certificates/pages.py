@@ -73,7 +73,7 @@ _HEADERS = {
 }
 
 OFFICE_HREF = "/office/hours/certificates"
-# The issuer's printed name, its two *signatories* (the person responsible and the person handling)
+# The issuer's printed name, its two signatories (the person responsible and the person handling)
 # and its contact details.
 _FIELDS = ("name", "responsible", "handler", "contact")
 
@@ -156,7 +156,7 @@ def volunteer_pages(context: Context) -> Pages:
 
 
 def posted_ticket() -> str | None:
-    """Return the posted *ticket*, which authorises printing ID numbers, or None for a GET.
+    """Return the posted ticket, which authorises printing ID numbers, or None for a GET.
 
     None means a PDF without ID numbers. A POST without a ticket gives "", which is refused.
     """
@@ -173,7 +173,7 @@ def show_preview(
 ) -> Response:
     """Render unsigned certificates, with a button that posts the submitted form again.
 
-    The page adds the drafts' *fingerprint*, so that issuing is refused if their content changes.
+    The page adds the drafts' fingerprint, so that issuing is refused if their content changes.
     """
     fields = [field for field in request.form.items(multi=True) if field[0] not in _NOT_KEPT]
     return show(

@@ -1,7 +1,10 @@
 """Back-entries, correction requests and reversals: hours added or put right after the event.
 
-A *back-entry* (补录) records hours, with proof, for a volunteer who did not check in. A *correction
-request* is a volunteer's report of a wrong or missing entry. Both are *submissions*, which a second
-person decides. A *proof* is the evidence uploaded with one. A *batch* is the
-back-entries of one paper sheet or list, which the activities service submits together.
+- A *back-entry* (补录) records hours, with proof, for a volunteer who did not check in.
+- A *correction request* is a volunteer's report of a wrong or missing entry.
+- Both are *submissions*, which a second person decides. A *proof* is the evidence for one.
+- A *batch* is the back-entries (its *lines*) of one paper sheet or list, which the activities
+  service submits together.
+
+Their fields and statuses are described in domain/records.py.
 """

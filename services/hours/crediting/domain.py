@@ -1,16 +1,14 @@
 """Compare incoming claims with existing journals to find duplicates, overlaps and corrections.
 
-A *claim* is an attendance's time, submitted for crediting; a *journal* is a ledger entry. Say that
-the ledger has revision 1 of attendance A, from 09:00 to 11:00:
+Say that the ledger has revision 1 of attendance A, from 09:00 to 11:00:
 
 - Revision 1 of A arrives again. It is not *newer*, so it is dropped.
 - Revision 2 of A arrives, or attendance B from 10:00 to 12:00. Each *interacts* with A's journal,
   so the caller must load the volunteer's journals in full and count them together.
 - Attendance C arrives, at another shift on the next day. It can be credited on its own.
 
-A *window* is the part of an attendance that is eligible for credit. A claim's ``start`` and ``end``
-are its window in minutes since 1970. ``origin_of`` is the volunteer's profile before any merge, so
-a merge does not look like a change of volunteer.
+Volunteers are compared by their profile before any merge, so a merge does not look like a change of
+volunteer.
 """
 
 from collections import defaultdict

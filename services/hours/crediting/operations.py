@@ -1,9 +1,9 @@
 """Credit attendances, hold those of unidentified people, and follow voided activities.
 
-A check-out enters at ``credit_or_hold``. ``credit_attendance`` turns its event into a *claim* (the
-time to credit), ``_allocate`` works out what the claim changes, and ``post_journals`` writes that
-as *journals* (ledger entries). For example, an attendance from 09:00 to 11:00 gets a journal of
-+120 minutes. If its end is corrected to 10:30, revision 2 arrives and adds two more: -120 and +90.
+A check-out enters at ``credit_or_hold``. ``credit_attendance`` turns its event into a claim,
+``_allocate`` works out what the claim changes, and ``post_journals`` writes the journals. For
+example, an attendance from 09:00 to 11:00 gets a journal of +120 minutes. If its end is corrected
+to 10:30, revision 2 arrives and adds two more: -120 and +90.
 
 Crediting ``attendance_recorded`` and ``visit_hours_decided`` events is idempotent: journals store
 each attendance's revision, so duplicates and older revisions are ignored.
@@ -15,11 +15,6 @@ attendance that its own volunteer recorded is held until a revision names anothe
 Voiding an activity reverses its back-entries and evaluations, and a restore reinstates them. Such a
 back-entry is flagged ``voided``, so a restore leaves other reversals alone. Checked-in hours need
 nothing: the activities service publishes a revision of each attendance.
-
-A *witness* is a member of staff who recorded an attendance. Despite its name,
-``store.unidentified`` has all held attendances, including those that wait for another witness.
-``origin_of`` is the volunteer's profile before any merge. An event's outcome is ``Done``, also if
-it is held, or ``Poison``, which makes it a dead letter.
 """
 
 from collections import defaultdict

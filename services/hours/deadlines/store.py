@@ -61,7 +61,7 @@ class PendingTasks:
             return joint_reads.find(name, query, {"outbox": 0}, sort=sort, limit=limit)
 
         within = in_subtrees("organisation_path", paths)
-        # A *folded* correction request belongs to a pending batch, which is listed in its place.
+        # A folded correction request belongs to a pending batch, which is listed in its place.
         unfolded = {"is_folded": {"$ne": True}, **within}
         reads = [
             oldest(BACK_ENTRIES, {"status": "filed", "batch_id": None, **within}, "filed_at"),

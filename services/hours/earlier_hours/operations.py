@@ -4,10 +4,8 @@ Each spreadsheet row becomes a journal: one entry in the hours ledger. Journal i
 import, the volunteer and the row, so a duplicate event changes nothing. If a reversal arrives
 before its approval, both the credit and the reversal are written.
 
-An event's data (a *decision*) has one volunteer's ``rows`` of one import. A journal's ``kind`` is
-IMPORT for a credit, and its two ``lines`` are for the volunteer's and the organisation's accounts.
-*Time credits* are a currency that hours can earn, kept in a separate ledger. ``pace`` slows the
-import while people are using the system, which it calls *giving way*.
+An event's data (``decision``) has one volunteer's ``rows`` of one import. The import slows down
+while people are using the system.
 """
 
 from collections import defaultdict

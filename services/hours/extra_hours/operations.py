@@ -1,11 +1,8 @@
 """Approve or reject a volunteer's extra hours (minutes over the daily limit).
 
-Such a day is a *long day*. Its ``minutes`` are credited, and its ``held`` minutes await approval.
-Approval has two *stages*, each with a ``ceiling``. With the default rules, a day of 13 hours has 8
-credited: the parent organisation can raise the day's ``limit`` to 12 (stage 1), and then the level
-above it to 13 (stage 2).
-
-A *waiver* lets a coordinator who has no colleague decide where a second person is required.
+Approval has two stages, each with a ``ceiling``. With the default rules, a day of 13 hours has 8
+credited and 5 ``held``: the parent organisation can raise the day's ``limit`` to 12 (stage 1), and
+then the level above it to 13 (stage 2).
 """
 
 from collections.abc import Sequence
@@ -215,7 +212,7 @@ def _recount_day(
 ) -> Entry:
     """Reallocate the day's held claims under a new limit, or all of them if it may be lower.
 
-    A *claim* is an attendance's time. It can affect others up to REACH minutes away, which depend
+    A claim can affect others up to REACH minutes away, which depend
     on their own neighbours, so twice that margin is loaded. No claim is added or removed, so the
     changes passed to ``allocate_all`` are empty.
     """

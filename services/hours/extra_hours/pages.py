@@ -1,8 +1,6 @@
 """Extra hours pages: a volunteer's own (/hours/long-days), and their approval in the office.
 
-Extra hours are the minutes of a *long day* that exceed the daily limit. In a day's row, ``minutes``
-are credited, ``held`` await approval, and ``ceiling`` is the highest total that the present
-approver may allow.
+A day's fields are described in ledger/domain/approval_types.py.
 """
 
 from datetime import date

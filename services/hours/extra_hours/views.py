@@ -1,6 +1,6 @@
 """List and read days over the daily limit, for approvers and for the volunteer.
 
-Approval has up to two *stages*: the parent organisation, and for very long days also the level
+Approval has up to two stages: the parent organisation, and for very long days also the level
 above it. Each stage needs a different person.
 """
 

@@ -1,4 +1,4 @@
-"""Describe self-approved hours for the anomaly (a *finding*) under which they are reviewed."""
+"""Describe self-approved hours for the anomaly (a finding) under which they are reviewed."""
 
 from dataclasses import dataclass
 

@@ -1,12 +1,10 @@
 """Decide whose hours are held: by who recorded them, and by the rule ``identity_required``.
 
-*Held* hours wait outside the ledger. That happens if the volunteer recorded her own attendance as
-staff (she is her *own witness*). It also happens if she has no ID number, and either is not on the
-office's list yet or served where the rule requires one. A *host* is the organisation that held the
-activity.
+Hours are held if the volunteer recorded her own attendance as staff. They are also held if she has
+no ID number, and either is not on the office's list yet or served where the rule requires one.
 
 Approved hours are held if a merge shows that only she approved them. Each such record gets an
-anomaly (a *finding*), and a colleague who dismisses it counts as a further approver.
+anomaly (a finding), and a colleague who dismisses it counts as a further approver.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

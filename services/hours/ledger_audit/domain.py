@@ -1,9 +1,8 @@
 """Seals of the hash chains, and verification of a ledger's journals against its chains.
 
-A *journal* is a ledger entry. A *block* hashes a batch of journals and the previous block, which
-forms a *chain*. A *seal* is a signed daily record of the chain's last block, whose number it stores
-as ``page``. In a block, ``names`` holds the journals' ids, and ``marks`` the first four bytes of
-each journal's digest, which show which one was altered.
+A seal stores the number of the chain's last block as ``page``. In a block, ``names`` holds the
+journals' ids, and ``marks`` a fingerprint of each: the first four bytes of its digest, which show
+which journal was altered.
 
 Rewriting a chain would also require forging its seals. Each seal includes the previous seal's
 digest, so none can be removed from the middle.

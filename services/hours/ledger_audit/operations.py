@@ -1,8 +1,6 @@
 """Seal each hash chain daily, and rebuild balances and chain heads from journals and blocks.
 
-A *book* is a ledger: that of hours (``RECORD``) or of time credits. Its entries (*journals*) are
-hashed in linked *blocks*, and the *head* names a chain's last block. A *seal* is a signed copy of
-the head, with the block's number in ``page``.
+A seal is a signed copy of a chain's head, with the block's number in ``page``.
 """
 
 from collections.abc import Callable, Iterator

@@ -4,10 +4,7 @@ A volunteer requests a transfer, which is the consent the 2012 practice requires
 organisation decides. After a merger or dissolution, the successor certifies
 (民发〔2015〕149号). Journals are unchanged and still name the recording organisation.
 
-Both are *case types*, from which shared/cases builds the routes and pages. They share the
-collection "custody", where ``discriminator`` tells them apart, and start in the first of their
-``states``. The ``on_create`` hook completes ``change.record``, or returns an existing case to
-respond with instead. Records use a field's ``stored_as`` name, and errors its ``name``.
+Both are case types (shared/cases). They share the collection "custody".
 """
 
 from collections.abc import Iterator

@@ -1,9 +1,7 @@
 """Query the data for the table of hours by person.
 
-Hours come from the *running counts* (statistics/domain/counts.py), in which a *subject* is one
-document, such as "2026|volunteer|<id>". Its amounts are grouped by *place*: the year and the path
-of the *host*, the organisation that held the activity. A volunteer's *home* is the organisation to
-which she belongs.
+Hours come from the running counts, which statistics/domain/counts.py describes. A volunteer's home
+is the organisation to which she belongs.
 """
 
 from collections.abc import Iterator, Sequence

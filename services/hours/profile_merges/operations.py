@@ -1,17 +1,14 @@
 """Move hours, time credits and records from a duplicate volunteer profile to the one that is kept.
 
-Undoing the merge moves them back. The *origin* is the duplicate. The *holder* is the profile that
-should have its data now: the kept one, or after an undo the duplicate again. Each step reads the
-stored state and is safe to rerun.
+Undoing the merge moves them back. Each step reads the stored state and is safe to rerun.
 
-If A is merged into B and B into C, A's *chain* is [B, C] and its holder is C. After an undo the
-chain is empty. If a merge shows that she recorded or approved her own hours, the credit is
-*withheld*: reversed, and given to no profile until a colleague confirms it. The rule is in
-ledger/domain/witnesses.py. It can take hours from the kept profile as well as from the duplicate.
+If A is merged into B and B into C, the origin A has the chain [B, C] and the holder C. After an
+undo the chain is empty. If a merge shows that she recorded or approved her own hours, the credit is
+withheld until a colleague confirms it. That rule (ledger/domain/witnesses.py) can take hours from
+the kept profile as well as from the duplicate.
 
 ``merge.holders``, in the plural, lists every profile that may still have some of the origin's data,
-including the origin. A *journal* is a ledger entry, and a *claim* is an attendance's time. *Time
-credits* are a currency that hours earn, kept in *wallets*.
+including the origin.
 """
 
 from collections import Counter, defaultdict

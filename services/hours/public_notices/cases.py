@@ -3,13 +3,11 @@
 The entry is held until an uninvolved coordinator decides. It is then either reversed or released to
 become final.
 
-``notices.hold(journal_id, 1)`` adds to the entry's count of open objections, and -1 subtracts from
-it. An entry is *held* while that count is above zero.
+``notices.hold(journal_id, 1)`` adds to the credit's count of open objections, and -1 subtracts from
+it.
 
-Objections are a *case type*, from which shared/cases builds the routes and pages. In a record,
-``by`` is the objector, ``volunteer_id`` is the person whose hours are disputed, and ``journal_id``
-is the ledger entry. That entry's first line has her minutes, and it has ``evidence`` only if it is
-a back-entry.
+Objections are a case type (shared/cases). In a record, ``by`` is the objector, and ``volunteer_id``
+is the person whose hours are disputed.
 """
 
 from typing import Any

@@ -3,8 +3,8 @@
 Credited hours are open to members' objections for some working days (usually at least 3) before
 they become final. They appear in the service record at once, but earn time credits only when final.
 
-A *block* is a group of ledger entries (journals) that were written together. With 3 working days,
-hours credited on the Monday of an ordinary week are final at the end of Thursday.
+With 3 working days, hours credited on the Monday of an ordinary week are final at the end of
+Thursday.
 """
 
 from collections import defaultdict

@@ -7,9 +7,8 @@ and moves credits posted for a volunteer who has been merged into another.
 An entry with an open objection is held until that is decided. Earnings above a wallet's cap go to
 the pool of the owner's organisation in the same batch.
 
-A *block* is a group of ledger entries (journals) written together, and a *batch* is the notice for
-one organisation's credits in it. A profile merge moves a credit by a reversal marked ``continued``
-and a new credit that ``continues`` the old one. That pair keeps the old notice and time credits.
+A profile merge moves a credit by a reversal that is ``continued`` and a new credit that
+``continues`` the old one. That pair keeps the old notice and time credits.
 
 A journal's id is "<attendance id>-<number>", and the reversal of "abc-000" is "abc-001".
 ``noticed_id`` is a credit's id before any merge, under which its notice and time credits are

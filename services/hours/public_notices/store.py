@@ -12,8 +12,7 @@ objector), decision.
 Each also has a case's fields: _id, organisation_id, organisation_path, volunteer_id, by, at,
 status, outbox and commands. Each transition stores its actor, time and input in its own field.
 
-A *block* is a group of ledger entries (journals) written together, and a *chain* is a numbered
-sequence of blocks. A batch's *line* is one credit, whose ``held`` counts its open objections.
+A line's ``held`` counts the open objections to its credit.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

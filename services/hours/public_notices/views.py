@@ -1,11 +1,7 @@
 """List the credits on public notice, and determine whether one is on notice, held or final.
 
-Members may object to credited hours during their public notice (公示). A credit is *held* while an
-objection is open. Notices are stored in *batches*, with a *line* for each credit.
-
-A line is {journal_id, volunteer_id, held}, where ``held`` counts the open objections. A *journal*
-is the ledger entry itself, whose own first line has the volunteer's minutes. A final credit earns
-*time credits*, a currency for rewards, under the id "earn:<journal id>".
+A line is {journal_id, volunteer_id, held}, where ``held`` counts the open objections. A final
+credit earns time credits, under the id "earn:<journal id>".
 """
 
 from collections.abc import Mapping, Sequence

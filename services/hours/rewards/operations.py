@@ -3,13 +3,8 @@
 A reservation is paid for at once. A refund restores the stock and the wallet balance, and is
 automatic if the reward is not collected in time.
 
-In code a reward is an *offer*, and its price in time credits is ``minutes``. A *waiver* lets a
-coordinator who has no colleague process her own reservation.
-
-*Time credits* are a currency that hours earn. A payment moves them from the volunteer's wallet to
-the organisation's *shop* wallet, and leaves her hours unchanged. A reservation must be collected
-before ``until``, which follows from the offer's ``keep_days``. ``handed`` and ``back`` record its
-collection and its refund.
+A payment moves time credits from the volunteer's wallet to the organisation's shop wallet, and
+leaves her hours unchanged. The stored fields are described in store.py.
 """
 
 from collections.abc import Iterable, Iterator

@@ -1,8 +1,7 @@
 """Validate a simulation, and recalculate the claims of active credits under its rules.
 
-A simulation (*trial* in code) shows how past hours would change under other rules. A *claim* is an
-attendance's time with the rules that apply to it. For example, with ``grace_before`` 0 instead of
-15, a check-in at 08:50 for a shift at 09:00 loses 10 minutes.
+For example, with ``grace_before`` 0 instead of 15, a check-in at 08:50 for a shift at 09:00 loses
+10 minutes.
 """
 
 from collections.abc import Mapping

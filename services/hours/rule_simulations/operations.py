@@ -1,17 +1,16 @@
 """Start a simulation, apply it on a second coordinator's approval, and recount in the background.
 
-A simulation (trial) only records the differences; applying it posts reversals and new credits. The
+A simulation only records the differences; applying it posts reversals and new credits. The
 job runs in steps and resumes from the last completed step after a crash.
 
 Each step takes the next volunteers in id order. ``cursor`` is the last one finished, and a step
 that finds nobody ends the run. If one volunteer needs several steps, ``carried`` holds her net
-change so far. A *claim* is an attendance's time, and an *allocation* is the reversals and credits
-that a volunteer's claims need.
+change so far.
 
 A trial's ``state`` goes from COUNTING (simulating) through COUNTED and APPLYING to APPLIED, and
 ``working`` queues it for the job. ``done`` of ``total`` volunteers are processed. ``people`` counts
 those affected, and ``gained`` and ``lost`` are minutes; ``applied`` has the same figures for the
-real run. ``tries`` counts the attempts at the current step. A *line* is one volunteer's result.
+real run. ``tries`` counts the attempts at the current step. A line is one volunteer's result.
 """
 
 import time
@@ -159,7 +158,7 @@ def authorise_apply(trial: Document, by: Identity, context: Context) -> Waiver |
 
     Raises SamePersonTwice, TrialNotCounted, ApproverWouldGain.
 
-    A coordinator with no colleague gets a *waiver* in place of the first and last of these errors.
+    A coordinator with no colleague gets a waiver in place of the first and last of these errors.
     She may then apply it, and gives a reason if she would gain by it.
     """
     path = (context.store.copies.organisation(trial["organisation_id"]) or trial)["path"]

@@ -158,7 +158,7 @@ def year_totals(organisation_id: str, year: int, by: Identity, *, store: Store) 
     home = get_authorised_organisation(organisation_id, READER, by, store=store)
     ids, former_ids = (store.copies.ids_in_year(home["path"], each) for each in (year, year - 1))
     with one_snapshot(store.database):
-        # The stored running totals (*series*) lag behind the ledger. ``latest`` is what they still
+        # The stored running totals (series) lag behind the ledger. ``latest`` is what they still
         # lack, and one snapshot keeps an entry from counting twice. ``()`` asks for no breakdown by
         # organisation.
         latest = store.counts.tally_latest([*{*ids, *former_ids}])

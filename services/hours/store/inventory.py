@@ -1,6 +1,6 @@
 """Declare how each collection of the hours service refers to people and organisations.
 
-Shared code reads this *inventory* to download or erase a person's data, merge duplicate profiles
+Shared code reads this inventory to download or erase a person's data, merge duplicate profiles
 and move organisations. For example, the entry for ``honours`` gives its titles in a download, and
 says that erasure retains a person's honours and a merge moves them to the remaining profile.
 shared/storage/inventory.py describes every option. In short:

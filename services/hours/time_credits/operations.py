@@ -2,13 +2,8 @@
 
 All writes to the time-credit ledger go through ``post_time_credits``.
 
-A *journal* is one entry in it, whose lines each name a wallet in ``purse``. To *carry* a balance is
-to import it from an earlier time bank.
-
-A journal's id is derived from its cause, as in "earn:<hours entry id>", so posting it again does
-nothing. A wallet's id is "<kind>:<owner id>", and its ``minutes`` are its balance. A *pool* is an
-organisation's wallet for donations. ``store.copies`` has the replicas of people and teams, and
-``book`` gives the rules in force for an organisation on a day. A cap or expiry of 0 means none.
+A journal's id is derived from its cause, as in "earn:<hours journal id>", so posting it again does
+nothing. A wallet's id is "<kind>:<owner id>", and its ``minutes`` are its balance.
 """
 
 from collections.abc import Callable, Mapping, Sequence

@@ -1,8 +1,4 @@
-"""The wording of readings and comparisons, for the overview and Today's figures.
-
-A *reading* is one value of a measure, such as a fill rate of 78%. A *comparison* pairs it with the
-value of a year earlier (measures.py). Today is the office's start page.
-"""
+"""The wording of readings and comparisons, for the overview and Today's figures."""
 
 from collections.abc import Sequence
 from datetime import date

@@ -1,8 +1,6 @@
 """The shape in which each service gives its measures, and the periods and units that they cover.
 
-A *measure* is a statistic on /office/overview, such as the fill rate, and a *reading* is one value
-of it. Each is compared with the year before: in total, by month and by *unit*. The units are the
-chosen organisation and its children, such as a town and its villages.
+Each measure is compared with the year before: in total, by month and by unit.
 """
 
 from calendar import monthrange

@@ -1,8 +1,7 @@
 """Lay out the measures that the services contributed to /office/overview.
 
-nginx collects the services' data and posts it here (shared/pages/gathering.py). A *measure* is a
-statistic such as hours or the fill rate. Each gets a headline figure, a monthly chart and a column
-in the table of *units*, which are the chosen organisation and its children.
+nginx collects the services' data and posts it here (shared/pages/gathering.py). Each measure gets a
+headline figure, a monthly chart and a column in the table of units.
 
 A comparison has the ``current`` and ``previous`` year's readings. A reading's ``value`` is None if
 there is no figure, and ``out_of`` is a rate's denominator. Totals run from 1 January to

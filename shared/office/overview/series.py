@@ -6,8 +6,9 @@ A *series* is stored as {_id: "year|organisation", subtree, own}, the last two b
 The *slot* "0305" is 5 March. Imported hours may be dated only by a month ("0399") or a year
 ("9999"), which sorts last because only a period that has ended contains them.
 
-A *place* is a year and an organisation's path in that year, as "2026/id/id/". Whatever is counted
-remembers its place, so that it can be subtracted there when it changes or its organisation moves.
+A *location* is a year and an organisation's path in that year, as "2026/id/id/". Whatever is
+counted remembers its location, so that it can be subtracted there when it changes or its
+organisation moves.
 """
 
 from collections import Counter

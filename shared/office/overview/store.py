@@ -1,8 +1,7 @@
 """Store a service's series (see series.py), and find places in each year's tree.
 
-A *series* holds an organisation's daily counts for one year, and a *tally* the amounts to add.
-A *place* such as "2026/id/id/" is a year (``place[:4]``) and the organisation's path in that year
-(``place[4:]``), which differs from today's if the organisation has since moved.
+A location such as "2026/id/id/" splits into its year (``[:4]``) and the organisation's path in that
+year (``[4:]``), which differs from today's if the organisation has since moved.
 """
 
 from collections import defaultdict

@@ -3,10 +3,7 @@
 Each detector takes ``lines``, the credited attendances, and ``limits``, the thresholds. Recording
 attendance afterwards is how most offices work, so no detector counts that as a sign.
 
-A *back-entry* is an attendance that staff entered afterwards. On a line, ``checked_in_by`` and
-``checked_out_by`` are methods, ``recorded_by`` is the member of staff or None, and ``at`` is when
-it was credited. ``place`` is the activity's location, and ``distance`` the phone's metres from it.
-``group_by`` skips the lines whose key is None.
+Each detector takes lines (``CreditRow``) and yields anomalies.
 
 In ``build_anomaly(kind, about, lines, **facts)``, the kind and the ``about`` tuple form the stored
 finding's id. Changing either raises findings again that were already dismissed. ``facts`` fill in

@@ -2,9 +2,6 @@
 
 A coordinator of the volunteer's organisation gets the same certificates as the volunteer would,
 with the coordinator's name on them and an entry in the volunteer's access log.
-
-A *print* is one such batch, for one or more volunteers. A *draft* is a certificate that has no
-number or signature yet.
 """
 
 from collections.abc import Sequence

@@ -1,4 +1,4 @@
-"""Read a *print*: a batch of certificates that a coordinator issued together.
+"""Read a print: a batch of certificates that a coordinator issued together.
 
 Only that coordinator may read its summary or download its PDF.
 """

@@ -21,8 +21,7 @@ text, key_id   the signed text and the id of its signing key
 superseded_at  when one of its credits was reversed, or None
 revoked        None, or {at, by, reason}
 
-A *credit* is a ledger entry (journal) that gives minutes for one attendance. Its id is "<attendance
-id>-<number>", and its reversal would take the next number.
+A credit's id is "<attendance id>-<number>", and its reversal would take the next number.
 """
 
 import hashlib

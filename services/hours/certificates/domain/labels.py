@@ -5,7 +5,7 @@ and ``PAGE_LABELS`` wins where they share a key. Some keys are built at run time
 ("stands" for valid, "superseded", "revoked", "unknown", "too_many") has a heading under its name
 and an explanation under "<name>_more". Both languages need the same keys.
 
-A *stated period* is [first, last] or empty. Each end is a day, a month or a year in ISO form, such
+A stated period is [first, last] or empty. Each end is a day, a month or a year in ISO form, such
 as ["2019", "2026-05-03"].
 """
 

@@ -13,9 +13,7 @@ A stored line:
     back_entry   whether it was back-entered with proof instead of recorded by check-in
     in_notice    whether it was still on public notice, and open to objection, when certified
 
-A *journal* is a ledger entry: a credit, or the reversal of one. Its ``day`` is not a date, but the
-shift's start on the day attended, in minutes since 1970. Its ``window`` is the part of the
-attendance that is eligible for credit, and ``checked_in_by`` is a method, not a person.
+A journal's fields are described in ledger/domain/journal_types.py.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

@@ -5,9 +5,8 @@ state the time, content and recording organisation. Under 民发〔2015〕149号
 certifies, so there is one certificate for each organisation that recorded, or now holds,
 any of the services.
 
-A *credit* is a ledger entry that gives minutes. It is *on notice* during the days in which members
-may object to it, and can be certified then unless somebody has. A *draft* is a certificate without
-a number or signature. A request's ``fingerprint`` identifies the drafts that its preview showed.
+A credit that is on public notice can be certified unless somebody has objected to it. A request's
+``fingerprint`` identifies the drafts that its preview showed.
 """
 
 from collections import defaultdict

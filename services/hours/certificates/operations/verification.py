@@ -2,8 +2,7 @@
 
 Anyone who has its number and code may verify it (order 67, article 16).
 
-A certificate is *revoked* by its issuer, and *superseded* when one of the ledger entries (journals)
-that it certifies is reversed.
+A certificate is revoked by its issuer, and superseded when a journal that it certifies is reversed.
 """
 
 import hmac

@@ -58,7 +58,7 @@ def render_certificates(
 def find_branch_id(certificates: Sequence[Certificate], context: Context) -> str:
     """Return the issuers' branch, whose letterhead is printed, or "" if they span several.
 
-    A *branch* is an organisation directly below the top one, with everything under it.
+    A branch is an organisation directly below the top one, with everything under it.
     """
     issuers = context.store.copies.organisations([row["issuer_id"] for row in certificates])
     return common_branch_id(issuer["path"] for issuer in issuers.values())

@@ -5,12 +5,6 @@ and its grace periods and be no longer than the shift.
 
 Each journal records the submitter, the approver and the proof's hash, so it can be audited on its
 own. People are identified by number, because journals are permanent and names are not.
-
-A *claim* is an attendance's time, submitted for crediting; a *journal* is a ledger entry.
-
-``activity`` is this service's replica, and ``record`` has the keys that ``attendance_fields``
-returns. A stored back-entry (``entry``) adds its submitter (``filed_by``, ``filed_number``), its
-``decision`` and its ``proof``. ``source`` looks up an organisation's hour rules.
 """
 
 from collections.abc import Collection, Mapping

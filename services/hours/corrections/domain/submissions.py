@@ -1,8 +1,4 @@
-"""Check a submission's submitter and status, and the size and type of its proof.
-
-A *submission* is a back-entry or a correction request. Its *proof* is a PDF, a photo or a written
-statement.
-"""
+"""Check a submission's submitter and status, and the size and type of its proof."""
 
 import hashlib
 from datetime import datetime

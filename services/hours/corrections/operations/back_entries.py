@@ -1,11 +1,6 @@
 """Submit, approve and reject back-entries.
 
 The approver is a second person who has reviewed the proof. Approval credits the minutes.
-
-A back-entry (补录) is an attendance that staff enter afterwards. Its ``standing`` is a uniqueness
-key of volunteer, shift and times, which prevents duplicates. A *waiver* lets a coordinator who has
-no colleague act without the second person, and ``decide_alone`` logs that. ``follow_line`` updates
-the batch to which a back-entry belongs, if any.
 """
 
 from collections.abc import Mapping, Sequence

@@ -7,17 +7,10 @@ volunteer needs an ID number waits for that.
 A batch may span several villages. If one of them has since moved to another town, the first town's
 coordinator can no longer approve, reject or reverse its lines.
 
-To *strike* a line is to reject it while approving the rest. A *waiver* lets a coordinator who has
-no colleague decide a line that would need a second person. If the hours are her own, she gives one
-reason for the whole batch.
-
-A line is a back-entry, or a stored correction request (``is_request``), which is first *checked*
-and then decided. The status "filed" means waiting.
-``OpenLine`` wraps a waiting line with its ``unmet`` conditions, any ``denial`` (the error that says
-why somebody else must decide it) and any ``waiver``.
+To strike a line is to reject it while approving the rest. A coordinator who decides her own hours
+alone gives one reason for the whole batch.
 
 ``refresh_batch`` derives the batch's status from its lines, so it comes last.
-``allow_resubmission`` frees a line's uniqueness key, so that the same hours can be submitted again.
 """
 
 from collections.abc import Collection, Sequence

@@ -1,11 +1,6 @@
 """Store the batches that organisers submit on the roster, and credit those of an office of one.
 
 The batch, its lines and a sole decision are one transaction, so a redelivery finds all or nothing.
-
-A *batch* is a set of back-entries (its *lines*) with one proof, such as a month's paper sheet. An
-*office of one* is a coordinator without a colleague who could approve it; she may approve it
-herself, in a *sole decision*.
-``standing`` is a line's uniqueness key, which prevents duplicates.
 """
 
 from collections.abc import Mapping, Sequence

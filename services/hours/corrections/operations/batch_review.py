@@ -1,8 +1,7 @@
-"""Work out which back-entries (*lines*) of a batch a coordinator can decide, and what blocks each.
+"""Work out which back-entries (lines) of a batch a coordinator can decide, and what blocks each.
 
-A line can have *unmet* conditions, such as a missing proof, which either block its approval or only
-warn. It can also need somebody else to decide it, for example because these are the coordinator's
-own hours.
+A line's unmet conditions, such as a missing proof, either block its approval or only warn. It can
+also need somebody else to decide it, for example because these are the coordinator's own hours.
 
 The second person who approves a batch approves the submitter's own line too. A line that is stored
 as a correction request (``is_request``) is checked by one person and decided by another. The status

@@ -1,13 +1,7 @@
 """The conditions of approving a back-entry or a correction request (see shared/conditions.py).
 
-Each ``…_conditions`` function yields the conditions that are *unmet*. Most block an approval, such
-as a voided activity; with ``blocks=False`` they only warn. ``kept_profile`` follows merges of
-duplicate profiles to the one that remains.
-
-A back-entry goes from "filed" to "approved". A correction request goes from "filed" through
-"checked" to "accepted". Either can be "declined". ``check`` and ``decision`` record who took those
-steps and when. An attendance's *chain* is its ledger entries (journals), of which the last is the
-current one.
+Each ``…_conditions`` function yields the conditions that are unmet. Most block an approval, such as
+a voided activity; with ``blocks=False`` they only warn.
 """
 
 from collections.abc import Iterator

@@ -2,8 +2,6 @@
 
 Background jobs delete files orphaned by an interrupted upload or a replacement, and encrypt those
 that the first release stored unencrypted.
-
-A *submission* is a back-entry or a correction request; ``repository`` says which.
 """
 
 import hashlib

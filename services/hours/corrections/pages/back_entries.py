@@ -1,9 +1,7 @@
 """Office pages to list back-entries and their batches, and to review a single back-entry.
 
-A *back-entry* is an attendance entered afterwards with proof, and a *batch* is several with one
-proof. The list has a table for each, so ``with_batches=False`` keeps a batch's lines out of the
-table of single entries. The status "filed" means undecided; the filter "waiting" narrows that to
-what the caller may decide.
+The list has a table for batches and one for single entries. The status "filed" means undecided; the
+filter "waiting" narrows that to what the caller may decide.
 """
 
 from typing import Any

@@ -1,8 +1,7 @@
 """List and read batches of back-entries.
 
-A *back-entry* is an attendance entered afterwards. A *batch* submits several (its *lines*) with
-photos of one paper sheet. A line's ``minutes`` are as submitted, and ``credited`` is what the
-ledger gave under the hour rules. ``READER`` is the role "organiser".
+A line's ``minutes`` are as submitted, and ``credited`` is what the ledger gave under the hour
+rules.
 """
 
 from collections.abc import Sequence

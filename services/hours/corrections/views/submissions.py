@@ -1,9 +1,4 @@
-"""List and read back-entries and correction requests, and the entries concerned.
-
-A *submission* is either of the two, and ``repository`` decides which. ``filed_by`` is its
-submitter: staff for a back-entry, and the volunteer herself for a request. A *journal* is a ledger
-entry.
-"""
+"""List and read back-entries and correction requests, and the entries concerned."""
 
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple

@@ -1,8 +1,8 @@
 """Work out which credits to add and reverse when a volunteer's attendances change.
 
-A *claim* is an attendance's time, submitted for crediting. Claims affect each other: a minute that
-two of them cover counts once, and a day has a limit. So ``allocate`` counts the nearby claims again
-and returns a *posting* for each whose credit must change. It reads and writes nothing.
+Claims affect each other: a minute that two of them cover counts once, and a day has a limit. So
+``allocate`` counts the nearby claims again and returns a posting for each whose credit must change.
+It reads and writes nothing.
 
 >>> from dataclasses import replace
 >>> from datetime import UTC, datetime
@@ -68,11 +68,7 @@ class Posting(NamedTuple):
 
 
 class Allocation(NamedTuple):
-    """The ledger changes for one volunteer, and the over-limit days that they affect.
-
-    A *session* is one shift on one day, however often the volunteer checked in. A *long day*
-    exceeds the daily limit, and the minutes over it are ``held`` for approval.
-    """
+    """The ledger changes for one volunteer, and the over-limit days that they affect."""
 
     postings: list[Posting]
     attendance_deltas: dict[Session, int]

@@ -3,9 +3,7 @@
 A claim belongs to the local date of its check-in. Service for all organisations counts towards the
 day's total; minutes beyond the limit of the claim's own organisation are held for approval.
 
-A *claim* is an attendance's time, submitted for crediting. With a limit of 8 hours, claims of 6 and
-4 hours make a long day with 8 hours credited and 2 held. The fields of its approval document are
-described in ledger/domain/approval_types.py.
+With a limit of 8 hours, claims of 6 and 4 hours make a long day with 8 hours credited and 2 held.
 """
 
 from collections.abc import Iterable, Mapping

@@ -3,10 +3,8 @@
 Attended 09:02–11:47 (shift 09:00–11:30), 148 minutes credited
 09:00–11:30 的场次，09:02 签到、11:47 签退，计 148 分钟
 
-The opening sentence is followed by *notes*, which are keys of ``_NOTES``. A journal (ledger entry)
-has a ``window``: the attendance clipped to the shift and its grace periods. ``overlap``, ``rest``,
-``travel`` and ``held`` are minutes, and ``short`` is a flag; the note of the same name says what
-each means. Only a back-entry has ``evidence``. Times that are integers are minutes since 1970.
+The opening sentence is followed by notes, which are keys of ``_NOTES``. The journal's fields are
+described in journal_types.py. Times that are integers are minutes since 1970.
 """
 
 from datetime import tzinfo

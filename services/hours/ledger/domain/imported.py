@@ -5,7 +5,6 @@ attendance (人次). They have no check-in, so no daily limit or objection perio
 imported row has a chain of journals numbered from 0: a credit, then perhaps its reversal.
 
 A journal has two ``lines`` that sum to 0: first the volunteer's account, then the organisation's.
-*Time credits* are a currency that hours can earn, kept in a separate ledger.
 """
 
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
@@ -141,8 +140,8 @@ def plan_import_moves(
 ) -> Iterator[ImportedJournal]:
     """Yield the reversals and new credits that move hours between merged volunteer profiles.
 
-    A row's *origin* is the profile that it was imported for. ``chains`` maps each origin to the
-    profiles that it is merged into, of which the last is the *holder*: {"a": ["b", "c"]} moves a's
+    A row's origin is the profile that it was imported for. ``chains`` maps each origin to the
+    profiles that it is merged into, of which the last is the holder: {"a": ["b", "c"]} moves a's
     hours to c, and {"a": []} moves them back.
 
     A row counts 0 minutes if the holder already has the same row, or if it is in ``own_approvals``

@@ -3,13 +3,8 @@
 An attendance's journals form a chain, numbered from 0 in their ids: credit, reversal, credit… Only
 the last can be an active (unreversed) credit, so an attendance never counts twice.
 
-A *journal* is one ledger entry, and a *claim* is an attendance's time, submitted for crediting. A
-*posting* is the change that one attendance needs. Correcting "abc-000" from 120 to 90 minutes is
-one posting with two journals: "abc-001" (-120) and "abc-002" (+90).
-
-A journal has two ``lines`` that sum to 0. The first is for "volunteer:<id>", and the second for
-"issued:<organisation id>:<month>". ``overlap`` is the minutes already credited to another
-attendance, and ``short`` means that too little of the shift was attended.
+Correcting "abc-000" from 120 to 90 minutes is one posting with two journals: "abc-001" (-120) and
+"abc-002" (+90).
 """
 
 from collections.abc import Iterable, Mapping

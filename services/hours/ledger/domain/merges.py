@@ -1,16 +1,14 @@
 """Rules for moving hours from a duplicate volunteer profile to the one that is kept, and back.
 
-A credit's *origin* is the profile that earned it, and its *holder* the profile that should have
-it now.
+A credit's origin is the profile that earned it, and its holder the profile that should have it now.
 
 A credit moves by a reversal for one profile and a new credit for the other. If its minutes stay the
 same, the new credit *continues* the old one: it inherits its public notice (the period for
 objections), objections and time credits. A credit that no profile may hold is *withheld*: it is
 reversed, and credited again once a profile may.
 
-A *journal* is a ledger entry, and a *claim* is an attendance's time, submitted for crediting. Every
-journal that a merge writes has ``merged_ids``: the profiles whose certificates stay valid. The key
-marks a merge even if its list is empty.
+Every journal that a merge writes has ``merged_ids``: the profiles whose certificates stay valid.
+The key identifies a merge even if its list is empty.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence

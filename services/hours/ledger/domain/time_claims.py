@@ -2,10 +2,9 @@
 
 Each is clipped to its shift and paired with the hour rules that apply.
 
-The clipped time is the *window*. With 15 minutes of grace before a shift from 09:00 to 11:00 and
-none after it, an attendance from 08:30 to 11:20 has the window 08:45 to 11:00. A ``void``
-attendance was struck out, and gets an empty window. ``terms`` are the rounding, break and travel
-rules, and a *journal* is a ledger entry.
+With 15 minutes of grace before a shift from 09:00 to 11:00 and none after it, an attendance from
+08:30 to 11:20 has the window 08:45 to 11:00. A ``void`` attendance was struck out, and gets an
+empty window.
 """
 
 from collections.abc import Iterable, Mapping

@@ -6,10 +6,6 @@ the balances and stores their events in the outbox.
 
 For example, a credit of two hours is one journal with two lines: +120 on ``volunteer:<id>`` and
 -120 on ``issued:<organisation id>:2026-05``. Its event is ``hours_credited``.
-
-A *claim* is an attendance's time, submitted for crediting. A *posting* is one attendance's
-reversal, new credit or both, and an *allocation* is one volunteer's postings. A *long day* exceeds
-the daily limit. A *star* is a rating reached by total hours.
 """
 
 from collections import defaultdict

@@ -1,8 +1,7 @@
 """Reverse an incorrect credit and recount any credits that overlapped it.
 
 A minute that two attendances share counts for only one. Reversing that credit gives the minute to
-the other, so one reversal can write several *journals* (ledger entries). A *waiver* lets a
-coordinator who has no colleague reverse her own hours.
+the other, so one reversal can write several journals.
 """
 
 from collections.abc import Mapping, Sequence

@@ -6,9 +6,8 @@ head and the later one retries; separate partitions avoid that.
 
 A crashed worker's lease expires, and the next worker to start takes the lowest free partition.
 
-A *block* hashes the journals that were written together and the previous block. The *head* is the
-number and digest of the last block. A *partition* is a number that gives a worker its own chain in
-each ledger: "record:0" for hours and "currency:0" for time credits.
+A *partition* is a number that gives a worker its own chain in each ledger: "record:0" for hours and
+"currency:0" for time credits.
 """
 
 from collections.abc import Mapping, Sequence

@@ -3,10 +3,8 @@
 The collection also holds the hash-chain blocks, of kind "page" (ledger/domain/blocks.py).
 The ``outbox`` of a block carries the events of its journals until they are published.
 
-A journal is one credit or reversal (ledger/domain/journal_types.py). Its ``volume`` is the UTC
-month of the check-in, such as 202605, or 0 for imported hours. The index starts with it, so queries
-name it too, and ``volume > 0`` means all attendances. A *claim* is an attendance's time, submitted
-for crediting.
+The index starts with ``volume``, so queries name it too. Imported hours have the volume 0, so
+``volume > 0`` means all attendances.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

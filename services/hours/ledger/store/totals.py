@@ -1,8 +1,7 @@
 """Sum one volunteer's journals by month, activity or recording organisation.
 
-A *journal* is a ledger entry. Its first line has the volunteer's minutes, negative for a reversal,
-so a plain sum gives the net hours. ``volume`` leads the index: it is the UTC month of the check-in
-(202605), or 0 for imported hours.
+A journal's first line has the volunteer's minutes, negative for a reversal, so a plain sum gives
+the net hours. Each query names ``volume``, which leads the index.
 """
 
 from collections.abc import Iterator

@@ -3,10 +3,8 @@
 MongoDB does the sorting, on disk if necessary, so memory holds only one volunteer's journals and
 the totals per organisation and month.
 
-A *journal* is a ledger entry whose ``lines`` sum to 0. An *account* holds a volunteer's or an
-organisation's hours. A *wallet* holds time credits, which have their own journals; a line names its
-wallet in ``purse``. Both journal collections also store the *blocks* of a hash chain, which the
-queries leave out.
+Accounts are checked against the journals of hours, and wallets against those of time credits. Both
+journal collections also store blocks, which the queries leave out.
 """
 
 from collections import defaultdict

@@ -3,8 +3,8 @@
 A balance is incremented by its error instead of overwritten, so concurrent postings are preserved.
 A head is replaced only if it has not changed since it was read.
 
-A *head* is the stored number and digest of a hash chain's last block. In a ``Difference``, ``kept``
-holds the stored totals, and ``counted`` those recomputed from the ledger's entries.
+In a ``Difference``, ``kept`` holds the stored totals, and ``counted`` those recomputed from the
+journals.
 """
 
 from collections.abc import Iterable

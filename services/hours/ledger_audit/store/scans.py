@@ -1,8 +1,8 @@
 """Scan a whole ledger and read its chain heads, for verification and repair.
 
-A ledger's collection holds its entries (*journals*) and the *blocks* that hash them, with ids such
-as "page:record:0:000000000007". A *head* is the number and digest of a chain's last block. ";"
-follows ":" in ASCII, so the range from "page:" to "page;" matches every block.
+A ledger's collection holds its journals and its blocks, whose ids look like
+"page:record:0:000000000007". ";" follows ":" in ASCII, so the range from "page:" to "page;" matches
+every block.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence

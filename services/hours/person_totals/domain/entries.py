@@ -1,7 +1,7 @@
 """Sum a period from a volunteer's entries in the running counts (statistics/domain/counts.py).
 
-The running counts hold, for each volunteer, year and host organisation, amounts under keys of the
-form "name|slot|thing". Three kinds of these *entries* matter here:
+The running counts (statistics/domain/counts.py) hold amounts under keys of the form
+"name|slot|thing". Three kinds of these entries matter here:
 
 - Name "attendances": the thing is "<shift id>:<start>", and the amount is credits minus reversals.
 - Name ``DATED``, slot "minutes" or "back_minutes": the thing is the shift's start.

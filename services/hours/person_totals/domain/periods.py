@@ -1,4 +1,4 @@
-"""Parse and divide the period of the table of hours by person, which URLs name by a *key*.
+"""Parse and divide the period of the table of hours by person, which URLs name by a key.
 
 A key is "2026-12", "2026-Q4", "2026-H2", "2026" or "2026-11-26_2026-12-25".
 """

@@ -1,9 +1,9 @@
 """Find each organisation's village and unit, for the table of hours by person.
 
-The *root* is the organisation whose table it is. Its *units* are its direct children and itself. In
-a county's table, a grid at "/county/town/village/grid/" has the unit "town" and the village
-"village". ``year_path`` is an organisation's path at the end of the table's year, which differs
-from today's if it has moved since.
+The root is the organisation whose table it is. In a county's table, a grid at
+"/county/town/village/grid/" has the unit "town" and the village "village". ``year_path`` is an
+organisation's path at the end of the table's year, which differs from today's if it has moved
+since.
 """
 
 from collections.abc import Iterable, Mapping

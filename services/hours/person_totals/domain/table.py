@@ -1,8 +1,6 @@
 """Build the rows, groups and total of the table of hours by person, in whole minutes.
 
-The *scope* "hosted" counts service at the organisation's activities, and "members" counts its
-volunteers' service anywhere. A *guest* served there but belongs to an organisation outside the
-table. ``year_minutes`` run from 1 January to the period's last day.
+``year_minutes`` run from 1 January to the period's last day.
 """
 
 from collections.abc import Collection, Mapping, Sequence

@@ -1,7 +1,7 @@
 """Print or download the table of hours by person, or attach it to a return.
 
-A *paper* is the table with its title, notes and signature lines. A *return* (报送) is an office's
-answer to a notice from above. To *carry* the workbook there is to embed it in a form on this page.
+A return (报送) is an office's answer to a notice from above. To carry the workbook there is to
+embed it in a form on this page.
 """
 
 from collections.abc import Sequence

@@ -1,7 +1,6 @@
 """Build the table of hours by person as the first section of Hours › Totals.
 
-It shows one page of the *paper*, the table as worded for printing (person_totals/views/papers.py).
-On screen, coordinators see all their own volunteers by name.
+It shows one page of the paper. On screen, coordinators see all their own volunteers by name.
 """
 
 from collections.abc import Sequence

@@ -1,9 +1,7 @@
 """Turn the tables of hours by person into *papers* for the page, the printout and the workbook.
 
-A paper is a table in the caller's language, with its title, notes and signature lines. Each line
-ends in three figures: times served, hours in the period, and hours in the *year so far* (from 1
-January to the period's end). A *unit* is an organisation directly below the chosen one, or that
-one's own share.
+Each line ends in three figures: times served, hours in the period, and hours from 1 January to the
+period's end.
 """
 
 from collections.abc import Iterator, Sequence

@@ -1,11 +1,8 @@
 """Read the table of hours by person for an organisation and each of its units.
 
-Call ``choose_table`` and then ``read_tables``, which reads one snapshot. The *scope* decides whose
+Call ``choose_table`` and then ``read_tables``, which reads one snapshot. The scope decides whose
 hours count. Say that a volunteer of village A serves at an activity of village B. In their town's
 tables, those hours appear under B with the scope "hosted", and under A with "members".
-
-A *unit* is an organisation directly below the chosen one, or that one's own share. The *running
-counts* are stored sums of the ledger (statistics/domain/counts.py).
 """
 
 from collections import defaultdict

@@ -1,8 +1,6 @@
 """Write papers as an Excel workbook that prints on A4 as it is.
 
 Hours are exact numbers shown with one decimal, so a sum in Excel equals the total.
-
-A *paper* is a table of hours by person with its title, notes and signature lines (papers.py).
 """
 
 from __future__ import annotations

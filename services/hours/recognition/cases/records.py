@@ -3,14 +3,9 @@
 A record made in error is revoked, not deleted.
 
 A training record is either entered by staff or created by passing a course, in which case its
-``by`` is "". A course's record has *lapsed* if the attendance no longer suffices to pass. That
+``by`` is "". A course's record has lapsed if the attendance no longer suffices to pass. That
 counts as revoked, with an empty ``revoked.by``, and the office cannot reinstate it. The stored
 status "stands" means valid.
-
-Both are *case types*, from which shared/cases builds the routes and pages. Its hooks edit
-``change.record``, which is then saved; ``change.values`` is the validated input. A transition's
-``barred`` refuses the person in that field. ``by=SYSTEM`` skips the permission checks. ``unit`` is
-the name of the awarding body or the training's provider.
 """
 
 from collections.abc import Callable, Mapping, Sequence

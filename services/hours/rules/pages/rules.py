@@ -1,10 +1,8 @@
 """Office pages to view hour rules, and to propose, confirm or withdraw a change.
 
 A stored change (``row``) has ``values`` by rule key, where None returns a rule to its inherited
-value. ``by`` is its author, ``path`` its organisation's path and ``from`` its first day as an ISO
-date. ``taken_back`` is set once it is withdrawn. A second coordinator must confirm it before that
-day, unless the author has no colleague (``is_alone``). The *example* shows what a sample attendance
-would earn under the rules.
+value. A second coordinator must confirm it before its first day (``from``), unless the author
+(``by``) has no colleague. ``taken_back`` is set once it is withdrawn.
 """
 
 from datetime import date, timedelta

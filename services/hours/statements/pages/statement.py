@@ -3,9 +3,9 @@
 "My hours" (/hours) also shows each entry's history. Coordinators see the statement at
 /hours/people/<volunteer>.
 
-A *statement* lists a volunteer's ledger entries (journals): credits and their reversals. Imported
-hours are listed apart, and paged by ``?imported=``. ``holds`` are notices about hours that are not
-credited yet, such as those that wait for an ID number; ``can_release`` adds a link to resolve each.
+Imported hours are listed apart, and paged by ``?imported=``. ``holds`` are notices about hours that
+are not credited yet, such as those that wait for an ID number; ``can_release`` adds a link to
+resolve each.
 """
 
 from dataclasses import dataclass
@@ -46,7 +46,7 @@ class Summary:
     ``totals`` describe the parts of the balance, and ``earlier`` and ``later`` page the chart.
 
     ``credits`` is her balance of time credits, the currency for rewards, in minutes.
-    ``frozen_reason`` is set while she may not spend them. A *long day* exceeded the daily limit.
+    ``frozen_reason`` is set while she may not spend them.
     """
 
     organisation: str

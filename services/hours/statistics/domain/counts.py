@@ -1,13 +1,13 @@
 """Work out what ledger entries (journals) add to the running totals that statistics read.
 
-The totals are *series*, one per organisation and year (shared/office/overview/series.py). Minutes
-can simply be added to them, but a volunteer who serves twice is still one volunteer. So journals
-are first summed by *subject*: one year of a volunteer, an activity or an organisation, such as
-"2026|volunteer|<id>".
+The totals are series (shared/office/overview/series.py). Minutes can simply be added to them, but a
+volunteer who serves twice is still one volunteer. So journals are first summed by *subject*: one
+year of a volunteer, an activity or an organisation, such as "2026|volunteer|<id>". These sums are
+the *running counts*.
 
-A subject holds net amounts by *place* (the year and the host's path, "2026/county/town/") and by
-*entry*, a key of the form "name|slot|thing". The *slot* is a month ("00" for none) and, except for
-imported hours, the activity kind in hexadecimal. An entry without a *thing* is summed. One with a
+A subject holds net amounts by location (the year and the host's path, "2026/county/town/") and by
+*entry*, a key of the form "name|slot|thing". The slot is a month ("00" for none) and, except for
+imported hours, the activity kind in hexadecimal. An entry without a thing is summed. One with a
 thing counts once in each series in which its net amount is positive.
 
 For example, a credit of 120 minutes in March adds, among others:
@@ -149,7 +149,7 @@ def _add(amounts: Amounts, place: str, entry: str, amount: int) -> None:
 def tally_changes(changes: Iterable[tuple[Amounts, Amounts]]) -> Tally:
     """Return what the series gain when subjects go from their old to their new amounts.
 
-    The result is keyed by (target, name, slot). A *target* is a series' id with "subtree" or "own".
+    The result is keyed by (target, name, slot). A target is a series' id with "subtree" or "own".
     A place counts in the subtree of every organisation on its path, and in the host's own share.
     """
     tally = Tally()

@@ -4,11 +4,6 @@ counted_subjects   _id (see domain/counts.py), amounts, places (their keys), and
 counted_blocks     _id = a chain; number, its last block that is in the subjects and the series
 
 A reader adds the few blocks that are not counted yet, so the figures are always the ledger's.
-
-A *block* is a group of ledger entries (journals) written together, numbered within its *chain*. A
-*subject* holds one year's sums for a volunteer, an activity or an organisation, by *place*: the
-year and the host's path, such as "2026/county/town/". The *series* are the totals by organisation
-and year that are derived from the subjects.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence

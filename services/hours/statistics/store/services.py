@@ -1,8 +1,4 @@
-"""Journal queries for evaluations and exports.
-
-A *journal* is a ledger entry: a credit or its reversal. Its ``volume`` is the UTC month of the
-check-in, such as 202605, with which the ledger's index starts.
-"""
+"""Journal queries for evaluations and exports."""
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta

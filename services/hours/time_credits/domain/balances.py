@@ -1,11 +1,6 @@
 """Compute the effect of journals on wallet balances, and validate debits.
 
-A *journal* moves time credits between wallets; each of its lines names one in ``purse``. A
-*minting* wallet issues an organisation's credits, so its balance is negative. A *carry* imports the
-balance of an earlier time bank.
-
-*Time credits* are a currency that hours earn, counted in minutes. ``wallets`` holds the stored
-wallets by name; one that is missing has a balance of 0.
+``wallets`` holds the stored wallets by name; one that is missing has a balance of 0.
 """
 
 from collections import defaultdict

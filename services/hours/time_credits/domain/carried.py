@@ -4,9 +4,8 @@ One volunteer's balance in one import has a chain of journals, numbered from 0: 
 perhaps its reversal, and a new carry if a merge had only withheld it. They are posted to the wallet
 of the profile that the import named, from which a merge passes them on.
 
-A *journal* is an entry in the time-credit ledger, and a *carry* is one that adds such a balance. To
-*withhold* a balance is to reverse it while a profile merge lasts. Reversing the import itself is
-marked ``is_final``, and nothing brings that balance back.
+A balance is withheld, that is reversed, while a profile merge lasts. The reversal of the import
+itself has ``is_final``, and nothing brings that balance back.
 
 A journal's ``lines`` each add minutes to the wallet named in ``purse``, and sum to zero. Its
 ``carried["key"]`` is a fingerprint of the old account, the same for any profile and any file.

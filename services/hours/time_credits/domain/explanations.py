@@ -1,8 +1,7 @@
 """Describe a time-credit journal for the wallet's owner.
 
-A *journal* moves time credits between wallets. The tables below are keyed by its kind and by
-whether this wallet gains: ("transfer", False) is the sender's text, and ("transfer", True) the
-recipient's. A *carry* imports the balance of an earlier time bank.
+The tables below are keyed by a journal's kind and by whether this wallet gains: ("transfer", False)
+is the sender's text, and ("transfer", True) the recipient's.
 
 Each of a journal's ``lines`` names a wallet in ``purse``. ``localise`` translates texts that the
 system itself stored, and leaves a user's text as it is.

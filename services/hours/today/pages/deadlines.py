@@ -4,9 +4,8 @@ A task is worded for the caller. For example, a coordinator who may approve a ba
 "Back-entry for 王芳 on 4 May" with a Review button. The coordinator who submitted it sees "Approve
 the back-entry: Story time" and "Waiting for a colleague", without the name or a button.
 
-A *back-entry* records hours after the event; a *batch* is a sheet of them. A correction is first
-checked by an organiser (CHECK) and then decided by a coordinator (DECIDE). LONG_DAY concerns the
-minutes above the daily limit, which are ``held`` until approved.
+A correction is first checked by an organiser (CHECK) and then decided by a coordinator (DECIDE).
+LONG_DAY concerns the minutes above the daily limit.
 
 In a ``Deadline``, ``record`` is the pending document and ``about`` its id. ``turn`` is the role
 that must act, and ``person_id`` the person in charge, if any.
