@@ -1,12 +1,12 @@
 """Convert attendance to credited minutes, for the ledger and for previews of what it will credit.
 
-A *claim* is one attendance, from check-in to check-out. Its *window* is the part of that time which
-counts for its shift. A *session* is one day of one shift, and may have several claims. Times are
+A *stint* is one attendance, from check-in to check-out. Its *window* is the part of that time which
+counts for its shift. A *session* is one day of one shift, and may have several stints. Times are
 whole minutes since 1970.
 
-Where claims overlap, the earlier check-in gets the minutes: windows of 9:00-11:00 and 10:00-12:00
+Where stints overlap, the earlier check-in gets the minutes: windows of 9:00-11:00 and 10:00-12:00
 count 120 and 60. So no minute counts twice, and the result does not depend on the order of arrival.
-A claim too short for its shift takes nothing from others. The daily limit is also applied in
+A stint too short for its shift takes nothing from others. The daily limit is also applied in
 check-in order.
 
 The ledger and the registers also share the rule for attendances among imported hours.
@@ -79,7 +79,7 @@ class Terms(NamedTuple):
         return minutes - minutes % self.step, rest
 
     def to_snapshot(self, present: int) -> TermsSnapshot:
-        """Return the settings relevant to a claim of ``present`` minutes, for its journal."""
+        """Return the settings relevant to a stint of ``present`` minutes, for its journal."""
         snapshot: TermsSnapshot = {"step": self.step}
         if self.nearest:
             snapshot["nearest"] = True
@@ -103,11 +103,11 @@ class Terms(NamedTuple):
 
 
 class Count(NamedTuple):
-    """A claim's credited minutes and the adjustments that led to them."""
+    """A stint's credited minutes and the adjustments that led to them."""
 
     minutes: int
     overlap: int = 0
-    """Minutes of the window already credited to an earlier claim."""
+    """Minutes of the window already credited to an earlier stint."""
     short: bool = False
     """Whether attendance was below the required share of the shift."""
     rest: int = 0
@@ -121,29 +121,29 @@ class Count(NamedTuple):
 
 
 class Countable(Protocol):
-    """A claim: an attendance whose window from ``start`` to ``end`` is clipped to its shift."""
+    """A stint: an attendance whose window from ``start`` to ``end`` is clipped to its shift."""
 
     attendance_id: str
     check_in: int
     start: int
     end: int
     void: bool
-    needed: int  # the minutes that the session's claims must reach together to count at all
+    needed: int  # the minutes that the session's stints must reach together to count at all
     terms: Terms
 
     @property
     def session(self) -> Hashable: ...
 
 
-ClaimT = TypeVar("ClaimT", bound=Countable, contravariant=True)
+StintT = TypeVar("StintT", bound=Countable, contravariant=True)
 
 
-class Limits(Protocol[ClaimT]):
+class Limits(Protocol[StintT]):
     """One volunteer's daily limits."""
 
-    def day_of(self, claim: ClaimT) -> date: ...
+    def day_of(self, stint: StintT) -> date: ...
 
-    def limit_of(self, claim: ClaimT, day: date) -> int: ...
+    def limit_of(self, stint: StintT, day: date) -> int: ...
 
 
 def clip_window(check_in: int, check_out: int, opens: int, closes: int) -> tuple[int, int]:
@@ -162,50 +162,50 @@ def session_start(check_in: int, shift_start: int) -> int:
     return shift_start + (check_in - shift_start + _SESSION_LEAD_MINUTES) // DAY * DAY
 
 
-def count_all(claims: Iterable[ClaimT], days: Limits[ClaimT]) -> dict[str, Count]:
-    """Return each claim's count by attendance id."""
-    ordered = sorted(claims, key=lambda claim: (claim.check_in, claim.attendance_id))
+def count_all(stints: Iterable[StintT], days: Limits[StintT]) -> dict[str, Count]:
+    """Return each stint's count by attendance id."""
+    ordered = sorted(stints, key=lambda stint: (stint.check_in, stint.attendance_id))
     present = _minutes_by_session(ordered)
     covered: list[tuple[int, int]] = []
     travelled: set[Hashable] = set()
     used: dict[date, int] = {}
     counts = {}
-    for claim in ordered:
-        if claim.void or claim.end <= claim.start:
-            # A voided claim or an empty window earns nothing and blocks no other claim's minutes.
-            counts[claim.attendance_id] = Count(0, short=_is_too_short(claim, present))
-        elif _is_too_short(claim, present):
-            counts[claim.attendance_id] = Count(0, short=True)
+    for stint in ordered:
+        if stint.void or stint.end <= stint.start:
+            # A voided stint or an empty window earns nothing and blocks no other stint's minutes.
+            counts[stint.attendance_id] = Count(0, short=_is_too_short(stint, present))
+        elif _is_too_short(stint, present):
+            counts[stint.attendance_id] = Count(0, short=True)
         else:
-            overlap = _merge_window(covered, claim.start, claim.end)
-            count = count_one(claim, overlap, travelled=claim.session in travelled)
+            overlap = _merge_window(covered, stint.start, stint.end)
+            count = count_one(stint, overlap, travelled=stint.session in travelled)
             if count.travel:
-                travelled.add(claim.session)
-            counts[claim.attendance_id] = _apply_daily_limit(claim, count, used, days)
+                travelled.add(stint.session)
+            counts[stint.attendance_id] = _apply_daily_limit(stint, count, used, days)
     return counts
 
 
-def count_one(claim: Countable, overlap: int, *, travelled: bool) -> Count:
-    """Count one claim, ignoring the daily limit.
+def count_one(stint: Countable, overlap: int, *, travelled: bool) -> Count:
+    """Count one stint, ignoring the daily limit.
 
-    ``overlap`` is the minutes already credited to other claims; ``travelled`` is whether travel
+    ``overlap`` is the minutes already credited to other stints; ``travelled`` is whether travel
     time for this shift has already been added.
     """
-    minutes, rest = claim.terms.credited_minutes(claim.end - claim.start - overlap)
-    travel = claim.terms.travel if minutes and not travelled else 0
+    minutes, rest = stint.terms.credited_minutes(stint.end - stint.start - overlap)
+    travel = stint.terms.travel if minutes and not travelled else 0
     return Count(minutes + travel, overlap, False, rest, travel)
 
 
 def _apply_daily_limit(
-    claim: ClaimT, count: Count, used: dict[date, int], days: Limits[ClaimT]
+    stint: StintT, count: Count, used: dict[date, int], days: Limits[StintT]
 ) -> Count:
     """Return the count with any minutes over the daily limit held for approval.
 
     ``used`` has the minutes credited so far by day, and is updated. Travel counts towards the
-    limit, and the whole claim belongs to one day even if it passes midnight.
+    limit, and the whole stint belongs to one day even if it passes midnight.
     """
-    day = days.day_of(claim)
-    limit = days.limit_of(claim, day)
+    day = days.day_of(stint)
+    limit = days.limit_of(stint, day)
     before = used.get(day, 0)
     counts = max(0, min(count.minutes, limit - before))
     used[day] = before + counts
@@ -214,18 +214,18 @@ def _apply_daily_limit(
     return count._replace(minutes=counts, held=count.minutes - counts, limit=limit)
 
 
-def _minutes_by_session(claims: Sequence[Countable]) -> dict[Hashable, int]:
+def _minutes_by_session(stints: Sequence[Countable]) -> dict[Hashable, int]:
     """Return the minutes attended per session."""
     minutes_by_session: dict[Hashable, int] = {}
-    for claim in claims:
-        minutes_by_session[claim.session] = (
-            minutes_by_session.get(claim.session, 0) + claim.end - claim.start
+    for stint in stints:
+        minutes_by_session[stint.session] = (
+            minutes_by_session.get(stint.session, 0) + stint.end - stint.start
         )
     return minutes_by_session
 
 
-def _is_too_short(claim: Countable, present: dict[Hashable, int]) -> bool:
-    return not claim.void and present[claim.session] < claim.needed
+def _is_too_short(stint: Countable, present: dict[Hashable, int]) -> bool:
+    return not stint.void and present[stint.session] < stint.needed
 
 
 def _merge_window(covered: list[tuple[int, int]], start: int, end: int) -> int:

@@ -1,7 +1,7 @@
 """The hours service: volunteer hours, time credits, certificates and rewards.
 
 To follow a check-out, read ``consumers.py``, then ``crediting``, then ``ledger``. The ``ledger``
-package defines the terms that most features use: claim, journal, block and volume. *Order 67*
+package defines the terms that most features use: stint, journal, block and volume. *Order 67*
 is China's regulation on volunteer service records and certificates.
 
 Crediting hours:

@@ -31,7 +31,7 @@ KEPT = {  # released exports, stored texts and search synonyms
     "shared/language/stored_texts.py": "资料合并",
     "shared/office/menu_search.py": "排班表 重复资料",
 }
-# The one class that each word names. Any other needs a qualified name, such as ``TimeClaim``.
+# The one class that each word names. Any other needs a qualified name, such as ``TableChoice``.
 RESERVED = {
     "Choice": [],  # no record of the domain has this name
     "Claim": ["services/volunteers/claims/domain.py"],

@@ -18,7 +18,7 @@ from deploy.local.keys import token_pair
 from services.hours import wsgi
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import build_credit, minutes_of
-from services.hours.ledger.domain.time_claims import build_claim
+from services.hours.ledger.domain.stints import build_stint
 from services.hours.person_totals.views.labels import format_hours
 from services.hours.rules.domain.values import Rules
 from services.hours.statistics.store.counts import LedgerCounts
@@ -95,8 +95,8 @@ def list_credits(number: int, chance: Random) -> Iterator[Journal]:
         place = {"organisation_id": _id_of(host), "organisation_path": host}
         volunteer_id = id_from("person", str(number))
         data = attendance(name=f"{number}:{turn}", day=day, volunteer_id=volunteer_id, **place)
-        claim = build_claim(data, Rules(), ZONE)
-        yield build_credit(claim, Count(chance.randrange(30, 150)), 0, at("12:00", day))
+        stint = build_stint(data, Rules(), ZONE)
+        yield build_credit(stint, Count(chance.randrange(30, 150)), 0, at("12:00", day))
 
 
 def plant_ledger(database: Db, count: int) -> Counter[str]:

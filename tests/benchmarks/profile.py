@@ -53,9 +53,9 @@ PARTS = {
     },
     "credit": {
         "find_event_error": "contract",
-        "build_claim": "claims",
-        "newer_claims": "overlaps",
-        "interacting_claims": "overlaps",
+        "build_stint": "claims",
+        "newer_stints": "overlaps",
+        "interacting_stints": "overlaps",
         "allocate_all": "allocation",
         "explain_in_all_languages": "explanation",
         "_build_posting": "journals",

@@ -28,7 +28,7 @@ from services.activities.settings import ActivitySettings
 from services.hours import wsgi as hours_wsgi
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import build_credit, minutes_of, parse_account_id
-from services.hours.ledger.domain.time_claims import build_claim
+from services.hours.ledger.domain.stints import build_stint
 from services.hours.rules.domain.values import Rules
 from services.hours.statistics.store.counts import LedgerCounts
 from services.hours.store import Store
@@ -128,8 +128,8 @@ def _list_credits(
             free = free or chance.sample(volunteer_ids, len(volunteer_ids))
             key = free.pop()
             data = attendance(name=f"{key}:{shift}", day=day, volunteer_id=key, **place)
-            claim = build_claim(data, Rules(), ZONE)
-            yield build_credit(claim, Count(chance.randrange(100, 140)), 0, at("12:00", day))
+            stint = build_stint(data, Rules(), ZONE)
+            yield build_credit(stint, Count(chance.randrange(100, 140)), 0, at("12:00", day))
 
 
 def open_clients(uri: str, path: str) -> dict[str, FlaskClient]:

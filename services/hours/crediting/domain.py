@@ -1,4 +1,4 @@
-"""Compare incoming claims with existing journals to find duplicates, overlaps and corrections.
+"""Compare incoming stints with existing journals to find duplicates, overlaps and corrections.
 
 Say that the ledger has revision 1 of attendance A, from 09:00 to 11:00:
 
@@ -19,11 +19,11 @@ from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journal_types import Journal, Window
 from services.hours.ledger.domain.journals import entry_number
 from services.hours.ledger.domain.merges import origin_of
-from services.hours.ledger.domain.time_claims import Impossible, TimeClaim
+from services.hours.ledger.domain.stints import Impossible, Stint
 
 
-def newer_claims(claims: Sequence[TimeClaim], journals: Iterable[Journal]) -> list[TimeClaim]:
-    """Return the claims whose revision is newer than any in ``journals``.
+def newer_stints(stints: Sequence[Stint], journals: Iterable[Journal]) -> list[Stint]:
+    """Return the stints whose revision is newer than any in ``journals``.
 
     Raises Impossible if an attendance names a different volunteer, which is a publisher bug.
     """
@@ -34,19 +34,19 @@ def newer_claims(claims: Sequence[TimeClaim], journals: Iterable[Journal]) -> li
         revisions[key] = max(revisions.get(key, -1), journal["attendance_revision"])
         owner[key] = origin_of(journal)
     if not revisions:
-        return list(claims)
-    for claim in claims:
-        if claim.attendance_id in owner and owner[claim.attendance_id] != origin_of(claim.record):
-            raise Impossible(f"attendance {claim.attendance_id} is another volunteer's")
-    return [claim for claim in claims if claim.revision > revisions.get(claim.attendance_id, -1)]
+        return list(stints)
+    for stint in stints:
+        if stint.attendance_id in owner and owner[stint.attendance_id] != origin_of(stint.record):
+            raise Impossible(f"attendance {stint.attendance_id} is another volunteer's")
+    return [stint for stint in stints if stint.revision > revisions.get(stint.attendance_id, -1)]
 
 
-def interacting_claims(
-    claims: Sequence[TimeClaim], journals: Iterable[Journal], days: DailyLimits
-) -> list[TimeClaim]:
-    """Return all claims of each volunteer whose new claims interact with ``journals``.
+def interacting_stints(
+    stints: Sequence[Stint], journals: Iterable[Journal], days: DailyLimits
+) -> list[Stint]:
+    """Return all stints of each volunteer whose new stints interact with ``journals``.
 
-    A claim interacts with a journal if it overlaps it, shares its shift, corrects it, or may exceed
+    A stint interacts with a journal if it overlaps it, shares its shift, corrects it, or may exceed
     the daily limit together with it.
     """
     by_person: defaultdict[str, list[Journal]] = defaultdict(list)
@@ -54,39 +54,39 @@ def interacting_claims(
         by_person[journal["volunteer_id"]].append(journal)
     if not by_person:
         return []
-    claims_by_person: defaultdict[str, list[TimeClaim]] = defaultdict(list)
-    for claim in claims:
-        if claim.volunteer_id in by_person:
-            claims_by_person[claim.volunteer_id].append(claim)
+    stints_by_person: defaultdict[str, list[Stint]] = defaultdict(list)
+    for stint in stints:
+        if stint.volunteer_id in by_person:
+            stints_by_person[stint.volunteer_id].append(stint)
     return [
-        claim
-        for person, own_claims in claims_by_person.items()
-        for claim in own_claims
-        if _may_exceed_daily_limit(own_claims, by_person[person], days)
+        stint
+        for person, own_stints in stints_by_person.items()
+        for stint in own_stints
+        if _may_exceed_daily_limit(own_stints, by_person[person], days)
         or any(
-            _interacts(own_claim, other) for own_claim in own_claims for other in by_person[person]
+            _interacts(own_stint, other) for own_stint in own_stints for other in by_person[person]
         )
     ]
 
 
-def _interacts(claim: TimeClaim, journal: Journal) -> bool:
+def _interacts(stint: Stint, journal: Journal) -> bool:
     if (
-        claim.attendance_id == journal["attendance_id"]
-        or claim.session.shift_id == journal["shift_id"]
+        stint.attendance_id == journal["attendance_id"]
+        or stint.session.shift_id == journal["shift_id"]
     ):
         return True
-    claim_window = claim.record["window"]
+    stint_window = stint.record["window"]
     journal_window = journal["window"]
     return bool(
-        claim_window["start"] < journal_window["end"]
-        and journal_window["start"] < claim_window["end"]
+        stint_window["start"] < journal_window["end"]
+        and journal_window["start"] < stint_window["end"]
     )
 
 
 def _may_exceed_daily_limit(
-    claims: Sequence[TimeClaim], journals: Iterable[Journal], days: DailyLimits
+    stints: Sequence[Stint], journals: Iterable[Journal], days: DailyLimits
 ) -> bool:
-    """Return whether the claims and journals together may exceed a daily limit.
+    """Return whether the stints and journals together may exceed a daily limit.
 
     ``may_pass(minutes, number of attendances)`` asks whether these could exceed the lowest limit,
     allowing for rounding and travel time. A wrong True only costs the caller more reads, whereas a
@@ -97,7 +97,7 @@ def _may_exceed_daily_limit(
         (journal["attendance_id"], *journal["window"].values()): journal for journal in journals
     }
     lengths = [_window_minutes(journal["window"]) for journal in others.values()]
-    lengths += [claim.end - claim.start for claim in claims]
+    lengths += [stint.end - stint.start for stint in stints]
     if not days.source.may_pass(sum(lengths), len(lengths)):
         return False
     lengths_by_day: defaultdict[date, list[int]] = defaultdict(list)
@@ -105,11 +105,11 @@ def _may_exceed_daily_limit(
         lengths_by_day[days.day_at(journal["check_in_at"])].append(
             _window_minutes(journal["window"])
         )
-    for claim in claims:
-        lengths_by_day[days.day_of(claim)].append(claim.end - claim.start)
+    for stint in stints:
+        lengths_by_day[days.day_of(stint)].append(stint.end - stint.start)
     return any(
         days.source.may_pass(sum(lengths_by_day[day]), len(lengths_by_day[day]))
-        for day in {days.day_of(claim) for claim in claims}
+        for day in {days.day_of(stint) for stint in stints}
     )
 
 

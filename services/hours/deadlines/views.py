@@ -99,7 +99,7 @@ def _batch_row(batch: Mapping[str, Any]) -> dict[str, Any]:
 def _long_day_row(row: Mapping[str, Any]) -> dict[str, Any]:
     """Describe an extra-hours approval by its first activity and the approving organisation."""
     path: str = row["path"]
-    title = next((claim["activity_title"] for claim in row["claims"]), "")
+    title = next((stint["activity_title"] for stint in row["claims"]), "")
     organisation_id = path.strip("/").split("/")[-1]
     return {**row, "title": title, "organisation_id": organisation_id, "organisation_path": path}
 

@@ -22,9 +22,9 @@ from services.hours.extra_hours.domain import (
 from services.hours.ledger.domain.allocation import REACH
 from services.hours.ledger.domain.approval_types import Approval, ApprovalDecision
 from services.hours.ledger.domain.daily_limits import DailyLimits
-from services.hours.ledger.domain.journals import unreversed_claims
+from services.hours.ledger.domain.journals import unreversed_stints
 from services.hours.ledger.domain.refusals import OwnHours
-from services.hours.ledger.domain.time_claims import TimeClaim
+from services.hours.ledger.domain.stints import Stint
 from services.hours.ledger.domain.witnesses import Approver, People, is_own_approval
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
 from services.hours.ledger.store.approvals import approver_paths, day_key
@@ -101,9 +101,9 @@ def decide_long_day(
         entry = _recount_day(volunteer_id, day, decision.reason, context, session)
         post_journals([entry], context=context, session=session, at=at)
         # The day goes on to the next stage only if this one approved its maximum and more is held.
-        claimed_minutes = row["minutes"] + row["held"]
+        served_minutes = row["minutes"] + row["held"]
         return context.store.approvals.set_pending(
-            key, _get_ceiling(row) <= limit < claimed_minutes, session
+            key, _get_ceiling(row) <= limit < served_minutes, session
         )
 
     return context.store.transaction(write)
@@ -210,10 +210,10 @@ def _recount_day(
     *,
     with_credited: bool = False,
 ) -> Entry:
-    """Reallocate the day's held claims under a new limit, or all of them if it may be lower.
+    """Reallocate the day's held stints under a new limit, or all of them if it may be lower.
 
-    A claim can affect others up to REACH minutes away, which depend
-    on their own neighbours, so twice that margin is loaded. No claim is added or removed, so the
+    A stint can affect others up to REACH minutes away, which depend
+    on their own neighbours, so twice that margin is loaded. No stint is added or removed, so the
     changes passed to ``allocate_all`` are empty.
     """
     days = DailyLimits(context.store.rules.book(), context.zone)
@@ -222,17 +222,15 @@ def _recount_day(
     first = midnight - reach
     last = midnight + timedelta(days=1) + reach
     journals = context.store.journals.list_between([volunteer_id], first, last, session)
-    claims: dict[str, TimeClaim] = {
-        claim.attendance_id: claim for claim in unreversed_claims(journals)
-    }
+    stints: dict[str, Stint] = {stint.attendance_id: stint for stint in unreversed_stints(journals)}
     recount_ids = {
         key
-        for key, claim in claims.items()
-        if (with_credited or claim.count.held) and days.day_of(claim) == day
+        for key, stint in stints.items()
+        if (with_credited or stint.count.held) and days.day_of(stint) == day
     }
     allocations = allocate_all(
         {volunteer_id: {}},
-        {volunteer_id: claims},
+        {volunteer_id: stints},
         days,
         recount_ids=recount_ids,
         store=context.store,

@@ -2,7 +2,7 @@
 
 - An *attendance* is one check-in to check-out. Its *host* is the organisation of the activity, and
   a *witness* is a member of staff who recorded it.
-- A *claim* (shared/hour_counting.py) is an attendance's time with the rules that apply to it.
+- A *stint* (shared/hour_counting.py) is an attendance's time with the rules that apply to it.
 - A *journal* is one ledger entry: a *credit* of minutes, or its reversal.
 - A *posting* is the reversal, new credit or both that one attendance needs. An *allocation* is all
   the postings for one volunteer.

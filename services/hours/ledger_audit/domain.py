@@ -102,7 +102,7 @@ class LedgerVerifier:
     ) -> None:
         self._expected = expected
         self._seen: set[tuple[str, int]] = set()
-        # The digests of journals that no block has claimed yet, by id.
+        # The digests of journals that no block has covered yet, by id.
         self._loose: dict[str, bytes] = {}
         # Blocks of which some journals had not been read when they arrived.
         self._waiting: list[Block] = []

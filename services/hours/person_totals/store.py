@@ -134,8 +134,8 @@ class PersonTotals:
         filed["shift_start"] = {"$gte": start, "$lt": end}
         length = {"startDate": "$check_in_at", "endDate": "$check_out_at", "unit": "minute"}
         long_days = {"waiting": True, "date": {"$gte": str(days.first), "$lte": str(days.last)}}
-        claims = selection.query("claims." if selection.is_of_hosts else "")
-        extra: list[Document] = [{"$match": long_days}, {"$unwind": "$claims"}, {"$match": claims}]
+        stints = selection.query("claims." if selection.is_of_hosts else "")
+        extra: list[Document] = [{"$match": long_days}, {"$unwind": "$claims"}, {"$match": stints}]
         back_entries = [{"$match": filed}, {"$project": {"filed": {"$dateDiff": length}}}]
         over_limit = [*extra, {"$project": {"minutes": "$claims.held"}}]
         stages: list[Document] = [

@@ -36,8 +36,8 @@ from services.hours.ledger.domain.imported import (
     imported_minutes,
 )
 from services.hours.ledger.domain.journal_types import Journal
-from services.hours.ledger.domain.journals import claim_from_journal, minutes_of, unreversed_claims
-from services.hours.ledger.domain.time_claims import TimeClaim, group_claims
+from services.hours.ledger.domain.journals import minutes_of, stint_from_journal, unreversed_stints
+from services.hours.ledger.domain.stints import Stint, group_stints
 from services.hours.ledger.domain.witnesses import (
     ApprovedRecord,
     People,
@@ -167,7 +167,7 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
 
     _hold_withheld(moves, people, context, session)
     changes = _build_changes(moves)
-    credited = group_claims(unreversed_claims(journals))
+    credited = group_stints(unreversed_stints(journals))
     days = DailyLimits(store.rules.book(), context.zone)
     allocations = allocate_all(changes, credited, days, store=store, session=session)
 
@@ -207,14 +207,14 @@ def _hold_withheld(moves: Moves, people: People, context: Context, session: Clie
 
 
 def _build_changes(moves: Moves) -> Changes:
-    """Remove each claim from the profile that has its credit, and add it to its new holder."""
-    changes: defaultdict[str, dict[str, TimeClaim | None]] = defaultdict(dict)
+    """Remove each stint from the profile that has its credit, and add it to its new holder."""
+    changes: defaultdict[str, dict[str, Stint | None]] = defaultdict(dict)
     for journal, holder in moves:
         key = journal["attendance_id"]
         if journal["kind"] == "credit":
             changes[journal["volunteer_id"]][key] = None
         if holder:
-            changes[holder][key] = merges.reassign(claim_from_journal(journal), holder)
+            changes[holder][key] = merges.reassign(stint_from_journal(journal), holder)
     return changes
 
 

@@ -1,4 +1,4 @@
-"""Validate a simulation, and recalculate the claims of active credits under its rules.
+"""Validate a simulation, and recalculate the stints of active credits under its rules.
 
 For example, with ``grace_before`` 0 instead of 15, a check-in at 08:50 for a shift at 09:00 loses
 10 minutes.
@@ -9,9 +9,9 @@ from dataclasses import replace
 from datetime import date, timedelta, tzinfo
 from typing import Any, NamedTuple
 
-from services.hours.ledger.domain.allocation import Claims
+from services.hours.ledger.domain.allocation import Stints
 from services.hours.ledger.domain.journal_types import Window
-from services.hours.ledger.domain.time_claims import ZERO_COUNT, TimeClaim, rules_for_record
+from services.hours.ledger.domain.stints import ZERO_COUNT, Stint, rules_for_record
 from services.hours.ledger.domain.times import from_epoch_minute, to_epoch_minute, to_local_time
 from services.hours.rules.domain.book import Source
 from services.hours.rules.domain.validation import validate_rules
@@ -95,9 +95,9 @@ class Scope(NamedTuple):
     first: date
     last: date
 
-    def contains(self, claim: TimeClaim, zone: tzinfo) -> bool:
-        """Return whether the claim's shift is in this scope."""
-        record = claim.record
+    def contains(self, stint: Stint, zone: tzinfo) -> bool:
+        """Return whether the stint's shift is in this scope."""
+        record = stint.record
         if self.organisation_id not in record["organisation_path"].split("/"):
             return False
         return (
@@ -108,61 +108,61 @@ class Scope(NamedTuple):
 
 
 class RecountPlan(NamedTuple):
-    """The claims that changed (``changes``) and the attendances to recount (``recount_ids``)."""
+    """The stints that changed (``changes``) and the attendances to recount (``recount_ids``)."""
 
-    changes: Mapping[str, TimeClaim | None]
+    changes: Mapping[str, Stint | None]
     recount_ids: frozenset[str]
     complete: bool
-    """False if more claims remain for a later batch."""
+    """False if more stints remain for a later batch."""
 
 
 def plan_recount(
-    source: Source, claims: Claims, scope: Scope, zone: tzinfo, limit: int
+    source: Source, stints: Stints, scope: Scope, zone: tzinfo, limit: int
 ) -> RecountPlan:
-    """Plan the recount of one volunteer's claims, earliest first, up to ``limit`` changes."""
-    inside = [claim for claim in claims.values() if scope.contains(claim, zone)]
-    inside.sort(key=lambda claim: (claim.check_in, claim.attendance_id))
-    changes: dict[str, TimeClaim | None] = {}
-    for index, claim in enumerate(inside):
-        new = rebuild_claim(claim, source, zone)
-        if _differs(claim, new):
+    """Plan the recount of one volunteer's stints, earliest first, up to ``limit`` changes."""
+    inside = [stint for stint in stints.values() if scope.contains(stint, zone)]
+    inside.sort(key=lambda stint: (stint.check_in, stint.attendance_id))
+    changes: dict[str, Stint | None] = {}
+    for index, stint in enumerate(inside):
+        new = rebuild_stint(stint, source, zone)
+        if _differs(stint, new):
             if len(changes) == limit:
                 return RecountPlan(changes, _attendance_ids(inside[:index]), complete=False)
-            changes[claim.attendance_id] = new
+            changes[stint.attendance_id] = new
     return RecountPlan(changes, _attendance_ids(inside), complete=True)
 
 
-def rebuild_claim(claim: TimeClaim, source: Source, zone: tzinfo) -> TimeClaim:
-    """Rebuild an active credit's claim under the rules of ``source``."""
-    record = claim.record
+def rebuild_stint(stint: Stint, source: Source, zone: tzinfo) -> Stint:
+    """Rebuild an active credit's stint under the rules of ``source``."""
+    record = stint.record
     begins = to_epoch_minute(record["shift_start"])
     ends = to_epoch_minute(record["shift_end"])
     rules = rules_for_record(record, begins, source, zone)
     check_out = to_epoch_minute(record["check_out_at"])
-    start, end = rules.window(claim.check_in, check_out, begins, ends)
-    if claim.void:
+    start, end = rules.window(stint.check_in, check_out, begins, ends)
+    if stint.void:
         end = start
-    needed = rules.required_minutes(begins, ends) if rules.minimum_share and not claim.void else 0
+    needed = rules.required_minutes(begins, ends) if rules.minimum_share and not stint.void else 0
     rules_snapshot = rules.to_snapshot(end - start, needed)
     window: Window = {"start": from_epoch_minute(start), "end": from_epoch_minute(end)}
     return replace(
-        claim,
+        stint,
         start=start,
         end=end,
         needed=rules_snapshot["needed"],
         terms=rules.terms,
         record={**record, "window": window, "rules": rules_snapshot},
-        # The new claim has not been credited yet.
+        # The new stint has not been credited yet.
         entry=-1,
         count=ZERO_COUNT,
     )
 
 
-def _differs(old: TimeClaim, new: TimeClaim) -> bool:
+def _differs(old: Stint, new: Stint) -> bool:
     """Return whether the window or rules differ, ignoring the rules' version label."""
-    old_rules, new_rules = ({**claim.record["rules"], "version": ""} for claim in (old, new))
+    old_rules, new_rules = ({**stint.record["rules"], "version": ""} for stint in (old, new))
     return (old.start, old.end) != (new.start, new.end) or old_rules != new_rules
 
 
-def _attendance_ids(claims: list[TimeClaim]) -> frozenset[str]:
-    return frozenset(claim.attendance_id for claim in claims)
+def _attendance_ids(stints: list[Stint]) -> frozenset[str]:
+    return frozenset(stint.attendance_id for stint in stints)

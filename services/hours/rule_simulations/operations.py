@@ -23,10 +23,10 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.ledger.domain.allocation import REACH, Allocation, Claims, allocate
+from services.hours.ledger.domain.allocation import REACH, Allocation, Stints, allocate
 from services.hours.ledger.domain.daily_limits import DailyLimits
-from services.hours.ledger.domain.journals import unreversed_claims
-from services.hours.ledger.domain.time_claims import TimeClaim
+from services.hours.ledger.domain.journals import unreversed_stints
+from services.hours.ledger.domain.stints import Stint
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
 from services.hours.rule_simulations.domain import (
     ApproverWouldGain,
@@ -205,12 +205,12 @@ def _simulate(people: Sequence[str], trial: Document, context: Context) -> list[
     trial_row = replace(to_rule_row(trial), at=_MAX_DATETIME)
     book = context.store.rules.book().with_row(trial_row)
     lines = []
-    for person, claims in _load_claims(people, trial, context).items():
+    for person, stints in _load_stints(people, trial, context).items():
         line = _result_row(
             trial,
             person,
             _simulate_volunteer(
-                person, claims, trial, DailyLimits(book, context.zone), context.store
+                person, stints, trial, DailyLimits(book, context.zone), context.store
             ),
         )
         if line["attendances"]:
@@ -219,19 +219,19 @@ def _simulate(people: Sequence[str], trial: Document, context: Context) -> list[
 
 
 def _simulate_volunteer(
-    person: str, claims: Claims, trial: Document, days: DailyLimits, store: Store
+    person: str, stints: Stints, trial: Document, days: DailyLimits, store: Store
 ) -> Allocation:
     """Return a volunteer's allocation under the simulated rules, without writing it."""
     changes, recount_ids, _ = plan_recount(
-        days.source, claims, _scope(trial), days.zone, len(claims)
+        days.source, stints, _scope(trial), days.zone, len(stints)
     )
-    allocation = allocate(changes, claims, days, recount_ids)
+    allocation = allocate(changes, stints, days, recount_ids)
     # Some days exceed the ordinary daily limit. Count again with any higher, approved limits.
     if allocation.long_days:
         approved = store.approvals.approved_limits([(person, day) for day in allocation.long_days])
         if limits := approved.get(person):
             return allocate(
-                changes, claims, DailyLimits(days.source, days.zone, limits), recount_ids
+                changes, stints, DailyLimits(days.source, days.zone, limits), recount_ids
             )
     return allocation
 
@@ -265,20 +265,20 @@ def _apply_step(trial: Document, context: Context, at: datetime) -> None:
         current = context.store.trials.find(trial["_id"], session) or trial
         if (current["state"], current["cursor"]) != (trial["state"], trial["cursor"]):
             return  # another worker has just completed this step
-        claims_by_person = _load_claims(people, trial, context, session)
+        stints_by_person = _load_stints(people, trial, context, session)
         entries: list[Entry] = []
         differences: list[int] = []
         cursor = trial["cursor"]
         carried = current["carried"]
         for person in people:
             allocation, complete = _recount_volunteer(
-                person, claims_by_person.get(person, {}), trial, days, context.store, session
+                person, stints_by_person.get(person, {}), trial, days, context.store, session
             )
             if allocation.postings:
                 provenance = (trial["request_id"], trial["applied"]["reason"])
                 entries.append(Entry(person, allocation, {}, *provenance))
             carried += _net_minutes(allocation)
-            # Leave the cursor before this volunteer. The next step finds only her remaining claims
+            # Leave the cursor before this volunteer. The next step finds only her remaining stints
             # to change, because the others already follow the new rules.
             if not complete:
                 break
@@ -298,7 +298,7 @@ def _apply_step(trial: Document, context: Context, at: datetime) -> None:
 
 def _recount_volunteer(
     person: str,
-    claims: Claims,
+    stints: Stints,
     trial: Document,
     days: DailyLimits,
     store: Store,
@@ -306,13 +306,13 @@ def _recount_volunteer(
 ) -> tuple[Allocation, bool]:
     """Return a volunteer's next allocation and whether it completes their recount."""
     changes, recount_ids, complete = plan_recount(
-        days.source, claims, _scope(trial), days.zone, MAX_CHANGES_PER_STEP
+        days.source, stints, _scope(trial), days.zone, MAX_CHANGES_PER_STEP
     )
     if not recount_ids and not changes:
         return Allocation([], {}), True
     allocations = allocate_all(
         {person: changes},
-        {person: claims},
+        {person: stints},
         days,
         store=store,
         session=session,
@@ -353,18 +353,18 @@ def _scope(trial: Document) -> Scope:
     )
 
 
-def _load_claims(
+def _load_stints(
     people: Iterable[str], trial: Document, context: Context, session: ClientSession | None = None
-) -> dict[str, dict[str, TimeClaim]]:
-    """Load the volunteers' active claims in the period, plus a margin for nearby claims."""
+) -> dict[str, dict[str, Stint]]:
+    """Load the volunteers' active stints in the period, plus a margin for nearby stints."""
     scope = _scope(trial)
-    # A claim affects others up to REACH minutes away, and those depend on their own neighbours.
+    # A stint affects others up to REACH minutes away, and those depend on their own neighbours.
     reach = timedelta(minutes=2 * REACH) + timedelta(days=2)
     first = datetime.combine(scope.first, datetime.min.time(), context.zone) - reach
     last = datetime.combine(scope.last, datetime.min.time(), context.zone) + reach
-    claims_by_person: defaultdict[str, dict[str, TimeClaim]] = defaultdict(dict)
-    for claim in unreversed_claims(
+    stints_by_person: defaultdict[str, dict[str, Stint]] = defaultdict(dict)
+    for stint in unreversed_stints(
         context.store.journals.list_between(people, first, last, session)
     ):
-        claims_by_person[claim.volunteer_id][claim.attendance_id] = claim
-    return claims_by_person
+        stints_by_person[stint.volunteer_id][stint.attendance_id] = stint
+    return stints_by_person

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from services.hours.deadlines.views import list_deadlines
-from services.hours.ledger.domain.time_claims import build_claim
+from services.hours.ledger.domain.stints import build_stint
 from services.hours.ledger.views.balance import Month, monthly_hours
 from services.hours.rules.domain.values import Rules
 from services.hours.statements.views import read_statement
@@ -73,7 +73,7 @@ def test_totals_read_the_accounts_of_the_organisation_only(large_ledger: HoursSe
 
 
 def test_crediting_reads_only_nearby_journals(large_ledger: HoursService) -> None:
-    new = build_claim(attendance("13:00", "14:00", ("13:00", "14:00"), day=100), Rules(), ZONE)
+    new = build_stint(attendance("13:00", "14:00", ("13:00", "14:00"), day=100), Rules(), ZONE)
     with large_ledger.database.client.start_session() as session:
         seen = large_ledger.store.journals.nearby_summaries([new], session)
     assert len(seen) == 3  # of 600 journals, only those around that day

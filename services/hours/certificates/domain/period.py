@@ -7,7 +7,7 @@ from services.hours.certificates.domain.refusals import CertificatePeriodInvalid
 
 MAX_YEARS = 10
 _MAX_YEARS_WITH_IMPORTS = 70
-_EARLIEST_DATE = date(2000, 1, 1)  # nothing is recorded before (ledger/domain/time_claims.py)
+_EARLIEST_DATE = date(2000, 1, 1)  # nothing is recorded before (ledger/domain/stints.py)
 _SLACK = timedelta(days=2)
 
 

@@ -1,4 +1,4 @@
-"""Validate an attendance recorded after the event, and build its claim once it is approved.
+"""Validate an attendance recorded after the event, and build its stint once it is approved.
 
 Following office practice, the shift must have ended, and the interval must fall within the shift
 and its grace periods and be no longer than the shift.
@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 
 from services.hours.corrections.domain import refusals
 from services.hours.corrections.domain.records import Submission
-from services.hours.ledger.domain.time_claims import BACK_ENTRY, TimeClaim, build_claim
+from services.hours.ledger.domain.stints import BACK_ENTRY, Stint, build_stint
 from services.hours.rules.domain.book import Source
 from services.hours.rules.domain.values import Rules
 
@@ -135,8 +135,8 @@ def _format_time(moment: datetime, zone: tzinfo) -> str:
     return f"{moment.astimezone(zone):%Y-%m-%d %H:%M}"
 
 
-def build_back_entry_claim(entry: Mapping[str, Any], source: Source, zone: tzinfo) -> TimeClaim:
-    """Build the claim for an approved back-entry, using its id as the attendance id.
+def build_back_entry_stint(entry: Mapping[str, Any], source: Source, zone: tzinfo) -> Stint:
+    """Build the stint for an approved back-entry, using its id as the attendance id.
 
     Raises Impossible (inconsistent attendance data).
     """
@@ -155,8 +155,8 @@ def build_back_entry_claim(entry: Mapping[str, Any], source: Source, zone: tzinf
     # The duplicate profile for which it was submitted, to which an undone merge returns the hours.
     if "merged_from" in entry:
         data["merged_from"] = entry["merged_from"]
-    claim = build_claim(data, source, zone)
-    claim.record["evidence"] = {
+    stint = build_stint(data, source, zone)
+    stint.record["evidence"] = {
         "back_entry_id": entry["_id"],
         "filed_by": entry["filed_by"],
         "filed_number": entry["filed_number"],
@@ -164,4 +164,4 @@ def build_back_entry_claim(entry: Mapping[str, Any], source: Source, zone: tzinf
         "approved_number": entry["decision"]["number"],
         "proof_sha256": entry["proof"]["sha256"],
     }
-    return claim
+    return stint

@@ -13,7 +13,7 @@ from services.hours.context import Context
 from services.hours.corrections.domain.back_entries import (
     Presence,
     attendance_fields,
-    build_back_entry_claim,
+    build_back_entry_stint,
     must_be_past_service,
     must_be_within_shift,
     must_not_exceed_shift,
@@ -36,9 +36,9 @@ from services.hours.corrections.operations.conditions import (
 )
 from services.hours.corrections.operations.corrected_credits import reverse_corrected
 from services.hours.ledger.domain.daily_limits import DailyLimits
-from services.hours.ledger.domain.journals import entry_number, unreversed_claims
+from services.hours.ledger.domain.journals import entry_number, unreversed_stints
 from services.hours.ledger.domain.refusals import OwnHours
-from services.hours.ledger.domain.time_claims import group_claims
+from services.hours.ledger.domain.stints import group_stints
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
 from services.hours.replicas.domain import NoSuchVolunteer
 from services.hours.store import Store
@@ -192,9 +192,9 @@ def credit_back_entries(
     # A merge that arrives now must either fail the caller's checks or find these credits.
     store.copies.lock_people({entry["volunteer_id"] for entry in entries}, session)
     days = DailyLimits(store.rules.book(), context.zone)
-    claims = [build_back_entry_claim(entry, days.source, context.zone) for entry in entries]
-    credited = group_claims(unreversed_claims(store.journals.near(claims, session)))
-    allocations = allocate_all(group_claims(claims), credited, days, store=store, session=session)
+    stints = [build_back_entry_stint(entry, days.source, context.zone) for entry in entries]
+    credited = group_stints(unreversed_stints(store.journals.near(stints, session)))
+    allocations = allocate_all(group_stints(stints), credited, days, store=store, session=session)
     posted = [
         Entry(person, allocation, next_entries or {}, request_id.get(), event_fields=event_fields)
         for person, allocation in allocations.items()

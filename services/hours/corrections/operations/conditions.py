@@ -29,7 +29,7 @@ from services.hours.corrections.domain.refusals import (
 from services.hours.corrections.domain.requests import checker_id_of
 from services.hours.corrections.operations.corrected_credits import corrected_conditions
 from services.hours.ledger.domain.journal_types import Journal
-from services.hours.ledger.domain.journals import entry_number, unreversed_claims
+from services.hours.ledger.domain.journals import entry_number, unreversed_stints
 from services.hours.ledger.domain.merges import origin_of
 from services.hours.ledger.domain.refusals import OwnHours
 from services.hours.ledger.domain.times import to_epoch_minute, to_local_time
@@ -124,7 +124,7 @@ def correction_conditions(
     yield from _look_up_conditions(request, checker_id, context, session)
     # Without an attendance id, the request is for hours that are missing altogether.
     if not request["attendance_id"]:
-        if unreversed_claims(journals.at_shift(request, session)):
+        if unreversed_stints(journals.at_shift(request, session)):
             yield Unmet(ShiftAlreadyCredited())
         return
     last = max(journals.chains([request["attendance_id"]], session), key=entry_number)

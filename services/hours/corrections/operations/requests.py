@@ -34,7 +34,7 @@ from services.hours.corrections.operations.conditions import (
     volunteer_conditions,
 )
 from services.hours.ledger.domain.journal_types import Journal
-from services.hours.ledger.domain.journals import entry_number, unreversed_claims
+from services.hours.ledger.domain.journals import entry_number, unreversed_stints
 from services.hours.ledger.domain.refusals import NoSuchJournal
 from services.hours.ledger.domain.visits import CorrectTheVisit, is_visit
 from services.hours.replicas.domain import has_lost_role_over
@@ -101,7 +101,7 @@ def last_journal(attendance_id: str, store: Store, session: ClientSession) -> Jo
 
 def must_have_no_credit(record: Submission, store: Store, session: ClientSession) -> None:
     """Raise ShiftAlreadyCredited if the volunteer has an active credit for the shift."""
-    if unreversed_claims(store.journals.at_shift(record, session)):
+    if unreversed_stints(store.journals.at_shift(record, session)):
         raise ShiftAlreadyCredited
 
 

@@ -1,1 +1,1 @@
-"""The pure rules that turn claims into journals."""
+"""The pure rules that turn stints into journals."""

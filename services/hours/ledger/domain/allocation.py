@@ -1,16 +1,16 @@
 """Work out which credits to add and reverse when a volunteer's attendances change.
 
-Claims affect each other: a minute that two of them cover counts once, and a day has a limit. So
-``allocate`` counts the nearby claims again and returns a posting for each whose credit must change.
+Stints affect each other: a minute that two of them cover counts once, and a day has a limit. So
+``allocate`` counts the nearby stints again and returns a posting for each whose credit must change.
 It reads and writes nothing.
 
 >>> from dataclasses import replace
 >>> from datetime import UTC, datetime
 >>> from services.hours.rules.domain.values import Rules
 >>> limits = DailyLimits(Rules(), UTC)
->>> def claim(key, from_hour, to_hour):
+>>> def stint(key, from_hour, to_hour):
 ...     start = from_hour * 60
-...     return TimeClaim(
+...     return Stint(
 ...         key, "volunteer", revision=1, check_in=start, start=start, end=to_hour * 60, void=False,
 ...         session=Session("account", key, start), needed=0, terms=Rules().terms,
 ...         record={"shift_start": datetime(1970, 1, 1, tzinfo=UTC), "organisation_path": "/"},
@@ -22,7 +22,7 @@ It reads and writes nothing.
 
 A volunteer helps at the library from 10:00 to 12:00:
 
->>> library = claim("library", 10, 12)
+>>> library = stint("library", 10, 12)
 >>> show(allocate({"library": library}, {}, limits))
 library 0 -> 120
 
@@ -30,7 +30,7 @@ An attendance in the park from 09:00 to 11:00 arrives afterwards. The earlier ch
 that they share, so the library's credit is replaced:
 
 >>> credited = {"library": replace(library, count=Count(120))}
->>> show(allocate({"park": claim("park", 9, 11)}, credited, limits))
+>>> show(allocate({"park": stint("park", 9, 11)}, credited, limits))
 library 120 -> 60
 park 0 -> 120
 """
@@ -41,16 +41,16 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from services.hours.ledger.domain.daily_limits import DailyLimits, LongDay, group_long_days
-from services.hours.ledger.domain.time_claims import Session, TimeClaim
+from services.hours.ledger.domain.stints import Session, Stint
 from services.hours.rules.domain.values import DAY
 from shared.hour_counting import Count, count_all, count_one
 
-Claims = Mapping[str, TimeClaim]
-"""One volunteer's claims by attendance id."""
+Stints = Mapping[str, Stint]
+"""One volunteer's stints by attendance id."""
 
 REACH = 4 * DAY
-"""A change affects only claims that check in within this many minutes of it. Worst case, one day
-per step: it makes a claim in its session long enough to count, which takes minutes from a second,
+"""A change affects only stints that check in within this many minutes of it. Worst case, one day
+per step: it makes a stint in its session long enough to count, which takes minutes from a second,
 which moves that session's travel time to a third, which leaves less of the daily limit to a fourth.
 """
 
@@ -59,12 +59,12 @@ class Posting(NamedTuple):
     """A change to one attendance: a reversal of its active credit, a new credit, or both."""
 
     attendance_id: str
-    credited: TimeClaim | None
+    credited: Stint | None
     counted: Count
     """The minutes that count after the change."""
-    reversed: TimeClaim | None
+    reversed: Stint | None
     requested: bool
-    """False if the posting is only a side effect of a change to another claim."""
+    """False if the posting is only a side effect of a change to another stint."""
 
 
 class Allocation(NamedTuple):
@@ -77,56 +77,56 @@ class Allocation(NamedTuple):
 
 
 def allocate(
-    changes: Mapping[str, TimeClaim | None],
-    standing: Claims,
+    changes: Mapping[str, Stint | None],
+    standing: Stints,
     days: DailyLimits,
     again: Collection[str] = (),
 ) -> Allocation:
-    """Return the postings that apply ``changes`` (claims by attendance id; None removes one).
+    """Return the postings that apply ``changes`` (stints by attendance id; None removes one).
 
-    ``standing`` holds the claims already credited, ``days`` the daily limits, and ``again`` the ids
+    ``standing`` holds the stints already credited, ``days`` the daily limits, and ``again`` the ids
     of unchanged attendances to recount. ``standing`` must cover twice REACH around every change and
-    recount, because a claim's minutes depend on the others within REACH of it.
+    recount, because a stint's minutes depend on the others within REACH of it.
     """
     if not standing and len(changes) == 1:
         [new] = changes.values()
         # The usual check-out stands alone, is long enough to count and is within the daily limit.
-        # ``needed`` is 0 if the claim alone meets the shift's minimum attendance. ``may_pass`` asks
-        # whether these minutes, in one claim, could exceed a daily limit.
+        # ``needed`` is 0 if the stint alone meets the shift's minimum attendance. ``may_pass`` asks
+        # whether these minutes, in one stint, could exceed a daily limit.
         if new and not new.needed and not days.source.may_pass(new.end - new.start, 1):
             return _allocate_single(new)
 
-    # Count every claim as it will be after the changes.
-    after = {key: claim for key, claim in {**standing, **changes}.items() if claim is not None}
+    # Count every stint as it will be after the changes.
+    after = {key: stint for key, stint in {**standing, **changes}.items() if stint is not None}
     counts = count_all(after.values(), days)
 
-    # A correction affects the claims near its old time as well as those near its new time.
-    changed_claims = [
-        claim for key in changes for claim in (standing.get(key), changes[key]) if claim
+    # A correction affects the stints near its old time as well as those near its new time.
+    changed_stints = [
+        stint for key in changes for stint in (standing.get(key), changes[key]) if stint
     ]
-    near = [*changed_claims, *(standing[key] for key in again if key in standing)]
+    near = [*changed_stints, *(standing[key] for key in again if key in standing)]
 
     postings = []
     for key in {**standing, **changes}:
         old = standing.get(key)
         new = after.get(key)
         if key in changes:
-            if new or old:  # removing a claim that has no credit posts nothing
+            if new or old:  # removing a stint that has no credit posts nothing
                 count = counts.get(key, Count(0))
                 postings.append(Posting(key, new, count, reversed=old, requested=True))
         elif new and counts[key] != new.count and _is_within_reach(new, near):
-            # The claim is unchanged, but now counts differently. Beyond REACH, a difference may
-            # only mean that the claim's own neighbours were not loaded.
+            # The stint is unchanged, but now counts differently. Beyond REACH, a difference may
+            # only mean that the stint's own neighbours were not loaded.
             postings.append(Posting(key, new, counts[key], reversed=new, requested=key in again))
 
-    deltas = _count_attendance_changes(changed_claims, standing, after)
+    deltas = _count_attendance_changes(changed_stints, standing, after)
     recounted = [after[key] for key in again if key in after]
     long_days = _affected_long_days(postings, recounted, after, counts, days)
     return Allocation(postings, deltas, long_days)
 
 
 def _count_attendance_changes(
-    changed_claims: Iterable[TimeClaim], before: Claims, after: Claims
+    changed_stints: Iterable[Stint], before: Stints, after: Stints
 ) -> dict[Session, int]:
     """Return 1 for each session that is newly attended, and -1 for each that no longer is.
 
@@ -135,7 +135,7 @@ def _count_attendance_changes(
     sessions_before = _attended_sessions(before.values())
     sessions_after = _attended_sessions(after.values())
     deltas = {}
-    for session in {claim.session for claim in changed_claims}:
+    for session in {stint.session for stint in changed_stints}:
         was_attended = session in sessions_before
         is_attended = session in sessions_after
         if is_attended != was_attended:
@@ -143,9 +143,9 @@ def _count_attendance_changes(
     return deltas
 
 
-def _allocate_single(new: TimeClaim) -> Allocation:
-    """Allocate a claim with no other claims nearby (the common fast path)."""
-    # ``plain`` means that no rounding, break or travel rule applies. Otherwise count the claim with
+def _allocate_single(new: Stint) -> Allocation:
+    """Allocate a stint with no other stints nearby (the common fast path)."""
+    # ``plain`` means that no rounding, break or travel rule applies. Otherwise count the stint with
     # no overlap (0) and with its travel time not yet given.
     plain = new.terms.plain
     count = Count(new.end - new.start) if plain else count_one(new, 0, travelled=False)
@@ -155,24 +155,24 @@ def _allocate_single(new: TimeClaim) -> Allocation:
 
 def _affected_long_days(
     postings: Iterable[Posting],
-    recounted: Iterable[TimeClaim],
-    claims: Claims,
+    recounted: Iterable[Stint],
+    stints: Stints,
     counts: Mapping[str, Count],
     days: DailyLimits,
 ) -> dict[date, LongDay]:
     """Return the days on which minutes held over the daily limit may have changed."""
-    affected_days = {days.day_of(claim) for claim in recounted if claim.count.held}
+    affected_days = {days.day_of(stint) for stint in recounted if stint.count.held}
     for posting in postings:
         if posting.credited and posting.counted.held:
             affected_days.add(days.day_of(posting.credited))
         if posting.reversed and posting.reversed.count.held:
             affected_days.add(days.day_of(posting.reversed))
-    return group_long_days(affected_days, claims.values(), counts, days) if affected_days else {}
+    return group_long_days(affected_days, stints.values(), counts, days) if affected_days else {}
 
 
-def _is_within_reach(claim: TimeClaim, changed_claims: Iterable[TimeClaim]) -> bool:
-    return any(abs(claim.check_in - other.check_in) <= REACH for other in changed_claims)
+def _is_within_reach(stint: Stint, changed_stints: Iterable[Stint]) -> bool:
+    return any(abs(stint.check_in - other.check_in) <= REACH for other in changed_stints)
 
 
-def _attended_sessions(claims: Iterable[TimeClaim]) -> set[Session]:
-    return {claim.session for claim in claims if not claim.void}
+def _attended_sessions(stints: Iterable[Stint]) -> set[Session]:
+    return {stint.session for stint in stints if not stint.void}

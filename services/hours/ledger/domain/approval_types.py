@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import NotRequired, TypedDict
 
 
-class ClaimSummary(TypedDict):
+class StintSummary(TypedDict):
     """One attendance of the day."""
 
     attendance_id: str
@@ -32,7 +32,7 @@ class ApprovalRequest(TypedDict):
     stage: int | None
     ceiling: int | None  # the highest daily total that the stage may approve
     path: str | None  # of the deciding organisation; follows the tree while the day waits
-    claims: list[ClaimSummary]
+    claims: list[StintSummary]
     recorded_by: list[str]  # staff who recorded one of the attendances and so may not approve
 
 

@@ -18,7 +18,7 @@ from services.hours.ledger.domain.journal_types import (
     JournalLine,
     OptionalFields,
 )
-from services.hours.ledger.domain.time_claims import BACK_ENTRY, Session, TimeClaim
+from services.hours.ledger.domain.stints import BACK_ENTRY, Session, Stint
 from services.hours.ledger.domain.times import to_epoch_minute
 from shared.hour_counting import Count, Terms
 from shared.language import stored_texts
@@ -50,36 +50,36 @@ def minutes_of(journal: Journal) -> int:
     return journal["lines"][0]["minutes"]
 
 
-def build_credit(claim: TimeClaim, count: Count, entry: int, at: datetime) -> Journal:
-    """Build the journal that moves a claim's minutes from the organisation to the volunteer.
+def build_credit(stint: Stint, count: Count, entry: int, at: datetime) -> Journal:
+    """Build the journal that moves a stint's minutes from the organisation to the volunteer.
 
-    A claim worth zero minutes also gets a journal, which records why.
+    A stint worth zero minutes also gets a journal, which records why.
     """
     is_adjusted = count.rest or count.travel or count.held
     adjustments: OptionalFields = _optional_fields(count) if is_adjusted else {}
     return {
-        "_id": journal_id(claim.attendance_id, entry),
+        "_id": journal_id(stint.attendance_id, entry),
         "kind": "credit",
-        **claim.record,
+        **stint.record,
         "overlap": count.overlap,
         "short": count.short,
-        "lines": _lines(claim, count.minutes),
+        "lines": _lines(stint, count.minutes),
         "at": at,
         **adjustments,
     }
 
 
-def build_reversal(claim: TimeClaim, reason: str, at: datetime) -> Journal:
+def build_reversal(stint: Stint, reason: str, at: datetime) -> Journal:
     """Build the journal that reverses an active credit."""
     return {
-        "_id": journal_id(claim.attendance_id, claim.entry + 1),
+        "_id": journal_id(stint.attendance_id, stint.entry + 1),
         "kind": "reversal",
-        **claim.record,
-        "overlap": claim.count.overlap,
-        "short": claim.count.short,
-        **_optional_fields(claim.count),
-        "lines": _lines(claim, -claim.count.minutes),
-        "reverses": journal_id(claim.attendance_id, claim.entry),
+        **stint.record,
+        "overlap": stint.count.overlap,
+        "short": stint.count.short,
+        **_optional_fields(stint.count),
+        "lines": _lines(stint, -stint.count.minutes),
+        "reverses": journal_id(stint.attendance_id, stint.entry),
         "reason": reason,
         "at": at,
     }
@@ -128,30 +128,30 @@ def _recount_reason(before: Count, after: Count) -> str:
     return stored_texts.DAILY_LIMIT_REASON
 
 
-def unreversed_claims(journals: Iterable[Journal]) -> list[TimeClaim]:
-    """Return the claims of the unreversed credits. ``journals`` must include their reversals."""
+def unreversed_stints(journals: Iterable[Journal]) -> list[Stint]:
+    """Return the stints of the unreversed credits. ``journals`` must include their reversals."""
     all_journals = list(journals)
     reversed_ids = {
         journal["reverses"] for journal in all_journals if journal["kind"] == "reversal"
     }
     return [
-        claim_from_journal(journal)
+        stint_from_journal(journal)
         for journal in all_journals
         if journal["kind"] == "credit" and journal["_id"] not in reversed_ids
     ]
 
 
-def claim_from_journal(journal: Journal) -> TimeClaim:
-    """Rebuild a credit's claim, with the rules that applied when it was posted.
+def stint_from_journal(journal: Journal) -> Stint:
+    """Rebuild a credit's stint, with the rules that applied when it was posted.
 
-    The arguments follow the order of the fields of ``TimeClaim`` and ``Count``. ``window`` is the
+    The arguments follow the order of the fields of ``Stint`` and ``Count``. ``window`` is the
     part of the attendance that is eligible for credit, ``day`` is the shift's start in minutes
     since 1970, and ``needed`` is the minimum attendance in minutes.
     """
     source = journal["lines"][1]["account"]
     window = journal["window"]
     attendance = {key: value for key, value in journal.items() if key not in _JOURNAL_ONLY_FIELDS}
-    return TimeClaim(
+    return Stint(
         journal["attendance_id"],
         journal["volunteer_id"],
         journal["attendance_revision"],
@@ -185,10 +185,10 @@ def _optional_fields(count: Count) -> OptionalFields:
     return adjustments
 
 
-def _lines(claim: TimeClaim, minutes: int) -> list[JournalLine]:
+def _lines(stint: Stint, minutes: int) -> list[JournalLine]:
     return [
-        {"account": volunteer_account(claim.volunteer_id), "minutes": minutes},
-        {"account": claim.session.account, "minutes": -minutes},
+        {"account": volunteer_account(stint.volunteer_id), "minutes": minutes},
+        {"account": stint.session.account, "minutes": -minutes},
     ]
 
 

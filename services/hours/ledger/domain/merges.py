@@ -19,7 +19,7 @@ from typing import Any
 from services.hours.ledger.domain.allocation import Posting
 from services.hours.ledger.domain.journal_types import AttendanceSnapshot, Journal, OptionalFields
 from services.hours.ledger.domain.journals import entry_number, journal_id, minutes_of
-from services.hours.ledger.domain.time_claims import ZERO_COUNT, TimeClaim
+from services.hours.ledger.domain.stints import ZERO_COUNT, Stint
 
 
 def origin_of(record: Mapping[str, Any]) -> str:
@@ -42,27 +42,25 @@ def last_journals(journals: Iterable[Journal]) -> dict[str, Journal]:
     return {journal["attendance_id"]: journal for journal in sorted(journals, key=entry_number)}
 
 
-def reassign(claim: TimeClaim, volunteer_id: str) -> TimeClaim:
-    """Return a copy of the claim for another volunteer, with no minutes counted yet."""
-    origin = origin_of(claim.record)
-    record: AttendanceSnapshot = {**claim.record, "volunteer_id": volunteer_id}
+def reassign(stint: Stint, volunteer_id: str) -> Stint:
+    """Return a copy of the stint for another volunteer, with no minutes counted yet."""
+    origin = origin_of(stint.record)
+    record: AttendanceSnapshot = {**stint.record, "volunteer_id": volunteer_id}
     record["merged_from"] = origin
     if origin == volunteer_id:
         del record["merged_from"]
-    # An ``entry`` of -1 means that the claim has no credit yet.
-    return replace(claim, volunteer_id=volunteer_id, record=record, entry=-1, count=ZERO_COUNT)
+    # An ``entry`` of -1 means that the stint has no credit yet.
+    return replace(stint, volunteer_id=volunteer_id, record=record, entry=-1, count=ZERO_COUNT)
 
 
-def with_current_holders(
-    claims: Sequence[TimeClaim], journals: Iterable[Journal]
-) -> list[TimeClaim]:
-    """Assign each corrected claim to the record that has its attendance's latest journal."""
+def with_current_holders(stints: Sequence[Stint], journals: Iterable[Journal]) -> list[Stint]:
+    """Assign each corrected stint to the record that has its attendance's latest journal."""
     holders = {key: last["volunteer_id"] for key, last in last_journals(journals).items()}
     return [
-        claim
-        if holders.get(claim.attendance_id, claim.volunteer_id) == claim.volunteer_id
-        else reassign(claim, holders[claim.attendance_id])
-        for claim in claims
+        stint
+        if holders.get(stint.attendance_id, stint.volunteer_id) == stint.volunteer_id
+        else reassign(stint, holders[stint.attendance_id])
+        for stint in stints
     ]
 
 

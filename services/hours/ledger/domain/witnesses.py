@@ -1,7 +1,7 @@
 """The rule that nobody's hours rest on her own word alone.
 
 Pages refuse to record or approve one's own hours, but they cannot know that two profiles are one
-woman. If Li ticks in a new person and later claims that record, she was her own witness. Which of
+woman. If Li ticks in a new person and later stints that record, she was her own witness. Which of
 the two profiles is kept makes no difference.
 
 An attendance rests on everyone who recorded its arrival or departure. Other hours rest on their

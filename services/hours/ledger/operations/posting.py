@@ -1,4 +1,4 @@
-"""Allocate several volunteers' claims and post the result to the ledger.
+"""Allocate several volunteers' stints and post the result to the ledger.
 
 Callers use two functions in one transaction. ``allocate_all`` works out which credits to add and
 reverse, allowing for approved extra hours. ``post_journals`` then writes the journals, adds them to
@@ -20,7 +20,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.ledger.domain.account_types import Account
-from services.hours.ledger.domain.allocation import Allocation, Claims, Posting, allocate
+from services.hours.ledger.domain.allocation import Allocation, Posting, Stints, allocate
 from services.hours.ledger.domain.daily_limits import DailyLimits, LongDay, build_approval_request
 from services.hours.ledger.domain.journal_types import Journal, OptionalFields
 from services.hours.ledger.domain.journals import (
@@ -31,7 +31,7 @@ from services.hours.ledger.domain.journals import (
     volunteer_account,
 )
 from services.hours.ledger.domain.merges import origin_of
-from services.hours.ledger.domain.time_claims import TimeClaim
+from services.hours.ledger.domain.stints import Stint
 from services.hours.ledger.operations.events import (
     hours_corrected_event,
     hours_credited_event,
@@ -45,15 +45,15 @@ from shared.contracts.envelope import Event
 from shared.json_types import JsonDict
 from shared.storage.outbox import pack_events
 
-Changes = Mapping[str, Mapping[str, TimeClaim | None]]
-"""Claims by volunteer id and attendance id; None removes a claim."""
+Changes = Mapping[str, Mapping[str, Stint | None]]
+"""Stints by volunteer id and attendance id; None removes a stint."""
 
 _LARGE_BATCH = 100  # journals; for fewer, starting a thread is not worth its cost
 
 
 def allocate_all(
     changes: Changes,
-    credited: Mapping[str, Claims],
+    credited: Mapping[str, Stints],
     days: DailyLimits,
     *,
     store: Store,
@@ -98,12 +98,12 @@ def _approved_limits(
 ) -> dict[str, dict[date, int]]:
     """Return the highest limit approved for each day, also under records merged since."""
     # ``record_id`` is a profile under which the day may have been approved: the volunteer's own, or
-    # a duplicate that earned one of its claims. The query takes (profile id, day).
+    # a duplicate that earned one of its stints. The query takes (profile id, day).
     sources = {
         (person, record_id, day)
         for person, long_days in over_limit.items()
         for day, long_day in long_days.items()
-        for record_id in (person, *(origin_of(claim.record) for claim, _ in long_day.claims))
+        for record_id in (person, *(origin_of(stint.record) for stint, _ in long_day.stints))
     }
     approved = store.approvals.approved_limits([source[1:] for source in sources], session)
     limits: dict[str, dict[date, int]] = {}
@@ -115,10 +115,10 @@ def _approved_limits(
 
 
 def _changed_days(allocation: Allocation, days: DailyLimits) -> set[date]:
-    claims = [
-        claim for posting in allocation.postings for claim in (posting.credited, posting.reversed)
+    stints = [
+        stint for posting in allocation.postings for stint in (posting.credited, posting.reversed)
     ]
-    return {days.day_of(claim) for claim in claims if claim}
+    return {days.day_of(stint) for stint in stints if stint}
 
 
 @dataclass(slots=True)

@@ -13,10 +13,10 @@ from services.hours.context import Context
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import (
-    claim_from_journal,
     entry_number,
     journal_id,
-    unreversed_claims,
+    stint_from_journal,
+    unreversed_stints,
 )
 from services.hours.ledger.domain.refusals import (
     AlreadyReversed,
@@ -24,7 +24,7 @@ from services.hours.ledger.domain.refusals import (
     NotACredit,
     OwnHours,
 )
-from services.hours.ledger.domain.time_claims import group_claims
+from services.hours.ledger.domain.stints import group_stints
 from services.hours.ledger.operations.posting import Changes, Entry, allocate_all, post_journals
 from shared.context import request_id
 from shared.json_types import JsonDict
@@ -80,12 +80,12 @@ def reverse_credits(
     if not journals:
         return []
     store = context.store
-    claims = [claim_from_journal(journal) for journal in journals]
+    stints = [stint_from_journal(journal) for journal in journals]
     # If an attendance was moved by days, the query may find only its first, reversed credit.
-    credited = group_claims([*unreversed_claims(store.journals.near(claims, session)), *claims])
+    credited = group_stints([*unreversed_stints(store.journals.near(stints, session)), *stints])
     # Mapping an attendance to None removes its credit.
     removals: Changes = {
-        person: dict.fromkeys(own_claims) for person, own_claims in group_claims(claims).items()
+        person: dict.fromkeys(own_stints) for person, own_stints in group_stints(stints).items()
     }
     days = DailyLimits(store.rules.book(), context.zone)
     allocations = allocate_all(removals, credited, days, store=store, session=session)

@@ -52,14 +52,14 @@ def approver_paths(days: Sequence[ApprovalRequest], replicas: Replicas) -> list[
 
     Levels are counted from a merged organisation's successor, which must not approve its own hours.
     """
-    claims = [[claim for claim in day["claims"] if claim["held"]] or day["claims"] for day in days]
-    by_organisation = {claim["organisation_id"]: claim for held in claims for claim in held}
-    paths = {key: replicas.successor_path(claim) for key, claim in by_organisation.items()}
+    stints = [[stint for stint in day["claims"] if stint["held"]] or day["claims"] for day in days]
+    by_organisation = {stint["organisation_id"]: stint for held in stints for stint in held}
+    paths = {key: replicas.successor_path(stint) for key, stint in by_organisation.items()}
     return [
         common_ancestor_path(
-            [approver_path(paths[claim["organisation_id"]], day["stage"] or 1) for claim in held]
+            [approver_path(paths[stint["organisation_id"]], day["stage"] or 1) for stint in held]
         )
-        for day, held in zip(days, claims, strict=True)
+        for day, held in zip(days, stints, strict=True)
     ]
 
 

@@ -20,7 +20,7 @@ from services.hours.ledger.domain.allocation import REACH
 from services.hours.ledger.domain.blocks import BLOCK
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import journal_id
-from services.hours.ledger.domain.time_claims import TimeClaim
+from services.hours.ledger.domain.stints import Stint
 from services.hours.ledger.domain.times import from_epoch_minute, to_epoch_minute, volume_of
 from services.hours.ledger.store.chains import RECORD, Chain, EncodedBatch
 from services.hours.ledger.store.commands import run_write_command
@@ -87,18 +87,16 @@ class Journals:
         self._database = database
         self._chain = chain
 
-    def nearby_summaries(
-        self, claims: Iterable[TimeClaim], session: ClientSession
-    ) -> list[Journal]:
+    def nearby_summaries(self, stints: Iterable[Stint], session: ClientSession) -> list[Journal]:
         """Return summaries of nearby journals, enough to rule out duplicates and overlaps.
 
         Covers each attendance's first journal and the volunteer's journals within a day.
         """
-        return self._find(_nearby_query(claims, DAY), _SUMMARY_PROJECTION, session)
+        return self._find(_nearby_query(stints, DAY), _SUMMARY_PROJECTION, session)
 
-    def near(self, claims: Iterable[TimeClaim], session: ClientSession) -> list[Journal]:
+    def near(self, stints: Iterable[Stint], session: ClientSession) -> list[Journal]:
         """Return each attendance's first journal and the volunteer's journals within 2 * REACH."""
-        return self._find(_nearby_query(claims, 2 * REACH), None, session)
+        return self._find(_nearby_query(stints, 2 * REACH), None, session)
 
     def chains(
         self, attendance_ids: Iterable[str], session: ClientSession | None = None
@@ -198,20 +196,20 @@ class Journals:
         return list(self._rows.find(query, fields, batch_size=_BATCH_SIZE, session=session))
 
 
-def _nearby_query(claims: Iterable[TimeClaim], reach: int) -> Document:
-    """Build a query for journals within ``reach`` minutes of each claim.
+def _nearby_query(stints: Iterable[Stint], reach: int) -> Document:
+    """Build a query for journals within ``reach`` minutes of each stint.
 
-    Claims on the same day share a clause: a batch usually covers one day, a replay many.
+    Stints on the same day share a clause: a batch usually covers one day, a replay many.
     """
     heads: list[str] = []
     people: dict[int, set[str]] = {}
     spans: dict[int, tuple[int, int]] = {}
-    for claim in claims:
-        heads.append(journal_id(claim.attendance_id, 0))
-        day = claim.check_in // DAY
-        people.setdefault(day, set()).add(claim.volunteer_id)
-        low, high = spans.get(day, (claim.check_in, claim.check_in))
-        spans[day] = (min(low, claim.check_in), max(high, claim.check_in))
+    for stint in stints:
+        heads.append(journal_id(stint.attendance_id, 0))
+        day = stint.check_in // DAY
+        people.setdefault(day, set()).add(stint.volunteer_id)
+        low, high = spans.get(day, (stint.check_in, stint.check_in))
+        spans[day] = (min(low, stint.check_in), max(high, stint.check_in))
     clauses: list[Document] = [{"_id": {"$in": heads}}]
     for day, (low, high) in spans.items():
         first = low - reach

@@ -28,7 +28,7 @@ class Source(Protocol):
     def rules_for(self, path: str, day: date) -> Rules: ...
 
     def may_pass(self, present: int, claims: int) -> bool:
-        """Return whether ``present`` minutes in ``claims`` claims could exceed any daily limit.
+        """Return whether ``present`` minutes in ``claims`` stints could exceed any daily limit.
 
         This is a fast check that may give false positives.
         """

@@ -45,10 +45,10 @@ class _Attendance:
 class _OneDay(NamedTuple):
     limit: int
 
-    def day_of(self, claim: _Attendance) -> date:
+    def day_of(self, stint: _Attendance) -> date:
         return date.min
 
-    def limit_of(self, claim: _Attendance, day: date) -> int:
+    def limit_of(self, stint: _Attendance, day: date) -> int:
         return self.limit
 
 

@@ -106,7 +106,7 @@ class Rules:
         return replace(self, grace_before=0, grace_after=0, travel_minutes=0, rounding=DOWN)
 
     def may_pass(self, present: int, claims: int) -> bool:
-        """Return whether ``present`` minutes in ``claims`` claims could exceed the daily limit."""
+        """Return whether ``present`` minutes in ``claims`` stints could exceed the daily limit."""
         return present + claims * (self.step + self.travel_minutes) > self.day_limit
 
     def window(
@@ -122,9 +122,9 @@ class Rules:
         return required_minutes(shift_start, shift_end, self.minimum_share)
 
     def to_snapshot(self, present: int, needed: int) -> RulesSnapshot:
-        """Return the rule values to store in the journal of a claim of ``present`` minutes.
+        """Return the rule values to store in the journal of a stint of ``present`` minutes.
 
-        ``needed`` is stored as 0 if the claim alone meets that minimum.
+        ``needed`` is stored as 0 if the stint alone meets that minimum.
         """
         if self._plain and present >= needed:
             return self._plain

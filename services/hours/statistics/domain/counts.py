@@ -29,7 +29,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from services.hours.ledger.domain.imported import IMPORTED_KINDS, imported_attendances
-from services.hours.ledger.domain.time_claims import BACK_ENTRY
+from services.hours.ledger.domain.stints import BACK_ENTRY
 from services.hours.ledger.domain.times import to_epoch_minute
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from shared.office.overview.series import Locate, Series, Tally, Target, targets_of

@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from datetime import datetime
 from typing import Any
 
-from services.hours.ledger.domain.journals import unreversed_claims
+from services.hours.ledger.domain.journals import unreversed_stints
 from services.hours.ledger.operations.reversal import reverse_journal
 from services.hours.ledger_audit.operations import seal_books
 from services.hours.public_notices.operations import finalise_notices, open_new_notices
@@ -84,11 +84,11 @@ class Scenario:
 
     def reverse(self, place: int) -> None:
         """Reverse one of the current credits, as a coordinator."""
-        claims = [claim for claim in unreversed_claims(self.service.journals()) if not claim.void]
-        if claims:
-            claim = claims[place % len(claims)]
+        stints = [stint for stint in unreversed_stints(self.service.journals()) if not stint.void]
+        if stints:
+            stint = stints[place % len(stints)]
             reverse_journal(
-                f"{claim.attendance_id}-{claim.entry:03d}",
+                f"{stint.attendance_id}-{stint.entry:03d}",
                 "不在现场",
                 by=_ROOT,
                 context=self.service.context,

@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 
 from services.hours.ledger.domain.allocation import count_all
 from services.hours.ledger.domain.daily_limits import DailyLimits
-from services.hours.ledger.domain.journals import unreversed_claims
-from services.hours.ledger.domain.time_claims import build_claim
+from services.hours.ledger.domain.journals import unreversed_stints
+from services.hours.ledger.domain.stints import build_stint
 from services.hours.ledger.operations.reversal import reverse_journal
 from services.hours.ledger.store import accounts, journals
 from shared.security.auth import Grant, Identity
@@ -49,8 +49,8 @@ def attendance_histories(draw: st.DrawFn) -> list[Data]:
 
 
 def credited_minutes(service: HoursService) -> dict[str, int]:
-    claims = unreversed_claims(service.journals())
-    return {data.attendance_id: data.count.minutes for data in claims}
+    stints = unreversed_stints(service.journals())
+    return {data.attendance_id: data.count.minutes for data in stints}
 
 
 def expected_minutes(service: HoursService, history: list[Data]) -> dict[str, int]:
@@ -64,7 +64,7 @@ def expected_minutes(service: HoursService, history: list[Data]) -> dict[str, in
         key: count.minutes
         for of_volunteer in people.values()
         for key, count in count_all(
-            [build_claim(data, rules, ZONE) for data in of_volunteer], DailyLimits(rules, ZONE)
+            [build_stint(data, rules, ZONE) for data in of_volunteer], DailyLimits(rules, ZONE)
         ).items()
     }
 
@@ -125,13 +125,13 @@ def test_redelivery_does_not_undo_reversals(service: HoursService, examples: int
             data.draw(st.lists(st.sampled_from(open_credits), unique=True)) if open_credits else []
         )
         for attendance_id in reversed_ids:
-            [claim] = [
-                claim
-                for claim in unreversed_claims(service.journals())
-                if claim.attendance_id == attendance_id
+            [stint] = [
+                stint
+                for stint in unreversed_stints(service.journals())
+                if stint.attendance_id == attendance_id
             ]
             reverse_journal(
-                f"{attendance_id}-{claim.entry:03d}", "不在现场", by=ROOT, context=service.context
+                f"{attendance_id}-{stint.entry:03d}", "不在现场", by=ROOT, context=service.context
             )
         service.credit(*late)
         left = [data for data in latest if data["attendance_id"] not in reversed_ids]

@@ -18,7 +18,7 @@ import pytest
 from flask.testing import FlaskClient
 from werkzeug.test import TestResponse
 
-from services.hours.ledger.domain.journals import unreversed_claims
+from services.hours.ledger.domain.journals import unreversed_stints
 from services.hours.rule_simulations import operations as simulations_operations
 from services.hours.rule_simulations.operations import PROPAGATION_DELAY, recount_by_rules
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
@@ -211,8 +211,8 @@ def test_lower_daily_limit_moves_minutes_to_another_organisation(client: Simulat
         "the other organisation gains what this one loses"
     )
     client.finish(trial["trial_id"])
-    claims = unreversed_claims(client.service.journals())
-    assert {item.record["organisation_id"]: item.count.minutes for item in claims} == {
+    stints = unreversed_stints(client.service.journals())
+    assert {item.record["organisation_id"]: item.count.minutes for item in stints} == {
         TOWN: 120,
         COUNTY: 360,
     }

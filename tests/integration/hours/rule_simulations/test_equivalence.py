@@ -19,8 +19,8 @@ from hypothesis import strategies as st
 
 from services.hours.ledger.domain.allocation import count_all
 from services.hours.ledger.domain.daily_limits import DailyLimits
-from services.hours.ledger.domain.journals import unreversed_claims
-from services.hours.ledger.domain.time_claims import build_claim
+from services.hours.ledger.domain.journals import unreversed_stints
+from services.hours.ledger.domain.stints import build_stint
 from services.hours.ledger.operations import posting
 from services.hours.rule_simulations import operations as simulations_operations
 from services.hours.rule_simulations.operations import (
@@ -200,14 +200,14 @@ def test_concurrent_recounting_and_crediting_give_the_expected_minutes(
     book = service_with_rules.store.rules.book()
     days = DailyLimits(book, ZONE)
     for person in {data["volunteer_id"] for data in history}:
-        claims = [
-            build_claim(data, book, ZONE) for data in history if data["volunteer_id"] == person
+        stints = [
+            build_stint(data, book, ZONE) for data in history if data["volunteer_id"] == person
         ]
         own = [
             journal
             for journal in service_with_rules.journals()
             if journal["volunteer_id"] == person
         ]
-        counts = {claim.attendance_id: claim.count for claim in unreversed_claims(own)}
-        assert counts == count_all(claims, days)
+        counts = {stint.attendance_id: stint.count for stint in unreversed_stints(own)}
+        assert counts == count_all(stints, days)
     service_with_rules.verify_ledger()

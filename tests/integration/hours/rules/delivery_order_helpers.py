@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from services.hours.ledger.domain.allocation import count_all
 from services.hours.ledger.domain.daily_limits import DailyLimits
-from services.hours.ledger.domain.journals import unreversed_claims
-from services.hours.ledger.domain.time_claims import Count, build_claim
+from services.hours.ledger.domain.journals import unreversed_stints
+from services.hours.ledger.domain.stints import Count, build_stint
 from services.hours.ledger.store.approvals import day_key
 from services.hours.rules.domain.book import RuleBook
 from services.hours.settings import HoursSettings
@@ -65,13 +65,13 @@ def stored_counts(service: HoursService) -> Counts:
 def expected_counts(history: list[Data], days: DailyLimits) -> Counts:
     """Count the latest revisions all at once."""
     latest = {data["attendance_id"]: data for data in history}
-    claims = [build_claim(data, days.source, ZONE) for data in latest.values()]
-    counts = count_all(claims, days)
+    stints = [build_stint(data, days.source, ZONE) for data in latest.values()]
+    counts = count_all(stints, days)
     held: Counter[str] = Counter()
-    for claim in claims:
-        held[days.day_of(claim).isoformat()] += counts[claim.attendance_id].held
+    for stint in stints:
+        held[days.day_of(stint).isoformat()] += counts[stint.attendance_id].held
     return Counts(counts, {day: minutes for day, minutes in held.items() if minutes})
 
 
 def counts_of(service: HoursService) -> dict[str, Count]:
-    return {claim.attendance_id: claim.count for claim in unreversed_claims(service.journals())}
+    return {stint.attendance_id: stint.count for stint in unreversed_stints(service.journals())}

@@ -8,7 +8,7 @@ import pytest
 from services.activities.closing.domain.hours import count_hours
 from services.activities.sign_ups.domain.attendance_payloads import attendance_data
 from services.hours.ledger.domain.daily_limits import DailyLimits
-from services.hours.ledger.domain.time_claims import build_claim
+from services.hours.ledger.domain.stints import build_stint
 from services.hours.rules.domain.book import Row, RuleBook
 from services.hours.rules.domain.values import Rules
 from shared.hour_counting import count_all
@@ -54,8 +54,8 @@ def test_preview_equals_the_ledger(seed: int) -> None:
         book = RuleBook([_rule_change(random, number) for number in range(5)], Rules())
         rows = [_sign_up(random, number) for number in range(3)]
         events = [attendance_data(item, part) for item in rows for part in item["intervals"]]
-        claims = [build_claim(data, book, ZONE) for data in events]
-        credited = count_all(claims, DailyLimits(book, ZONE))
+        stints = [build_stint(data, book, ZONE) for data in events]
+        credited = count_all(stints, DailyLimits(book, ZONE))
         shown = count_hours(rows, CountingBook(book.counting_state()).rules_for, ZONE)
         assert {key: count.minutes for key, count in shown.items()} == {
             key: count.minutes for key, count in credited.items()

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.hours.crediting.domain import newer_claims, next_entry_numbers
+from services.hours.crediting.domain import newer_stints, next_entry_numbers
 from services.hours.ledger.domain.allocation import allocate, count_all
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journal_types import Journal
@@ -15,9 +15,9 @@ from services.hours.ledger.domain.journals import (
     journals_for_posting,
     minutes_of,
     reversal_reason,
-    unreversed_claims,
+    unreversed_stints,
 )
-from services.hours.ledger.domain.time_claims import Count, Impossible, TimeClaim, build_claim
+from services.hours.ledger.domain.stints import Count, Impossible, Stint, build_stint
 from services.hours.rules.domain.book import RuleBook, Source
 from services.hours.rules.domain.values import Rules
 from shared.language import stored_texts
@@ -35,19 +35,19 @@ class Ledger:
         self.attendance_count = 0
 
     def credit(self, *batch: Data) -> None:
-        newest: dict[str, TimeClaim] = {}
-        for claim in (build_claim(data, self.rules, ZONE) for data in batch):
-            rival = newest.get(claim.attendance_id)
-            if rival is None or claim.revision > rival.revision:
-                newest[claim.attendance_id] = claim
-        fresh = newer_claims(list(newest.values()), self.journals)
-        self._post({claim.attendance_id: claim for claim in fresh})
+        newest: dict[str, Stint] = {}
+        for stint in (build_stint(data, self.rules, ZONE) for data in batch):
+            rival = newest.get(stint.attendance_id)
+            if rival is None or stint.revision > rival.revision:
+                newest[stint.attendance_id] = stint
+        fresh = newer_stints(list(newest.values()), self.journals)
+        self._post({stint.attendance_id: stint for stint in fresh})
 
     def reverse(self, attendance_id: str) -> None:
         self._post({attendance_id: None})
 
-    def _post(self, changes: dict[str, TimeClaim | None]) -> None:
-        current = {claim.attendance_id: claim for claim in unreversed_claims(self.journals)}
+    def _post(self, changes: dict[str, Stint | None]) -> None:
+        current = {stint.attendance_id: stint for stint in unreversed_stints(self.journals)}
         allocation = allocate(changes, current, self.days)
         free = next_entry_numbers(self.journals)
         for posting in allocation.postings:
@@ -58,19 +58,19 @@ class Ledger:
         self.attendance_count += sum(allocation.attendance_deltas.values())
 
     def counts(self) -> dict[str, Count]:
-        return {claim.attendance_id: claim.count for claim in unreversed_claims(self.journals)}
+        return {stint.attendance_id: stint.count for stint in unreversed_stints(self.journals)}
 
     def minutes(self) -> dict[str, int]:
         return {
-            claim.attendance_id: claim.count.minutes for claim in unreversed_claims(self.journals)
+            stint.attendance_id: stint.count.minutes for stint in unreversed_stints(self.journals)
         }
 
 
 def count_attendances(
     latest: Sequence[Data], rules: Source, approved: Mapping[date, int] | None = None
 ) -> dict[str, Count]:
-    claims = [build_claim(data, rules, ZONE) for data in latest]
-    return count_all(claims, DailyLimits(rules, ZONE, approved or {}))
+    stints = [build_stint(data, rules, ZONE) for data in latest]
+    return count_all(stints, DailyLimits(rules, ZONE, approved or {}))
 
 
 @given(attendances(), rule_books(), APPROVED, st.data())
@@ -87,7 +87,7 @@ def test_the_outcome_depends_on_the_attendances_alone(
     expected = count_attendances(list(latest.values()), rules, approved)
     assert ledger.counts() == expected
     assert ledger.minutes() == {key: count.minutes for key, count in expected.items()}
-    held = {build_claim(data, rules, ZONE).session for data in latest.values() if not data["void"]}
+    held = {build_stint(data, rules, ZONE).session for data in latest.values() if not data["void"]}
     assert ledger.attendance_count == len(held)
     for journal in ledger.journals:
         assert sum(line["minutes"] for line in journal["lines"]) == 0
@@ -112,11 +112,11 @@ def test_reversed_credit_leaves_its_minutes_to_overlapping_attendances(
 
 
 @given(attendances())
-def test_total_equals_the_minutes_covered_by_any_claim(history: list[Data]) -> None:
+def test_total_equals_the_minutes_covered_by_any_stint(history: list[Data]) -> None:
     rules = Rules(day_limit=24 * 60)
     latest = {data["attendance_id"]: data for data in history}
-    claims = [build_claim(data, rules, ZONE) for data in latest.values()]
-    covered = {minute for claim in claims for minute in range(claim.start, claim.end)}
+    stints = [build_stint(data, rules, ZONE) for data in latest.values()]
+    covered = {minute for stint in stints for minute in range(stint.start, stint.end)}
     counts = count_attendances(list(latest.values()), rules).values()
     assert sum(count.minutes + count.held for count in counts) == len(covered)
 

@@ -7,8 +7,8 @@ import pytest
 from services.hours.ledger.domain.allocation import count_all
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.explanations import explain, explain_in_all_languages
-from services.hours.ledger.domain.journals import build_credit, build_reversal, claim_from_journal
-from services.hours.ledger.domain.time_claims import build_claim
+from services.hours.ledger.domain.journals import build_credit, build_reversal, stint_from_journal
+from services.hours.ledger.domain.stints import build_stint
 from services.hours.rules.domain.values import Rules
 from tests.unit.hours.attendances import ZONE, at, attendance
 
@@ -17,11 +17,11 @@ def explanations(
     data: dict[str, Any], rules: Rules | None = None, *others: dict[str, Any]
 ) -> list[str]:
     """The English and the Chinese explanation, given the person's other attendances."""
-    claims = [
-        build_claim(attendance_data, rules or Rules(), ZONE) for attendance_data in (data, *others)
+    stints = [
+        build_stint(attendance_data, rules or Rules(), ZONE) for attendance_data in (data, *others)
     ]
-    count = count_all(claims, DailyLimits(rules or Rules(), ZONE))[data["attendance_id"]]
-    journal = build_credit(claims[0], count, 0, at("12:00"))
+    count = count_all(stints, DailyLimits(rules or Rules(), ZONE))[data["attendance_id"]]
+    journal = build_credit(stints[0], count, 0, at("12:00"))
     both = explain_in_all_languages(journal, ZONE)
     assert both == {language: explain(journal, ZONE, language) for language in ("zh", "en")}
     return [both["en"], both["zh"]]
@@ -192,10 +192,10 @@ def test_another_day_is_named() -> None:
 
 
 def test_reversal_states_its_minutes_and_reason() -> None:
-    claim = build_claim(attendance("09:00", "11:30"), Rules(), ZONE)
-    count = count_all([claim], DailyLimits(Rules(), ZONE))[claim.attendance_id]
-    written = build_credit(claim, count, 0, at("12:00"))
-    undone = build_reversal(claim_from_journal(written), "不在现场", at("13:00"))
+    stint = build_stint(attendance("09:00", "11:30"), Rules(), ZONE)
+    count = count_all([stint], DailyLimits(Rules(), ZONE))[stint.attendance_id]
+    written = build_credit(stint, count, 0, at("12:00"))
+    undone = build_reversal(stint_from_journal(written), "不在现场", at("13:00"))
     assert explain(undone, ZONE, "en") == "150 minutes reversed: 不在现场"
     assert explain(undone, ZONE, "zh") == "冲销 150 分钟：不在现场"
     both = {language: explain(undone, ZONE, language) for language in ("zh", "en")}

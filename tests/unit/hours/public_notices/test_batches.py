@@ -8,7 +8,7 @@ would overwrite each other.
 from datetime import UTC, datetime
 
 from services.hours.ledger.domain.journals import build_credit
-from services.hours.ledger.domain.time_claims import Count, build_claim
+from services.hours.ledger.domain.stints import Count, build_stint
 from services.hours.public_notices.domain import build_batches
 from services.hours.rules.domain.values import Rules
 from shared.time.working_days import WorkingDays
@@ -20,7 +20,7 @@ def test_credits_from_before_and_after_an_organisation_moved_are_all_stored():
     journals = []
     for parent in ("old", "new"):
         data = attendance(name=parent, organisation_path=f"/{parent}/{ORGANISATION}/")
-        journals.append(build_credit(build_claim(data, Rules(), ZONE), Count(60), 0, block["at"]))
+        journals.append(build_credit(build_stint(data, Rules(), ZONE), Count(60), 0, block["at"]))
     batches = build_batches(block, journals, Rules(), WorkingDays(), ZONE)
     by_id = {batch["_id"]: batch for batch in batches}
     listed = [line["journal_id"] for batch in by_id.values() for line in batch["lines"]]

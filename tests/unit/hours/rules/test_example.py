@@ -5,7 +5,7 @@ from datetime import UTC
 import pytest
 
 from services.hours.ledger.domain.daily_limits import DailyLimits
-from services.hours.ledger.domain.time_claims import build_claim
+from services.hours.ledger.domain.stints import build_stint
 from services.hours.rules.domain.example import work_example
 from services.hours.rules.domain.values import Rules
 from shared.hour_counting import count_all
@@ -38,7 +38,7 @@ ATTENDANCE = {
     ],
 )
 def test_steps_add_up_to_what_the_ledger_credits(rules: Rules, credited: int) -> None:
-    claim = build_claim(ATTENDANCE, rules, UTC)
+    stint = build_stint(ATTENDANCE, rules, UTC)
     *steps, total = work_example(rules)
-    assert count_all([claim], DailyLimits(rules, UTC))["x"].minutes == credited
+    assert count_all([stint], DailyLimits(rules, UTC))["x"].minutes == credited
     assert sum(steps) == total == credited

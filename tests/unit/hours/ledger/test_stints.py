@@ -1,22 +1,22 @@
-"""Which minutes an attendance claims."""
+"""Which minutes an attendance stints."""
 
 from typing import Any
 
 import pytest
 
-from services.hours.ledger.domain.time_claims import Impossible, TimeClaim, build_claim
+from services.hours.ledger.domain.stints import Impossible, Stint, build_stint
 from services.hours.ledger.domain.times import to_epoch_minute
 from services.hours.rules.domain.values import Rules
 from tests.unit.hours.attendances import ORGANISATION, ZONE, at, attendance
 
 
-def make_claim(*times: Any, rules: Rules | None = None, **more: Any) -> TimeClaim:
-    return build_claim(attendance(*times, **more), rules or Rules(), ZONE)
+def make_stint(*times: Any, rules: Rules | None = None, **more: Any) -> Stint:
+    return build_stint(attendance(*times, **more), rules or Rules(), ZONE)
 
 
 def minutes(*times: Any, rules: Rules | None = None, **more: Any) -> int:
-    claim = make_claim(*times, rules=rules, **more)
-    return claim.end - claim.start
+    stint = make_stint(*times, rules=rules, **more)
+    return stint.end - stint.start
 
 
 def test_the_time_within_the_shift_counts() -> None:
@@ -42,31 +42,31 @@ def test_nothing_outside_the_shift_counts() -> None:
 
 
 def test_a_night_shift_passes_midnight() -> None:
-    claim = make_claim("22:05", "26:10", ("22:00", "26:00"))
-    assert claim.end - claim.start == 235
-    assert claim.start == to_epoch_minute(at("22:05"))
+    stint = make_stint("22:05", "26:10", ("22:00", "26:00"))
+    assert stint.end - stint.start == 235
+    assert stint.start == to_epoch_minute(at("22:05"))
 
 
-def test_a_void_attendance_claims_nothing() -> None:
+def test_a_void_attendance_stints_nothing() -> None:
     assert minutes("09:00", "11:00", ("09:00", "11:30"), void=True) == 0
     assert minutes("11:00", "09:00", ("09:00", "11:30"), void=True) == 0
 
 
 def test_minutes_are_issued_in_the_local_month_of_the_shifts_start() -> None:
-    night = make_claim("23:00", "26:00", ("22:50", "26:00"), day=28)
+    night = make_stint("23:00", "26:00", ("22:50", "26:00"), day=28)
     assert night.session.account == f"issued:{ORGANISATION}:2026-05"
     # Half past midnight in Shanghai on the first of June is still May in UTC.
-    june = make_claim("00:30", "02:00", ("00:30", "02:00"), day=29)
+    june = make_stint("00:30", "02:00", ("00:30", "02:00"), day=29)
     assert june.session.account == f"issued:{ORGANISATION}:2026-06"
 
 
 def test_long_shift_has_one_session_per_24_hours() -> None:
-    first = make_claim("07:30", "10:00", ("09:00", "60:00"), shift_id="s")
-    again = make_claim("22:00", "26:00", ("09:00", "60:00"), shift_id="s")
-    next_day = make_claim("33:00", "40:00", ("09:00", "60:00"), shift_id="s")
+    first = make_stint("07:30", "10:00", ("09:00", "60:00"), shift_id="s")
+    again = make_stint("22:00", "26:00", ("09:00", "60:00"), shift_id="s")
+    next_day = make_stint("33:00", "40:00", ("09:00", "60:00"), shift_id="s")
     assert first.session == again.session
     assert next_day.session.day - first.session.day == 24 * 60
-    moved = make_claim("22:00", "26:00", ("09:05", "60:00"), shift_id="s")
+    moved = make_stint("22:00", "26:00", ("09:05", "60:00"), shift_id="s")
     assert moved.session != first.session
 
 
@@ -82,7 +82,7 @@ def test_long_shift_has_one_session_per_24_hours() -> None:
 )
 def test_impossible_times_are_refused_with_the_reason(data: dict[str, Any], message: str) -> None:
     with pytest.raises(Impossible, match=message):
-        build_claim(data, Rules(), ZONE)
+        build_stint(data, Rules(), ZONE)
 
 
 def test_24_hours_to_the_minute_are_possible() -> None:

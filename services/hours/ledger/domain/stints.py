@@ -1,4 +1,4 @@
-"""Build claims, the input of the hours calculation, from attendance events.
+"""Build stints, the input of the hours calculation, from attendance events.
 
 Each is clipped to its shift and paired with the hour rules that apply.
 
@@ -53,7 +53,7 @@ class Session(NamedTuple):
 
 
 @dataclass(slots=True)
-class TimeClaim:
+class Stint:
     """An attendance interval to be credited, with the rules that apply to it.
 
     ``check_in``, ``start`` and ``end`` are minutes since 1970; ``start == end`` is an empty window.
@@ -70,15 +70,15 @@ class TimeClaim:
     void: bool
     session: Session
     needed: int
-    """Minimum minutes required in the session; 0 if this claim alone is long enough."""
+    """Minimum minutes required in the session; 0 if this stint alone is long enough."""
     terms: Terms
     record: AttendanceSnapshot
     entry: int = -1
     count: Count = ZERO_COUNT
 
 
-def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> TimeClaim:
-    """Build the claim for an ``attendance_recorded`` event.
+def build_stint(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Stint:
+    """Build the stint for an ``attendance_recorded`` event.
 
     The organisation's rules on the shift's start date in ``zone`` apply. Raises Impossible.
     """
@@ -132,7 +132,7 @@ def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> TimeCl
         record["api_key"] = data["api_key"]
     if "merged_from" in data:
         record["merged_from"] = data["merged_from"]
-    return TimeClaim(
+    return Stint(
         data["attendance_id"],
         data["volunteer_id"],
         data["revision"],
@@ -147,11 +147,11 @@ def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> TimeCl
     )
 
 
-def group_claims(claims: Iterable[TimeClaim]) -> dict[str, dict[str, TimeClaim]]:
-    """Return the claims by volunteer id and attendance id."""
-    groups: dict[str, dict[str, TimeClaim]] = {}
-    for claim in claims:
-        groups.setdefault(claim.volunteer_id, {})[claim.attendance_id] = claim
+def group_stints(stints: Iterable[Stint]) -> dict[str, dict[str, Stint]]:
+    """Return the stints by volunteer id and attendance id."""
+    groups: dict[str, dict[str, Stint]] = {}
+    for stint in stints:
+        groups.setdefault(stint.volunteer_id, {})[stint.attendance_id] = stint
     return groups
 
 
