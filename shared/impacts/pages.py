@@ -109,8 +109,8 @@ def _describe_outcomes(impact: Impact) -> list[str]:
     if count := impact.count("cancelled"):
         english = agree(f"{count} sign-up[s] will be cancelled.", count)
         sentences.append(t(f"取消已排的班和报名{count}人次。", english))
-    if planned := impact.minutes("cancelled"):
-        length = minutes(planned)
+    if cancelled_minutes := impact.minutes("cancelled"):
+        length = minutes(cancelled_minutes)
         sentences.append(t(f"原定的服务时间减少{length}。", f"Planned service falls by {length}."))
     if count := impact.count("changed"):
         english = agree(f"{count} sign-up[s] will get another time, place or title.", count)

@@ -65,7 +65,7 @@ def locate(path: str) -> Location | None:
         return None
     if path.startswith("/onsite/"):  # a shift's pages belong to its activity
         path = "/organise"
-    return next((place for place in _LOCATIONS if _is_within(path, place.page)), None)
+    return next((candidate for candidate in _LOCATIONS if _is_within(path, candidate.page)), None)
 
 
 def _is_within(path: str, page: MenuPage) -> bool:

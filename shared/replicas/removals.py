@@ -17,20 +17,22 @@ from shared.storage.mongo import Db, Document
 COLLECTION = "removals"
 
 
-def mark_removed(database: Db, collection: str, ids: Sequence[str], session: ClientSession) -> None:
+def record_removal(
+    database: Db, collection: str, ids: Sequence[str], session: ClientSession
+) -> None:
     """Note the removal in the records' own service, which must give no new record their ids."""
-    marks = [
+    writes = [
         UpdateOne({"_id": f"{collection}/{key}"}, {"$set": {"record_id": key}}, upsert=True)
         for key in ids
     ]
-    database[COLLECTION].bulk_write(marks, session=session)
+    database[COLLECTION].bulk_write(writes, session=session)
 
 
 def follow_removals(
     database: Db, replica: str, key: str, states: Sequence[Mapping[str, Any]]
 ) -> None:
     """Delete the rows of removed records, after ``states`` have been stored. Safe to rerun."""
-    marks = [
+    writes = [
         UpdateOne(
             {"_id": f"{replica}/{state[key]}"},
             {
@@ -42,8 +44,8 @@ def follow_removals(
         for state in states
         if state.get("undone")
     ]
-    if marks:
-        database[COLLECTION].bulk_write(marks)
+    if writes:
+        database[COLLECTION].bulk_write(writes)
     removed = _find_removals(database, replica, (state[key] for state in states))
     deletions = [
         DeleteOne({"_id": record_id, "revision": {"$lte": removal["revision"]}})

@@ -71,7 +71,7 @@ class Waiver(NamedTuple):
     needs_reason: bool = True
 
 
-class AloneMark(TypedDict, total=False):
+class AloneFlag(TypedDict, total=False):
     """The field that marks a stored decision. Its reason is in the log."""
 
     decided_alone: bool
@@ -188,7 +188,7 @@ def read_reason(waiver: Waiver) -> str:
 
 def decide_alone(
     waiver: Waiver | None, kind: str, record_id: str, session: ClientSession | None = None
-) -> AloneMark:
+) -> AloneFlag:
     """Log a decision that needs a waiver, and return the mark to store with it.
 
     Outside a transaction, call this last before the write. Raises as ``read_reason``.

@@ -220,9 +220,9 @@ class DetectorQueries:
         )
         # An attendance that lies wholly within another earns nothing, but puts her in two places.
         rows = [row for row in active if row["lines"][0]["minutes"] or row["overlap"]]
-        places = self._locations({row["activity_id"] for row in rows})
+        locations = self._locations({row["activity_id"] for row in rows})
         return [
-            _to_credit_row(row, traces.get(row["_id"].rpartition("-")[0], {}), places)
+            _to_credit_row(row, traces.get(row["_id"].rpartition("-")[0], {}), locations)
             for row in rows
         ]
 
@@ -253,7 +253,7 @@ class DetectorQueries:
         }
 
 
-def _to_credit_row(row: Journal, trace: Document, places: dict[str, Location]) -> CreditRow:
+def _to_credit_row(row: Journal, trace: Document, locations: dict[str, Location]) -> CreditRow:
     evidence = row.get("evidence")
     return CreditRow(
         journal_id=row["_id"],
@@ -271,6 +271,6 @@ def _to_credit_row(row: Journal, trace: Document, places: dict[str, Location]) -
         at=row["at"],
         device=trace.get("device"),
         distance=trace.get("distance"),
-        place=places.get(row["activity_id"]),
+        location=locations.get(row["activity_id"]),
         api_key=row.get("api_key"),
     )

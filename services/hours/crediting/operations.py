@@ -46,7 +46,7 @@ from services.hours.ledger.domain.visits import visit_attendance
 from services.hours.ledger.domain.witnesses import witness_ids
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
 from services.hours.ledger.operations.reversal import reverse_in_transaction
-from services.hours.profile_merges.operations import follow_merges, place_credits
+from services.hours.profile_merges.operations import assign_credits, follow_merges
 from services.hours.store import Store
 from shared.contracts.envelope import Event
 from shared.contracts.registers_visits import VisitHoursDecided
@@ -193,13 +193,13 @@ def credit_or_hold(events: Sequence[Event], credit: Credit, *, context: Context)
     to_hold = [event for event, is_held in zip(events, held, strict=True) if is_held]
     to_credit = [event for event, is_held in zip(events, held, strict=True) if not is_held]
     credit_outcomes = iter(credit(to_credit) if to_credit else [])
-    context.store.unidentified.save(to_hold)
+    context.store.held_attendances.save(to_hold)
     _drop_superseded(to_credit, to_hold, context)
 
     # Another worker may have stored a merge or a confirmation since the first reads.
     own_witnessed = _find_own_witnessed(doubtful, context)
     # Reverse any credits of these profiles that now count as recorded by the volunteer herself.
-    place_credits({origin_of(event["data"]) for event in own_witnessed}, context=context)
+    assign_credits({origin_of(event["data"]) for event in own_witnessed}, context=context)
     to_review = [*to_hold, *filter(is_unidentified, doubtful)]
     if to_review:
         credit_held({origin_of(event["data"]) for event in to_review}, credit, context=context)
@@ -248,7 +248,7 @@ def _drop_superseded(credited: Sequence[Event], held: Sequence[Event], context: 
         # The default of 1 skips first revisions, which cannot supersede anything.
         if key and event["data"]["revision"] > revisions.get(key, 1):
             revisions[key] = event["data"]["revision"]
-    context.store.unidentified.drop_superseded(revisions)
+    context.store.held_attendances.drop_superseded(revisions)
 
 
 def credit_held(volunteer_ids: Iterable[str], credit: Credit, *, context: Context) -> None:
@@ -257,16 +257,16 @@ def credit_held(volunteer_ids: Iterable[str], credit: Credit, *, context: Contex
     A duplicate is credited if the kept profile would be; the merge then moves the credit.
     """
     store = context.store
-    rows = store.unidentified.list_for_volunteers(volunteer_ids)
+    rows = store.held_attendances.list_for_volunteers(volunteer_ids)
     reasons = explain_held_rows(rows, context)
-    store.unidentified.note_reasons(rows, reasons)
+    store.held_attendances.note_reasons(rows, reasons)
     if ready := [row for row, reason in zip(rows, reasons, strict=True) if not reason]:
         credit([row["event"] for row in ready])
         # If a merge reversed the credit, the ledger already has this revision, and ``credit`` has
-        # ignored it. ``place_credits`` credits it again.
+        # ignored it. ``assign_credits`` credits it again.
         withheld = {row["volunteer_id"] for row in ready if "is_own_witness" in row}
-        place_credits(withheld, context=context)
-        store.unidentified.drop(ready)
+        assign_credits(withheld, context=context)
+        store.held_attendances.drop(ready)
 
 
 def release_held_hours(*, context: Context) -> None:
@@ -285,7 +285,7 @@ def release_held_hours(*, context: Context) -> None:
     )
     store.identity_rule.publish(state, context.clock())
     # One row for each pair of a volunteer and a host organisation with held hours.
-    hosts = store.unidentified.list_hosts()
+    hosts = store.held_attendances.list_hosts()
     reasons = list_hold_reasons(hosts, context)
     ids = [*{row["volunteer_id"] for row, reason in zip(hosts, reasons, strict=True) if not reason}]
     for start in range(0, len(ids), _RELEASE_BATCH):
@@ -300,15 +300,15 @@ def apply_voiding(events: Sequence[Event], *, context: Context) -> None:
         for entry_id in entry_ids:
             store.transaction(partial(_update_back_entry, entry_id, context))
         if entry_ids:
-            _place_back_entries(entry_ids, context)
+            _assign_back_entries(entry_ids, context)
         store.transaction(partial(_update_evaluations, key, context))
 
 
-def _place_back_entries(entry_ids: Sequence[str], context: Context) -> None:
+def _assign_back_entries(entry_ids: Sequence[str], context: Context) -> None:
     """Apply the merges of profiles to back-entries that were just voided or restored."""
     lasts = last_journals(context.store.journals.chains(entry_ids)).values()
     # A withheld entry counts again if its merge was undone while the activity was voided.
-    place_credits({origin_of(last) for last in lasts if is_withheld(last)}, context=context)
+    assign_credits({origin_of(last) for last in lasts if is_withheld(last)}, context=context)
     # A restored one may be her own approval, and nobody need confirm a voided one.
     follow_merges(set(map(origin_of, lasts)), context=context)
 

@@ -28,7 +28,7 @@ from services.hours.ledger.domain.imported import (
     import_approvers,
     imported_attendances,
     imported_minutes,
-    plan_import_moves,
+    journals_for_import_moves,
 )
 from services.hours.ledger.domain.journals import volunteer_account
 from services.hours.ledger.domain.merges import origin_of
@@ -87,7 +87,7 @@ def move_imported_hours(
     chains = {key: people.get(key, {}).get("merge_chain", ()) for key in origins}
     groups: defaultdict[tuple[str, ...], list[ImportedJournal]] = defaultdict(list)
     own_approvals = find_own_approvals(import_approvers(active), store, session)
-    for journal in plan_import_moves(active, chains, own_approvals, at):
+    for journal in journals_for_import_moves(active, chains, own_approvals, at):
         key = (journal["kind"], journal["import_id"], origin_of(journal), journal["volunteer_id"])
         groups[key].append(journal)
     if groups:

@@ -91,7 +91,7 @@ def list_profile_ids(volunteer_id: str, context: Context) -> list[str]:
 def sum_held_minutes(volunteer_id: str, context: Context) -> dict[HoldReason, int]:
     """Return a volunteer's held minutes by their reason."""
     profile_ids = list_profile_ids(volunteer_id, context)
-    held = context.store.unidentified.list_for_volunteers(profile_ids)
+    held = context.store.held_attendances.list_for_volunteers(profile_ids)
     rows = [row for row in held if row["minutes"]]
     reasons = explain_held_rows(rows, context)
     totals: dict[HoldReason, int] = {}

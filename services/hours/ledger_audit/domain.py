@@ -165,17 +165,17 @@ class LedgerVerifier:
         loaded = [self._loose.pop(name, None) for name in names]
         digests = [digest for digest in loaded if digest is not None]
         fits = block_digest(block, "\n".join(names), digests) == block["digest"]
-        marks = [digest and digest[:FINGERPRINT_BYTES] for digest in loaded]
-        if fits and b"".join(digest or b"" for digest in marks) == block["marks"]:
+        fingerprints = [digest and digest[:FINGERPRINT_BYTES] for digest in loaded]
+        if fits and b"".join(digest or b"" for digest in fingerprints) == block["marks"]:
             return
         reported = False
-        for index, (name, mark) in enumerate(zip(names, marks, strict=True)):
-            stored_mark = block["marks"][
+        for index, (name, fingerprint) in enumerate(zip(names, fingerprints, strict=True)):
+            stored_fingerprint = block["marks"][
                 index * FINGERPRINT_BYTES : (index + 1) * FINGERPRINT_BYTES
             ]
-            if mark is None:
+            if fingerprint is None:
                 yield f"journal {name} is missing from block {block['_id']}"
-            elif mark != stored_mark and not fits:
+            elif fingerprint != stored_fingerprint and not fits:
                 yield f"journal {name} was changed after block {block['_id']} was written"
             else:
                 continue

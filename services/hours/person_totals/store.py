@@ -17,8 +17,8 @@ from services.hours.ledger.store.accounts import COLLECTION as ACCOUNTS
 from services.hours.ledger.store.approvals import COLLECTION as APPROVALS
 from services.hours.ledger.store.journals import COLLECTION as JOURNALS
 from services.hours.person_totals.domain.periods import bounds
-from services.hours.person_totals.domain.places import host_of
 from services.hours.person_totals.domain.table import Sums
+from services.hours.person_totals.domain.tree import host_of
 from services.hours.public_notices.store import LISTED, NOTICES
 from services.hours.statistics.domain.counts import Amounts
 from services.hours.statistics.store.counts import SUBJECTS
@@ -91,14 +91,14 @@ class PersonTotals:
         subjects = self._database[SUBJECTS]
         if selection.is_of_hosts:
             hosts = set(selection.ids)
-            places = [
-                place
-                for place in subjects.distinct("places")
-                if place.startswith(str(year)) and host_of(place) in hosts
+            locations = [
+                location
+                for location in subjects.distinct("places")
+                if location.startswith(str(year)) and host_of(location) in hosts
             ]
-            if not places:
+            if not locations:
                 return
-            query: Document = {"places": {"$in": places}, "volunteer_id": {"$exists": True}}
+            query: Document = {"places": {"$in": locations}, "volunteer_id": {"$exists": True}}
         else:
             query = {"_id": {"$in": [f"{year}|volunteer|{key}" for key in selection.ids]}}
         for row in subjects.find(query, ["amounts"], batch_size=_BATCH_SIZE):

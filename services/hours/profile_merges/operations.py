@@ -73,7 +73,7 @@ def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> None:
     followed = context.store.merges.involving(volunteer_ids)
     # Several duplicates of one woman connect the same profiles, which are placed once.
     for profile_ids in sorted({_list_connected_ids(merge, context) for merge in followed}):
-        _place_hours(profile_ids, context)
+        _assign_hours(profile_ids, context)
     for merge in followed:
         context.store.transaction(partial(_move_wallet, merge.origin, context))
         context.store.merges.move_rows(merge)
@@ -113,14 +113,14 @@ def _list_connected_ids(merge: Merge, context: Context) -> tuple[str, ...]:
     return tuple(sorted(ids))
 
 
-def _place_hours(profile_ids: Sequence[str], context: Context) -> None:
+def _assign_hours(profile_ids: Sequence[str], context: Context) -> None:
     """Give every kind of hours to its holder, or hold it where a colleague will see it."""
-    place_credits(profile_ids, context=context)
+    assign_credits(profile_ids, context=context)
     for step in (_move_imported, review_approved_limits, _update_findings):
         context.store.transaction(partial(step, profile_ids, context))
 
 
-def place_credits(origins: Iterable[str], *, context: Context) -> None:
+def assign_credits(origins: Iterable[str], *, context: Context) -> None:
     """Give the credits that these profiles earned to their holders, or withhold them."""
     for origin in sorted(origins):
         while context.store.transaction(partial(_move_credits, origin, context)):
@@ -161,7 +161,7 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
             return key in back_entries.own or key in back_entries.cancelled
         return is_own_witness(last, people) or is_held(last)
 
-    moves = merges.plan_moves(lasts, merge.holder, must_withhold=must_withhold)[:BATCH_SIZE]
+    moves = merges.list_moves(lasts, merge.holder, must_withhold=must_withhold)[:BATCH_SIZE]
     if not moves:
         return False
 
@@ -203,7 +203,7 @@ def _hold_withheld(moves: Moves, people: People, context: Context, session: Clie
         if holder is None and "evidence" not in journal:
             is_own = is_own_witness(journal, people)
             attendance = merges.attendance_data(journal)
-            context.store.unidentified.hold_again(attendance, session, is_own_witness=is_own)
+            context.store.held_attendances.hold_again(attendance, session, is_own_witness=is_own)
 
 
 def _build_changes(moves: Moves) -> Changes:

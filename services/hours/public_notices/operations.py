@@ -95,7 +95,7 @@ def _process_blocks(blocks: list[Block], context: Context) -> None:
     late = {origin_of(journal) for journal in journals if "merged_ids" not in journal}
     follow_merges(late, context=context)
     # Save the position last, so that a crash repeats these blocks instead of skipping them.
-    notices.mark_processed(blocks[-1])
+    notices.record_processed(blocks[-1])
 
 
 def _build_notices(block: Block, journals: list[Journal], context: Context) -> list[Batch]:

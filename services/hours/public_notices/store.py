@@ -91,7 +91,7 @@ class Notices:
         rows = self._blocks.find({"_id": id_range, "kind": BLOCK}, {"outbox": 0}, limit=limit)
         return cast("list[Block]", list(rows.sort("_id", ASCENDING)))
 
-    def mark_processed(self, block: Block) -> None:
+    def record_processed(self, block: Block) -> None:
         """Mark a chain as processed up to this block."""
         update = {"$max": {"page": block["number"]}}
         self._followed.update_one({"_id": block["chain"]}, update, upsert=True)

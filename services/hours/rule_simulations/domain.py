@@ -107,7 +107,7 @@ class Scope(NamedTuple):
         )
 
 
-class RecountPlan(NamedTuple):
+class Recount(NamedTuple):
     """The stints that changed (``changes``) and the attendances to recount (``recount_ids``)."""
 
     changes: Mapping[str, Stint | None]
@@ -116,10 +116,10 @@ class RecountPlan(NamedTuple):
     """False if more stints remain for a later batch."""
 
 
-def plan_recount(
+def prepare_recount(
     source: Source, stints: Stints, scope: Scope, zone: tzinfo, limit: int
-) -> RecountPlan:
-    """Plan the recount of one volunteer's stints, earliest first, up to ``limit`` changes."""
+) -> Recount:
+    """Prepare the recount of one volunteer's stints, earliest first, up to ``limit`` changes."""
     inside = [stint for stint in stints.values() if scope.contains(stint, zone)]
     inside.sort(key=lambda stint: (stint.check_in, stint.attendance_id))
     changes: dict[str, Stint | None] = {}
@@ -127,9 +127,9 @@ def plan_recount(
         new = rebuild_stint(stint, source, zone)
         if _differs(stint, new):
             if len(changes) == limit:
-                return RecountPlan(changes, _attendance_ids(inside[:index]), complete=False)
+                return Recount(changes, _attendance_ids(inside[:index]), complete=False)
             changes[stint.attendance_id] = new
-    return RecountPlan(changes, _attendance_ids(inside), complete=True)
+    return Recount(changes, _attendance_ids(inside), complete=True)
 
 
 def rebuild_stint(stint: Stint, source: Source, zone: tzinfo) -> Stint:

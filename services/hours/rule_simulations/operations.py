@@ -34,7 +34,7 @@ from services.hours.rule_simulations.domain import (
     Scope,
     TrialNotCounted,
     TrialTooOld,
-    plan_recount,
+    prepare_recount,
     validate_trial,
 )
 from services.hours.rule_simulations.store import APPLIED, APPLYING, COUNTED, COUNTING
@@ -222,7 +222,7 @@ def _simulate_volunteer(
     person: str, stints: Stints, trial: Document, days: DailyLimits, store: Store
 ) -> Allocation:
     """Return a volunteer's allocation under the simulated rules, without writing it."""
-    changes, recount_ids, _ = plan_recount(
+    changes, recount_ids, _ = prepare_recount(
         days.source, stints, _scope(trial), days.zone, len(stints)
     )
     allocation = allocate(changes, stints, days, recount_ids)
@@ -305,7 +305,7 @@ def _recount_volunteer(
     session: ClientSession,
 ) -> tuple[Allocation, bool]:
     """Return a volunteer's next allocation and whether it completes their recount."""
-    changes, recount_ids, complete = plan_recount(
+    changes, recount_ids, complete = prepare_recount(
         days.source, stints, _scope(trial), days.zone, MAX_CHANGES_PER_STEP
     )
     if not recount_ids and not changes:

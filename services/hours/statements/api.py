@@ -82,7 +82,7 @@ def blueprint(context: Context) -> Blueprint:
     def get_hours(volunteer_id: str) -> dict[str, Any]:
         """Get a volunteer's hours (the volunteer or their coordinators)."""
         profile_ids = list_profile_ids(volunteer_id, context)
-        pending_minutes = context.store.unidentified.minutes(*profile_ids)
+        pending_minutes = context.store.held_attendances.minutes(*profile_ids)
         pending_minutes += sum_unconfirmed_minutes(profile_ids, context.store)
         return balance(volunteer_id) | (
             {"waiting_minutes": pending_minutes} if pending_minutes else {}

@@ -137,7 +137,7 @@ class Store:
         self.own_approvals = OwnApprovalFindings(database)
         self.detector_queries = DetectorQueries(database)
         self.traces = Traces(database)
-        self.unidentified = Unidentified(database)
+        self.held_attendances = Unidentified(database)
         self.left_off_names = LeftOffNames(database)
         self.identity_rule = PublishedIdentityRule(database)
         self.attempts = Attempts(database)

@@ -23,9 +23,9 @@ from services.hours.time_credits.domain.balances import forwarding_journals, val
 from services.hours.time_credits.domain.carried import (
     carry_approvers,
     chain_id,
+    journals_for_decision,
+    journals_for_merges,
     last_carries,
-    plan_decision,
-    plan_merge_moves,
 )
 from services.hours.time_credits.domain.journals import (
     DONATE,
@@ -162,7 +162,7 @@ def post_balances(
     journals: list[TimeCreditJournal] = []
     for decision in decisions:
         chain = chain_id(decision["volunteer_id"], decision["import_id"])
-        added = plan_decision(decision, lasts.get(chain), at)
+        added = journals_for_decision(decision, lasts.get(chain), at)
         lasts |= last_carries(added)
         journals += added
     post_time_credits(journals, store=store, session=session, at=at)
@@ -191,7 +191,7 @@ def follow_merged_balances(
     }
     at = context.clock()
     own_approvals = find_own_approvals(carry_approvers(lasts), store, session)
-    journals = list(plan_merge_moves(lasts, holders, own_approvals, at))
+    journals = list(journals_for_merges(lasts, holders, own_approvals, at))
     post_time_credits(journals, store=store, session=session, at=at)
 
 

@@ -128,7 +128,7 @@ class UndoLookups:
         query = {"_id": {"$in": [*ids]}}
         outboxes = rows.find(query, [FIELD], session=session).to_list()
         rows.delete_many(query, session=session)
-        removals.mark_removed(self._database, collection, ids, session)
+        removals.record_removal(self._database, collection, ids, session)
         return [entry for row in outboxes for entry in row.get(FIELD, ())]
 
     def was_removed(self, organisation_id: str) -> bool:

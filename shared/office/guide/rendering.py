@@ -53,7 +53,7 @@ def render(name: str, language: str, edition: Edition) -> Markup:
             *_rewrite_links(token.children, folder, edition, language)
         ]
     for picture in _pictures(tokens):
-        _place_picture(picture, folder)
+        _resolve_picture(picture, folder)
     parts = []
     for block in _blocks(tokens):
         html = parser.renderer.render(block, parser.options, {})
@@ -62,7 +62,7 @@ def render(name: str, language: str, edition: Edition) -> Markup:
         if block[0].tag != "h1":
             parts.append(html.replace("<pre>", '<pre tabindex="0">'))
     page = "".join(parts)
-    return Markup(page if language == "zh" else _mark_chinese(page))  # noqa: S704 - escaped
+    return Markup(page if language == "zh" else _tag_chinese(page))  # noqa: S704 - escaped
 
 
 def _blocks(tokens: Sequence[Token]) -> Iterator[list[Token]]:
@@ -79,7 +79,7 @@ def _pictures(tokens: Sequence[Token]) -> Iterator[Token]:
     return (child for token in tokens for child in token.children or () if child.type == "image")
 
 
-def _place_picture(picture: Token, folder: str) -> None:
+def _resolve_picture(picture: Token, folder: str) -> None:
     """Point a picture at its route and reserve its space."""
     name = _repository_path(folder, str(picture.attrs["src"])).removeprefix("docs/")
     picture.attrs |= {"src": f"/guide/{name}", "loading": "lazy"}
@@ -123,6 +123,6 @@ def _repository_path(folder: str, link: str) -> str:
     return posixpath.normpath(posixpath.join("docs", folder, unquote(link)))
 
 
-def _mark_chinese(html: str) -> str:
+def _tag_chinese(html: str) -> str:
     """Mark the Chinese terms of an English page for screen readers."""
     return _TEXT.sub(lambda text: _CHINESE.sub(r'<span lang="zh-CN">\g<0></span>', text[0]), html)

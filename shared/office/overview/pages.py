@@ -136,21 +136,21 @@ def _stat(measure: Measure, query: Mapping[str, str]) -> Stat:
 def _records_url(measure: Measure, query: Mapping[str, str]) -> str:
     """Return the list behind a headline figure that the user may open, if there is one."""
     year = query["year"]
-    place = {"organisation_id": query["organisation_id"]}
+    scope = {"organisation_id": query["organisation_id"]}
     # The figures page lists attendance ("presence"), and sums minutes or counts distinct people.
     if aggregate := {"hours": "sum:minutes", "volunteers": "different:who"}.get(measure["name"]):
         if query.get("scope") == "members":
-            table = "/office/reports?" + urlencode({**place, "period": year, "scope": "members"})
+            table = "/office/reports?" + urlencode({**scope, "period": year, "scope": "members"})
             return table if query["role"] == "coordinator" else ""
         if query["role"] != "coordinator":
-            return "/office/reports?" + urlencode({**place, "year": year})
+            return "/office/reports?" + urlencode({**scope, "year": year})
         rows = {"what": "presence", "take": aggregate, "first": f"{year}-01-01"}
-        return "/desk/figures?" + urlencode({**rows, "last": f"{year}-12-31", **place})
+        return "/desk/figures?" + urlencode({**rows, "last": f"{year}-12-31", **scope})
     if measure["name"] == "fill_rate":
-        return "/office/schedule/month?" + urlencode({**place, "date": measure["last_day"]})
+        return "/office/schedule/month?" + urlencode({**scope, "date": measure["last_day"]})
     if measure["name"] == "no_shows":
         days = {"from": f"{year}-01-01", "to": measure["last_day"]}
-        return "/office/rosters?" + urlencode({**place, **days, "status": "no_show"})
+        return "/office/rosters?" + urlencode({**scope, **days, "status": "no_show"})
     return ""
 
 

@@ -27,7 +27,7 @@ Cell = tuple[Target, str, str]
 """A target, the name of a count and a slot."""
 Tally = Counter[Cell]
 Locate = Callable[[str], str]
-"""Turns a year and a current path into the organisation's place in that year."""
+"""Turns a year and a current path into the organisation's location in that year."""
 
 
 class Slots(NamedTuple):
@@ -75,9 +75,9 @@ def month_slots(first: int, last: int) -> Slots:
 
 
 @lru_cache(maxsize=1_024)
-def targets_of(place: str) -> tuple[Target, ...]:
-    """List the series in which something at this place counts."""
-    year, *ancestors = place.rstrip("/").split("/")
+def targets_of(location: str) -> tuple[Target, ...]:
+    """List the series in which something at this location counts."""
+    year, *ancestors = location.rstrip("/").split("/")
     subtrees = ((series_id(year, key), "subtree") for key in dict.fromkeys(ancestors))
     return (*subtrees, (series_id(year, ancestors[-1]), "own"))
 

@@ -1,4 +1,4 @@
-"""Store a service's series (see series.py), and find places in each year's tree.
+"""Store a service's series (see series.py), and find locations in each year's tree.
 
 A location such as "2026/id/id/" splits into its year (``[:4]``) and the organisation's path in that
 year (``[4:]``), which differs from today's if the organisation has since moved.
@@ -84,14 +84,14 @@ class StoredSeries:
 
 
 def locator(database: Db) -> Locate:
-    """Return a function that finds places, and reads each year's moves once."""
+    """Return a function that finds locations, and reads each year's moves once."""
     parents = cache(lambda year: Replicas(database).former_parent_paths(int(year)))
-    return lambda place: place[:4] + former_path(place[4:], parents(place[:4]))
+    return lambda location: location[:4] + former_path(location[4:], parents(location[:4]))
 
 
-def find_outdated(database: Db, places: Collection[str]) -> dict[str, str]:
-    """Map each place that differs from its year's tree to the right one."""
+def find_outdated(database: Db, locations: Collection[str]) -> dict[str, str]:
+    """Map each location that differs from its year's tree to the right one."""
     locate = locator(database)
-    current = current_paths(database, {place[4:] for place in places})
-    pairs = ((place, locate(place[:4] + current[place[4:]])) for place in places)
+    current = current_paths(database, {location[4:] for location in locations})
+    pairs = ((location, locate(location[:4] + current[location[4:]])) for location in locations)
     return {old: new for old, new in pairs if old != new}

@@ -137,7 +137,7 @@ def test_a_walk_in_gets_held_hours_by_merging_and_they_are_held_again_after_an_u
     walk_in = system.db.activities["sign_ups"].find_one({"shift_id": shift, "identified": False})[
         "volunteer_id"
     ]
-    held = system.contexts["hours"].store.unidentified
+    held = system.contexts["hours"].store.held_attendances
     for _ in range(2):
         system.merge(walk_in, registered)
         system.deliver()

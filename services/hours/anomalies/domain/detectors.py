@@ -162,13 +162,17 @@ def detect_impossible_travel(lines: Iterable[CreditRow], limits: Thresholds) -> 
 
     Automatic check-outs are skipped, because the volunteer may have left much earlier.
     """
-    located = (line for line in lines if line.place)
+    located = (line for line in lines if line.location)
     for volunteer_id, own_lines in group_by(located, lambda line: line.volunteer_id).items():
         ordered = sorted(own_lines, key=lambda line: (line.check_in_at, line.journal_id))
         for first, second in pairwise(ordered):
-            if first.place is None or second.place is None or first.checked_out_by == "system":
+            if (
+                first.location is None
+                or second.location is None
+                or first.checked_out_by == "system"
+            ):
                 continue
-            metres = metres_between(first.place, second.place)
+            metres = metres_between(first.location, second.location)
             seconds = (second.check_in_at - first.check_out_at).total_seconds()
             # The metres that can be covered in the gap. Dividing by 3.6 turns km/h into m/s.
             reach = limits.apart_speed / 3.6 * max(0.0, seconds)
@@ -205,7 +209,7 @@ def detect_outside_radius(lines: Iterable[CreditRow], limits: Thresholds) -> Ite
 
 
 def _is_outside(line: CreditRow) -> bool:
-    radius = line.place.radius if line.place else None
+    radius = line.location.radius if line.location else None
     return line.distance is not None and radius is not None and line.distance > radius
 
 

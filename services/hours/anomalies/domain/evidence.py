@@ -42,7 +42,7 @@ class CreditRow(NamedTuple):
     """A keyed hash of the device id, if the phone sent one."""
     distance: int | None = None
     """Metres from the phone to the activity's location, for check-ins by location."""
-    place: Location | None = None
+    location: Location | None = None
     api_key: str | None = None
     """The name of the API key that acted for ``recorded_by``."""
 

@@ -158,7 +158,7 @@ def certificate_number(issued_on: date, seed: str) -> str:
 
 def encode_base32(bits: int, length: int) -> str:
     """Encode the lowest ``5 * length`` bits in base 32."""
-    return "".join(ALPHABET[bits >> 5 * place & 31] for place in reversed(range(length)))
+    return "".join(ALPHABET[bits >> 5 * position & 31] for position in reversed(range(length)))
 
 
 def parse_number(user_input: str) -> str | None:

@@ -291,7 +291,9 @@ def format_date(iso: str, language: str) -> str:
     parts = [int(part) for part in iso.split("-")]
     if language == "zh":
         return "".join(f"{part}{unit}" for part, unit in zip(parts, "年月日", strict=False))
-    words = [_MONTHS[part - 1] if place == 1 else str(part) for place, part in enumerate(parts)]
+    words = [
+        _MONTHS[part - 1] if position == 1 else str(part) for position, part in enumerate(parts)
+    ]
     return " ".join(reversed(words))
 
 

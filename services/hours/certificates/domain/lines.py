@@ -69,25 +69,25 @@ def active_credits(journals: Iterable[Journal], days: DateRange, zone: tzinfo) -
 def count_attendances(lines: Sequence[ServiceLine]) -> int:
     """Count the attendances (人次) in these lines, as the volunteer's account does."""
     # A line without a ``turnout`` key counts on its own, by its position.
-    return len({line.get("turnout", place) for place, line in enumerate(lines)})
+    return len({line.get("turnout", position) for position, line in enumerate(lines)})
 
 
 def build_service_lines(
     credits_: Iterable[Journal],
-    places: Mapping[str, ActivityDetails],
+    activities: Mapping[str, ActivityDetails],
     units: Mapping[str, str],
     zone: tzinfo,
 ) -> list[ServiceLine]:
     """Return one line per shift attended, in time order, merging repeated check-ins.
 
-    ``places`` is keyed by activity id; ``units`` maps organisation ids to names.
+    ``activities`` is keyed by activity id; ``units`` maps organisation ids to names.
     """
     lines: dict[tuple[Any, ...], ServiceLine] = {}
     for journal in sorted(credits_, key=_sort_key):
         is_back_entry = journal["checked_in_by"] == BACK_ENTRY
         line = lines.get(key := (journal["shift_id"], journal["day"], is_back_entry))
         if line is None:
-            line = lines[key] = _new_line(journal, is_back_entry, places, units, zone)
+            line = lines[key] = _new_line(journal, is_back_entry, activities, units, zone)
         line["journals"].append(journal["_id"])
         if not is_visit(journal):
             line["spans"].append([journal["window"]["start"], journal["window"]["end"]])
@@ -98,20 +98,20 @@ def build_service_lines(
 def _new_line(
     credit: Journal,
     is_back_entry: bool,
-    places: Mapping[str, ActivityDetails],
+    activities: Mapping[str, ActivityDetails],
     units: Mapping[str, str],
     zone: tzinfo,
 ) -> ServiceLine:
-    place = places.get(credit["activity_id"], NO_DETAILS)
+    details = activities.get(credit["activity_id"], NO_DETAILS)
     return {
         "journals": [],
         "turnout": f"{credit['shift_id']} {credit['day']}",
         "date": _local_date(credit, zone).isoformat(),
         "spans": [],
         "title": credit["activity_title"],
-        "role": _describe_service(credit, place),
-        "place": place.address,
-        "in_charge": place.in_charge,
+        "role": _describe_service(credit, details),
+        "place": details.address,
+        "in_charge": details.in_charge,
         "organisation_id": credit["organisation_id"],
         "unit": units.get(credit["organisation_id"], ""),
         "minutes": 0,

@@ -39,9 +39,9 @@ def summarise_by_activity(certificate: Mapping[str, Any]) -> list[SummaryRow]:
     # ``turnout`` identifies a shift and day. Its checked-in and back-entered lines count as one
     # time served; a line without the key counts on its own.
     titles_by_turnout: dict[object, str] = {}
-    for place, line in enumerate(certificate["services"]):
+    for position, line in enumerate(certificate["services"]):
         minutes[line["title"]] += line["minutes"]
-        titles_by_turnout.setdefault(line.get("turnout", place), line["title"])
+        titles_by_turnout.setdefault(line.get("turnout", position), line["title"])
     times = Counter(titles_by_turnout.values())
     for line in certificate.get("imported", ()):
         title = _name_import(line, labels)

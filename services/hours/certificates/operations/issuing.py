@@ -255,7 +255,7 @@ def _build_lines(credits_: Sequence[Journal], context: Context) -> list[ServiceL
     activities = names.activities(credit["activity_id"] for credit in credits_)
     people = names.people(activity["person_in_charge_id"] for activity in activities.values())
     units = names.organisations(credit["organisation_id"] for credit in credits_)
-    places = {
+    details = {
         key: ActivityDetails(
             activity["address"],
             people.get(activity["person_in_charge_id"], {}).get("name"),
@@ -265,7 +265,7 @@ def _build_lines(credits_: Sequence[Journal], context: Context) -> list[ServiceL
     }
     return build_service_lines(
         credits_,
-        places,
+        details,
         {key: organisation["name"] for key, organisation in units.items()},
         context.zone,
     )

@@ -47,8 +47,8 @@ def revoke_certificate(number: str, reason: str, *, by: Identity, context: Conte
     if certificate.get("revoked"):
         raise AlreadyRevoked
     at = context.clock()
-    mark = decide_alone(waiver, "certificate", number)
-    revoked = {"at": at, "by": by.volunteer_id, "reason": reason, **mark}
+    alone = decide_alone(waiver, "certificate", number)
+    revoked = {"at": at, "by": by.volunteer_id, "reason": reason, **alone}
     event = certificate_event(CertificateRevoked, certificate, reason, at=at)
     if not context.store.certificates.issued.revoke(number, revoked, event):
         raise AlreadyRevoked

@@ -24,7 +24,7 @@ class PreviewSheet(NamedTuple):
     logo: str
     front: Front
     annex: Annex
-    mark: str
+    watermark: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +52,7 @@ def build_sheets(drafts: Sequence[Certificate], *, context: Context) -> list[Pre
             logo=site.logo,
             front=word_front(draft, unprintable=find_unprintable(draft["person"]["name"])),
             annex=word_annex(draft, context.zone),
-            mark=LABELS[language]["preview"],
+            watermark=LABELS[language]["preview"],
         )
         for draft in drafts
     ]

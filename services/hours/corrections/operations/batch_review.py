@@ -84,7 +84,9 @@ class BatchReview:
         # The host organisations whose rules require an ID number before hours are credited.
         requiring_ids = find_requiring_hosts(waiting, self._context)
         # The (shift id, volunteer id) pairs that also have a pending back-entry outside any batch.
-        repeated = self._context.store.back_entries.find_other_places(waiting, self._session)
+        repeated = self._context.store.back_entries.find_pending_outside_batches(
+            waiting, self._session
+        )
         reviewed = []
         for line in waiting:
             activity = activities.get(line["activity_id"], {})

@@ -55,7 +55,7 @@ from shared.contracts.hours_people import (
 )
 from shared.ids import id_from
 from shared.security.auth import Identity
-from shared.sole_decisions.waivers import AloneMark, decide_alone
+from shared.sole_decisions.waivers import AloneFlag, decide_alone
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
@@ -97,7 +97,7 @@ def record_check(
     request: Submission,
     finding: str,
     by: Identity,
-    alone: AloneMark,
+    alone: AloneFlag,
     transaction: DecisionTransaction,
 ) -> Submission:
     """Store the check of a request, once the caller is authorised, and return the request."""
@@ -149,7 +149,7 @@ def record_decision(
     request: Submission,
     verdict: Verdict,
     by: Identity,
-    alone: AloneMark,
+    alone: AloneFlag,
     transaction: DecisionTransaction,
 ) -> Submission:
     """Store the decision on a checked request with its effects, and return the request."""

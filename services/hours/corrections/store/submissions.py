@@ -116,7 +116,7 @@ class Submissions:
     def list_for_batch(self, batch_id: str, session: ClientSession | None) -> list[Submission]:
         return list(self._rows.find({"batch_id": batch_id}, _PROJECTION, session=session))
 
-    def find_other_places(
+    def find_pending_outside_batches(
         self, lines: Sequence[Submission], session: ClientSession | None
     ) -> set[tuple[str, str]]:
         """Return (shift id, volunteer id) of pending submissions outside any batch.

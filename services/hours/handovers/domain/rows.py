@@ -5,9 +5,9 @@ from typing import NamedTuple
 
 from services.hours.certificates.domain.period import DateRange
 from services.hours.handovers.domain.services import Service, count_times, group_rows, sum_minutes
-from services.hours.person_totals.domain.places import Village
 from services.hours.person_totals.domain.table import Row as TableRow
 from services.hours.person_totals.domain.table import Table
+from services.hours.person_totals.domain.tree import Village
 
 
 class PersonFigures(NamedTuple):

@@ -14,7 +14,7 @@ from services.hours.handovers.domain.contents import (
 from services.hours.handovers.domain.formats import apply_format
 from services.hours.handovers.domain.rows import FileRow
 from services.hours.handovers.domain.services import Service, count_activities
-from services.hours.person_totals.domain.places import name_village
+from services.hours.person_totals.domain.tree import name_village
 from services.hours.reports.domain import value_label
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from shared.language.stored_texts import localise_address

@@ -132,7 +132,7 @@ def import_approvers(rows: Iterable[ImportedJournal]) -> dict[ApprovedRecord, Ap
     }
 
 
-def plan_import_moves(
+def journals_for_import_moves(
     active: Iterable[ImportedJournal],
     chains: Mapping[str, Sequence[str]],
     own_approvals: Container[ApprovedRecord],

@@ -75,7 +75,7 @@ def list_movable(journals: Iterable[Journal]) -> list[Journal]:
     return [last for last in lasts if last["kind"] == "credit" or is_withheld(last)]
 
 
-def plan_moves(
+def list_moves(
     lasts: Iterable[Journal], holder_id: str, *, must_withhold: Callable[[Journal], bool]
 ) -> list[tuple[Journal, str | None]]:
     """Return the last journal and the new holder (None to withhold) of each misplaced credit."""

@@ -10,7 +10,7 @@ from functools import cached_property
 from operator import attrgetter
 from typing import Literal, NamedTuple
 
-from services.hours.person_totals.domain.places import Tree, Village
+from services.hours.person_totals.domain.tree import Tree, Village
 from shared.refusal import Invalid
 
 MAX_ATTENDANCES = 400_000

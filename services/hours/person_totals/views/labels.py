@@ -2,8 +2,8 @@
 
 from services.hours.certificates.domain.period import DateRange
 from services.hours.person_totals.domain.periods import is_month, period_key
-from services.hours.person_totals.domain.places import Village, name_village
 from services.hours.person_totals.domain.table import Group, Scope, Team, tenths_of_hours
+from services.hours.person_totals.domain.tree import Village, name_village
 from shared.pages.words import full_date, t
 
 

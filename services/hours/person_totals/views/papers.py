@@ -148,7 +148,8 @@ class PaperWriter:
 
     def _list_people(self, table: Table) -> Iterator[Line]:
         villages = {
-            place: labels.village_label(place) for place in {row.village for row in table.rows}
+            village: labels.village_label(village)
+            for village in {row.village for row in table.rows}
         }
         has_villages = table.tree.has_villages
         is_by_team = self._grouping == "team"

@@ -23,7 +23,6 @@ from services.hours.person_totals.domain.periods import (
     split_by_year,
     year_so_far,
 )
-from services.hours.person_totals.domain.places import Tree, Village, host_of, is_local
 from services.hours.person_totals.domain.table import (
     MAX_ATTENDANCES,
     Person,
@@ -35,6 +34,7 @@ from services.hours.person_totals.domain.table import (
     Team,
     add_up,
 )
+from services.hours.person_totals.domain.tree import Tree, Village, host_of, is_local
 from services.hours.person_totals.store import Selection
 from services.hours.statistics.domain.counts import Amounts, combine
 from shared.people.shared_names import is_left_off, may_be_named
@@ -316,8 +316,8 @@ class _Reader:
             # Hours count for the volunteer's own organisation in the scope "members". Otherwise
             # they count for the host, which may be outside the table.
             home_id = self._members.get(volunteer_id)
-            for place, entries in amounts.items():
-                sums = unit_sums.get(home_id or find_host(place))
+            for location, entries in amounts.items():
+                sums = unit_sums.get(home_id or find_host(location))
                 if sums is not None:
                     summer.add(entries, sums[volunteer_id])
         for part in self._queries.on_notice(selection, days, zone, self._context.clock()):

@@ -47,7 +47,7 @@ _IMPORTED = f"{DATED}|imported_minutes|"
 CountedJournal = Mapping[str, Any]
 """The JOURNAL_FIELDS of an attendance's or an import's journal."""
 Amounts = dict[str, dict[str, int]]
-"""A subject's amounts other than 0, by place and entry."""
+"""A subject's amounts other than 0, by location and entry."""
 Subjects = dict[str, Amounts]
 
 
@@ -84,10 +84,10 @@ def count_journals(journals: Iterable[CountedJournal], locate: Locate) -> Subjec
         # The second line's account is "issued:<organisation id>:2026-03".
         year, _, month = journal["lines"][1]["account"].rpartition(":")[2].partition("-")
         if year.isdigit():  # an import may be undated
-            place = locate(year + journal["organisation_path"])
+            location = locate(year + journal["organisation_path"])
             for subject, entry, amount in _list_entries(journal, month or _NO_MONTH):
                 if amount:
-                    _add(subjects.setdefault(f"{year}|{subject}", {}), place, entry, amount)
+                    _add(subjects.setdefault(f"{year}|{subject}", {}), location, entry, amount)
     return {key: amounts for key, amounts in subjects.items() if amounts}
 
 
@@ -130,65 +130,67 @@ def _list_entries(journal: CountedJournal, month: str) -> Iterator[tuple[str, st
 
 
 def combine(parts: Iterable[tuple[str, Mapping[str, int]]]) -> Amounts:
-    """Add up entries by place."""
+    """Add up entries by location."""
     amounts: Amounts = {}
-    for place, entries in parts:
+    for location, entries in parts:
         for entry, amount in entries.items():
-            _add(amounts, place, entry, amount)
+            _add(amounts, location, entry, amount)
     return amounts
 
 
-def _add(amounts: Amounts, place: str, entry: str, amount: int) -> None:
-    entries = amounts.setdefault(place, {})
+def _add(amounts: Amounts, location: str, entry: str, amount: int) -> None:
+    entries = amounts.setdefault(location, {})
     if total := entries.pop(entry, 0) + amount:
         entries[entry] = total
     elif not entries:
-        del amounts[place]
+        del amounts[location]
 
 
 def tally_changes(changes: Iterable[tuple[Amounts, Amounts]]) -> Tally:
     """Return what the series gain when subjects go from their old to their new amounts.
 
     The result is keyed by (target, name, slot). A target is a series' id with "subtree" or "own".
-    A place counts in the subtree of every organisation on its path, and in the host's own share.
+    A location counts in the subtree of every organisation on its path, and in the host's own share.
     """
     tally = Tally()
-    # Sum by (place, name, slot) first, so that each sum is spread over its targets only once.
+    # Sum by (location, name, slot) first, so that each sum is spread over its targets only once.
     local = Counter[tuple[str, str, str]]()
     for old, new in changes:
-        for sign, entry, places in _list_differences(old, new):
+        for sign, entry, locations in _list_differences(old, new):
             name, slot, thing = entry.split("|", 2)
             # A volunteer who served in two towns counts in each, but only once in their county.
-            if thing and len(places) > 1:
-                for target in _positive_targets(places):
+            if thing and len(locations) > 1:
+                for target in _positive_targets(locations):
                     tally[target, name, slot] += sign
             else:
-                for place, amount in places.items():
-                    local[place, name, slot] += sign * (amount > 0 if thing else amount)
-    for (place, name, slot), amount in local.items():
-        for target in targets_of(place):
+                for location, amount in locations.items():
+                    local[location, name, slot] += sign * (amount > 0 if thing else amount)
+    for (location, name, slot), amount in local.items():
+        for target in targets_of(location):
             tally[target, name, slot] += amount
     return tally
 
 
 def _list_differences(old: Amounts, new: Amounts) -> Iterator[tuple[int, str, dict[str, int]]]:
-    """Yield each changed entry's amounts by place, as they were (-1) and as they are (1)."""
+    """Yield each changed entry's amounts by location, as they were (-1) and as they are (1)."""
     were = _by_entry(old)
     are = _by_entry(new)
     for sign, own, other in ((-1, were, are), (1, are, were)):
-        yield from ((sign, key, places) for key, places in own.items() if places != other.get(key))
+        yield from (
+            (sign, key, locations) for key, locations in own.items() if locations != other.get(key)
+        )
 
 
 def _by_entry(amounts: Amounts) -> dict[str, dict[str, int]]:
-    places: dict[str, dict[str, int]] = {}
-    for place, entries in amounts.items():
+    locations: dict[str, dict[str, int]] = {}
+    for location, entries in amounts.items():
         for entry, amount in entries.items():
             if not entry.startswith(DATED):
-                places.setdefault(entry, {})[place] = amount
+                locations.setdefault(entry, {})[location] = amount
             if month := _find_served_month(entry):
-                served = places.setdefault(f"{MONTH_VOLUNTEERS}|{month}|self", {})
-                served[place] = served.get(place, 0) + amount
-    return places
+                served = locations.setdefault(f"{MONTH_VOLUNTEERS}|{month}|self", {})
+                served[location] = served.get(location, 0) + amount
+    return locations
 
 
 def _find_served_month(entry: str) -> str:
@@ -210,10 +212,10 @@ def _find_served_month(entry: str) -> str:
     return ""
 
 
-def _positive_targets(places: Mapping[str, int]) -> Iterable[Target]:
+def _positive_targets(locations: Mapping[str, int]) -> Iterable[Target]:
     net = Counter[Target]()
-    for place, amount in places.items():
-        for target in targets_of(place):
+    for location, amount in locations.items():
+        for target in targets_of(location):
             net[target] += amount
     # Unary plus keeps only the positive counts.
     return +net

@@ -102,9 +102,9 @@ class LedgerCounts:
                 yield from batch
 
         # A journal has the path at the time of writing. Map it to today's path, and that to the
-        # path in the journal's year, which is the place's first four characters.
-        place_of = cache(lambda place: locate(place[:4] + paths[place[4:]]))
-        return count_journals(with_known_paths(iter(journals)), place_of)
+        # path in the journal's year, which is the location's first four characters.
+        location_of = cache(lambda location: locate(location[:4] + paths[location[4:]]))
+        return count_journals(with_known_paths(iter(journals)), location_of)
 
     def _with_stored(self, added: Subjects, session: ClientSession | None = None) -> Changes:
         stored: Subjects = {key: {} for key in added}
@@ -134,19 +134,21 @@ class LedgerCounts:
 
     def follow_moves(self) -> int:
         """Count subjects where each year's tree now puts them, and return how many moved."""
-        places = find_outdated(self._database, self._subjects.distinct("places"))
+        locations = find_outdated(self._database, self._subjects.distinct("places"))
         total = 0
 
         def relocate(old: Amounts) -> tuple[Amounts, Amounts]:
-            return old, combine((places.get(place, place), old[place]) for place in old)
+            return old, combine(
+                (locations.get(location, location), old[location]) for location in old
+            )
 
         def move_batch(session: ClientSession) -> int:
-            query = {"places": {"$in": [*places]}}
+            query = {"places": {"$in": [*locations]}}
             rows = self._subjects.find(query, ["amounts"], limit=_BATCH_SIZE, session=session)
             self._save(changes := {row["_id"]: relocate(row["amounts"]) for row in rows}, session)
             return len(changes)
 
-        while places and (moved := transaction(self._database, move_batch)):
+        while locations and (moved := transaction(self._database, move_batch)):
             total += moved
         return total
 

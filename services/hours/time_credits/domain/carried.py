@@ -46,7 +46,7 @@ def last_carries(journals: Iterable[TimeCreditJournal]) -> dict[str, TimeCreditJ
     return {journal["_id"].rpartition("-")[0]: journal for journal in ordered}
 
 
-def plan_decision(
+def journals_for_decision(
     decision: Mapping[str, Any], last: TimeCreditJournal | None, at: datetime
 ) -> list[TimeCreditJournal]:
     """Return the journals that an ``earlier_hours_decided`` event adds to its chain.
@@ -98,7 +98,7 @@ def importing_organisation_id(journal: TimeCreditJournal) -> str:
     return journal["lines"][1]["purse"].split(":")[1]
 
 
-def plan_merge_moves(
+def journals_for_merges(
     lasts: Iterable[TimeCreditJournal],
     holders: Mapping[str, str],
     own_approvals: Container[ApprovedRecord],

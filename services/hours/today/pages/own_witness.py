@@ -18,7 +18,7 @@ def build_own_witness_tasks(by: Identity, context: Context) -> Iterator[Task]:
     """Yield a task for each such attendance in the caller's organisations, except her own."""
     copies = context.store.copies
     host_ids = [row["_id"] for row in copies.within(by.paths("organiser"))]
-    for row in context.store.unidentified.list_own_witness(host_ids):
+    for row in context.store.held_attendances.list_own_witness(host_ids):
         person = kept_profile(copies, row["volunteer_id"])
         if person["_id"] == by.volunteer_id:
             continue

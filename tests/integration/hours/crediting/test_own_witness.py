@@ -43,7 +43,7 @@ def test_hours_wait_until_a_colleague_has_confirmed_them(site, is_in_order):
     service.credit(confirmed)
     service.credit(own)
     assert service.minutes(VOLUNTEER) == 120
-    assert (list_tasks(site), service.store.unidentified.minutes(VOLUNTEER)) == ([], 0)
+    assert (list_tasks(site), service.store.held_attendances.minutes(VOLUNTEER)) == ([], 0)
     service.verify_ledger()
 
 

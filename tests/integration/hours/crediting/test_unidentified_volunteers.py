@@ -26,10 +26,10 @@ def test_hours_are_held_until_the_volunteer_is_identified(service: HoursService)
     service.credit(first, later)
     service.credit(first)
     assert (service.minutes(VOLUNTEER), service.journals()) == (0, [])
-    assert service.store.unidentified.minutes(VOLUNTEER) == 240
+    assert service.store.held_attendances.minutes(VOLUNTEER) == 240
     set_identified(service, 2, identified=True)
     assert service.minutes(VOLUNTEER) == 240
-    assert service.store.unidentified.minutes(VOLUNTEER) == 0
+    assert service.store.held_attendances.minutes(VOLUNTEER) == 0
     service.credit(first)  # an earlier event is redelivered
     assert service.minutes(VOLUNTEER) == 240
     service.verify_ledger()

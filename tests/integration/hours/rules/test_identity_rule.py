@@ -75,7 +75,10 @@ def test_an_upgraded_office_holds_until_two_people_change_the_rule(upgraded: Off
     service.clock.now += timedelta(days=1)
     for _ in range(2):
         release_held_hours(context=service.context)
-    assert (service.minutes(VOLUNTEER), service.store.unidentified.minutes(VOLUNTEER)) == (120, 0)
+    assert (service.minutes(VOLUNTEER), service.store.held_attendances.minutes(VOLUNTEER)) == (
+        120,
+        0,
+    )
     assert service.store.identity_rule.state()["organisations"] == {COUNTY: False}
     service.verify_ledger()
 

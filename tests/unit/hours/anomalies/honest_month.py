@@ -88,7 +88,7 @@ def _presence(
         volunteer_id=id_from("volunteer", str(team), str(who)),
         activity_id=id_from("activity", str(team), str(day)),
         organisation_path=f"/{COUNTY}/{id_from('town', str(team % 3))}/",
-        place=venue,
+        location=venue,
         device=device,
         **ways,
     )

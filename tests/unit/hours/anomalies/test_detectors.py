@@ -57,25 +57,25 @@ def past_activity() -> list[CreditRow]:
 
 def shared_phone() -> list[CreditRow]:
     return [
-        credit_row(f"p{n}", at("09:00"), at("11:00"), device="one", place=None) for n in range(4)
+        credit_row(f"p{n}", at("09:00"), at("11:00"), device="one", location=None) for n in range(4)
     ]
 
 
 def in_two_places() -> list[CreditRow]:
     here, there = Location(29.45, 119.89, 300), Location(30.25, 120.17, 300)
-    first = credit_row("t1", at("09:00"), at("11:00"), volunteer_id="she", place=here)
-    return [first, credit_row("t2", at("11:15"), at("13:00"), volunteer_id="she", place=there)]
+    first = credit_row("t1", at("09:00"), at("11:00"), volunteer_id="she", location=here)
+    return [first, credit_row("t2", at("11:15"), at("13:00"), volunteer_id="she", location=there)]
 
 
 def remote_check_ins() -> list[CreditRow]:
-    far = {"checked_in_by": "location", "distance": 380, "place": Location(29.45, 119.89, 300)}
+    far = {"checked_in_by": "location", "distance": 380, "location": Location(29.45, 119.89, 300)}
     return [
         credit_row(f"f{n}", at("09:00"), at("11:00"), activity_id="big", **far) for n in range(5)
     ]
 
 
 def habitual_remote_check_ins() -> list[CreditRow]:
-    far = {"checked_in_by": "location", "distance": 380, "place": Location(29.45, 119.89, 300)}
+    far = {"checked_in_by": "location", "distance": 380, "location": Location(29.45, 119.89, 300)}
     return [
         credit_row(f"h{n}", at("09:00", n), at("11:00", n), volunteer_id="she", **far)
         for n in range(5)

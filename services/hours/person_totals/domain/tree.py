@@ -26,7 +26,7 @@ class Village(NamedTuple):
 
 
 def name_village(village: Village | None, language: str) -> str:
-    """Name the place, not its office: 东河村 for 东河村妇联."""
+    """Name the village, not its office: 东河村 for 东河村妇联."""
     if village is None:
         return "其他单位" if language == "zh" else "Elsewhere"
     if language == "zh":
@@ -39,9 +39,9 @@ def is_local(organisation: Mapping[str, Any]) -> bool:
     return organisation.get("level") in _LOCAL_LEVELS
 
 
-def host_of(place: str) -> str:
-    """Return the organisation of a place in the running counts: "b" for "2026/a/b/"."""
-    return place.rsplit("/", 2)[1]
+def host_of(location: str) -> str:
+    """Return the organisation of a location in the running counts: "b" for "2026/a/b/"."""
+    return location.rsplit("/", 2)[1]
 
 
 class Tree:
