@@ -19,7 +19,7 @@ from services.hours.rewards.operations import expire_reservations
 from services.hours.rule_simulations.operations import recount_by_rules
 from services.hours.store.areas import find_users
 from services.hours.store.inventory import INVENTORY
-from services.hours.time_credits.operations import expire_minutes
+from services.hours.time_credits.operations.expiry import expire_minutes
 from shared.background.jobs import Job
 from shared.contracts.hours_usage import HoursUsageChanged
 from shared.replicas import usage

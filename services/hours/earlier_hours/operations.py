@@ -35,9 +35,9 @@ from services.hours.ledger.domain.merges import origin_of
 from services.hours.ledger.operations.posting import star_thresholds
 from services.hours.ledger.store.accounts import Change
 from services.hours.rules.domain.stars import star_for_minutes
-from services.hours.time_credits.operations import (
+from services.hours.time_credits.operations.carried import post_balances
+from services.hours.time_credits.operations.posting import (
     earning_journals,
-    post_balances,
     post_time_credits,
     reversal_journals,
 )

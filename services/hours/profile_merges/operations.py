@@ -52,7 +52,8 @@ from services.hours.time_credits.domain.journals import (
     build_time_credit_journal,
     volunteer_wallet,
 )
-from services.hours.time_credits.operations import follow_merged_balances, post_time_credits
+from services.hours.time_credits.operations.carried import follow_merged_balances
+from services.hours.time_credits.operations.posting import post_time_credits
 from shared.context import request_id
 from shared.ids import id_from, new_id
 from shared.language.stored_texts import MERGED, RELEASED, UNMERGED

@@ -35,7 +35,7 @@ from services.hours.public_notices.domain import (
     weighted_minutes,
 )
 from services.hours.store import Store
-from services.hours.time_credits.operations import (
+from services.hours.time_credits.operations.posting import (
     earning_journals,
     post_time_credits,
     reversal_journals,

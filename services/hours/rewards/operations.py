@@ -46,7 +46,7 @@ from services.hours.time_credits.domain.journals import (
     shop_wallet,
     volunteer_wallet,
 )
-from services.hours.time_credits.operations import post_time_credits
+from services.hours.time_credits.operations.posting import post_time_credits
 from shared.conditions import Unmet, as_warnings, require, status_conditions
 from shared.contracts.hours_rewards import OfferFetched, OfferReserved, OfferReturned
 from shared.ids import command_id

@@ -16,7 +16,11 @@ from services.hours.time_credits.domain.journals import (
     team_wallet,
     volunteer_wallet,
 )
-from services.hours.time_credits.operations import donate_for_team, donate_minutes, transfer_minutes
+from services.hours.time_credits.operations.gifts import (
+    donate_for_team,
+    donate_minutes,
+    transfer_minutes,
+)
 from services.hours.time_credits.schemas import DonationBody, Gift, TransferBody
 from services.hours.time_credits.views import (
     must_reach_team,

@@ -14,7 +14,11 @@ from services.hours.context import Context
 from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.time_credits.domain.journals import team_wallet, volunteer_wallet
 from services.hours.time_credits.domain.refusals import TooManyReceivers
-from services.hours.time_credits.operations import donate_for_team, donate_minutes, transfer_minutes
+from services.hours.time_credits.operations.gifts import (
+    donate_for_team,
+    donate_minutes,
+    transfer_minutes,
+)
 from services.hours.time_credits.schemas import DonationBody, Gift, TransferBody
 from services.hours.time_credits.views import (
     Receiver,

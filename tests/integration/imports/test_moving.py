@@ -20,7 +20,7 @@ import pytest
 
 from services.hours.import_export.cases import HonourImporter
 from services.hours.time_credits.domain.journals import TRANSFER, build_time_credit_journal
-from services.hours.time_credits.operations import post_time_credits
+from services.hours.time_credits.operations.posting import post_time_credits
 from services.volunteers.import_export.operations.qualifications import QualificationImporter
 from services.volunteers.import_export.operations.teams import TeamImporter
 from services.volunteers.reorganisation.operations import merge_organisation

@@ -15,7 +15,7 @@ from services.hours.time_credits.domain.journals import (
     pool_wallet,
     volunteer_wallet,
 )
-from services.hours.time_credits.operations import post_time_credits
+from services.hours.time_credits.operations.posting import post_time_credits
 from shared.storage.mongo import Document
 from tests.integration.verify.dataset import ORGANISATION, PEOPLE, START, Dataset
 from tests.support.contexts import make_context

@@ -12,10 +12,10 @@ from services.hours.ledger_audit.operations import seal_books
 from services.hours.public_notices.operations import finalise_notices, open_new_notices
 from services.hours.store import Store
 from services.hours.time_credits.domain.journals import build_time_credit_journal
-from services.hours.time_credits.operations import (
+from services.hours.time_credits.operations.expiry import expire_minutes
+from services.hours.time_credits.operations.gifts import (
     donate_for_team,
     donate_minutes,
-    expire_minutes,
     transfer_minutes,
 )
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered

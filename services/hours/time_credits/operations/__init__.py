@@ -1,0 +1,1 @@
+"""Post time credits: earnings, imported balances, expiry and gifts."""
