@@ -9,7 +9,9 @@ from services.hours.anomalies import pages as anomalies_pages
 from services.hours.certificate_printing import api as printing_api
 from services.hours.certificate_printing import pages as printing_pages
 from services.hours.certificates import api as certificates_api
-from services.hours.certificates import pages as certificates_pages
+from services.hours.certificates.pages import office as certificates_office
+from services.hours.certificates.pages import verification as certificates_verification
+from services.hours.certificates.pages import volunteer as certificates_volunteer
 from services.hours.context import Context
 from services.hours.corrections.api import back_entries, batches, requests, reversals
 from services.hours.corrections.pages import back_entries as back_entries_pages
@@ -142,7 +144,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         ),
         review.pages(context),
         first_day.pages(context),
-        certificates_pages.verification_pages(context),
+        certificates_verification.verification_pages(context),
         statements_pages.volunteer_pages(context),
         tour_pages.pages(context),
         tour_events.part_pages("hours"),
@@ -151,7 +153,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         time_credits_pages.pages(context),
         shop.pages(context),
         notices_pages.pages(context),
-        certificates_pages.volunteer_pages(context),
+        certificates_volunteer.volunteer_pages(context),
         recognition_pages.star_pages(context),
         recognition_pages.honour_pages(context),
         transfers_pages.pages(context),
@@ -199,7 +201,7 @@ def _office_blueprints(context: OfficeContext) -> list[Pages]:
         handover_month_pages.month_pages(context),
         counter.pages(context),
         offers.pages(context),
-        certificates_pages.office_pages(context),
+        certificates_office.office_pages(context),
         printing_pages.pages(context),
         working_days_pages.pages(context),
     ]

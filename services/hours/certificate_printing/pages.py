@@ -31,7 +31,8 @@ from services.hours.certificates.domain.certificate import CertificateRequest
 from services.hours.certificates.domain.period import MAX_YEARS, DateRange
 from services.hours.certificates.operations.issuers import ids_to_root
 from services.hours.certificates.operations.issuing import gather_services
-from services.hours.certificates.pages import OFFICE_HREF, posted_ticket, show_preview
+from services.hours.certificates.pages.office import OFFICE_HREF
+from services.hours.certificates.pages.volunteer import posted_ticket, show_preview
 from services.hours.certificates.views.previews import build_sheets
 from services.hours.context import Context
 from services.hours.ledger.domain.journals import volunteer_account

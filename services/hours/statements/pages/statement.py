@@ -14,7 +14,7 @@ from typing import Any
 from flask import Response, request
 
 from services.hours.access.views import authorise_read
-from services.hours.certificates.pages import OFFICE_HREF
+from services.hours.certificates.pages.office import OFFICE_HREF
 from services.hours.context import Context
 from services.hours.held_hours.pages import list_hold_notices
 from services.hours.ledger.views.balance import Month, get_balance, monthly_hours

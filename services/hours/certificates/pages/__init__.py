@@ -1,0 +1,1 @@
+"""Certificate pages for volunteers, the public and the office."""
