@@ -33,7 +33,7 @@ from services.hours.import_export import api as moving_api
 from services.hours.import_export import pages as moving_pages
 from services.hours.organisation_transfers import api as transfers_api
 from services.hours.organisation_transfers import pages as transfers_pages
-from services.hours.organisation_transfers.cases import MERGERS
+from services.hours.organisation_transfers.cases.mergers import MERGERS
 from services.hours.outstanding import api as reminder_api
 from services.hours.outstanding import pages as reminder_pages
 from services.hours.outstanding.views import build_reader

@@ -6,7 +6,8 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 
 from services.hours.context import Context
-from services.hours.organisation_transfers.cases import MERGERS, TRANSFERS
+from services.hours.organisation_transfers.cases.mergers import MERGERS
+from services.hours.organisation_transfers.cases.transfers import TRANSFERS
 from shared.cases.routes import CaseRoutes, routes
 from shared.web.conditions import unmet_conditions_field
 from shared.web.schemas import Instant

@@ -5,7 +5,7 @@ from typing import Any
 from flask import Response, request
 
 from services.hours.context import Context
-from services.hours.organisation_transfers.cases import TRANSFERS
+from services.hours.organisation_transfers.cases.transfers import TRANSFERS
 from shared.cases import (
     CaseRepository,
     CaseView,

@@ -22,7 +22,7 @@ from services.hours.deadlines.views import MAX_PER_KIND, calendar_warning, load_
 from services.hours.held_hours.domain import OWN_APPROVAL
 from services.hours.held_hours.store import COLLECTION as HELD_ATTENDANCES
 from services.hours.held_hours.store import OWN_WITNESS
-from services.hours.organisation_transfers.cases import TRANSFERS
+from services.hours.organisation_transfers.cases.transfers import TRANSFERS
 from services.hours.recognition.cases.stars import STARS
 from services.hours.rules.views import find_undecided_upgrade, rules_to_confirm
 from services.hours.time_credits.cases import FREEZES

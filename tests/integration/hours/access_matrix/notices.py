@@ -1,6 +1,7 @@
 """Expected statuses of the notice, freeze, transfer, deadline, clock and calendar routes."""
 
-from services.hours.organisation_transfers.cases import MERGERS, TRANSFERS
+from services.hours.organisation_transfers.cases.mergers import MERGERS
+from services.hours.organisation_transfers.cases.transfers import TRANSFERS
 from services.hours.public_notices.cases import OBJECTIONS
 from services.hours.public_notices.operations import open_new_notices
 from services.hours.time_credits.cases import FREEZES
