@@ -31,7 +31,8 @@ from services.hours.import_export.operations.columns import (
     to_minutes,
 )
 from services.hours.profile_merges.operations import move_leftovers
-from services.hours.recognition.cases.records import HONOURS, LEVELS, TRAININGS
+from services.hours.recognition.cases.honours import HONOURS, LEVELS
+from services.hours.recognition.cases.trainings import TRAININGS
 from services.hours.recognition.cases.undoing import AddedHonours, AddedTrainings
 from services.hours.recognition.domain import AboutOneself, validate_record_date
 from shared.cases import CaseRepository

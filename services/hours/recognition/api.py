@@ -7,7 +7,8 @@ from marshmallow import Schema, fields
 
 from services.hours.context import Context
 from services.hours.recognition.cases import RECORDS
-from services.hours.recognition.cases.records import TRAININGS, list_records, record_training
+from services.hours.recognition.cases.records import list_records
+from services.hours.recognition.cases.trainings import TRAININGS, record_training
 from services.hours.recognition.schemas import TrainingBody
 from shared.cases import (
     CasePage,

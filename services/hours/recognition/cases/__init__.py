@@ -1,7 +1,8 @@
 """Case kinds for star applications and records, and the events of awards."""
 
 from services.hours.recognition.cases.evaluations import EVALUATIONS
-from services.hours.recognition.cases.records import HONOURS, TRAININGS
+from services.hours.recognition.cases.honours import HONOURS
+from services.hours.recognition.cases.trainings import TRAININGS
 
 RECORDS = {"honours": HONOURS, "trainings": TRAININGS, "evaluations": EVALUATIONS}
 """Volunteer records other than hours, by path."""

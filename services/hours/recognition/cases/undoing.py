@@ -1,7 +1,8 @@
 """Delete the honours and training records that an import added."""
 
 from services.hours.context import Context
-from services.hours.recognition.cases.records import HONOURS, TRAININGS, honour_event_data
+from services.hours.recognition.cases.honours import HONOURS, honour_event_data
+from services.hours.recognition.cases.trainings import TRAININGS
 from shared.cases import CaseChange
 from shared.cases.import_undo import AddedCases
 from shared.contracts.hours_rewards import HonourRevoked

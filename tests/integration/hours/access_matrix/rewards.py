@@ -3,8 +3,8 @@
 from typing import Any
 
 from services.hours.recognition.cases import RECORDS as RECORDED
-from services.hours.recognition.cases.records import record_training
 from services.hours.recognition.cases.stars import STARS as APPLICATIONS
+from services.hours.recognition.cases.trainings import record_training
 from services.hours.rewards.operations import create_offer, reserve_offer
 from shared.cases import file, take
 from shared.security.auth import Grant, Identity
