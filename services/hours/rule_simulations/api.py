@@ -7,7 +7,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.hours.context import Context
-from services.hours.rule_simulations.operations import apply_rules, simulate_rules
+from services.hours.rule_simulations.operations.requests import apply_rules, simulate_rules
 from services.hours.rule_simulations.schemas import ApplyBody
 from services.hours.rule_simulations.views import (
     export_simulation_results,

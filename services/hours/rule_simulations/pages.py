@@ -16,7 +16,7 @@ from services.hours.page_components.pages.statuses import Badge
 from services.hours.replicas.views import with_organisations, with_people
 from services.hours.rule_simulations.domain import COUNTING_RULES as KEYS
 from services.hours.rule_simulations.domain import TrialTooOld
-from services.hours.rule_simulations.operations import (
+from services.hours.rule_simulations.operations.requests import (
     MAX_TRIAL_AGE_DAYS,
     apply_rules,
     authorise_apply,

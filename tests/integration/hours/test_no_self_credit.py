@@ -16,7 +16,8 @@ import pytest
 from flask.testing import FlaskClient
 
 from services.hours.public_notices.operations import open_new_notices
-from services.hours.rule_simulations.operations import recount_by_rules, simulate_rules
+from services.hours.rule_simulations.operations.recount import recount_by_rules
+from services.hours.rule_simulations.operations.requests import simulate_rules
 from services.hours.time_credits.cases import FREEZES
 from services.hours.time_credits.domain.journals import volunteer_wallet
 from shared.cases import file

@@ -1,6 +1,7 @@
 """Expected statuses of the rule, simulation and extra-hours routes."""
 
-from services.hours.rule_simulations.operations import recount_by_rules, simulate_rules
+from services.hours.rule_simulations.operations.recount import recount_by_rules
+from services.hours.rule_simulations.operations.requests import simulate_rules
 from services.hours.rules.operations import set_rules
 from shared.security.auth import Grant, Identity
 from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER, Route

@@ -22,11 +22,11 @@ from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journals import unreversed_stints
 from services.hours.ledger.domain.stints import build_stint
 from services.hours.ledger.operations import posting
-from services.hours.rule_simulations import operations as simulations_operations
-from services.hours.rule_simulations.operations import (
+from services.hours.rule_simulations.operations import recount as simulations_operations
+from services.hours.rule_simulations.operations.recount import recount_by_rules
+from services.hours.rule_simulations.operations.requests import (
     PROPAGATION_DELAY,
     apply_rules,
-    recount_by_rules,
     simulate_rules,
 )
 from services.hours.rule_simulations.store import Trials

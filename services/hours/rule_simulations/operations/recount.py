@@ -1,4 +1,4 @@
-"""Start a simulation, apply it on a second coordinator's approval, and recount in the background.
+"""The background job that recounts past hours under the rules of a simulation.
 
 A simulation only records the differences; applying it posts reversals and new credits. The
 job runs in steps and resumes from the last completed step after a crash.
@@ -15,10 +15,9 @@ real run. ``tries`` counts the attempts at the current step. A line is one volun
 
 import time
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
-from typing import Any
 
 from pymongo.client_session import ClientSession
 
@@ -29,33 +28,13 @@ from services.hours.ledger.domain.journals import unreversed_stints
 from services.hours.ledger.domain.stints import Stint
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
 from services.hours.rule_simulations.domain import (
-    ApproverWouldGain,
-    NoSuchTrial,
     Scope,
-    TrialNotCounted,
-    TrialTooOld,
     prepare_recount,
-    validate_trial,
 )
-from services.hours.rule_simulations.store import APPLIED, APPLYING, COUNTED, COUNTING
-from services.hours.rules.domain.refusals import SamePersonTwice
+from services.hours.rule_simulations.store import APPLIED, COUNTED, COUNTING
 from services.hours.rules.store import to_rule_row
 from services.hours.store import Store
-from shared.context import request_id
-from shared.ids import command_id
-from shared.security.auth import Identity
-from shared.sole_decisions.waivers import Waiver, decide_alone, waive
 from shared.storage.mongo import Document
-from shared.time.clock import system_clock
-
-RETENTION = timedelta(days=90)
-
-MAX_TRIAL_AGE_DAYS = 7
-_RULE_FIELDS = ("_id", "organisation_id", "path", "from", "to", "values")
-PROPAGATION_DELAY = timedelta(seconds=15)
-"""Time for every batch that read the earlier rules to end: longer than a transaction can keep
-retrying.
-"""
 
 JOURNALS_PER_STEP = 2_000
 """Approximate number of journals read per step; a step blocks the other green threads."""
@@ -63,114 +42,6 @@ MAX_CHANGES_PER_STEP = 300
 """Maximum credits replaced per volunteer in one step, and roughly the maximum per step."""
 _MAX_DATETIME = datetime.max.replace(tzinfo=UTC)
 _TIME_BUDGET_SECONDS = 2.0
-
-
-def simulate_rules(
-    organisation_id: str,
-    first: date,
-    last: date,
-    values: Mapping[str, Any],
-    *,
-    by: Identity,
-    context: Context,
-) -> Document:
-    """Queue a simulation for the worker (recount_by_rules). No hours change.
-
-    A None in ``values`` simulates removing a value applied to the period earlier. Raises
-    NoSuchOrganisation, OutOfScope, RulesEmpty, RuleUnknown, RuleInvalid, RuleNotForThePast,
-    TrialPeriodInvalid.
-    """
-    organisation = context.store.copies.known_organisation(organisation_id)
-    by.must_reach("coordinator", organisation["path"])
-    now = context.clock()
-    validated = validate_trial(values, first, last, now.astimezone(context.zone).date())
-    trial = {
-        "organisation_id": organisation_id,
-        "path": organisation["path"],
-        "values": validated,
-        "from": first.isoformat(),
-        "to": last.isoformat(),
-        "by": by.volunteer_id,
-        "at": now,
-        "total": context.store.recounts.count(),
-    }
-    return context.store.trials.start(trial | _initial_state())
-
-
-def _initial_state() -> Document:
-    return {
-        "_id": command_id(),
-        "state": COUNTING,
-        "working": True,
-        "cursor": "",
-        **dict.fromkeys(("done", "people", "gained", "lost", "tries", "carried"), 0),
-        "applied": None,
-        "request_id": request_id.get(),
-        # MongoDB expires documents by real time, even when the service's clock is simulated.
-        "expires_at": system_clock() + RETENTION,
-    }
-
-
-def apply_rules(trial_id: str, reason: str, *, by: Identity, context: Context) -> Document:
-    """Store the rule change for the past period and queue the recount for the worker.
-
-    The worker posts reversals and new credits with ``reason`` (recount_by_rules). An already
-    applied simulation is returned unchanged.
-
-    Raises NoSuchTrial, OutOfScope, SamePersonTwice (a second person is required), ApproverWouldGain
-    (the caller would gain hours), TrialNotCounted (the simulation is unfinished), TrialTooOld.
-    """
-
-    def write(session: ClientSession) -> Document:
-        trial = context.store.trials.find(trial_id, session)
-        if trial is None:
-            raise NoSuchTrial
-        organisation = context.store.copies.organisation(trial["organisation_id"]) or trial
-        by.must_reach("coordinator", organisation["path"])
-        if trial["state"] not in (COUNTING, COUNTED):
-            return trial
-        waiver = authorise_apply(trial, by, context)
-        now = context.clock()
-        if now - trial["at"] > timedelta(days=MAX_TRIAL_AGE_DAYS):
-            raise TrialTooOld(days=MAX_TRIAL_AGE_DAYS)
-        decide_alone(waiver, "rule_simulation", trial_id, session)
-        approval = {"by": by.volunteer_id, "at": now, "reason": reason}
-        row = {key: trial[key] for key in _RULE_FIELDS}
-        context.store.rules.add(row | approval, session)
-        sums = dict.fromkeys(("people", "gained", "lost", "journals"), 0)
-        changes = {
-            "state": APPLYING,
-            "working": True,
-            "cursor": "",
-            "carried": 0,
-            "done": 0,
-            "total": context.store.recounts.count(),
-            "request_id": request_id.get(),
-            "applied": {**approval, **sums, "begins_at": now + PROPAGATION_DELAY},
-        }
-        return context.store.trials.apply(trial_id, changes, session)
-
-    return context.store.transaction(write)
-
-
-def authorise_apply(trial: Document, by: Identity, context: Context) -> Waiver | None:
-    """Check that the caller may apply the simulation.
-
-    Raises SamePersonTwice, TrialNotCounted, ApproverWouldGain.
-
-    A coordinator with no colleague gets a waiver in place of the first and last of these errors.
-    She may then apply it, and gives a reason if she would gain by it.
-    """
-    path = (context.store.copies.organisation(trial["organisation_id"]) or trial)["path"]
-    waiver = None
-    if by.volunteer_id == trial["by"]:
-        waiver = waive(SamePersonTwice(), by, path, context, for_others=True)
-    if trial["state"] == COUNTING:
-        raise TrialNotCounted
-    # Her stored result may be days old, and applying recounts the hours that she has now.
-    if any(line["difference"] > 0 for line in _simulate([by.volunteer_id], trial, context)):
-        return waive(ApproverWouldGain(), by, path, context)
-    return waiver
 
 
 def recount_by_rules(*, context: Context) -> int:
@@ -189,7 +60,7 @@ def recount_by_rules(*, context: Context) -> int:
 def _simulate_step(trial: Document, context: Context) -> None:
     """Simulate the next batch of volunteers and store a result for each who is affected."""
     people = context.store.recounts.people(trial["cursor"], JOURNALS_PER_STEP)
-    lines = _simulate(people, trial, context)
+    lines = simulate_volunteers(people, trial, context)
     # An interrupted attempt at this step may have left results behind.
     if trial["tries"] > 1:
         context.store.trials.delete_lines(trial["_id"], people)
@@ -199,7 +70,7 @@ def _simulate_step(trial: Document, context: Context) -> None:
     context.store.trials.advance(trial, {"cursor": people[-1] if people else "", **end}, sums)
 
 
-def _simulate(people: Sequence[str], trial: Document, context: Context) -> list[Document]:
+def simulate_volunteers(people: Sequence[str], trial: Document, context: Context) -> list[Document]:
     """Return a result for each of these volunteers whom the simulated rules affect."""
     # The newest rule change wins, so date the simulated one after all others.
     trial_row = replace(to_rule_row(trial), at=_MAX_DATETIME)

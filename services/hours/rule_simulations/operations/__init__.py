@@ -1,0 +1,1 @@
+"""Start and apply simulations, and recount hours for them in the background."""
