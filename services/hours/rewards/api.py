@@ -7,9 +7,8 @@ from marshmallow import Schema, fields, validate
 
 from services.hours.context import Context
 from services.hours.rewards.domain import GIVEN_BACK, HANDED_OVER, RESERVED
-from services.hours.rewards.operations import (
-    change_offer,
-    create_offer,
+from services.hours.rewards.operations.offers import change_offer, create_offer
+from services.hours.rewards.operations.reservations import (
     hand_over,
     refund_reservation,
     reserve_offer,

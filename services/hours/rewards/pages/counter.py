@@ -11,7 +11,11 @@ from services.hours.page_components.pages.statuses import (
     BADGES,
     status_options,
 )
-from services.hours.rewards.operations import hand_over, refund_reservation, with_conditions
+from services.hours.rewards.operations.reservations import (
+    hand_over,
+    refund_reservation,
+    with_conditions,
+)
 from services.hours.rewards.schemas import GiveBackBody, HandOverBody
 from services.hours.rewards.views import (
     find_reservations_by_code,

@@ -5,7 +5,7 @@ from typing import Any
 from flask import Response, request
 
 from services.hours.page_components.pages.office import OfficeContext, OrganisationArgs
-from services.hours.rewards.operations import change_offer, create_offer
+from services.hours.rewards.operations.offers import change_offer, create_offer
 from services.hours.rewards.pages.counter import HREF as SHOP
 from services.hours.rewards.schemas import OfferBody, OfferChanges
 from services.hours.rewards.views import list_organisation_offers, read_offer

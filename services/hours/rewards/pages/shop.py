@@ -8,7 +8,7 @@ from services.hours.context import Context
 from services.hours.ledger.views.balance import get_balance
 from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.rewards.domain import RESERVED
-from services.hours.rewards.operations import refund_reservation, reserve_offer
+from services.hours.rewards.operations.reservations import refund_reservation, reserve_offer
 from services.hours.rewards.schemas import ReserveBody
 from services.hours.rewards.views import list_available_offers, list_own_reservations
 from services.hours.store import Store

@@ -12,7 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from services.hours.rewards.operations import expire_reservations, reserve_offer
+from services.hours.rewards.operations.reservations import expire_reservations, reserve_offer
 from shared.refusal import Refusal
 from shared.security.auth import Identity
 from tests.integration.hours.access_matrix.callers import ELSEWHERE, OTHER, TOWN, VOLUNTEER

@@ -18,9 +18,8 @@ from hypothesis.stateful import (
     run_state_machine_as_test,
 )
 
-from services.hours.rewards.operations import (
-    change_offer,
-    create_offer,
+from services.hours.rewards.operations.offers import change_offer, create_offer
+from services.hours.rewards.operations.reservations import (
     expire_reservations,
     hand_over,
     refund_reservation,

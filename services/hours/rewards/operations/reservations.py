@@ -1,4 +1,4 @@
-"""Create and edit rewards; reserve, hand over and refund them.
+"""Reserve, hand over and refund rewards.
 
 A reservation is paid for at once. A refund restores the stock and the wallet balance, and is
 automatic if the reward is not collected in time.
@@ -10,7 +10,6 @@ leaves her hours unchanged. The stored fields are described in store.py.
 from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta, tzinfo
 from functools import partial
-from typing import Any
 
 from pymongo.client_session import ClientSession
 
@@ -35,7 +34,6 @@ from services.hours.rewards.domain import (
     code_matches,
     collection_deadline,
     must_be_open,
-    must_close_after_opening,
     new_code,
 )
 from services.hours.store import Store
@@ -61,56 +59,6 @@ from shared.storage.repeats import is_retry
 
 _BATCH_SIZE = 200
 NOT_COLLECTED_REASON = stored_texts.NOT_COLLECTED
-
-
-def create_offer(
-    organisation_id: str, terms: dict[str, Any], *, by: Identity, context: Context
-) -> Document:
-    """Create and return the offer.
-
-    ``terms`` has title, description, place, minutes, stock, keep_days, opens_at (None for now) and
-    closes_at. Raises NoSuchOrganisation, OutOfScope, ClosesBeforeItOpens.
-    """
-    organisation = context.store.copies.known_organisation(organisation_id)
-    by.must_reach("coordinator", organisation["path"])
-    at = context.clock()
-    opens = terms["opens_at"] or at
-    must_close_after_opening(opens, terms["closes_at"])
-    return context.store.offers.add(
-        {
-            "_id": command_id(),
-            "organisation_id": organisation_id,
-            "organisation_path": organisation["path"],
-            **terms,
-            "opens_at": opens,
-            "by": by.volunteer_id,
-            "at": at,
-        }
-    )
-
-
-def change_offer(
-    offer_id: str, changes: dict[str, Any], more: int = 0, *, by: Identity, store: Store
-) -> Document:
-    """Update and return the offer; ``more`` adjusts the stock up or down.
-
-    Existing reservations keep their price. Raises NoSuchOffer, OutOfScope, ClosesBeforeItOpens,
-    SoldOut.
-    """
-
-    def write(session: ClientSession) -> Document:
-        offer = store.offers.get(offer_id, session)
-        by.must_reach("coordinator", store.copies.path_of(offer))
-        if is_retry(offer):
-            return offer
-        updated = {**offer, **changes}
-        must_close_after_opening(updated["opens_at"], updated["closes_at"])
-        saved = store.offers.edit(offer_id, changes, more, session)
-        if saved is None:
-            raise SoldOut(field="more")
-        return saved
-
-    return store.transaction(write)
 
 
 def reserve_offer(
@@ -254,7 +202,7 @@ def with_conditions(reservations: Iterable[Document], context: Context) -> list[
 
 
 def hand_over(reservation_id: str, code: str, *, by: Identity, context: Context) -> Document:
-    """Check the collection code, then mark the reservation as collected and return it.
+    """Check the collection code, then record the collection and return the reservation.
 
     Raises NoSuchReservation, OutOfScope, OwnReservation, NotReserved, WrongCode and the errors of
     ``collection_conditions``.

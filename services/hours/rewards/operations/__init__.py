@@ -1,0 +1,1 @@
+"""Create and edit offers; reserve, hand over and refund them."""
