@@ -21,7 +21,7 @@ from services.hours.crediting.operations import (
     volunteer_ids_in,
 )
 from services.hours.earlier_hours.operations import POSTING_SHARE, post_earlier_hours
-from services.hours.profile_merges.operations import follow_merges
+from services.hours.profile_merges.operations.moves import follow_merges
 from services.hours.recognition.cases.awards import handle_award_events
 from services.hours.replicas.operations import (
     replicate_activities,

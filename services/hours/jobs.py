@@ -13,7 +13,7 @@ from services.hours.crediting.operations import release_held_hours
 from services.hours.deadlines.operations import remind_of_deadlines
 from services.hours.import_export.cases import import_records
 from services.hours.ledger_audit.operations import seal_books
-from services.hours.profile_merges.operations import move_leftovers
+from services.hours.profile_merges.operations.moves import move_leftovers
 from services.hours.public_notices.operations import finalise_notices, open_new_notices
 from services.hours.rewards.operations.reservations import expire_reservations
 from services.hours.rule_simulations.operations.recount import recount_by_rules

@@ -22,7 +22,7 @@ from services.hours.anomalies.domain.refusals import (
 from services.hours.anomalies.operations import authorise_review
 from services.hours.context import Context
 from services.hours.held_hours.domain import OWN_APPROVAL
-from services.hours.profile_merges.operations import follow_merges
+from services.hours.profile_merges.operations.moves import follow_merges
 from services.hours.time_credits.cases import FREEZES
 from shared.cases import (
     SYSTEM,

@@ -46,7 +46,7 @@ from services.hours.ledger.domain.visits import visit_attendance
 from services.hours.ledger.domain.witnesses import witness_ids
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
 from services.hours.ledger.operations.reversal import reverse_in_transaction
-from services.hours.profile_merges.operations import assign_credits, follow_merges
+from services.hours.profile_merges.operations.moves import assign_credits, follow_merges
 from services.hours.store import Store
 from shared.contracts.envelope import Event
 from shared.contracts.registers_visits import VisitHoursDecided

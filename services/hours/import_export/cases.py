@@ -30,7 +30,7 @@ from services.hours.import_export.operations.columns import (
     TRAINING_COLUMNS,
     to_minutes,
 )
-from services.hours.profile_merges.operations import move_leftovers
+from services.hours.profile_merges.operations.moves import move_leftovers
 from services.hours.recognition.cases.honours import HONOURS, LEVELS
 from services.hours.recognition.cases.trainings import TRAININGS
 from services.hours.recognition.cases.undoing import AddedHonours, AddedTrainings

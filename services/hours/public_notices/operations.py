@@ -27,7 +27,7 @@ from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import journal_id
 from services.hours.ledger.domain.merges import next_reversal_id, noticed_id, origin_of
 from services.hours.ledger.store.chains import RECORD
-from services.hours.profile_merges.operations import follow_merges
+from services.hours.profile_merges.operations.moves import follow_merges
 from services.hours.public_notices.domain import (
     Batch,
     build_batches,

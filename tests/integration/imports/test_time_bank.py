@@ -6,7 +6,7 @@
 import pytest
 
 from services.hours.anomalies.cases import decide_finding
-from services.hours.profile_merges.operations import follow_merges
+from services.hours.profile_merges.operations.moves import follow_merges
 from services.hours.time_credits.domain.journals import DONATE, build_time_credit_journal
 from services.hours.time_credits.operations.posting import post_time_credits
 from services.hours.time_credits.views import wallet_statement

@@ -8,7 +8,7 @@ from contextlib import suppress
 
 from services.hours.context import Context
 from services.hours.ledger.views.balance import get_balance
-from services.hours.profile_merges.operations import follow_merges
+from services.hours.profile_merges.operations.moves import follow_merges
 from services.hours.recognition.cases.honours import HONOURS
 from services.hours.recognition.domain import AlreadyRevoked
 from shared.cases import SYSTEM, CaseRepository
