@@ -22,7 +22,8 @@ from services.hours.handovers.operations.pending import Waiting
 from services.hours.handovers.operations.review import review_file
 from services.hours.handovers.operations.templates import Upload
 from services.hours.handovers.store import Template, TemplateSettings
-from services.hours.person_totals.views.tables import Profiles, choose_table, read_tables
+from services.hours.person_totals.views.choice import choose_table
+from services.hours.person_totals.views.tables import Profiles, read_tables
 from shared.json_types import JsonDict
 from shared.security.identity_tickets import read_ticket
 from shared.spreadsheets.columns import column_name

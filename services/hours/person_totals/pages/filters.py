@@ -17,14 +17,9 @@ from services.hours.page_components.pages.office import OfficeContext
 from services.hours.person_totals.domain.periods import EARLIEST, is_month, parse_period, period_key
 from services.hours.person_totals.domain.table import Grouping, TableTooLong
 from services.hours.person_totals.schemas import TableChoices
+from services.hours.person_totals.views.choice import TableChoice, TableDeferred, choose_table
 from services.hours.person_totals.views.labels import period_label
-from services.hours.person_totals.views.tables import (
-    TableChoice,
-    TableDeferred,
-    Tables,
-    choose_table,
-    read_tables,
-)
+from services.hours.person_totals.views.tables import Tables, read_tables
 from shared.pages import Form, now, t, zone
 from shared.pages.form_data import load_query
 from shared.pages.navigation import Link

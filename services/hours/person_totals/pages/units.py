@@ -18,7 +18,7 @@ from services.hours.person_totals.domain.table import tenths_of_hours
 from services.hours.person_totals.pages.filters import UNITS
 from services.hours.person_totals.schemas import TableChoices
 from services.hours.person_totals.views import labels
-from services.hours.person_totals.views.tables import TableChoice, choose_table
+from services.hours.person_totals.views.choice import TableChoice, choose_table
 from services.hours.person_totals.views.units import UnitSums, UnitTotals, read_unit_totals
 from shared.office.hours_table_links import TOTALS_URL
 from shared.office.invitation_links import invite_coordinator_url

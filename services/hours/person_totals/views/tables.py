@@ -1,41 +1,36 @@
 """Read the table of hours by person for an organisation and each of its units.
 
-Call ``choose_table`` and then ``read_tables``, which reads one snapshot. The scope decides whose
+``read_tables`` reads one snapshot for the result of ``choose_table``. The scope decides whose
 hours count. Say that a volunteer of village A serves at an activity of village B. In their town's
 tables, those hours appear under B with the scope "hosted", and under A with "members".
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
+from collections.abc import Iterable, Iterator, Mapping, Set
 from dataclasses import dataclass, field
 from datetime import date
 from functools import cache, cached_property
-from typing import Any, Literal, NamedTuple
+from typing import Literal
 
-from services.hours.access.views import COORDINATOR, get_authorised_organisation, log_read
+from services.hours.access.views import COORDINATOR, log_read
 from services.hours.certificates.domain.period import DateRange
 from services.hours.context import Context
-from services.hours.ledger.domain.account_types import IssuedTotal
 from services.hours.person_totals.domain.entries import EntrySums
 from services.hours.person_totals.domain.periods import (
-    is_month,
-    parse_period,
     split_by_year,
-    year_so_far,
 )
 from services.hours.person_totals.domain.table import (
-    MAX_ATTENDANCES,
     Person,
     Row,
     Scope,
     Sums,
     Table,
-    TableTooLong,
     Team,
     add_up,
 )
 from services.hours.person_totals.domain.tree import Tree, Village, host_of, is_local
 from services.hours.person_totals.store import Selection
+from services.hours.person_totals.views.choice import TableChoice
 from services.hours.statistics.domain.counts import Amounts, combine
 from shared.people.shared_names import is_left_off, may_be_named
 from shared.precedence import giving_way
@@ -43,34 +38,14 @@ from shared.security.auth import Identity
 from shared.storage.mongo import Document, one_snapshot
 from shared.time.births import age_of
 from shared.time.dates import ADULT_AGE
-from shared.time.periods import likely_months
 
-Organisation = Mapping[str, Any]
 Profiles = Literal["none", "served", "year"]
 """Whose profiles to read. Totals need none, and rows those of the people who served in the period.
 "year" adds those who served only earlier in the year."""
-MAX_UNREQUESTED_ATTENDANCES = 50_000
-"""A larger table, such as a city's, would delay every visit to Totals by seconds."""
-
-
-class TableDeferred(Exception):
-    """The table for ``days`` is slow to read, and the user has not asked for it."""
-
-    def __init__(self, days: DateRange) -> None:
-        super().__init__()
-        self.days = days
-
-
-class TableChoice(NamedTuple):
-    """A table that the caller may read."""
-
-    organisation: Organisation
-    days: DateRange
-    scope: Scope
 
 
 @dataclass
-class _Unit:
+class UnitSums:
     """A unit's sums by volunteer id, and the latest tree of which it is a unit."""
 
     tree: Tree
@@ -94,7 +69,7 @@ class Tables:
     undated_minutes: int
     author: str
     """The caller's name if the organisation is her own, for the line that she signs."""
-    _units: Mapping[str, _Unit]
+    _units: Mapping[str, UnitSums]
     _people: Mapping[str, Person]
 
     @cached_property
@@ -148,46 +123,6 @@ class Tables:
         return unit.tree.root_id != self.tree.root_id and unit.tree.root.get("status") == "active"
 
 
-def choose_table(
-    organisation_id: str,
-    days: DateRange | None,
-    scope: Scope | None,
-    *,
-    by: Identity,
-    context: Context,
-    may_defer: bool = False,
-    is_by_unit: bool = False,
-) -> TableChoice:
-    """Check access and size, and fill in the defaults: the month being reported, and the scope.
-
-    A village's default scope is "members", because its town hosts most activities. Raises
-    NoSuchOrganisation, OutOfScope, TableTooLong. With ``may_defer`` and no ``days``, a large table
-    raises TableDeferred. A month's totals ``is_by_unit`` are never too large.
-    """
-    store = context.store
-    organisation = get_authorised_organisation(organisation_id, COORDINATOR, by, store=store)
-    scope = scope or ("members" if is_local(organisation) else "hosted")
-    hosts = [row["_id"] for row in store.copies.outline([organisation["path"]])]
-    # Members also serve at the levels above, so hours there count when choosing the month.
-    above = organisation["path"].strip("/").split("/") if scope == "members" else []
-    is_any_size = is_by_unit and is_in_series(days, scope)
-    if days is None:
-        days, totals = _choose_month([*hosts, *above], context)
-        # The hours of the levels above say nothing about the size of a village's table.
-        may_defer = may_defer and not above
-    else:
-        totals = [] if is_any_size else _read_months(hosts, days, context)
-        may_defer = False
-    if not is_any_size:
-        _check_size(totals, days, may_defer=may_defer)
-    return TableChoice(organisation, days, scope)
-
-
-def is_in_series(days: DateRange | None, scope: Scope) -> bool:
-    """Return whether the units' totals are stored. Without ``days``, a month will be chosen."""
-    return scope == "hosted" and (days is None or is_month(days))
-
-
 @giving_way()
 def read_tables(
     choice: TableChoice, *, by: Identity, context: Context, profiles: Profiles = "served"
@@ -202,40 +137,6 @@ def log_rows(rows: Iterable[Row], by: Identity, context: Context) -> None:
     log_read((row.person.volunteer_id for row in rows), by, context=context)
 
 
-def _choose_month(hosts: Sequence[str], context: Context) -> tuple[DateRange, list[IssuedTotal]]:
-    """Return the likelier month, unless only the other has hours, and the totals by month."""
-    months = likely_months(context.today)
-    both = DateRange(parse_period(min(months)).first, parse_period(max(months)).last)
-    totals = _read_months(hosts, DateRange(both.first.replace(month=1), both.last), context)
-    with_hours = {row["_id"] for row in totals if row["minutes"]}
-    days = parse_period(next((month for month in months if month in with_hours), months[0]))
-    return days, totals
-
-
-def _first_month(days: DateRange) -> str:
-    """Return the first month that a table reads, for its period or for its year so far."""
-    return f"{min(days.first, year_so_far(days).first):%Y-%m}"
-
-
-def _read_months(hosts: Sequence[str], days: DateRange, context: Context) -> list[IssuedTotal]:
-    """Return the hosts' totals for each month. A row's ``_id`` is its month, "2026-05"."""
-    accounts = context.store.accounts
-    return list(accounts.issued_totals(hosts, _first_month(days), f"{days.last:%Y-%m}", "month"))
-
-
-def _count_attendances(totals: Sequence[IssuedTotal], days: DateRange) -> int:
-    read = [row for row in totals if _first_month(days) <= row["_id"] <= f"{days.last:%Y-%m}"]
-    return sum(row["attendances"] for row in read)
-
-
-def _check_size(totals: Sequence[IssuedTotal], days: DateRange, *, may_defer: bool) -> None:
-    attendances = _count_attendances(totals, days)
-    if attendances > MAX_ATTENDANCES:
-        raise TableTooLong(limit=f"{MAX_ATTENDANCES:,}")
-    if may_defer and attendances > MAX_UNREQUESTED_ATTENDANCES:
-        raise TableDeferred(days)
-
-
 class _Reader:
     """The queries for one request. Hours count along the tree of their own year."""
 
@@ -248,13 +149,13 @@ class _Reader:
         self._members = self._load_members() if self._scope == "members" else {}
 
     def read(self, by: Identity, profiles: Profiles) -> Tables:
-        units: dict[str, _Unit] = {}
+        units: dict[str, UnitSums] = {}
         left_out = []
         # The latest year comes first, so that ``setdefault`` keeps each unit's latest tree.
         for days in reversed(split_by_year(self._days)):
             tree = self._tree_for(days)
             for key in tree.units():
-                units.setdefault(key, _Unit(tree))
+                units.setdefault(key, UnitSums(tree))
             selection = self._select(tree)
             self._add_hours(selection, days, tree, units)
             left_out.append(self._queries.left_out_minutes(selection, days, self._context.zone))
@@ -300,13 +201,12 @@ class _Reader:
         return Selection("organisation_id", [*tree.organisations], paths)
 
     def _add_hours(
-        self, selection: Selection, days: DateRange, tree: Tree, units: Mapping[str, _Unit]
+        self, selection: Selection, days: DateRange, tree: Tree, units: Mapping[str, UnitSums]
     ) -> None:
         """Add to the units each volunteer's hours of ``days``, which lie within one year.
 
-        ``amounts`` maps a *place* (a year and a host's path, "2026/county/town/") to the
-        volunteer's running counts there. The parts from ``on_notice`` add no minutes: they only say
-        until when a credit is open to objections.
+        The parts from ``on_notice`` add no minutes: they only say until when a credit is open to
+        objections.
         """
         zone = self._context.zone
         summer = EntrySums(days, zone, is_last_year=days.last == self._days.last)
@@ -369,7 +269,7 @@ class _Reader:
         return "" if is_left_off(own, self._left_off_ids) else own["name"]
 
 
-def _select_profiles(units: Iterable[_Unit], profiles: Profiles) -> set[str]:
+def _select_profiles(units: Iterable[UnitSums], profiles: Profiles) -> set[str]:
     if profiles == "none":
         return set()
     return {

@@ -11,7 +11,8 @@ from typing import NamedTuple
 from services.hours.context import Context
 from services.hours.person_totals.domain.table import Table
 from services.hours.person_totals.store import Selection
-from services.hours.person_totals.views.tables import TableChoice, is_in_series, read_tables
+from services.hours.person_totals.views.choice import TableChoice, is_in_series
+from services.hours.person_totals.views.tables import read_tables
 from services.hours.statistics.domain.counts import MONTH_VOLUNTEERS
 from shared.office.overview.series import Series, YearSeries
 from shared.security.auth import Identity

@@ -9,7 +9,7 @@ from zipfile import ZipFile
 import pytest
 
 from services.hours.person_totals.pages import section
-from services.hours.person_totals.views import tables
+from services.hours.person_totals.views import choice
 from shared.pages import carried_files
 from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, PATH
 from tests.integration.hours.office_api import FILER
@@ -60,7 +60,7 @@ def test_typed_days_replace_the_period_and_bad_ones_are_explained(town):
 def test_an_office_with_too_many_attendances_is_told_so_and_keeps_its_year(town, monkeypatch):
     town.add("1", "王秀英")
     town.serve("1")
-    monkeypatch.setattr(tables, "MAX_ATTENDANCES", 0)
+    monkeypatch.setattr(choice, "MAX_ATTENDANCES", 0)
     page = town.open().html
     assert "请选择下级组织" in page.select_one("#obstacle").text
     assert page.select("#months")
@@ -70,7 +70,7 @@ def test_an_office_with_too_many_attendances_is_told_so_and_keeps_its_year(town,
 def test_a_large_table_is_read_only_on_request(town, monkeypatch):
     town.add("1", "王秀英")
     town.serve("1")
-    monkeypatch.setattr(tables, "MAX_UNREQUESTED_ATTENDANCES", 0)
+    monkeypatch.setattr(choice, "MAX_UNREQUESTED_ATTENDANCES", 0)
     page = town.open()
     assert page.html.select("#months")
     assert not page.html.select("#people")
