@@ -55,7 +55,8 @@ from shared.office.back_entry_links import MAX_SHEET_PHOTOS, PHOTOS_URL
 from shared.pages import Form
 from shared.pages.return_urls import quote_local_url
 from shared.parsing.times_of_day import parse_time_of_day
-from shared.people.group_notes import Entry, read_group_note, replace_identity_numbers
+from shared.people.group_note_lines import Entry
+from shared.people.group_notes import read_group_note, replace_identity_numbers
 from shared.people.namesakes import Namesakes
 from shared.refusal import Invalid, Refusal
 from shared.web import current

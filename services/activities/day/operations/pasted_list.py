@@ -20,7 +20,8 @@ from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Shift, counter_id
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift
 from services.activities.sign_ups.domain.eligibility import check_not_ended, check_shift_active
-from shared.people.group_notes import Entry, read_group_note, replace_identity_numbers
+from shared.people.group_note_lines import Entry
+from shared.people.group_notes import read_group_note, replace_identity_numbers
 from shared.people.lists import EmptyList
 from shared.people.names import is_full_name
 from shared.security.auth import Identity

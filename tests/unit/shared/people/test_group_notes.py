@@ -9,8 +9,8 @@ from datetime import date
 
 import pytest
 
+from shared.people.group_note_lines import Entry
 from shared.people.group_notes import (
-    Entry,
     GroupNote,
     TextTooLong,
     read_group_note,
