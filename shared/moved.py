@@ -127,6 +127,7 @@ MOVED: dict[str, tuple[str, ...]] = {
     "shared.coordinates": ("shared.parsing.coordinates",),
     "shared.copies": (
         "shared.replicas.volunteers",
+        "shared.replicas.replica",
         "Copies=Replicas",
         "Copy=Replica",
         "keeps=replication_handler",

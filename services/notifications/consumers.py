@@ -23,8 +23,9 @@ from shared.messaging.batch import Batch, Handler
 from shared.privacy.erasure import ServiceData
 from shared.privacy.handler import data_request_handler
 from shared.replicas import site
+from shared.replicas.replica import State
 from shared.replicas.usage import usage_handler
-from shared.replicas.volunteers import State, replication_handler
+from shared.replicas.volunteers import replication_handler
 from shared.storage import revocations
 from shared.storage.clock_guard import save_confirmations
 

@@ -13,7 +13,7 @@ from pymongo import ReturnDocument
 
 from shared.contracts.catalogue import KEY_USES
 from shared.contracts.volunteers_api_keys import Effect
-from shared.replicas.volunteers import Replica, State
+from shared.replicas.replica import Replica, State
 from shared.security.api_keys import PresentedKey
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, outbox_entry, outbox_index

@@ -6,7 +6,7 @@ from datetime import date
 from typing import Any, cast
 
 from shared.hour_counting import CountingRules, RecordingRules
-from shared.replicas.volunteers import Replica
+from shared.replicas.replica import Replica
 from shared.storage.mongo import Db
 
 COLLECTION = "counting_rules"

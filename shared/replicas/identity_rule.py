@@ -7,7 +7,7 @@ the host organisation requires an ID first.
 from collections.abc import Mapping
 from typing import Any, Literal, TypedDict
 
-from shared.replicas.volunteers import TypedReplica
+from shared.replicas.replica import TypedReplica
 from shared.storage.mongo import Db
 
 COLLECTION = "identity_rule"

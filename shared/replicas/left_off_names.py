@@ -2,7 +2,7 @@
 
 from typing import TypedDict
 
-from shared.replicas.volunteers import TypedReplica
+from shared.replicas.replica import TypedReplica
 from shared.storage.mongo import Db
 
 COLLECTION = "left_off_names"

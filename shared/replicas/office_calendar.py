@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
 
-from shared.replicas.volunteers import Replica
+from shared.replicas.replica import Replica
 from shared.storage.mongo import Db
 from shared.storage.read_cache import cacheable
 from shared.time.public_holidays import official_calendar

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from shared.replicas.volunteers import Replica
+from shared.replicas.replica import Replica
 from shared.storage.mongo import Db
 
 COLLECTION = ID = "site"

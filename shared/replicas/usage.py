@@ -22,7 +22,8 @@ from pymongo.errors import DuplicateKeyError
 
 from shared.contracts.activities_usage import UsageChanged
 from shared.messaging.batch import Batch, Handler
-from shared.replicas.volunteers import Replica, Replicas
+from shared.replicas.replica import Replica
+from shared.replicas.volunteers import Replicas
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db
 from shared.storage.outbox import FIELD, outbox_entry, outbox_index

@@ -10,7 +10,7 @@ import pytest
 
 from deploy.backup.loader import describe_user_data
 from shared.contracts.catalogue import SERVICES
-from shared.replicas.volunteers import TypedReplica
+from shared.replicas.replica import TypedReplica
 from shared.storage import cache_version
 from tests.simulation.bus import Bus
 from tests.simulation.histories import STEPS, Simulator, Step

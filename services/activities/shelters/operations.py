@@ -16,7 +16,7 @@ from services.activities.shelters.store import (
 )
 from services.activities.sign_ups.store.changes import Change
 from shared.contracts.activity_fields import WITHHELD_ADDRESS, is_withheld
-from shared.replicas.volunteers import State
+from shared.replicas.replica import State
 
 
 def replicate_cases(states: Sequence[State], *, context: Context) -> None:

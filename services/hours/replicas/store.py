@@ -21,7 +21,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.replicas.domain import NoSuchOrganisation, NotActive
 from shared.replicas import volunteers
-from shared.replicas.volunteers import Replica
+from shared.replicas.replica import Replica
 from shared.security.auth import ConfirmationNeeded, Identity
 from shared.sole_decisions.staff import STAFF_FIELDS
 from shared.storage.mongo import Db, Document

@@ -28,7 +28,8 @@ from services.registers.awards.domain import (
 from shared.cases.indexes import COUNTERS, FILES, HISTORY, case_indexes
 from shared.cases.refusals import NoSuchCase
 from shared.contracts.volunteer_fields import ERASED_NAME
-from shared.replicas.volunteers import Replicas, State
+from shared.replicas.replica import State
+from shared.replicas.volunteers import Replicas
 from shared.storage.archives import ArchiveStore
 from shared.storage.attachments import Attachments
 from shared.storage.indexes import Indexes

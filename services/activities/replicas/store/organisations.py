@@ -9,7 +9,7 @@ from services.activities.replicas.domain import TASK, CaseReplica, with_year
 from shared.replicas import volunteers
 from shared.replicas.moves import with_current_paths
 from shared.replicas.records import OrganisationReplica, TeamReplica
-from shared.replicas.volunteers import Replica, State
+from shared.replicas.replica import Replica, State
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 

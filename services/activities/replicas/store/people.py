@@ -24,7 +24,7 @@ from shared.parsing.personal_numbers import has_mobile_number
 from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off, may_be_named
 from shared.replicas.left_off_names import LeftOffNames
-from shared.replicas.volunteers import State, TypedReplica
+from shared.replicas.replica import State, TypedReplica
 from shared.sole_decisions.staff import STAFF_FIELDS
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry

@@ -13,7 +13,7 @@ from pymongo import IndexModel
 
 from services.notifications.channels.domain.channels import Person, Preferences
 from shared.contracts.volunteer_fields import MERGE_FIELDS
-from shared.replicas.volunteers import Replica
+from shared.replicas.replica import Replica
 from shared.storage.mongo import Db, Document
 
 _PERSON_FIELDS = ("language", "email", "wants_email", "status", "closed", *MERGE_FIELDS)

@@ -22,7 +22,7 @@ from services.notifications.channels.store.deliveries import (
     to_document,
 )
 from services.notifications.messages.domain.builders import Message
-from shared.replicas.volunteers import Replica
+from shared.replicas.replica import Replica
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.writes import insert_new

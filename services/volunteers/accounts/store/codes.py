@@ -21,7 +21,7 @@ from services.volunteers.people.store.encryption import Vault
 from services.volunteers.people.store.people import People
 from services.volunteers.records.domain.types import EncryptedSecret, SecondFactor, Volunteer
 from shared.context import command_key
-from shared.replicas.volunteers import Replica
+from shared.replicas.replica import Replica
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 

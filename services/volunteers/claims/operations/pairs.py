@@ -28,7 +28,7 @@ from services.volunteers.context import Context
 from services.volunteers.people.domain import evidence
 from services.volunteers.records.domain.types import Volunteer, VolunteerChanges
 from services.volunteers.store import Store
-from shared.replicas.volunteers import State
+from shared.replicas.replica import State
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 

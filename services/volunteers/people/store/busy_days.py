@@ -2,7 +2,7 @@
 
 from pymongo import IndexModel
 
-from shared.replicas.volunteers import Replica
+from shared.replicas.replica import Replica
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "busy_days"

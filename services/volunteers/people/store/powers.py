@@ -13,7 +13,7 @@ from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from shared.contracts.envelope import Event
-from shared.replicas.volunteers import Replica
+from shared.replicas.replica import Replica
 from shared.storage.mongo import Db
 from shared.storage.powers import HeldPower, Power, find_held
 
