@@ -28,7 +28,7 @@ from services.activities.offline_roll_call.operations.download import prepare_ro
 from services.activities.offline_roll_call.operations.sync import Batch, sync_taps
 from services.hours.certificates.store.certificates import record_merged_origins
 from services.hours.ledger.operations import posting
-from services.hours.profile_merges import operations as merges_operations
+from services.hours.profile_merges.operations import moves as merges_operations
 from services.hours.store.format import STEPS
 from services.hours.store.inventory import INVENTORY as HOURS_INVENTORY
 from services.hours.time_credits.views import wallet_statement

@@ -5,7 +5,7 @@ and that none shows another person's hours after an undone merge.
 """
 
 from services.hours.certificates.domain.certificate import certified_journal_ids
-from services.hours.organisation_transfers import cases
+from services.hours.organisation_transfers.cases import transfers as transfer_cases
 from tests.simulation.feature import Feature
 from tests.simulation.features.duties import accounts_of, act, has_changed, responsible
 from tests.simulation.features.earlier_hours import imports_with
@@ -16,7 +16,7 @@ from tests.simulation.violations import Violation
 
 feature = Feature(needs=["earlier_hours", "hours"])
 
-TRANSFERS = Workflow(cases.TRANSFERS, "transfers", service="hours")
+TRANSFERS = Workflow(transfer_cases.TRANSFERS, "transfers", service="hours")
 TRANSFERS.declare(feature, 2)
 
 
