@@ -65,144 +65,28 @@ class Section(NamedTuple):
     """An office may hide it."""
 
 
-def _tab(href: str, zh: str, en: str, role: str = "coordinator", *more: MenuPage) -> Tab:
-    return Tab(zh, en, (MenuPage(href, zh, en, role), *more))
+def tab(first: MenuPage, *others: MenuPage, key: str = "") -> Tab:
+    """Build a tab that is named after its first page."""
+    return Tab(first.zh, first.en, (first, *others), key)
 
 
-def _unlisted(href: str, zh: str, en: str, role: str = "coordinator") -> MenuPage:
+def unlisted(href: str, zh: str, en: str, *, role: str = "coordinator") -> MenuPage:
+    """Build a page that is reached only from the other pages of its tab."""
     return MenuPage(href, zh, en, role, is_listed=False)
 
 
-def _desk_tab(href: str, zh: str, en: str) -> Tab:
-    return Tab(zh, en, (MenuPage(href, zh, en, desk_only=True),))
-
-
-def _tab_of(page: MenuPage, *more: MenuPage, key: str = "") -> Tab:
-    return Tab(page.zh, page.en, (page, *more), key)
-
-
-def _once(area: str, starter: str = "") -> OnceUsed:
+def once_used(area: str, *, starter: str = "") -> OnceUsed:
+    """Require a record of the area in the user's organisation or below it."""
     return OnceUsed(((area, "within"),), starter)
 
 
-_VENUES = MenuPage(
-    "/desk/places",
-    "阵地",
-    "Venues",
-    "organiser",
-    icon="geo-alt",
-    about=("妇女之家、儿童之家等活动场所", "Women's centres, children's centres and other venues"),
-    once_used=_once("venues", "organiser"),
+TODAY = Section(
+    "today",
+    "house",
+    "今日",
+    "Today",
+    (tab(MenuPage("/office", "今日", "Today", role="organiser")),),
 )
-_KIOSKS = MenuPage(
-    "/office/activities/kiosks",
-    "签到机",
-    "Kiosks",
-    "organiser",
-    icon="tablet",
-    about=("在阵地放一台平板，供志愿者自助签到", "A tablet at a venue, where volunteers check in"),
-    once_used=_once("kiosks", "organiser"),
-)
-_TRAINING = MenuPage(
-    "/office/records/trainings",
-    "培训",
-    "Training",
-    "organiser",
-    icon="mortarboard",
-    about=("登记志愿者参加的培训", "Record the training that volunteers attend"),
-    once_used=_once("training", "organiser"),
-)
-_HONOURS = MenuPage(
-    "/office/records/honours",
-    "已获荣誉",
-    "Honours received",
-    "organiser",
-    icon="award",
-    about=("登记志愿者获得的荣誉", "Record the honours that volunteers receive"),
-    once_used=_once("honours", "coordinator"),
-)
-_AWARDS = MenuPage(
-    "/desk/awards",
-    "评选表彰",
-    "Award rounds",
-    "organiser",
-    icon="trophy",
-    about=("推荐、审核、公示和表彰", "Nominations, reviews, public notice and awards"),
-    once_used=OnceUsed((("awards", "within"), ("awards", "above")), "coordinator"),
-)
-_EVALUATIONS = MenuPage(
-    "/office/records/evaluations",
-    "服务评价",
-    "Evaluations",
-    "organiser",
-    icon="chat-heart",
-    about=("活动负责人和服务对象对志愿者的评价", "Ratings by organisers and beneficiaries"),
-    once_used=_once("evaluations", "organiser"),
-)
-_COMMITTEE = MenuPage(
-    "/desk/committee",
-    "名册",
-    "Committee roster",
-    "coordinator",
-    icon="people",
-    about=("名册、联系村和履职记录", "Members, their contact villages and their duties"),
-    once_used=_once("committee", "coordinator"),
-)
-_REWARDS = MenuPage(
-    "/office/shop/offers",
-    "兑换物品",
-    "Reward items",
-    "organiser",
-    icon="gift",
-    about=("志愿者用时间币兑换物品", "Items that volunteers get for their time credits"),
-    once_used=_once("rewards", "coordinator"),
-)
-_WORK_PLAN = MenuPage(
-    "/desk/plan",
-    "工作计划",
-    "Work plan",
-    "organiser",
-    has_years=True,
-    icon="bullseye",
-    about=("年度工作事项、目标和进度", "The year's items, targets and progress"),
-    once_used=OnceUsed((("plan", "own"),), "organiser", always_for="coordinator"),
-)
-_PROJECTS = MenuPage(
-    "/desk/projects",
-    "项目",
-    "Projects",
-    "organiser",
-    icon="briefcase",
-    about=("项目的经费、进度和成效", "Budgets, progress and results"),
-    once_used=_once("projects", "organiser"),
-)
-_CALLS = MenuPage(
-    "/desk/calls",
-    "项目征集",
-    "Calls for projects",
-    "organiser",
-    icon="megaphone",
-    about=("向下级组织征集并评审项目", "Invite and assess project proposals"),
-    once_used=_once("calls", "coordinator"),
-)
-_PROPOSALS = MenuPage(
-    "/desk/applications",
-    "项目申报",
-    "Project proposals",
-    "organiser",
-    once_used=OnceUsed((("proposals", "within"), ("calls", "within"), ("calls", "above"))),
-)
-_ARCHIVES = MenuPage(
-    "/desk/archives",
-    "年度归档",
-    "Archives",
-    "coordinator",
-    icon="archive",
-    about=("把一年的材料整理成档案包", "Package a year's records for the archive"),
-    once_used=_once("archives", "coordinator"),
-)
-
-TODAY = Section("today", "house", "今日", "Today", (_tab("/office", "今日", "Today", "organiser"),))
 
 _SCHEDULE = Section(
     "schedule",
@@ -210,11 +94,11 @@ _SCHEDULE = Section(
     "排班",
     "Schedule",
     (
-        _tab("/office/schedule/day", "日", "Day", "organiser"),
-        _tab("/office/schedule", "周", "Week", "organiser"),
-        _tab("/office/schedule/month", "月", "Month", "organiser"),
-        _tab("/office/schedule/duties", "值班", "Standing duties", "organiser"),
-        _tab("/office/rosters", "花名册", "Roster", "organiser"),
+        tab(MenuPage("/office/schedule/day", "日", "Day", role="organiser")),
+        tab(MenuPage("/office/schedule", "周", "Week", role="organiser")),
+        tab(MenuPage("/office/schedule/month", "月", "Month", role="organiser")),
+        tab(MenuPage("/office/schedule/duties", "值班", "Standing duties", role="organiser")),
+        tab(MenuPage("/office/rosters", "花名册", "Roster", role="organiser")),
     ),
     home="/office/schedule",
 )
@@ -225,29 +109,47 @@ _ACTIVITIES = Section(
     "活动",
     "Activities",
     (
-        _tab(
-            "/organise",
-            "即将开展",
-            "Upcoming",
-            "organiser",
-            _unlisted("/office/activities/import", "导入活动", "Import activities"),
+        tab(
+            MenuPage("/organise", "即将开展", "Upcoming", role="organiser"),
+            unlisted("/office/activities/import", "导入活动", "Import activities"),
         ),
-        _tab("/organise/to-close", "待结项", "To close", "organiser"),
-        _tab(
-            "/organise/past",
-            "往期",
-            "Past",
-            "organiser",
-            _unlisted("/organise/bulletins", "简报", "Bulletins", "organiser"),
+        tab(MenuPage("/organise/to-close", "待结项", "To close", role="organiser")),
+        tab(
+            MenuPage("/organise/past", "往期", "Past", role="organiser"),
+            unlisted("/organise/bulletins", "简报", "Bulletins", role="organiser"),
         ),
-        _tab_of(
-            _VENUES,
-            _unlisted("/desk/places/import", "导入阵地", "Import venues"),
-            _unlisted("/desk/venue-types", "阵地类型", "Venue types", "organiser"),
+        tab(
+            MenuPage(
+                "/desk/places",
+                "阵地",
+                "Venues",
+                role="organiser",
+                icon="geo-alt",
+                about=(
+                    "妇女之家、儿童之家等活动场所",
+                    "Women's centres, children's centres and other venues",
+                ),
+                once_used=once_used("venues", starter="organiser"),
+            ),
+            unlisted("/desk/places/import", "导入阵地", "Import venues"),
+            unlisted("/desk/venue-types", "阵地类型", "Venue types", role="organiser"),
             key="venues",
         ),
-        _tab_of(_KIOSKS),
-        _tab("/office/front", "首页和新闻", "News"),
+        tab(
+            MenuPage(
+                "/office/activities/kiosks",
+                "签到机",
+                "Kiosks",
+                role="organiser",
+                icon="tablet",
+                about=(
+                    "在阵地放一台平板，供志愿者自助签到",
+                    "A tablet at a venue, where volunteers check in",
+                ),
+                once_used=once_used("kiosks", starter="organiser"),
+            )
+        ),
+        tab(MenuPage("/office/front", "首页和新闻", "News")),
     ),
 )
 
@@ -257,45 +159,80 @@ _VOLUNTEERS = Section(
     "志愿者",
     "Volunteers",
     (
-        _tab(
-            "/office/people",
-            "人员",
-            "People",
-            "coordinator",
-            _unlisted("/office/people/import", "导入志愿者", "Import volunteers"),
-            _unlisted("/office/people/confirm-entries", "确认现场登记", "Confirm on-site entries"),
-            _unlisted("/office/people/adults", "确认已成年", "Confirm adults"),
-            _unlisted("/office/people/id-numbers", "补填证件号码", "Add ID numbers"),
-            _unlisted("/office/people/import-qualifications", "导入资格", "Import qualifications"),
+        tab(
+            MenuPage("/office/people", "人员", "People"),
+            unlisted("/office/people/import", "导入志愿者", "Import volunteers"),
+            unlisted("/office/people/confirm-entries", "确认现场登记", "Confirm on-site entries"),
+            unlisted("/office/people/adults", "确认已成年", "Confirm adults"),
+            unlisted("/office/people/id-numbers", "补填证件号码", "Add ID numbers"),
+            unlisted("/office/people/import-qualifications", "导入资格", "Import qualifications"),
         ),
-        _tab_of(
+        tab(
             MenuPage(
                 "/office/rosters/people",
                 "我的志愿者",
                 "My volunteers",
-                "organiser",
+                role="organiser",
                 not_for="coordinator",
             )
         ),
-        _tab("/office/teams", "服务队", "Teams"),
-        _tab_of(
-            _TRAINING,
-            _unlisted(
-                "/office/records/import-trainings", "导入培训记录", "Import training records"
+        tab(MenuPage("/office/teams", "服务队", "Teams")),
+        tab(
+            MenuPage(
+                "/office/records/trainings",
+                "培训",
+                "Training",
+                role="organiser",
+                icon="mortarboard",
+                about=("登记志愿者参加的培训", "Record the training that volunteers attend"),
+                once_used=once_used("training", starter="organiser"),
             ),
+            unlisted("/office/records/import-trainings", "导入培训记录", "Import training records"),
             key="training",
         ),
         Tab(
             "荣誉与评选",
             "Honours and awards",
             (
-                _HONOURS,
-                _AWARDS,
-                _EVALUATIONS,
-                _unlisted("/office/records", "荣誉与评选", "Honours and awards", "organiser"),
-                _unlisted("/office/records/import-honours", "导入荣誉", "Import honours"),
-                _unlisted("/desk/nominations", "评选推荐", "Nominations", "organiser"),
-                _unlisted("/desk/award-objections", "评选异议", "Award objections"),
+                MenuPage(
+                    "/office/records/honours",
+                    "已获荣誉",
+                    "Honours received",
+                    role="organiser",
+                    icon="award",
+                    about=("登记志愿者获得的荣誉", "Record the honours that volunteers receive"),
+                    once_used=once_used("honours", starter="coordinator"),
+                ),
+                MenuPage(
+                    "/desk/awards",
+                    "评选表彰",
+                    "Award rounds",
+                    role="organiser",
+                    icon="trophy",
+                    about=(
+                        "推荐、审核、公示和表彰",
+                        "Nominations, reviews, public notice and awards",
+                    ),
+                    once_used=OnceUsed(
+                        (("awards", "within"), ("awards", "above")), starter="coordinator"
+                    ),
+                ),
+                MenuPage(
+                    "/office/records/evaluations",
+                    "服务评价",
+                    "Evaluations",
+                    role="organiser",
+                    icon="chat-heart",
+                    about=(
+                        "活动负责人和服务对象对志愿者的评价",
+                        "Ratings by organisers and beneficiaries",
+                    ),
+                    once_used=once_used("evaluations", starter="organiser"),
+                ),
+                unlisted("/office/records", "荣誉与评选", "Honours and awards", role="organiser"),
+                unlisted("/office/records/import-honours", "导入荣誉", "Import honours"),
+                unlisted("/desk/nominations", "评选推荐", "Nominations", role="organiser"),
+                unlisted("/desk/award-objections", "评选异议", "Award objections"),
             ),
             key="honours",
         ),
@@ -303,24 +240,34 @@ _VOLUNTEERS = Section(
             "执委与代表",
             "Committee",
             (
-                _COMMITTEE,
+                MenuPage(
+                    "/desk/committee",
+                    "名册",
+                    "Committee roster",
+                    icon="people",
+                    about=(
+                        "名册、联系村和履职记录",
+                        "Members, their contact villages and their duties",
+                    ),
+                    once_used=once_used("committee", starter="coordinator"),
+                ),
                 MenuPage(
                     "/desk/committee/villages",
                     "联系村（社区）",
                     "Contact villages",
-                    once_used=_once("committee"),
+                    once_used=once_used("committee"),
                 ),
                 MenuPage(
-                    "/desk/committee-duties", "履职记录", "Duties", once_used=_once("committee")
+                    "/desk/committee-duties", "履职记录", "Duties", once_used=once_used("committee")
                 ),
-                _unlisted("/desk/committee-members", "执委与代表", "Members and delegates"),
-                _unlisted("/desk/committee-terms", "历届", "Terms"),
-                _unlisted(
+                unlisted("/desk/committee-members", "执委与代表", "Members and delegates"),
+                unlisted("/desk/committee-terms", "历届", "Terms"),
+                unlisted(
                     "/desk/committee/import", "导入执委和代表", "Import members and delegates"
                 ),
             ),
         ),
-        _tab("/office/people/duplicates", "重复档案", "Duplicates"),
+        tab(MenuPage("/office/people/duplicates", "重复档案", "Duplicates")),
     ),
 )
 
@@ -330,31 +277,25 @@ _HOURS = Section(
     "时长",
     "Hours",
     (
-        _tab(
-            "/office/hours",
-            "待审核",
-            "To review",
-            "organiser",
-            _unlisted("/office/back-entries", "补录", "Back-entries", "organiser"),
-            _unlisted("/office/corrections", "更正申请", "Corrections", "organiser"),
-            _unlisted("/office/approvals", "超限时长", "Hours over the daily limit"),
-            _unlisted("/office/findings", "异常线索", "Anomalies"),
-            _unlisted("/office/hours/freezes", "时间币冻结", "Frozen wallets"),
-            _unlisted("/office/hours/stars", "星级申请", "Star rating requests"),
-            _unlisted("/office/transfers", "转入申请", "Transfers"),
-            _unlisted("/office/people/import-hours", "导入历史时长", "Import earlier hours"),
+        tab(
+            MenuPage("/office/hours", "待审核", "To review", role="organiser"),
+            unlisted("/office/back-entries", "补录", "Back-entries", role="organiser"),
+            unlisted("/office/corrections", "更正申请", "Corrections", role="organiser"),
+            unlisted("/office/approvals", "超限时长", "Hours over the daily limit"),
+            unlisted("/office/findings", "异常线索", "Anomalies"),
+            unlisted("/office/hours/freezes", "时间币冻结", "Frozen wallets"),
+            unlisted("/office/hours/stars", "星级申请", "Star rating requests"),
+            unlisted("/office/transfers", "转入申请", "Transfers"),
+            unlisted("/office/people/import-hours", "导入历史时长", "Import earlier hours"),
         ),
-        _tab(
-            "/office/reports",
-            "时长统计",
-            "Totals",
-            "organiser",
-            _unlisted("/office/reports/paper", "时长统计表", "Table of hours"),
-            _unlisted("/office/reports/export", "导出服务记录", "Export records"),
-            _unlisted("/office/reports/templates", "按模板报送时长", "Hand hours over"),
+        tab(
+            MenuPage("/office/reports", "时长统计", "Totals", role="organiser"),
+            unlisted("/office/reports/paper", "时长统计表", "Table of hours"),
+            unlisted("/office/reports/export", "导出服务记录", "Export records"),
+            unlisted("/office/reports/templates", "按模板报送时长", "Hand hours over"),
         ),
-        _tab("/office/objections", "公示与异议", "Public notices"),
-        _tab("/office/hours/certificates", "服务证明", "Certificates"),
+        tab(MenuPage("/office/objections", "公示与异议", "Public notices")),
+        tab(MenuPage("/office/hours/certificates", "服务证明", "Certificates")),
         Tab(
             "兑换",
             "Rewards",
@@ -363,16 +304,27 @@ _HOURS = Section(
                     "/office/shop",
                     "凭码领取",
                     "Collect a reward",
-                    "organiser",
-                    once_used=_once("rewards"),
+                    role="organiser",
+                    once_used=once_used("rewards"),
                 ),
-                _REWARDS,
+                MenuPage(
+                    "/office/shop/offers",
+                    "兑换物品",
+                    "Reward items",
+                    role="organiser",
+                    icon="gift",
+                    about=(
+                        "志愿者用时间币兑换物品",
+                        "Items that volunteers get for their time credits",
+                    ),
+                    once_used=once_used("rewards", starter="coordinator"),
+                ),
                 MenuPage(
                     "/office/shop/reservations",
                     "兑换记录",
                     "Reservations",
-                    "organiser",
-                    once_used=_once("rewards"),
+                    role="organiser",
+                    once_used=once_used("rewards"),
                 ),
             ),
             key="rewards",
@@ -386,14 +338,11 @@ _FAMILIES = Section(
     "关爱",
     "Families",
     (
-        _tab("/desk/visits/due", "待走访", "Due"),
-        _tab(
-            "/desk/families",
-            "家庭档案",
-            "Families",
-            "coordinator",
-            _unlisted("/desk/families/import", "导入家庭", "Import families"),
-            _unlisted("/desk/families/export", "导出家庭", "Export families"),
+        tab(MenuPage("/desk/visits/due", "待走访", "Due")),
+        tab(
+            MenuPage("/desk/families", "家庭档案", "Families"),
+            unlisted("/desk/families/import", "导入家庭", "Import families"),
+            unlisted("/desk/families/export", "导出家庭", "Export families"),
         ),
         Tab(
             "结对",
@@ -412,7 +361,7 @@ _FAMILIES = Section(
                 MenuPage("/desk/visits/pending", "确认走访时长", "Confirm visit hours"),
             ),
         ),
-        _tab("/desk/gifts", "慰问与救助", "Gifts"),
+        tab(MenuPage("/desk/gifts", "慰问与救助", "Gifts")),
     ),
     is_optional=True,
 )
@@ -423,10 +372,10 @@ RIGHTS_DESK = Section(
     "维权",
     "Rights desk",
     (
-        _desk_tab("/desk/requests", "求助登记", "Help requests"),
-        _desk_tab("/desk/incidents", "事件报告", "Incidents"),
-        _tab("/desk/members", "权益岗成员", "Members"),
-        _tab("/desk/statistics", "维权统计", "Statistics"),
+        tab(MenuPage("/desk/requests", "求助登记", "Help requests", desk_only=True)),
+        tab(MenuPage("/desk/incidents", "事件报告", "Incidents", desk_only=True)),
+        tab(MenuPage("/desk/members", "权益岗成员", "Members")),
+        tab(MenuPage("/desk/statistics", "维权统计", "Statistics")),
     ),
     home="/desk/rights",
     is_optional=True,
@@ -442,19 +391,54 @@ _PLANS = Section(
             "工作计划",
             "Work plan",
             (
-                _WORK_PLAN,
-                _unlisted("/desk/tasks", "工作事项", "Plan items", "organiser"),
-                _unlisted("/desk/monitored-indicators", "监测指标", "Monitored indicators"),
+                MenuPage(
+                    "/desk/plan",
+                    "工作计划",
+                    "Work plan",
+                    role="organiser",
+                    has_years=True,
+                    icon="bullseye",
+                    about=("年度工作事项、目标和进度", "The year's items, targets and progress"),
+                    once_used=OnceUsed(
+                        (("plan", "own"),), starter="organiser", always_for="coordinator"
+                    ),
+                ),
+                unlisted("/desk/tasks", "工作事项", "Plan items", role="organiser"),
+                unlisted("/desk/monitored-indicators", "监测指标", "Monitored indicators"),
             ),
         ),
         Tab(
             "项目",
             "Projects",
             (
-                _PROJECTS,
-                _CALLS,
-                _PROPOSALS,
-                _unlisted("/desk/expenses", "项目支出", "Project expenses", "organiser"),
+                MenuPage(
+                    "/desk/projects",
+                    "项目",
+                    "Projects",
+                    role="organiser",
+                    icon="briefcase",
+                    about=("项目的经费、进度和成效", "Budgets, progress and results"),
+                    once_used=once_used("projects", starter="organiser"),
+                ),
+                MenuPage(
+                    "/desk/calls",
+                    "项目征集",
+                    "Calls for projects",
+                    role="organiser",
+                    icon="megaphone",
+                    about=("向下级组织征集并评审项目", "Invite and assess project proposals"),
+                    once_used=once_used("calls", starter="coordinator"),
+                ),
+                MenuPage(
+                    "/desk/applications",
+                    "项目申报",
+                    "Project proposals",
+                    role="organiser",
+                    once_used=OnceUsed(
+                        (("proposals", "within"), ("calls", "within"), ("calls", "above"))
+                    ),
+                ),
+                unlisted("/desk/expenses", "项目支出", "Project expenses", role="organiser"),
             ),
             key="projects",
         ),
@@ -468,20 +452,17 @@ _REPORTS = Section(
     "统计报送",
     "Reports",
     (
-        _tab(
-            "/office/overview",
-            "概览",
-            "Overview",
-            "organiser",
-            _unlisted("/desk/figures", "数据明细", "Records behind a figure"),
+        tab(
+            MenuPage("/office/overview", "概览", "Overview", role="organiser"),
+            unlisted("/desk/figures", "数据明细", "Records behind a figure"),
         ),
         Tab(
             "工作总结",
             "Work report",
             (
                 MenuPage("/desk/report", "工作总结", "Work report", has_years=True),
-                _unlisted("/desk/reported", "填报数据", "Reported figures"),
-                _unlisted("/desk/indicators", "统计指标", "Indicators"),
+                unlisted("/desk/reported", "填报数据", "Reported figures"),
+                unlisted("/desk/indicators", "统计指标", "Indicators"),
             ),
         ),
         Tab(
@@ -489,7 +470,10 @@ _REPORTS = Section(
             "Notices and returns",
             (
                 MenuPage(
-                    "/desk/office-notices", "发出的通知", "Sent notices", once_used=_once("notices")
+                    "/desk/office-notices",
+                    "发出的通知",
+                    "Sent notices",
+                    once_used=once_used("notices"),
                 ),
                 MenuPage(
                     "/desk/returns",
@@ -499,14 +483,20 @@ _REPORTS = Section(
                 ),
             ),
         ),
-        _tab(
-            "/desk/registers",
-            "台账",
-            "Registers",
-            "organiser",
-            _unlisted("/desk/retention", "保管与销毁", "Retention"),
+        tab(
+            MenuPage("/desk/registers", "台账", "Registers", role="organiser"),
+            unlisted("/desk/retention", "保管与销毁", "Retention"),
         ),
-        _tab_of(_ARCHIVES),
+        tab(
+            MenuPage(
+                "/desk/archives",
+                "年度归档",
+                "Archives",
+                icon="archive",
+                about=("把一年的材料整理成档案包", "Package a year's records for the archive"),
+                once_used=once_used("archives", starter="coordinator"),
+            )
+        ),
     ),
 )
 
@@ -514,13 +504,14 @@ LOCAL_SETTINGS = MenuPage(
     "/office/settings/local",
     "本级设置",
     "Local settings",
-    "administrator",
+    role="administrator",
     icon="geo-alt",
     about=(
         "区县或镇街自己的名称、菜单、短信份额和企业微信群",
         "A county's or town's own name, menu, SMS share and WeCom group",
     ),
 )
+
 SETTINGS = Section(
     "settings",
     "gear",
@@ -535,7 +526,7 @@ SETTINGS = Section(
                     "/office/settings",
                     "网站设置",
                     "Site settings",
-                    "administrator",
+                    role="administrator",
                     icon="palette",
                     about=(
                         "名称、标志、颜色，以及菜单中显示的功能",
@@ -547,7 +538,7 @@ SETTINGS = Section(
                     "/office/settings/first-day",
                     "初始设置",
                     "Getting started",
-                    "administrator",
+                    role="administrator",
                     icon="list-check",
                     about=("从添加组织到第一个活动的步骤", "The steps to your first activity"),
                 ),
@@ -598,7 +589,7 @@ SETTINGS = Section(
                     "/office/settings/keys",
                     "API 密钥",
                     "API keys",
-                    "administrator",
+                    role="administrator",
                     icon="key",
                     about=("授权其他系统访问指定数据", "Give another program limited access"),
                 ),
@@ -622,11 +613,11 @@ SETTINGS = Section(
                     "/office/rules",
                     "计时规则",
                     "Hour rules",
-                    "organiser",
+                    role="organiser",
                     icon="sliders",
                     about=("时长和时间币的计算规则", "How hours and time credits are calculated"),
                 ),
-                _unlisted("/office/rules/waiting", "待确认的新规则", "Rules to confirm"),
+                unlisted("/office/rules/waiting", "待确认的新规则", "Rules to confirm"),
                 MenuPage(
                     "/office/rules/trials",
                     "规则试算",
@@ -636,13 +627,13 @@ SETTINGS = Section(
                         "用已有的考勤试算：改了规则，时长会怎样变化",
                         "Try a new rule on past records",
                     ),
-                    once_used=_once("simulations", "coordinator"),
+                    once_used=once_used("simulations", starter="coordinator"),
                 ),
                 MenuPage(
                     "/office/hours/calendar",
                     "工作日历",
                     "Working days",
-                    "organiser",
+                    role="organiser",
                     icon="calendar-check",
                     about=(
                         "计算办理期限所用的节假日和调休",
@@ -659,7 +650,7 @@ SETTINGS = Section(
                     "/office/settings/sending",
                     "邮件、短信和微信",
                     "Email, SMS and WeChat",
-                    "administrator",
+                    role="administrator",
                     icon="send",
                     about=("设置用什么方式给志愿者发通知", "How messages reach volunteers"),
                 ),
@@ -667,7 +658,7 @@ SETTINGS = Section(
                     "/office/settings/webhooks",
                     "事件推送",
                     "Webhooks",
-                    "administrator",
+                    role="administrator",
                     icon="broadcast",
                     about=("把活动和时长的变动通知其他系统", "Send events to other systems"),
                 ),
@@ -711,7 +702,7 @@ SETTINGS = Section(
                     "/office/settings/looks",
                     "界面样式",
                     "Style guide",
-                    "administrator",
+                    role="administrator",
                     icon="brush",
                     about=("页面使用的界面组件", "The components that pages are built from"),
                 ),
