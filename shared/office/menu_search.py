@@ -5,7 +5,8 @@ from collections.abc import Iterator
 from shared.office.back_entry_links import RECORD_URL
 from shared.office.search import Hit, hit
 from shared.pages import t
-from shared.pages.menu import MENU, MenuPage
+from shared.pages.menu import MENU
+from shared.pages.menu_entries import MenuPage
 from shared.pages.navigation import build_navigation
 from shared.parsing.keywords import Keywords
 from shared.security.auth import Identity

@@ -14,7 +14,9 @@ from functools import cache
 from itertools import groupby
 from typing import NamedTuple
 
-from shared.pages.menu import MENU, RIGHTS_DESK, SETTINGS, TODAY, MenuPage, Section, Tab
+from shared.pages.menu import MENU, RIGHTS_DESK, TODAY
+from shared.pages.menu_entries import MenuPage, Section, Tab
+from shared.pages.settings_menu import SETTINGS
 from shared.pages.words import t
 from shared.replicas.usage import Usage
 from shared.security.auth import ROLES, Identity

@@ -8,8 +8,8 @@ from urllib.parse import urlsplit
 from playwright.sync_api import Locator, Page, expect
 from python_calamine import CalamineWorkbook
 
-from shared.pages.menu import SETTINGS
 from shared.pages.navigation import locate
+from shared.pages.settings_menu import SETTINGS
 from tests.browser.browser_sessions import choose_from_menu
 
 

@@ -15,7 +15,7 @@ from services.notifications.channels.schemas import GroupInput
 from services.notifications.context import Context
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.branches import choose_branch
-from shared.pages.menu import LOCAL_SETTINGS
+from shared.pages.settings_menu import LOCAL_SETTINGS
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.revisions import lock_for_edit

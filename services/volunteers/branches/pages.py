@@ -12,7 +12,8 @@ from shared.json_types import JsonDict
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.area_labels import describe_areas
 from shared.pages.branches import choose_branch
-from shared.pages.menu import LOCAL_SETTINGS, OPTIONAL_AREAS
+from shared.pages.menu import OPTIONAL_AREAS
+from shared.pages.settings_menu import LOCAL_SETTINGS
 from shared.replicas.site import load_site
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit

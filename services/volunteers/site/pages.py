@@ -23,9 +23,11 @@ from shared.contracts.volunteers import COLOURS
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.area_labels import TOWN_AREAS, describe_areas
 from shared.pages.error_pages import status_of
-from shared.pages.menu import LOCAL_SETTINGS, OPTIONAL_AREAS, SETTINGS, MenuPage, Tab
+from shared.pages.menu import OPTIONAL_AREAS
+from shared.pages.menu_entries import MenuPage, Tab
 from shared.pages.navigation import Navigation, build_navigation
 from shared.pages.rendering import current_site, current_usage
+from shared.pages.settings_menu import LOCAL_SETTINGS, SETTINGS
 from shared.replicas.branches import is_branch_path, list_branches
 from shared.replicas.site import ID
 from shared.web import allow, current, current_or_none

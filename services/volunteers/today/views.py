@@ -30,7 +30,7 @@ from shared.office.import_tasks import list_import_tasks
 from shared.office.listed_people import ADULTS_URL, CONFIRM_URL
 from shared.office.tasks import MAX_PER_KIND, Action, Task, TaskKind
 from shared.pages import Bilingual, now, t
-from shared.pages.menu import LOCAL_SETTINGS
+from shared.pages.settings_menu import LOCAL_SETTINGS
 from shared.pages.words import when
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity

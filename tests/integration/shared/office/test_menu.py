@@ -7,7 +7,8 @@ import pytest
 
 from shared.contracts.catalogue import SERVICES
 from shared.messaging.batch import process_events
-from shared.pages.menu import MENU, SETTINGS
+from shared.pages.menu import MENU
+from shared.pages.settings_menu import SETTINGS
 from shared.replicas.usage import load_usage
 from tests.simulation.county import County, Memory
 from tests.simulation.feature import Turn
