@@ -42,6 +42,15 @@ from shared.contracts import (
 )
 from shared.contracts.envelope import Contract, ContractsByType
 
+_SIGN_UP_STATE_EVENTS: tuple[type[Contract], ...] = (
+    activities_sign_ups.SignUpChanged,
+    activities_sign_ups.SignUpReceived,
+    activities_sign_ups.SignUpAccepted,
+    activities_sign_ups.SignUpWaitlisted,
+    activities_sign_ups.SignUpMovedUp,
+    activities_sign_ups.SignUpDeclined,
+    activities_sign_ups.SignUpWithdrawn,
+)
 _SIGN_UP_EVENTS: tuple[type[Contract], ...] = (
     activities_sign_ups.SignUpReceived,
     activities_sign_ups.SignUpAccepted,
@@ -215,26 +224,14 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "activities.reschedule_sign_ups": (activities.ActivityChanged,),
     "activities.cancel_sign_ups": (activities.ActivityCancelled,),
     "activities.request_acceptances": (
-        activities_sign_ups.SignUpChanged,
-        activities_sign_ups.SignUpReceived,
-        activities_sign_ups.SignUpAccepted,
-        activities_sign_ups.SignUpWaitlisted,
-        activities_sign_ups.SignUpMovedUp,
-        activities_sign_ups.SignUpDeclined,
-        activities_sign_ups.SignUpWithdrawn,
+        *_SIGN_UP_STATE_EVENTS,
         activities_sign_ups.SignUpRescheduled,
         activities_sign_ups.SignUpCancelled,
     ),
     "activities.count_turnout": (
         *_ACTIVITY_EVENTS,
         activities.ActivityRevised,
-        activities_sign_ups.SignUpChanged,
-        activities_sign_ups.SignUpReceived,
-        activities_sign_ups.SignUpAccepted,
-        activities_sign_ups.SignUpWaitlisted,
-        activities_sign_ups.SignUpMovedUp,
-        activities_sign_ups.SignUpDeclined,
-        activities_sign_ups.SignUpWithdrawn,
+        *_SIGN_UP_STATE_EVENTS,
         activities_sign_ups.SignUpCancelled,
         activities_sign_ups.NoShowMarked,
     ),
@@ -275,13 +272,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "notifications.queue_webhooks": (
         *_ACTIVITY_EVENTS,
         activities.ActivityRevised,
-        activities_sign_ups.SignUpChanged,
-        activities_sign_ups.SignUpReceived,
-        activities_sign_ups.SignUpAccepted,
-        activities_sign_ups.SignUpWaitlisted,
-        activities_sign_ups.SignUpMovedUp,
-        activities_sign_ups.SignUpDeclined,
-        activities_sign_ups.SignUpWithdrawn,
+        *_SIGN_UP_STATE_EVENTS,
         activities_sign_ups.SignUpCancelled,
         activities_sign_ups.NoShowMarked,
         activities.AttendanceRecorded,
