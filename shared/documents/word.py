@@ -9,7 +9,7 @@ points. Page and column widths are in python-docx's unit, the EMU (12,700 to a p
 import io
 from collections.abc import Iterable, Sequence
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 
 from shared.documents.tables import (
     Cell,
@@ -22,20 +22,41 @@ from shared.documents.titles import break_title
 from shared.parsing.text import clean_text
 
 DOCX_TYPE = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
-_MARGINS_MM = (37, 35, 28, 26)  # top, bottom, left, right
-_LANDSCAPE_MARGINS_MM = (25, 22, 18, 18)  # wide tables need the room
-_BODY_SIZE = 16  # in points
-_LINE = 28.9  # in points: 22 lines to a page
-_STYLES = {  # the Chinese font, its size and the line height
-    "Normal": ("仿宋", _BODY_SIZE, None),
-    "Body Text": ("仿宋", _BODY_SIZE, _LINE),
-    "Title": ("方正小标宋简体", 22, 34),
-    "Heading 1": ("黑体", _BODY_SIZE, _LINE),
-    "Heading 2": ("楷体", _BODY_SIZE, _LINE),
-    "Heading 3": ("仿宋", _BODY_SIZE, _LINE),
-    "Caption": ("楷体", 12, 22),
-    "Cell": ("仿宋", 10.5, 16),
-    "Footer": ("宋体", 14, None),
+BODY_SIZE = 16  # in points
+LINE_HEIGHT = 28.9  # in points: 22 lines to a page
+
+
+class PageSize(NamedTuple):
+    """A page and its margins, in millimetres."""
+
+    width: int
+    height: int
+    top: int
+    bottom: int
+    left: int
+    right: int
+
+
+class Style(NamedTuple):
+    """A paragraph style, in points. Without a ``line_height``, lines are single-spaced."""
+
+    chinese_font: str
+    size: float
+    line_height: float | None = None
+
+
+_PORTRAIT = PageSize(width=210, height=297, top=37, bottom=35, left=28, right=26)
+_LANDSCAPE = PageSize(width=297, height=210, top=25, bottom=22, left=18, right=18)
+STYLES = {
+    "Normal": Style("仿宋", BODY_SIZE),
+    "Body Text": Style("仿宋", BODY_SIZE, LINE_HEIGHT),
+    "Title": Style("方正小标宋简体", size=22, line_height=34),
+    "Heading 1": Style("黑体", BODY_SIZE, LINE_HEIGHT),
+    "Heading 2": Style("楷体", BODY_SIZE, LINE_HEIGHT),
+    "Heading 3": Style("仿宋", BODY_SIZE, LINE_HEIGHT),
+    "Caption": Style("楷体", size=12, line_height=22),
+    "Cell": Style("仿宋", size=10.5, line_height=16),
+    "Footer": Style("宋体", size=14),
 }
 _MAX_UNDIVIDED_ROWS = 14  # the months, with headings and a total
 _UNIT = 6  # the width of （元）, which must not break
@@ -60,8 +81,8 @@ class OfficialDocument:
         for element in [*properties._element]:
             properties._element.remove(element)
         properties.title = clean_text(title).replace("\n", "")[:255]
-        _define_styles(self._document)
-        self._width = _set_up_pages(self._document, landscape)
+        define_styles(self._document)
+        self._width = set_up_pages(self._document, landscape)
         self._add(title if landscape else break_title(title), "Title")
 
     def move_title_down(self) -> None:
@@ -71,7 +92,7 @@ class OfficialDocument:
             self._document.element.body.sectPr.addprevious(title._element)
 
     def title(self, text: str) -> None:
-        """Start a new page with the title of an enclosed paper, such as a plan sent by a notice."""
+        """Start a new page with the title of an enclosed paper, such as a schedule sent by a notice."""
         self._add(text, "Title").paragraph_format.page_break_before = True
 
     def addressee(self, text: str) -> None:
@@ -102,7 +123,9 @@ class OfficialDocument:
                 if level:
                     run.bold = level >= 3
                     run.font.name = "Times New Roman"
-                    run.element.rPr.rFonts.set(qn("w:eastAsia"), _STYLES[_heading_style(level)][0])
+                    run.element.rPr.rFonts.set(
+                        qn("w:eastAsia"), STYLES[_heading_style(level)].chinese_font
+                    )
 
     def annex_list(self, label: str, titles: Sequence[str]) -> None:
         """List the annexes, a blank line below the text. Several are numbered and aligned."""
@@ -117,12 +140,12 @@ class OfficialDocument:
             number_width = 1 if titles[1:] else 0
             # In characters. The label starts 2 in, and wrapped lines align with the titles.
             hanging = number_width + (label_width if number == 1 else 0)
-            layout.left_indent = Pt((2 + label_width + number_width) * _BODY_SIZE)
-            layout.first_line_indent = Pt(-hanging * _BODY_SIZE)
+            layout.left_indent = Pt((2 + label_width + number_width) * BODY_SIZE)
+            layout.first_line_indent = Pt(-hanging * BODY_SIZE)
             layout.keep_with_next = True
             if number == 1:
                 self._document.paragraphs[-2].paragraph_format.keep_with_next = True
-                layout.space_before = Pt(_LINE)
+                layout.space_before = Pt(LINE_HEIGHT)
 
     def sign(self, organisation: str, day: date, language: str) -> None:
         self.closing([organisation, format_full_date(day, language)])
@@ -133,9 +156,9 @@ class OfficialDocument:
         from docx.shared import Pt
 
         # Centre the lines in a block at the right, with 4 characters on each side of the longest.
-        width = Pt((max(map(display_width, lines)) / 2 + 8) * _BODY_SIZE)
+        width = Pt((max(map(display_width, lines)) / 2 + 8) * BODY_SIZE)
         for number, line in enumerate(lines):
-            space = 0 if number else 2 * _LINE
+            space = 0 if number else 2 * LINE_HEIGHT
             self._document.paragraphs[-1].paragraph_format.keep_with_next = True
             layout = self._add(line, "Body Text").paragraph_format
             layout.alignment = WD_ALIGN_PARAGRAPH.CENTER
@@ -146,7 +169,7 @@ class OfficialDocument:
     def annex(self, label: str, title: str, *, landscape: bool = False) -> None:
         """Start an annex on a new page; ``label`` is like 附件1. Landscape lasts to the end."""
         if landscape:
-            self._width = _set_page_size(self._document.add_section(), landscape)
+            self._width = set_page_size(self._document.add_section(), landscape)
         layout = self._add(label, "Heading 1").paragraph_format
         layout.page_break_before = not landscape
         layout.first_line_indent = 0
@@ -169,43 +192,10 @@ class OfficialDocument:
 
     def table(self, table: Table) -> None:
         """Add a table with its total, note and signature lines, but without its title."""
-        from docx.enum.table import WD_CELL_VERTICAL_ALIGNMENT
-        from docx.enum.text import WD_ALIGN_PARAGRAPH
-        from docx.oxml import OxmlElement
         from docx.shared import Pt
 
-        rows = [table.heads, *([*map(_cell_text, row)] for row in table.rows_with_total)]
-        grid = self._document.add_table(len(rows), len(table.heads), style="Table Grid")
-        grid.autofit = False
-        fixed = [self._width * share // sum(table.widths) for share in table.widths]
-        widths = fixed or _column_widths(rows, self._width, table.signature_column)
-        for column, width in zip(grid.columns, widths, strict=True):
-            column.width = width  # LibreOffice reads these, Word those of the cells
-        is_short = [
-            max(map(display_width, column[1:]), default=0) <= _MAX_CENTRED
-            for column in zip(*rows, strict=True)
-        ]
-        for line, row in zip(grid.rows, rows, strict=True):
-            line._tr.get_or_add_trPr().append(OxmlElement("w:cantSplit"))
-            if table.signature_column is not None:
-                line.height = Pt(_LINE)
-            for cell, text, width, is_centred in zip(
-                line.cells, row, widths, is_short, strict=True
-            ):
-                cell.width = width
-                cell.vertical_alignment = WD_CELL_VERTICAL_ALIGNMENT.CENTER
-                [paragraph] = cell.paragraphs
-                paragraph._p.style = "Cell"  # by id, which avoids a lookup per cell
-                paragraph.add_run(clean_text(text))
-                if is_centred or row is rows[0]:
-                    paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
-        grid.rows[0]._tr.get_or_add_trPr().append(OxmlElement("w:tblHeader"))
-        for cell in grid.rows[0].cells:
-            cell.paragraphs[0].runs[0].bold = True
-        _limit_page_breaks(grid, table, has_short_cells=all(is_short))
-        if table.signatures:
-            _add_signature_row(grid, table)
-        elif table.note:
+        add_table(self._document, table, self._width)
+        if table.note and not table.signatures:
             self._add(table.note, "Cell").paragraph_format.space_before = Pt(4)
 
     def merge_cells(self, top: int, left: int, rows: int, columns: int) -> None:
@@ -236,6 +226,46 @@ class OfficialDocument:
         paragraph = self._document.add_paragraph(clean_text(text))
         paragraph._p.style = style.replace(" ", "")
         return paragraph
+
+
+def add_table(document: Any, table: Table, text_width: int) -> None:
+    """Append the headings, rows and total, and any signature lines with the note."""
+    from docx.enum.table import WD_CELL_VERTICAL_ALIGNMENT
+    from docx.enum.text import WD_ALIGN_PARAGRAPH
+    from docx.oxml import OxmlElement
+    from docx.shared import Pt
+
+    rows = [table.heads, *([*map(_cell_text, row)] for row in table.rows_with_total)]
+    grid = document.add_table(len(rows), len(table.heads), style="Table Grid")
+    grid.autofit = False
+    fixed = [text_width * share // sum(table.widths) for share in table.widths]
+    widths = fixed or _column_widths(rows, text_width, table.signature_column)
+    for column, width in zip(grid.columns, widths, strict=True):
+        column.width = width  # LibreOffice reads these, Word those of the cells
+    short_columns = [
+        max(map(display_width, column[1:]), default=0) <= _MAX_CENTRED
+        for column in zip(*rows, strict=True)
+    ]
+    for line, row in zip(grid.rows, rows, strict=True):
+        line._tr.get_or_add_trPr().append(OxmlElement("w:cantSplit"))
+        if table.signature_column is not None:
+            line.height = Pt(LINE_HEIGHT)
+        for cell, text, width, is_centred in zip(
+            line.cells, row, widths, short_columns, strict=True
+        ):
+            cell.width = width
+            cell.vertical_alignment = WD_CELL_VERTICAL_ALIGNMENT.CENTER
+            [paragraph] = cell.paragraphs
+            paragraph._p.style = "Cell"  # by id, which avoids a lookup per cell
+            paragraph.add_run(clean_text(text))
+            if is_centred or row is rows[0]:
+                paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
+    grid.rows[0]._tr.get_or_add_trPr().append(OxmlElement("w:tblHeader"))
+    for cell in grid.rows[0].cells:
+        cell.paragraphs[0].runs[0].bold = True
+    _limit_page_breaks(grid, table, has_short_cells=all(short_columns))
+    if table.signatures:
+        _add_signature_row(grid, table)
 
 
 def _limit_page_breaks(grid: Any, table: Table, *, has_short_cells: bool) -> None:
@@ -276,7 +306,7 @@ def _heading_style(level: int) -> str:
     return f"Heading {min(level, 3)}"
 
 
-def _define_styles(document: Any) -> None:
+def define_styles(document: Any) -> None:
     """Redefine the template's styles, whose theme fonts are Japanese and override named ones."""
     from docx.enum.style import WD_STYLE_TYPE
     from docx.enum.text import WD_ALIGN_PARAGRAPH
@@ -286,7 +316,7 @@ def _define_styles(document: Any) -> None:
 
     styles = document.styles
     styles.add_style("Cell", WD_STYLE_TYPE.PARAGRAPH)
-    for name, (font, size, line) in _STYLES.items():
+    for name, (font, size, line) in STYLES.items():
         style = styles[name]
         for element in style.element.xpath("w:rPr | w:link | w:pPr/w:pBdr"):
             element.getparent().remove(element)
@@ -297,14 +327,14 @@ def _define_styles(document: Any) -> None:
         layout.space_before = layout.space_after = Pt(0)
         layout.line_spacing = Pt(line) if line else 1
         layout.widow_control = True
-        if line == _LINE:
+        if line == LINE_HEIGHT:
             layout.first_line_indent = Pt(2 * size)
     styles["Heading 3"].font.bold = True
     body = styles["Body Text"]
     body.paragraph_format.alignment = WD_ALIGN_PARAGRAPH.JUSTIFY
     condensed = OxmlElement("w:spacing", {qn("w:val"): "-5"})  # 28 characters to a line
     body.element.rPr.rFonts.addnext(condensed)
-    for name, space in (("Title", _LINE), ("Caption", 8)):
+    for name, space in (("Title", LINE_HEIGHT), ("Caption", 8)):
         layout = styles[name].paragraph_format
         layout.alignment = WD_ALIGN_PARAGRAPH.CENTER
         layout.space_after = Pt(space)
@@ -315,26 +345,25 @@ def _define_styles(document: Any) -> None:
         language.set(qn("w:eastAsia"), "zh-CN")
 
 
-def _set_page_size(page: Any, landscape: bool) -> int:
+def set_page_size(page: Any, landscape: bool) -> int:
     """Set a section's size and margins, and return the text width."""
     from docx.enum.section import WD_ORIENT
     from docx.shared import Mm
 
-    width, height, top, bottom, left, right = map(Mm, (210, 297, *_MARGINS_MM))
+    size = _LANDSCAPE if landscape else _PORTRAIT
     if landscape:
         page.orientation = WD_ORIENT.LANDSCAPE
-        width, height, top, bottom, left, right = map(Mm, (297, 210, *_LANDSCAPE_MARGINS_MM))
-    page.page_width = width
-    page.page_height = height
-    page.top_margin = top
-    page.bottom_margin = bottom
-    page.left_margin = left
-    page.right_margin = right
-    page.footer_distance = bottom - Mm(10)
-    return width - left - right
+    page.page_width = Mm(size.width)
+    page.page_height = Mm(size.height)
+    page.top_margin = Mm(size.top)
+    page.bottom_margin = Mm(size.bottom)
+    page.left_margin = Mm(size.left)
+    page.right_margin = Mm(size.right)
+    page.footer_distance = Mm(size.bottom) - Mm(10)
+    return Mm(size.width) - Mm(size.left) - Mm(size.right)
 
 
-def _set_up_pages(document: Any, landscape: bool) -> int:
+def set_up_pages(document: Any, landscape: bool) -> int:
     """Set the margins, put "— 1 —" at each page's outer edge, and return the text width."""
     from docx.enum.text import WD_ALIGN_PARAGRAPH
     from docx.oxml import OxmlElement
@@ -357,7 +386,7 @@ def _set_up_pages(document: Any, landscape: bool) -> int:
         field.append(paragraph.add_run("1")._r)
         paragraph._p.append(field)
         paragraph.add_run(" —")
-    return _set_page_size(page, landscape)
+    return set_page_size(page, landscape)
 
 
 def _cell_text(value: Cell) -> str:
@@ -374,7 +403,7 @@ def _column_widths(
     """
     from docx.shared import Pt
 
-    half_width = Pt(_STYLES["Cell"][1] / 2)
+    half_width = Pt(STYLES["Cell"].size / 2)
     needed = []  # each column's minimum width
     names = []  # the same, but wide enough for a short name
     wanted = []  # each column's weight in sharing the spare width
