@@ -39,27 +39,26 @@ def _prepare_merger(change: CaseChange) -> None:
     to_id = change.record["to_id"]
     if from_id == to_id:
         raise ToItself(field="to_organisation_id")
-    for field, key in (("from_organisation_id", from_id), ("to_organisation_id", to_id)):
-        organisation = store.copies.known_organisation(key, field=field)
-        change.by.must_reach("administrator", organisation["path"])
-        if key == to_id and organisation["status"] != "active":
-            raise ReceiverClosed
+    predecessor = store.copies.known_organisation(from_id, field="from_organisation_id")
+    change.by.must_reach("administrator", predecessor["path"])
+    successor = store.copies.known_organisation(to_id, field="to_organisation_id")
+    change.by.must_reach("administrator", successor["path"])
+    if successor["status"] != "active":
+        raise ReceiverClosed
     successors = store.custody.successors(change.session)
     if from_id in successors:
         raise HasSuccessor
     if final_successor(to_id, successors) == from_id:
         raise InACircle
-    # ``organisation`` is the successor from here on, because the loop above ends with it.
-    change.record |= {"to_path": organisation["path"]}
+    change.record |= {"to_path": successor["path"]}
     change.record["decision"] |= {"by": change.by.volunteer_id, "at": change.at}
-    predecessor = store.copies.known_organisation(from_id)
-    if change.record.get("hands_over") and not _can_merge_into(organisation, predecessor):
+    if change.record.get("hands_over") and not _can_merge_into(successor, predecessor):
         raise CannotHandOver(field="hands_over")
     _publish_successor(change, to_id)
 
 
 def _can_merge_into(successor: Record, predecessor: Record) -> bool:
-    """Check that the successor can take the predecessor's place in the tree."""
+    """Check that the successor can replace the predecessor in the tree."""
     # LEVELS runs from the city downwards, so a greater index is a lower level.
     is_lower = LEVELS.index(successor["level"]) > LEVELS.index(predecessor["level"])
     return not is_lower and not successor["path"].startswith(predecessor["path"])
