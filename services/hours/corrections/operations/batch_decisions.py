@@ -193,14 +193,14 @@ def _approve_lines(
     for is_alone in (False, True):
         decision: Step = {**step, "decided_alone": True} if is_alone else step
         changes: Submission = {"status": "approved", "decision": decision}
-        own = [row.line for row in rows if bool(row.waiver) == is_alone]
-        own = [line for line in own if not batches.is_request(line)]
-        context.store.back_entries.update_many([line["_id"] for line in own], changes, session)
-        entries += [line | changes for line in own]
+        group = [row.line for row in rows if bool(row.waiver) == is_alone]
+        group = [line for line in group if not batches.is_request(line)]
+        context.store.back_entries.update_many([line["_id"] for line in group], changes, session)
+        entries += [line | changes for line in group]
     apply_approved(entries, context=context, session=session, at=at)
     for row in rows:
         if batches.is_request(row.line):
-            _decide_request(row, Verdict(True, CHECKED_WITH_BATCH), by, transaction)
+            _decide_request(row, Verdict(accepted=True, reason=CHECKED_WITH_BATCH), by, transaction)
 
 
 def _decline_lines(
@@ -220,7 +220,7 @@ def _decline_lines(
         store.back_entries.save(ids[0], changes, session, events=[event])
     for row in rows:
         if batches.is_request(row.line):
-            _decide_request(row, Verdict(False, reason), by, transaction)
+            _decide_request(row, Verdict(accepted=False, reason=reason), by, transaction)
 
 
 def _decide_request(
@@ -270,9 +270,8 @@ def decline_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
         if all(row.denial or row.waiver for row in waiting):
             waiver = strictest(*(row.waiver for row in waiting))
             step = {**step, **decide_alone(waiver, SOLE_DECISION, key, session)}
-        # Clear each line's conditions, denial and waiver: once the caller may decide any line, all
-        # the waiting ones in her scope are rejected.
-        rows = [OpenLine(row.line, [], None, None) for row in waiting]
+        # Once the caller may decide any line, all the waiting ones in her scope are rejected.
+        rows = [OpenLine(row.line, unmet=[], denial=None, waiver=None) for row in waiting]
         _decline_lines(rows, step, by, transaction)
         return refresh_batch(key, context, session, {"decision": batch["decision"] or step})
 

@@ -150,7 +150,7 @@ def _overlaps_another(
     journals = store.journals.at_shift(
         {**request, "volunteer_id": corrected["volunteer_id"]}, session
     )
-    # Later journals overwrite earlier ones. ``origin_of`` is the profile before any merge.
+    # Later journals overwrite earlier ones.
     latest = {row["attendance_id"]: row for row in sorted(journals, key=entry_number)}
     return any(
         row["check_in_at"] < request["check_out_at"]

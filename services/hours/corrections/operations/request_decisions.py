@@ -80,9 +80,10 @@ def check_correction(key: str, finding: str, *, by: Identity, context: Context) 
     def write(session: ClientSession) -> Submission:
         request = context.store.corrections.get(key, session)
         by.must_reach("organiser", context.store.copies.path_of(request))
-        # Nobody has acted before the checker, hence None. A check grants no hours, so merged
-        # profiles are compared only at the decision.
-        waiver = must_be_uninvolved(by, request, None, context, follows_merges=False)
+        # A check grants no hours, so merged profiles are compared only at the decision.
+        waiver = must_be_uninvolved(
+            by, request, earlier_actor_id=None, context=context, follows_merges=False
+        )
         if is_retry(request):
             return request
         must_await_review(request, "filed", context)

@@ -111,11 +111,11 @@ def pages(context: OfficeContext) -> Pages:
             return make_response(redirect(f"{BATCHES_URL}/{entry['batch_id']}", 303))
         forms = {name: Form(name=name) for name in ("approve", "decline")}
         if _submit_decision(forms, key, context):
-            # Read a short first page (no cursor, two rows) to find the next entry to review.
+            # Read a short first page to find the next entry to review.
             remaining = list_submissions(
                 SubmissionFilter(None, "filed", waiting=True, with_batches=False),
-                None,
-                2,
+                cursor=None,
+                limit=2,
                 by=by,
                 repository=back_entries,
                 context=context,

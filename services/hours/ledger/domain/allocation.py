@@ -147,11 +147,9 @@ def _count_attendance_changes(
 
 def _allocate_single(new: Stint) -> Allocation:
     """Allocate a stint with no other stints nearby (the common fast path)."""
-    # ``plain`` means that no rounding, break or travel rule applies. Otherwise count the stint with
-    # no overlap (0) and with its travel time not yet given.
     plain = new.terms.plain
-    count = Count(new.end - new.start) if plain else count_one(new, 0, travelled=False)
-    posting = Posting(new.attendance_id, new, count, None, True)
+    count = Count(new.end - new.start) if plain else count_one(new, overlap=0, travelled=False)
+    posting = Posting(new.attendance_id, new, count, reversed=None, requested=True)
     return Allocation([posting], {} if new.void else {new.session: 1})
 
 

@@ -142,36 +142,31 @@ def unreversed_stints(journals: Iterable[Journal]) -> list[Stint]:
 
 
 def stint_from_journal(journal: Journal) -> Stint:
-    """Rebuild a credit's stint, with the rules that applied when it was posted.
-
-    The arguments follow the order of the fields of ``Stint`` and ``Count``. ``window`` is the
-    part of the attendance that is eligible for credit, ``day`` is the shift's start in minutes
-    since 1970, and ``needed`` is the minimum attendance in minutes.
-    """
-    source = journal["lines"][1]["account"]
+    """Rebuild a credit's stint, with the rules that applied when it was posted."""
+    issuing_account = journal["lines"][1]["account"]
     window = journal["window"]
     attendance = {key: value for key, value in journal.items() if key not in _JOURNAL_ONLY_FIELDS}
     return Stint(
-        journal["attendance_id"],
-        journal["volunteer_id"],
-        journal["attendance_revision"],
-        to_epoch_minute(journal["check_in_at"]),
-        to_epoch_minute(window["start"]),
-        to_epoch_minute(window["end"]),
-        journal["void"],
-        Session(source, journal["shift_id"], journal["day"]),
-        journal["rules"]["needed"],
-        Terms.from_snapshot(journal["rules"]),
-        cast("AttendanceSnapshot", attendance),
-        entry_number(journal),
-        Count(
-            minutes_of(journal),
-            journal["overlap"],
-            journal["short"],
-            journal.get("rest", 0),
-            journal.get("travel", 0),
-            journal.get("held", 0),
-            journal.get("limit", 0),
+        attendance_id=journal["attendance_id"],
+        volunteer_id=journal["volunteer_id"],
+        revision=journal["attendance_revision"],
+        check_in=to_epoch_minute(journal["check_in_at"]),
+        start=to_epoch_minute(window["start"]),
+        end=to_epoch_minute(window["end"]),
+        void=journal["void"],
+        session=Session(issuing_account, journal["shift_id"], journal["day"]),
+        needed=journal["rules"]["needed"],
+        terms=Terms.from_snapshot(journal["rules"]),
+        record=cast("AttendanceSnapshot", attendance),
+        entry=entry_number(journal),
+        count=Count(
+            minutes=minutes_of(journal),
+            overlap=journal["overlap"],
+            short=journal["short"],
+            rest=journal.get("rest", 0),
+            travel=journal.get("travel", 0),
+            held=journal.get("held", 0),
+            limit=journal.get("limit", 0),
         ),
     )
 

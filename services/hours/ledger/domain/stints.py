@@ -121,7 +121,6 @@ def build_stint(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Stint:
         "void": data["void"],
         "reason": data["reason"] and data["reason"][:_MAX_REASON_LENGTH],
         "window": {"start": from_epoch_minute(start), "end": from_epoch_minute(end)},
-        # The UTC month of the check-in (202605), by which journals are indexed.
         "volume": volume_of(check_in),
         "day": day,
         "rules": rules_snapshot,

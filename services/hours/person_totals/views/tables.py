@@ -209,7 +209,7 @@ class _Reader:
         objections.
         """
         zone = self._context.zone
-        summer = EntrySums(days, zone, is_last_year=days.last == self._days.last)
+        entry_sums = EntrySums(days, zone, is_last_year=days.last == self._days.last)
         unit_sums = {key: units[tree.unit_of(key)].sums for key in tree.organisations}
         find_host = cache(host_of)
         for volunteer_id, amounts in self._list_amounts(selection, days.last.year):
@@ -219,7 +219,7 @@ class _Reader:
             for location, entries in amounts.items():
                 sums = unit_sums.get(home_id or find_host(location))
                 if sums is not None:
-                    summer.add(entries, sums[volunteer_id])
+                    entry_sums.add(entries, sums[volunteer_id])
         for part in self._queries.on_notice(selection, days, zone, self._context.clock()):
             owner_id = self._members.get(part.volunteer_id, part.host_id)
             unit_sums[owner_id][part.volunteer_id].add(part.sums)
@@ -257,7 +257,16 @@ class _Reader:
                 home_id = homes.get(key) or replica["organisation_id"]
                 people[key] = _build_person(replica, home_id, teams, self._left_off_ids, today)
             else:  # her replica has not arrived, but her hours count
-                people[key] = Person(key, "", "", False, False, "", "", ())
+                people[key] = Person(
+                    volunteer_id=key,
+                    name="",
+                    number="",
+                    is_named=False,
+                    is_age_unknown=False,
+                    home_id="",
+                    path="",
+                    teams=(),
+                )
         return people
 
     def _name_author(self, by: Identity, own: Document | None) -> str:

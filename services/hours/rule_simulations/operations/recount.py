@@ -14,7 +14,6 @@ real run. ``tries`` counts the attempts at the current step. A line is one volun
 """
 
 import time
-from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
@@ -25,7 +24,7 @@ from services.hours.context import Context
 from services.hours.ledger.domain.allocation import REACH, Allocation, Stints, allocate
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journals import unreversed_stints
-from services.hours.ledger.domain.stints import Stint
+from services.hours.ledger.domain.stints import Stint, group_stints
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
 from services.hours.rule_simulations.domain import (
     Scope,
@@ -77,13 +76,9 @@ def simulate_volunteers(people: Sequence[str], trial: Document, context: Context
     book = context.store.rules.book().with_row(trial_row)
     lines = []
     for person, stints in _load_stints(people, trial, context).items():
-        line = _result_row(
-            trial,
-            person,
-            _simulate_volunteer(
-                person, stints, trial, DailyLimits(book, context.zone), context.store
-            ),
-        )
+        days = DailyLimits(book, context.zone)
+        allocation = _simulate_volunteer(person, stints, trial, days, context.store)
+        line = _result_row(trial, person, allocation)
         if line["attendances"]:
             lines.append(line)
     return lines
@@ -233,9 +228,5 @@ def _load_stints(
     reach = timedelta(minutes=2 * REACH) + timedelta(days=2)
     first = datetime.combine(scope.first, datetime.min.time(), context.zone) - reach
     last = datetime.combine(scope.last, datetime.min.time(), context.zone) + reach
-    stints_by_person: defaultdict[str, dict[str, Stint]] = defaultdict(dict)
-    for stint in unreversed_stints(
-        context.store.journals.list_between(people, first, last, session)
-    ):
-        stints_by_person[stint.volunteer_id][stint.attendance_id] = stint
-    return stints_by_person
+    journals = context.store.journals.list_between(people, first, last, session)
+    return group_stints(unreversed_stints(journals))
