@@ -114,19 +114,6 @@ def pages(context: OfficeContext) -> Pages:
             back=(HREF, t("规则试算", "Rule simulations")),
         )
 
-    _add_result_routes(routes, context)
-    return routes
-
-
-def _start_simulation(form: Form, context: OfficeContext) -> Any:
-    body = form.load(SimulationForm())
-    values = parse_rule_form(request.form, _SIMULATED_RULES)
-    return simulate_rules(
-        body["organisation_id"], body["first"], body["last"], values, by=current(), context=context
-    )
-
-
-def _add_result_routes(routes: Pages, context: OfficeContext) -> None:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("coordinator")
     def show_results(key: str) -> Response:
@@ -172,6 +159,16 @@ def _add_result_routes(routes: Pages, context: OfficeContext) -> None:
         kind = "csv" if kind == "csv" else "xlsx"
         data = export_simulation_results(key, kind, language(), by=current(), store=context.store)
         return download(data, FileName("试算结果", f"trial.{kind}"))
+
+    return routes
+
+
+def _start_simulation(form: Form, context: OfficeContext) -> Any:
+    body = form.load(SimulationForm())
+    values = parse_rule_form(request.form, _SIMULATED_RULES)
+    return simulate_rules(
+        body["organisation_id"], body["first"], body["last"], values, by=current(), context=context
+    )
 
 
 def _with_sums(trial: dict[str, Any]) -> dict[str, Any]:

@@ -147,7 +147,17 @@ def pages(context: OfficeContext) -> Pages:
         return done(f"{HREF}/{key}", "补录已撤回。", "Back-entry withdrawn.")
 
     add_proof_pages(routes, context.store.back_entries, context)
-    _add_create_route(routes)
+
+    @routes.route("/new", methods=["GET", "POST"])
+    @allow("organiser")
+    def add_back_entry() -> Response:
+        """Lead to the form that records past attendance."""
+        query = {
+            name: request.args[name] for name in ("shift_id", "number") if name in request.args
+        }
+        url = f"{RECORD_URL}?{urlencode({'shift_id': ''} | query)}"
+        return make_response(redirect(url, 303))
+
     return routes
 
 
@@ -197,15 +207,3 @@ def _denial_reason(entry: Submission, context: OfficeContext) -> str | None:
         must_be_uninvolved(current(), entry, entry["filed_by"], context)
 
     return get_denial_message(check)
-
-
-def _add_create_route(routes: Pages) -> None:
-    @routes.route("/new", methods=["GET", "POST"])
-    @allow("organiser")
-    def add_back_entry() -> Response:
-        """Lead to the form that records past attendance."""
-        query = {
-            name: request.args[name] for name in ("shift_id", "number") if name in request.args
-        }
-        url = f"{RECORD_URL}?{urlencode({'shift_id': ''} | query)}"
-        return make_response(redirect(url, 303))
