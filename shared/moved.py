@@ -58,7 +58,9 @@ MOVED: dict[str, tuple[str, ...]] = {
     "services.hours.merges": ("services.hours.profile_merges",),
     "services.hours.moving": ("services.hours.import_export",),
     "services.hours.notices": ("services.hours.public_notices",),
-    "services.hours.operations.credit_attendance": ("services.hours.crediting.operations",),
+    "services.hours.operations.credit_attendance": (
+        "services.hours.crediting.operations.attendances",
+    ),
     "services.hours.operations.post_journals": ("services.hours.ledger.operations.posting",),
     "services.hours.operations.tell": (
         "services.hours.ledger.operations.events",

@@ -13,13 +13,13 @@ from functools import partial
 from services.hours.certificates.operations.revocation import supersede_certificates
 from services.hours.context import Context
 from services.hours.corrections.operations.batch_intake import receive_batches
-from services.hours.crediting.operations import (
-    apply_voiding,
-    credit_attendance,
+from services.hours.crediting.operations.attendances import credit_attendance
+from services.hours.crediting.operations.holding import (
     credit_held,
     credit_or_hold,
     volunteer_ids_in,
 )
+from services.hours.crediting.operations.voiding import apply_voiding
 from services.hours.earlier_hours.operations import POSTING_SHARE, post_earlier_hours
 from services.hours.profile_merges.operations.moves import follow_merges
 from services.hours.recognition.cases.awards import handle_award_events

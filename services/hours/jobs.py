@@ -9,7 +9,7 @@ from services.hours.anomalies.operations import detect
 from services.hours.certificates.operations.issuers import renew_signing_keys
 from services.hours.context import Context
 from services.hours.corrections.operations.submissions import clear_proofs, encrypt_proofs
-from services.hours.crediting.operations import release_held_hours
+from services.hours.crediting.operations.holding import release_held_hours
 from services.hours.deadlines.operations import remind_of_deadlines
 from services.hours.import_export.cases import import_records
 from services.hours.ledger_audit.operations import seal_books

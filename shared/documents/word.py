@@ -54,7 +54,7 @@ class OfficialDocument:
             self._document.element.body.sectPr.addprevious(title._element)
 
     def title(self, text: str) -> None:
-        """Start a new page with the title of an enclosed paper, such as a schedule sent by a notice."""
+        """Start a new page with the title of an enclosed paper, such as one sent by a notice."""
         self._add(text, "Title").paragraph_format.page_break_before = True
 
     def addressee(self, text: str) -> None:

@@ -28,7 +28,7 @@ REQUIRED_PATHS = (
     "shared/messaging/relay.py",
     "shared/contracts/catalogue.py",
     "services/hours/consumers.py",
-    "services/hours/crediting/operations.py",
+    "services/hours/crediting/operations/attendances.py",
     "services/hours/ledger/domain/",
     "shared/contracts/hours.py",
     "services/notifications/inbox/operations.py",

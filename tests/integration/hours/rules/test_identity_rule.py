@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from services.hours.crediting.operations import release_held_hours
+from services.hours.crediting.operations.holding import release_held_hours
 from services.hours.rules.store import keep_requiring_identity
 from shared.contracts.volunteers import VolunteerRegistered
 from tests.integration.hours.access_matrix.callers import COUNTY, PATH, TOWN, VOLUNTEER
