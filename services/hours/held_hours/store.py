@@ -6,7 +6,7 @@ minutes        time attended
 event          the event with the attendance's latest revision
 is_own_witness True while it waits because its volunteer recorded it herself
 
-Despite its name, it holds hours for any reason: a missing ID number, a profile that is not on the
+It holds hours for any reason: a missing ID number, a profile that is not on the
 office's list, or ``is_own_witness``. ``volunteer_id`` is the profile that the attendance was first
 recorded for, even after a merge.
 """

@@ -1,4 +1,4 @@
-"""Turn the tables of hours by person into *papers* for the page, the printout and the workbook.
+"""Turn the tables of hours by person into papers for the page, the printout and the workbook.
 
 Each line ends in three figures: times served, hours in the period, and hours from 1 January to the
 period's end.
