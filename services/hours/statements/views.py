@@ -13,6 +13,7 @@ from typing import NamedTuple, NotRequired, TypedDict
 from services.hours.access.views import authorise_read
 from services.hours.certificates.domain.lines import ImportedLine, build_imported_line
 from services.hours.context import Context
+from services.hours.corrections.domain.records import Submission
 from services.hours.ledger.domain.blocks import BLOCK
 from services.hours.ledger.domain.journal_types import Evidence
 from services.hours.ledger.domain.journals import entry_number
@@ -115,7 +116,7 @@ class AttendanceHistory(TypedDict):
     organisation: str  # name of the recording organisation
     staff_names: list[str]  # who back-entered the hours and who approved them, if anybody did
     objections: list[Document]  # callers must not reveal who raised them
-    corrections: Sequence[Document]
+    corrections: Sequence[Submission]
 
 
 def _name_staff(evidence: Evidence | None, context: Context) -> list[str]:

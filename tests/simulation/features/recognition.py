@@ -4,7 +4,7 @@ Checks that uploading a file again adds nothing, that no record precedes a birth
 an evaluation.
 """
 
-from services.hours.recognition.cases import evaluations, records
+from services.hours.recognition.cases import evaluations, honours, trainings
 from tests.simulation.feature import Feature
 from tests.simulation.features.duties import accounts_of, has_role, responsible
 from tests.simulation.features.field_values import today
@@ -15,8 +15,8 @@ from tests.simulation.violations import Violation
 
 feature = Feature(needs=["hours"])
 
-HONOURS = Workflow(records.HONOURS, "honours", service="hours")
-TRAININGS = Workflow(records.TRAININGS, "trainings", service="hours", waiting=())
+HONOURS = Workflow(honours.HONOURS, "honours", service="hours")
+TRAININGS = Workflow(trainings.TRAININGS, "trainings", service="hours", waiting=())
 EVALUATIONS = Workflow(evaluations.EVALUATIONS, "evaluations", service="hours")
 for workflow in (HONOURS, TRAININGS, EVALUATIONS):
     workflow.declare(feature, 1, check=False)
