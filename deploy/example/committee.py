@@ -26,8 +26,8 @@ MEMBERS = (
 )
 
 
-class Duty(NamedTuple):
-    """A duty that a member performed."""
+class PerformedDuty(NamedTuple):
+    """One thing that a member did in her office."""
 
     member: str
     days_ago: int
@@ -36,11 +36,11 @@ class Duty(NamedTuple):
 
 
 _DUTIES = (
-    Duty("钱慧敏", 73, "visit", "走访留守妇女5户，了解就业需求。"),
-    Duty("郑雅琴", 54, "proposal", "建议在村文化礼堂开设暑期托管班。"),
-    Duty("冯雪梅", 37, "help", "为石桥村妇女联系了免费体检。"),
-    Duty("卢月华", 16, "visit", "走访独居老人3户，登记送餐需求。"),
-    Duty("钱慧敏", 6, "meeting", "主持执委会议，研究困难家庭帮扶工作。"),
+    PerformedDuty("钱慧敏", 73, "visit", "走访留守妇女5户，了解就业需求。"),
+    PerformedDuty("郑雅琴", 54, "proposal", "建议在村文化礼堂开设暑期托管班。"),
+    PerformedDuty("冯雪梅", 37, "help", "为石桥村妇女联系了免费体检。"),
+    PerformedDuty("卢月华", 16, "visit", "走访独居老人3户，登记送餐需求。"),
+    PerformedDuty("钱慧敏", 6, "meeting", "主持执委会议，研究困难家庭帮扶工作。"),
 )
 _HOUR = 16
 
