@@ -4,7 +4,7 @@ from datetime import date
 
 from flask import Response, request
 
-from shared.imports import display, jobs, sheets, uploads
+from shared.imports import display, jobs, sheets, undo_pages, uploads
 from shared.imports.page_actions import confirm_preview, correct_preview, discard_preview, see_other
 from shared.imports.page_config import ImportPageConfig
 from shared.imports.page_config import Sequel as Sequel  # its released path
@@ -12,7 +12,6 @@ from shared.imports.pasted import PastedCells, build_table
 from shared.imports.review.position import read_position
 from shared.imports.review.repairs import Review
 from shared.imports.review.view import ReviewView
-from shared.imports.undo import pages as undo_pages
 from shared.imports.web import file_response, mapping_response, raise_upload_limit
 from shared.pages.forms import Form
 from shared.pages.rendering import show
