@@ -1,4 +1,4 @@
-"""Run the API manual's curl walkthrough in both languages, and compare the printed output.
+"""Run the curl commands of the API manual and the README in both languages, and check the output.
 
 Further tests check the rest of the installed package. ``sleep 60`` advances the services' clock
 instead of waiting, and starts polling for the hours, roster and message; ``sleep 1`` waits for that
@@ -142,6 +142,24 @@ def test_the_curl_walkthrough_prints_the_documented_output(installed: Installed,
         commands, documented, printed.split("\x1e"), strict=True
     ):
         assert normalise(printed_block) == normalise(expected), command
+
+
+@pytest.mark.parametrize("page", ["README.md", "README.zh.md"])
+def test_the_readmes_commands_credit_the_documented_minutes(
+    installed: Installed, page: str
+) -> None:
+    [commands], [documented] = read_walkthrough(page)
+    preparation, last_command = commands.split("sleep 2\n")
+    poll = f"""
+        for attempt in $(seq 100); do
+            minutes=$({last_command})
+            [[ $minutes = [1-9]* ]] && break
+            command sleep 0.2
+        done
+        echo "$minutes"
+    """
+    printed = run_walkthrough(installed.folder, [preparation + poll])
+    assert int(printed) >= int(documented)  # the clock also runs between the requests
 
 
 def test_a_generated_client_runs_publish_to_roster(
