@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain
 from typing import Any, NamedTuple
 
-from shared.refusal import Conflict, Forbidden, NamedNumber, Refusal
+from shared.refusal import Conflict, Forbidden, Refusal
 
 
 class Unmet(NamedTuple):
@@ -87,7 +87,7 @@ def status_conditions(person: Mapping[str, Any]) -> Iterator[Unmet]:
         "erased": VolunteerErased,
     }
     if reason := reasons.get(person.get("closed") or person.get("status", "")):
-        yield Unmet(reason(number=NamedNumber.of(person)))
+        yield Unmet(reason(number=person["number"]))
 
 
 def lifetime_conditions(
@@ -98,7 +98,7 @@ def lifetime_conditions(
     ``period`` is "2019-03-05", "2019-03", "2019", or "" if it is not known. ``field`` is its input.
     """
     if (died_on := person.get("died_on")) and period > died_on:
-        yield Unmet(DatedAfterDeath(field=field, number=NamedNumber.of(person), day=died_on))
+        yield Unmet(DatedAfterDeath(field=field, number=person["number"], day=died_on))
     yield from birth_conditions(person, period, field)
 
 
@@ -110,7 +110,7 @@ def birth_conditions(
     The birth date is cut to the period's precision, so "1980" does not precede "1980-02-01".
     """
     if period < (person.get("birth_date") or "")[: len(period)]:
-        yield Unmet(DatedBeforeBirth(field=field, number=NamedNumber.of(person)))
+        yield Unmet(DatedBeforeBirth(field=field, number=person["number"]))
 
 
 def hours_conditions(person: Mapping[str, Any], period: str) -> Iterator[Unmet]:

@@ -4,9 +4,7 @@ This module uses only the standard library, so domain code may import it.
 """
 
 import re
-from collections.abc import Mapping
 from contextvars import ContextVar
-from dataclasses import dataclass
 from datetime import date
 from string import Formatter
 from typing import Any, ClassVar, Self
@@ -18,23 +16,6 @@ is_key_calling: ContextVar[bool] = ContextVar("is_key_calling", default=False)
 _ISO_DATE = re.compile(r"(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d))?")
 
 
-@dataclass(frozen=True)
-class NamedNumber:
-    """A volunteer's number, which a message gives with her name. Logs get only the number."""
-
-    number: str
-    name: str
-
-    @classmethod
-    def of(cls, person: Mapping[str, Any]) -> Self:
-        """Take both from a profile or replica. An API key need not have access to names."""
-        has_name = person.get("closed") != "erased" and not is_key_calling.get()
-        return cls(person["number"], (person.get("name") or "") if has_name else "")
-
-    def __str__(self) -> str:
-        return self.number
-
-
 def write_date(value: object, language: str) -> str:
     """Write a date or a local time as pages do. Other values, such as "09:00", stay as they are.
 
@@ -44,7 +25,10 @@ def write_date(value: object, language: str) -> str:
     match = _ISO_DATE.fullmatch(str(value))
     if match is None:
         return str(value)
-    day = date.fromisoformat(match[1])
+    try:
+        day = date.fromisoformat(match[1])
+    except ValueError:  # a refusal may quote a date that does not exist
+        return str(value)
     time = match[2]
     if language == "zh":
         return f"{day.year}年{day.month}月{day.day}日" + (f" {time}" if time else "")
@@ -52,21 +36,17 @@ def write_date(value: object, language: str) -> str:
 
 
 class _MessageFormatter(Formatter):
-    """Writes ``{day:date}``, lists and volunteers in a message's own language."""
+    """Writes ``{day:date}`` and lists in a message's own language."""
 
-    def __init__(self, language: str, *, shows_names: bool) -> None:
+    def __init__(self, language: str) -> None:
         self._language = language
-        self._shows_names = shows_names
 
     def format_field(self, value: Any, format_spec: str) -> str:
-        is_chinese = self._language == "zh"
         if format_spec == "date":
             return write_date(value, self._language)
         if isinstance(value, list):
-            separator = "、" if is_chinese else ", "
+            separator = "、" if self._language == "zh" else ", "
             return separator.join(self.format_field(item, format_spec) for item in value)
-        if isinstance(value, NamedNumber) and value.name and self._shows_names:
-            return f"{value.name}（{value}）" if is_chinese else f"{value.name} ({value})"
         return format(value, format_spec)
 
 
@@ -107,7 +87,7 @@ class Refusal(Exception):
         self.facts = facts
         if is_key_calling.get():
             self._templates = self.for_key or self.for_staff
-        super().__init__(self._fill("en", shows_names=False))
+        super().__init__(self.text("en"))
 
     def word_for_staff(self) -> Self:
         """Word this error for someone who acts for the volunteer, and return it."""
@@ -121,13 +101,9 @@ class Refusal(Exception):
 
     def text(self, language: str) -> str:
         """Return the message in ``language`` ("zh" or "en")."""
-        return self._fill(language, shows_names=True)
-
-    def _fill(self, language: str, *, shows_names: bool) -> str:
         zh, en = self._templates or (self.zh, self.en)
         template, note = (zh, self.note[0]) if language == "zh" else (en, self.note[1])
-        formatter = _MessageFormatter(language, shows_names=shows_names)
-        return formatter.vformat(template, (), self.facts) + note
+        return _MessageFormatter(language).vformat(template, (), self.facts) + note
 
 
 class Invalid(Refusal):

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from pymongo.client_session import ClientSession
 
 from shared.conditions import Unmet
-from shared.refusal import Conflict, NamedNumber
+from shared.refusal import Conflict
 from shared.replicas.volunteers import Replicas
 from shared.storage.mongo import Document
 
@@ -61,4 +61,4 @@ def membership_conditions(
     organisation = copies.final_successor(organisation_id)
     path = person.get("organisation_path")
     if organisation and path and f"/{organisation['_id']}/" not in path:
-        yield Unmet(VolunteerMoved(number=NamedNumber.of(person)))
+        yield Unmet(VolunteerMoved(number=person["number"]))

@@ -29,7 +29,7 @@ from services.volunteers.teams import domain as teams_domain
 from services.volunteers.teams.domain import MAX_LEADERS, MAX_TEAMS
 from shared.contracts.volunteers import TeamMemberAdded
 from shared.ids import command_id
-from shared.refusal import Invalid, NamedNumber
+from shared.refusal import Invalid
 from shared.security.auth import Identity, OutOfScope
 from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
@@ -123,7 +123,7 @@ def _check_members_have_room(team_id: str, store: Store) -> None:
 
     for member in store.people.list_members_of_many(team_id, MAX_TEAMS):
         if teams_domain.exceeds_limit(member["team_ids"], find_still_dissolved):
-            raise teams_domain.MemberInTooManyTeams(number=NamedNumber.of(member), most=MAX_TEAMS)
+            raise teams_domain.MemberInTooManyTeams(number=member["number"], most=MAX_TEAMS)
 
 
 def _add_leaders_as_members(

@@ -21,8 +21,8 @@ from tests.integration.hours.service import organisation, person
 from tests.unit.hours.attendances import attendance
 
 DIED_EARLIER = {"status": "left", "closed": "deceased", "died_on": "2026-05-02"}
-AFTER_DEATH = "Volunteer 王秀英 (V1) died on 2 May 2026. Hours cannot be dated after that."
-DECEASED = "Volunteer 王秀英 (V1) is recorded as deceased."
+AFTER_DEATH = "Volunteer V1 died on 2 May 2026. Hours cannot be dated after that."
+DECEASED = "Volunteer V1 is recorded as deceased."
 
 
 def change(service, who=VOLUNTEER, revision=9, **state):

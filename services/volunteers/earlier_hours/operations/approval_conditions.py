@@ -26,7 +26,7 @@ from services.volunteers.earlier_hours.operations.dependencies import (
 from services.volunteers.earlier_hours.operations.settlement import settle_rows
 from services.volunteers.earlier_hours.store import EarlierHours
 from shared.conditions import Unmet, lifetime_conditions
-from shared.refusal import NamedNumber, Refusal
+from shared.refusal import Refusal
 
 _MAX_LISTED_PEOPLE = 20
 
@@ -69,7 +69,7 @@ def _compare_with_other_imports(
             uploaded_minutes += count_minutes(group)
             settled_minutes += sum(row["minutes"] for row in rows)
     if doubtful_ids:
-        numbers = set(map(NamedNumber.of, repository.kept_profiles(doubtful_ids).values()))
+        numbers = {person["number"] for person in repository.kept_profiles(doubtful_ids).values()}
         yield Unmet(RowsMayCountTwice(numbers=_listed([*numbers])))
     elif settled_minutes != uploaded_minutes:
         now = round(settled_minutes / 60, 2)
@@ -81,19 +81,19 @@ def _warn_about_people(groups: Sequence[VolunteerRows], repository: EarlierHours
     periods = {
         group["volunteer_id"]: {row["date"] or "" for row in group["rows"]} for group in groups
     }
-    numbers: defaultdict[type[Refusal], list[NamedNumber]] = defaultdict(list)
+    numbers: defaultdict[type[Refusal], list[str]] = defaultdict(list)
     for key, person in repository.kept_profiles([*periods]).items():
         if person.get("closed") == "erased":
-            numbers[RowsOfErased].append(NamedNumber.of(person))
+            numbers[RowsOfErased].append(person["number"])
         elif any(any(lifetime_conditions(person, period)) for period in periods[key]):
-            numbers[RowsOutsideLifetime].append(NamedNumber.of(person))
+            numbers[RowsOutsideLifetime].append(person["number"])
         elif person.get("closed") == "deceased":
-            numbers[RowsOfDeceased].append(NamedNumber.of(person))
+            numbers[RowsOfDeceased].append(person["number"])
         elif person.get("status") == "suspended":
-            numbers[RowsOfSuspended].append(NamedNumber.of(person))
+            numbers[RowsOfSuspended].append(person["number"])
     return [Unmet(reason(numbers=_listed(rows)), blocks=False) for reason, rows in numbers.items()]
 
 
-def _listed(numbers: Sequence[NamedNumber]) -> list[NamedNumber | str]:
+def _listed(numbers: Sequence[str]) -> list[str]:
     ellipsis = ["…"] if len(numbers) > _MAX_LISTED_PEOPLE else []
-    return [*sorted(numbers, key=str)[:_MAX_LISTED_PEOPLE], *ellipsis]
+    return [*sorted(numbers)[:_MAX_LISTED_PEOPLE], *ellipsis]
