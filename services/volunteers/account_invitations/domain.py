@@ -1,12 +1,7 @@
 """The rules for whom an invitation may be sent to, its status, and its errors.
 
-An invitation is a link and a PIN with which a volunteer whom staff entered sets her first password.
-The account is then *provisional* until her identity is confirmed in person, because the inviter
-could have used the link too.
-
 An invitation is "locked" after too many wrong PINs. It is "void" if its conditions no longer hold:
-for example, the inviter lost her role, or another profile was merged into the invited one. An
-account's ``generation`` is a number that rises whenever the account may have changed hands.
+for example, the inviter lost her role, or another profile was merged into the invited one.
 """
 
 from datetime import datetime

@@ -8,4 +8,10 @@ reads no confidential case and cannot change how the account is signed in to. To
 or close it, it needs a fresh code.
 
 A *dormant* account has not been signed in to for so long that its phone may have a new owner.
+
+A *login* is a phone number or a volunteer number. A *sign-in code* is issued by a coordinator, an
+*own code* is sent by SMS or email, and a *one-time code* comes from an authenticator app.
+
+shared/baseline.py describes the optional security baseline for staff, and
+shared/security/generations.py the generation that revokes an account's links and codes.
 """

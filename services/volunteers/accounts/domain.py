@@ -46,7 +46,7 @@ _CERTAIN_LETTERS = 6
 _CERTAIN_DIGITS = 8
 _MIN_PART = 4
 
-# *Free* attempts and codes cause no delay. After them, it doubles each time; see ``delay_after``.
+# Free attempts and codes cause no delay. After them, it doubles each time; see ``delay_after``.
 FREE_ATTEMPTS = 5
 FREE_ATTEMPTS_PER_IP = 300
 FREE_ATTEMPTS_PER_ACCOUNT = 50

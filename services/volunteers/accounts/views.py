@@ -1,11 +1,7 @@
 """A user's active sessions and recent sign-in attempts, and how her account gets confirmed.
 
-After a step such as a password reset, a coordinator *confirms* in person that the account is in its
-owner's hands. That may need the *check number*, six digits that only a session with the present
-password can see. See people/domain/evidence.py.
-
-A session stores a ``method`` only if it began without the password. An *office* is a coordinator's
-or administrator's role in an organisation.
+A session stores a ``method`` only if it began without the password. people/domain/evidence.py says
+when an account must be confirmed, and when that needs its check number.
 """
 
 from datetime import datetime
@@ -114,7 +110,7 @@ def _list_confirming_staff(person: Volunteer, store: Store) -> list[Volunteer]:
     ]
     county = store.organisations.find_county(path)
     has_powers = bool(store.powers.by_holder([person["_id"]]).get(person["_id"]))
-    # Someone who never had a role and has no access to others' data (*powers*) need not travel to
+    # Someone who never had a role and has no access to others' data need not travel to
     # the city.
     if county and roles.is_confirmed_within_county(person, has_powers=has_powers):
         county_staff = [row for row in staff if _has_office_in(row, county)]

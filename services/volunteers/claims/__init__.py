@@ -7,7 +7,7 @@ A *record* is a profile that staff created and that has no password. A *claim* l
   claim, and is set on the record as a sign-in code would set it.
 - Any other claimant registers an account as usual, and the record is merged into it.
 
-An account and a record that clearly belong together are a *pair*. The day's list marks it, so that
+An account and a record that clearly belong together are a *pair*. The day's list shows it, so that
 the staff of a shift can *check* it with her in person.
 
 Until then, no response to a claimant depends on whether there is a record to claim.

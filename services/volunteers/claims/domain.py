@@ -1,15 +1,7 @@
 """Rules for recognising a claimant's record, and for when a code is enough to claim it.
 
-A *record* is a profile that staff entered or imported, and whose owner has set no password. A
-*claim* says that it belongs to someone who registers, the *claimant*. If she registered with the
-record's ID document, she has no account yet and takes the record over. Otherwise the record is
-merged into her new *account*.
-
 For example, an office imports 王兰 with a phone number, and 王兰 later registers with the same name
 and number. That files a claim with the evidence "phone". An SMS code or a coordinator settles it.
-
-A *pair* is a claim that a shift's staff can *check*, by asking the volunteer in person. A *walk-in*
-is someone whom an organiser entered on site.
 
 A record's ``not_duplicates`` lists the profiles that were found to be other people. Its
 ``standings`` are its status changes, and its ``merge_chain`` begins with the profile that it was

@@ -2,8 +2,7 @@
 
 A claim holds no organisation path: lists and access use the current ones of its two profiles.
 
-Those are the *record*, which staff entered, and the claimant's own *account*. A claim is
-*unpublished* from each change until a job has updated the record's ``claimant_ids``.
+A claim is unpublished from each change until a job has updated the record's ``claimant_ids``.
 """
 
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,4 @@
-"""Describe claims to coordinators: as a list of names, or one with both its sides.
-
-The sides are the *record*, a profile that staff entered or imported, and the *claimant*, who has
-registered and may be the same person.
+"""Describe claims to coordinators: as a list of names, or one with its record and claimant.
 
 A claimant who registered with the record's ID document has no account, and her details are in the
 claim's ``entered``. ``check`` is the result of a shift's staff asking her in person. A merge can

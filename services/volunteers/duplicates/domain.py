@@ -5,7 +5,7 @@ qualifications, interests and opt-outs, but never its roles, contact details or 
 also takes the number of its owner's listed record; see people/domain/numbers.py.
 
 A profile is ``by_name_only`` while it is incomplete. Unless it also came ``from_list``, it is a
-*walk-in's*, entered on site. ``grants`` are staff roles, and ``not_duplicates`` lists the profiles
+walk-in's, entered on site. ``grants`` are staff roles, and ``not_duplicates`` lists the profiles
 that were found to be other people. UNVERIFIED stands for no ID document.
 """
 

@@ -1,7 +1,7 @@
 """Pages for finding, comparing, merging and separating duplicate volunteer records.
 
-The profile in the URL is the *duplicate*. It is merged ``into`` the *survivor*, which is kept. No
-two profiles share an ID document, so the documents differ whenever the duplicate has one.
+The profile in the URL is the duplicate. It is merged ``into`` the survivor, which is kept. No two
+profiles share an ID document, so the documents differ whenever the duplicate has one.
 """
 
 from functools import partial

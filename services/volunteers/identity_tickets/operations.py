@@ -2,7 +2,7 @@
 
 A *ticket* is a short-lived signed token that carries ID numbers to another service, for example to
 print them on a certificate. An administrator gets one by giving a reason, as on the full export
-page, *Move out*. A volunteer gets one by typing her own number correctly.
+page, "Move out". A volunteer gets one by typing her own number correctly.
 """
 
 import hmac

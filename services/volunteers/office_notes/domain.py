@@ -1,8 +1,7 @@
 """Rules for writing a note, adding a list's remark to it, and shortening it for a rota.
 
-A *note* is the coordinators' free text about a volunteer. It is stored in parts, each with the
-organisation that she belonged to when it was written. A *remark* is such text in an imported list,
-like 周三不行 (not on Wednesdays).
+A note is stored in parts, each with the organisation that she belonged to when it was written. A
+remark in an imported list is a text like 周三不行 (not on Wednesdays).
 """
 
 import re

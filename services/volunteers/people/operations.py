@@ -1,10 +1,6 @@
 """Read a volunteer with an entry in the access log, change a status, and maintain stored data.
 
-Reads are logged under article 20 of the Voluntary Service Regulations. A *power* is any permission
-to see or change another person's data, such as a staff role.
-
-``told`` is the type of change that the published event reports. ``is_retry`` is true if this very
-request has already written the record. ``start_generation`` signs a person out everywhere.
+Reads are logged under article 20 of the Voluntary Service Regulations.
 """
 
 from collections.abc import Iterable, Sequence

@@ -1,8 +1,7 @@
 """List a person's powers for a coordinator, and the tasks of granting powers again.
 
-A *power* is any permission to see or change another person's data. Merging duplicate profiles does
-not pass powers on. If the duplicate led a team, for example, the coordinator's Today page gets a
-task to appoint a leader. The *kept* profile is the one that the duplicate was merged into.
+Merging duplicate profiles does not pass powers on. If the duplicate led a team, for example, the
+coordinator's Today page gets a task to appoint a leader.
 """
 
 from collections.abc import Iterator
@@ -91,7 +90,7 @@ def _list_labels(power: HeldPower, person: Volunteer) -> list[Bilingual]:
 def list_desk_factor_tasks(by: Identity, *, context: Context) -> list[Task]:
     """List the members whom the security baseline locks out of desks in the caller's scope.
 
-    A desk (权益岗) handles confidential help requests, and a *seat* is one person's membership of
+    A desk (权益岗) handles confidential help requests, and a seat is one person's membership of
     it. The baseline is an optional, stricter configuration that requires two-step verification. A
     task is urgent if no member of its desk has that.
     """

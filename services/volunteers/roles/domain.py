@@ -1,7 +1,7 @@
 """Rules that keep a grantor from giving a role to a second account of her own.
 
-The *grantor* assigns the role. Many decisions need a *second person*, another coordinator who
-approves them. With two accounts, a grantor could approve her own.
+Many decisions need a second coordinator's approval. With two accounts, one coordinator could
+approve her own.
 """
 
 from services.volunteers.people.domain.documents import UNVERIFIED

@@ -1,7 +1,7 @@
 """Find the first few people, teams and organisations for the office's search box.
 
 People match as in the directory (people/store/search.py): by name, phone or number, by those of a
-duplicate that was merged into them, or by an *ability*, which is a skill or qualification.
+duplicate that was merged into them, or by a skill or qualification.
 """
 
 from collections.abc import Sequence

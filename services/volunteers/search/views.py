@@ -88,7 +88,7 @@ def _person_hit(
     """Describe a person by organisation, and by the abilities that matched.
 
     ``names`` maps organisation ids to names. The volunteer number is shown only for namesakes.
-    Abilities need a *specific* text: two Chinese characters or three Latin letters. An exact hit,
+    Abilities need a specific text: two Chinese characters or three Latin letters. An exact hit,
     which is one by number, moves its group to the top of the page.
     """
     keywords = Keywords(words[0])

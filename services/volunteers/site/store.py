@@ -9,8 +9,8 @@ logo          str, PNG in base64, or None; logo_version: str, a hash of the logo
 hidden_areas  the areas left out of the office menu; missing in earlier releases
 revision, outbox
 
-A *branch*, an organisation directly below the top one, may have a document there under its own id.
-It holds BRANCH_FIELDS and sms_code_limit, each None unless set. Revision 0 means not yet stored.
+A branch may have a document there under its own id. It holds BRANCH_FIELDS and sms_code_limit, each
+None unless set. Revision 0 means not yet stored.
 
 The documents in ``setup``:
 

@@ -1,9 +1,9 @@
 """Divide the site's daily limit of SMS codes, so that one county cannot use it all.
 
-A *branch* is an organisation directly below the top one, and its *share* is its number of codes a
-day. The top administrator can fix a share. The rest is divided equally among the other counties, if
-the site has several, and one COMMON share for everybody else. With 1,000 codes, three counties and
-400 fixed for the first, the other two and COMMON get 200 each.
+A branch's share is its number of codes a day. The top administrator can fix a share. The rest is
+divided equally among the other counties, if the site has several, and one COMMON share for
+everybody else. With 1,000 codes, three counties and 400 fixed for the first, the other two and
+COMMON get 200 each.
 
 A *stranger* has a phone number that neither a code nor staff have vouched for; others are
 *members*. Where there are shares, a code adds to three counters: that of the share's strangers or

@@ -1,8 +1,7 @@
 """The stored form of an invitation, its status and its errors.
 
-An invitation is a single-use link that gives a colleague a role. It is *revoked* by hand, but
-becomes *void* by itself: for example when the inviter loses her role, is suspended or signs out
-everywhere (which raises her account's ``generation``), or when the organisation closes.
+An invitation is revoked by hand, but becomes void by itself: for example when the inviter loses her
+role, is suspended or signs out everywhere, or when the organisation closes.
 """
 
 from datetime import datetime, timedelta

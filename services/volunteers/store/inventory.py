@@ -1,6 +1,6 @@
 """The collections of the volunteers service, by the people and organisations they name.
 
-Data downloads, erasure, profile merges and organisation moves work from this *inventory*.
+Data downloads, erasure, profile merges and organisation moves work from this inventory.
 shared/storage/inventory.py describes every option. In short:
 
 - ``personal``: documents about a person. The entry for "sessions", for example, gives its title in

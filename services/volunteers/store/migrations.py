@@ -2,10 +2,6 @@
 
 Other services know a volunteer only from events. A ``publish_…`` migration puts her current state
 into her outbox again, so that their replicas get a field that older events lack.
-
-An *inherited* entry is one that a profile got from a duplicate that was merged into it, such as a
-qualification or an opt-out from invitations. Its *sources* are those duplicates, so that undoing a
-merge can remove it. See people/domain/inheritance.py.
 """
 
 from collections import defaultdict

@@ -2,13 +2,8 @@
 
 Whatever adds a member saves ``build_added_events`` in the same write or transaction.
 
-After two profiles are merged, the *holder* is the one that was kept. It *inherits* the duplicate's
-teams, and loses them again if the merge is undone.
-
-Membership is stored in the person's ``team_ids``, and leadership in the team's ``leader_ids``.
-``actor.holds`` and ``require_powers`` also check that the session may use such permissions, which
-one opened without the password may not. A *claim* is a merge that a volunteer asked for, of a
-record that staff entered into her own account.
+Membership is stored in the person's ``team_ids``, and leadership in the team's ``leader_ids``. The
+survivor of a merge inherits the duplicate's teams, and loses them again if the merge is undone.
 """
 
 from collections.abc import Iterable, Sequence

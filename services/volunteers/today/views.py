@@ -1,12 +1,6 @@
 """The volunteers service's tasks on Today, the office's start page.
 
-They give names only, so listing them is not written to the access log. A *claim* asks to join an
-account with a record that staff entered earlier. An *entry* is a person whom an organiser entered
-on site. A *reset* is an account whose owner staff must confirm in person, for example after its
-password was set with a code.
-
-``TaskKind.shorten`` keeps the most urgent tasks and adds a line such as "12 more", or "12+ more"
-with ``is_capped``. An ``Action`` with values is a button that posts them; any other is a link.
+They give names only, so listing them is not written to the access log.
 """
 
 from collections.abc import Iterator

@@ -1,17 +1,13 @@
 """Delivery states and retries, danger alerts, and each number's SMS allowance.
 
-A delivery is one queued message to one recipient on one channel (email, SMS or the WeCom group
-chat). A worker claims deliveries by leasing them, so that no other worker sends them meanwhile.
-
 States: waiting → sent (the server accepted it; see sms_reports.py for whether an alert arrived) |
 refused (permanently rejected by the server) | unwanted (the recipient opted out, has no address or
 has left) | expired (not sent within the channel's maximum age) | cancelled (an alert that ended, or
 that a newer one replaced; a notice discarded after a restore) | withheld (an SMS that would have
 used the number's reserve for new alerts).
 
-An alert warns a member of a rights desk (权益岗) that someone in a case is in danger. Its events
-may arrive late, twice or out of order, so the registers service numbers them (``sequence``). Events
-of release 0.3 have no number and are ordered by their time.
+An alert's events may arrive late, twice or out of order, so the registers service numbers them
+(``sequence``). Events of release 0.3 have no number and are ordered by their time.
 
 The first SMS of an alert is always attempted: only the provider knows its real limits. Repeats, and
 a desk member's notices and reset codes, must leave a reserve.

@@ -1,6 +1,6 @@
 """Delivery reports of alert SMS: matching them to a message, and how long to wait for one.
 
-The provider's acceptance only means *submitted*. The carrier reports the result later, if at all.
+The provider's acceptance only means "submitted". The carrier reports the result later, if at all.
 
 States: awaited → delivered | failed | overdue (no result in time; a late one still replaces it) |
 unavailable (the provider refuses to give reports, so nothing is known)

@@ -2,9 +2,6 @@
 
 The provider repeats a report as often as it is asked, and a result is stored in one transaction
 with its event. A restart therefore loses none and publishes none twice.
-
-An alert warns the members of a rights desk (权益岗) that someone is in danger. A *submission* is an
-alert SMS that the provider accepted, and a *report* is the carrier's result for it.
 """
 
 import time

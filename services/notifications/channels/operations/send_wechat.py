@@ -1,8 +1,7 @@
 """Queue and send WeChat template messages, handing over to SMS those that WeChat cannot deliver.
 
-WeChat can refuse a message at once, or accept it and later push a *result* that reports a failure.
-The result's key matches it to the delivery. ``is_trusted`` is false while the server's clock is in
-doubt.
+WeChat can refuse a message at once, or accept it and later push a result that reports a failure.
+The result's key matches it to the delivery.
 
 In the channel's stored record, ``said`` holds the settings and exists only while WeChat is on.
 ``account`` remains after it is turned off.

@@ -1,8 +1,7 @@
 """The calls to WeChat that a web process makes: a test, and the exchange of a sign-in code.
 
-WeChat sends a user back to us with a one-time *code*, which we exchange for her openid (her id
-under our service account). The *ticket* is that openid with the sign-in attempt's ``state``, signed
-so that the volunteers service can trust it.
+WeChat sends a user back to us with a one-time code, which we exchange for her openid. The openid
+reaches the volunteers service in a signed ticket; see shared/security/wechat_tickets.py.
 """
 
 from dataclasses import replace

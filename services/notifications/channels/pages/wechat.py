@@ -1,9 +1,8 @@
 """The URLs that WeChat opens: the domain's file, the return from authorising, and pushes.
 
 After authorising, the browser returns with a one-time code and a ``state``, which must be the hash
-of the secret in its cookie. The code is exchanged for a *ticket*: a signed statement of who the
-WeChat user is, which the browser carries to the volunteers service. A *push* is a request from
-WeChat's servers, such as a delivery result. ``said`` holds the channel's non-secret settings.
+of the secret in its cookie. The code is exchanged for a signed ticket, which the browser carries to
+the volunteers service. ``said`` holds the channel's non-secret settings.
 """
 
 import secrets

@@ -9,7 +9,6 @@ revision         counts the changes; a write fails if it is no longer the one th
 commands         the ids of the last eight commands, by which a retried request is recognised
 outbox           the events that have yet to be published
 
-A *group* is a WeCom group chat, and a *branch* an organisation directly below the top one.
 ``CHANNELS`` lists the site's four channels, without the branches' groups. A ``before`` parameter is
 the record as ``get_record`` returned it.
 """

@@ -1,20 +1,19 @@
 """Delivery queues: ``deliveries`` (email), ``deliveries_sms``, ``_group`` and ``_wechat``.
 
-A delivery is one queued message to one recipient on one channel (email, SMS or the WeCom group
-chat). A worker claims deliveries by leasing them, so that no other worker sends them meanwhile.
+    _id          derived from the event, the volunteer and the channel
+    volunteer_id, kind, at, texts   copied from the message
+    state        see domain/deliveries.py
+    tries        the number of failed attempts; ``error`` is that of the last one, or None
+    due_at       the next attempt; a lease moves it to the lease's end, so a crash releases it
+    claim        the id of the current lease, or None
+    settled_at   when it reached a final state
+    to           a previous address or a group's key; a current address is looked up when sending
+    case_number  the case that an alert is about; missing in those of release 0.3
+    code, until  a code and its expiry; the code and the texts are removed once it is settled
+    report       whether an alert SMS arrived; see sms_reports.py
 
-_id = id_from(event, volunteer, channel), volunteer_id, kind, at, texts,
-state (see domain/deliveries), tries, error | None,
-due_at: when it can be claimed; a claim moves it to the lease's end, so a crash releases it,
-case_number: the case that an alert is about (alerts only, and not those of release 0.3),
-code, until: a reset code and its expiry (codes only; the code and texts go once it is settled),
-claim: the current lease's id | None, settled_at: set on reaching a final state,
-to: a previous address or a group's key; the current address is looked up at sending time,
-report: whether an alert SMS arrived (see sms_reports.py).
-
-A *lane* is the part of a queue with danger alerts, with reset codes, or with all other messages
-(*notices*). The site's WeCom group shares its collection with the groups of the branches (the
-organisations directly below the top one). ``to`` tells them apart: "group" or "group/<branch id>".
+The site's group shares its collection with the branches' groups. ``to`` tells them apart: "group"
+or "group/<branch id>".
 """
 
 from collections.abc import Sequence

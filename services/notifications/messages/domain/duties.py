@@ -1,8 +1,8 @@
 """Word the single message that summarises a volunteer's changed shifts in a duty or series.
 
-A duty (值班) is a set of weekly shifts at one place. Its event lists shifts under their *effect* on
-the volunteer, such as ``added`` or ``removed``, and each effect becomes one sentence. A series'
-event lists further shifts under ``other_dates``. Pairs of texts are (Chinese, English).
+A duty's (值班) event lists shifts under their effect on the volunteer, such as ``added`` or
+``removed``, and each effect becomes one sentence. A series' event lists further shifts under
+``other_dates``. Pairs of texts are (Chinese, English).
 """
 
 from collections.abc import Mapping, Sequence

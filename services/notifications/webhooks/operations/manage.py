@@ -1,8 +1,7 @@
 """Commands on endpoints. Each needs an administrator of the organisation, and is logged.
 
-An endpoint is another system's URL to which we post events (webhooks), signed with its secret. A
-*retry* is a repeated request with the same command id, and changes nothing. A new secret is shown
-only to the command that made it, and to that command's retries for ten minutes.
+A retried command changes nothing. A new secret is shown only to the command that made it, and to
+that command's retries for ten minutes.
 
 After a failed delivery, an endpoint is not tried again before ``wait_until``. Clearing that field
 lets the worker send at once, and ``HEALTHY`` also resets the count of failures. ``cipher`` holds

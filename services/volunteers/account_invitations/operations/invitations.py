@@ -1,8 +1,8 @@
 """Issue, accept and withdraw the invitation of a volunteer whom staff entered or imported.
 
 A coordinator sends the volunteer a link and tells her a PIN separately. With both, the volunteer
-sets her first password. The account is then *provisional*: it is restricted until her identity is
-confirmed in person, because the coordinator knew the link and the PIN too.
+sets her first password. The account is then restricted until her identity is confirmed in person,
+because the coordinator knew the link and the PIN too.
 """
 
 import hmac

@@ -1,12 +1,11 @@
 """Confirm in person that an account is in its owner's hands; see people/domain/evidence.py.
 
-A *step* is an action that could have given the account to someone else, such as a password reset.
-Its *participants* are the staff who took part. To *vouch* is to confirm the owner's identity, which
-clears the steps. For example, one coordinator issues a sign-in code, and a second one meets the
-volunteer and vouches. A *waiver* lets a coordinator without colleagues do both.
+Vouching for the owner clears the account's unconfirmed steps, and needs a coordinator who took no
+part in them. For example, one coordinator issues a sign-in code, and a second one meets the
+volunteer and vouches. Only a coordinator without colleagues may do both.
 
-The *check number* is six digits that only someone with the present password can see. The *evidence
-version* is a hash of the steps, which reveals a change since the coordinator opened the page.
+The evidence version is a hash of the steps. It reveals a change since the coordinator opened the
+page.
 """
 
 import secrets

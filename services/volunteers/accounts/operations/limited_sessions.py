@@ -2,10 +2,9 @@
 
 To add a method, check its proof, list its profiles in ``_FINDERS`` and call ``sign_in_limited``.
 
-A *limited* session begins with an SMS code or WeChat, and carries no staff roles. Relatives may
-share a phone: if a mother and her daughter do, a correct code leads to a choice between their
-profiles. A profile whose phone may be in other hands is *unnamed* in that choice, and opens only
-after an *ID check*: typing the last six characters of its ID number (see phone_owners.py).
+Relatives may share a phone: if a mother and her daughter do, a correct code leads to a choice
+between their profiles. A profile whose phone may be in other hands is not named in that choice, and
+opens only after a check of its ID number (see phone_owners.py).
 """
 
 from collections.abc import Callable

@@ -5,9 +5,6 @@ document to a coordinator, who issues a single-use sign-in code.
 
 This two-person rule prevents account takeover: one coordinator issues the code and another checks
 the volunteer's identity in person. Until then the account is provisional.
-
-A *provisional* account has no roles, and ``provisional_by`` names the member of staff who could
-know its password. A *limited* session began with an SMS code or WeChat.
 """
 
 import secrets

@@ -3,8 +3,6 @@
 An SMS code alone is not enough if nobody has signed in for DORMANT_DAYS, because the carrier may
 have given the number to a stranger, or if staff typed the number. The caller must then pass an *ID
 check*, by typing the last six characters (the *ending*) of the account's ID number.
-
-A *limited* session began without a password. A *power* is any access to other people's data.
 """
 
 import hmac
@@ -89,7 +87,7 @@ def _is_own_number(person: Volunteer, context: Context) -> bool:
 def accepts_codes(person: Volunteer) -> bool:
     """Return whether an SMS code can sign in to the account, with an ID check if need be.
 
-    It cannot if staff entered the profile and its owner has set no password (it is *unclaimed*), or
+    It cannot if staff entered the profile and its owner has set no password, or
     if the code would bypass a second factor.
     """
     return not (is_unclaimed(person) or person.get("second_factor"))

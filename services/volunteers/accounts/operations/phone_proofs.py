@@ -6,8 +6,7 @@ without the password *sets aside* the password and email address, and ends all s
 Whoever then shows both the phone and the password gets them back.
 
 The password's hash stays in place. ``set_aside`` holds the removed email settings, and while it is
-set, sign-in refuses the password alone. ``provisional_by`` names a member of staff who could have
-set the password.
+set, sign-in refuses the password alone.
 """
 
 from pymongo.client_session import ClientSession

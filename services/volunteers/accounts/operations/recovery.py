@@ -1,9 +1,4 @@
-"""Reset a forgotten password with a code sent by SMS or email.
-
-A *login* is a phone number or a volunteer number. *Powers* are permissions over other people's
-data. An account is *provisional* while staff could know its password, and a record is *unclaimed*
-if staff entered it and its owner has set no password.
-"""
+"""Reset a forgotten password with a code sent by SMS or email."""
 
 from services.volunteers.accounts.operations.codes import (
     SmsLimitReached,

@@ -33,7 +33,7 @@ def reset_from_server(
 
     Whoever controls the server needs no second person, so the account is not provisional.
 
-    A *provisional* account has no roles until a second coordinator confirms its owner in person.
+    A provisional account has no roles until a second coordinator confirms its owner in person.
     The code's ``by`` is None, so using it does not make the account provisional again.
     """
     people = People(database)

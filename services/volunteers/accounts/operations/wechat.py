@@ -2,9 +2,9 @@
 
 The notifications service talks to WeChat; see shared/security/wechat_tickets.py.
 
-Beginning gives the browser a *secret* and sends it to WeChat with the secret's hash as OAuth
-``state``. The browser comes back with a signed *ticket*, which holds that state and the user's
-*openid* (her id at WeChat). Finishing accepts the openid only if ticket and secret belong together.
+Beginning gives the browser a secret and sends it to WeChat with the secret's hash as OAuth
+``state``. The browser comes back with a signed ticket, which holds that state and the user's openid
+(her id at WeChat). Finishing accepts the openid only if ticket and secret belong together.
 """
 
 from typing import NamedTuple

@@ -1,12 +1,6 @@
 """Pages for signing in and out, refreshing a session and resetting a forgotten password.
 
-A *limited* session began with an SMS code or WeChat, and opens no *powers* (access to other
-people's data). Three kinds of code occur here: a *sign-in code* is issued by a coordinator, an *own
-code* is sent by SMS or email, and a *one-time code* comes from an authenticator app.
-
-RENEWAL is the cookie with the refresh token. The *baseline* is an optional setting that gives staff
-a second factor and an idle limit. A ``next_url`` of "/" means that no page was requested.
-``form.attempt`` runs an action, and stores either its ``result`` or the errors.
+A ``next_url`` of "/" means that no page was requested.
 """
 
 import hashlib

@@ -1,12 +1,10 @@
 """Sessions with hashed, single-use refresh tokens, and revoking access tokens early.
 
-The cutoff is written atomically to three places: the volunteer record (``not_before``), so that new
-tokens are dated no earlier; this service's revocation list; and an event for the other services.
+Access tokens dated before an account's cutoff are rejected. The cutoff is written atomically to the
+volunteer record (``not_before``), so that new tokens are dated no earlier; to this service's
+revocation list; and to an event for the other services.
 
-Access tokens dated before the *cutoff* are rejected. A *limited* session began without a password.
-An account's *generation* is a number whose increase revokes its long-lived links and codes, such as
-a calendar link; see shared/security/generations.py. A parameter named ``session`` is always the
-MongoDB transaction, not a user's session.
+A parameter named ``session`` is always the MongoDB transaction, not a user's session.
 """
 
 import base64

@@ -1,8 +1,8 @@
-"""Accept, decline or undo a claim to a *record*: a profile that staff entered or imported.
+"""Accept, decline or undo a claim to a profile that staff entered or imported.
 
-If the claimant has an *account*, accepting merges the record into it. Otherwise her password and
+If the claimant has an account, accepting merges the record into it. Otherwise her password and
 contact details (the claim's ``entered``) are written onto the record, and the replaced values are
-kept in ``before`` for an undo. A *waiver* lets a coordinator without colleagues decide alone.
+kept in ``before`` for an undo.
 
 Each decision is one transaction. Accepting writes the record, so that of two claims on it only one
 succeeds.

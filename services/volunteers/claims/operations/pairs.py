@@ -1,8 +1,7 @@
 """Let a shift's staff check in person whether two profiles belong to one volunteer.
 
-A *pair* is a *record* that staff entered and a self-registered *account* that may be the same
-person's. For example, the imported 王兰 is on today's shift, and a 王兰 has registered in her
-village. The organiser asks her, and types the last four digits of the account's volunteer number.
+For example, the imported 王兰 is on today's shift, and a 王兰 has registered in her village. The
+organiser asks her, and types the last four digits of the account's volunteer number.
 
 To *publish* a pair is to put the account's id into the record's ``claimant_ids``, which other
 services replicate. A job does that, and only on the record, so that a claimant cannot observe

@@ -2,10 +2,10 @@
 
 Each operation responds in the same way whether or not there is a record to claim.
 
-A *record* is a profile that staff entered or imported. The functions named ``by_document`` serve a
-visitor who tried to register with a record's ID document. Those named ``own`` serve a signed-in
-volunteer. The string ``claimant`` ties a code and its rate limit to one of them: it is the claim's
-id in the first case, and the account's id in the second.
+The functions named ``by_document`` serve a visitor who tried to register with a record's ID
+document. Those named ``own`` serve a signed-in volunteer. The string ``claimant`` ties a code and
+its rate limit to one of them: it is the claim's id in the first case, and the account's id in the
+second.
 """
 
 import secrets

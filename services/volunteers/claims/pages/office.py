@@ -1,11 +1,6 @@
 """The pages on which coordinators compare the two sides of a claim and decide it.
 
-One side is the *record*, a profile that staff entered or imported. The other is the *claimant*, who
-has registered and may be the same person.
-
-A claim's ``check`` is the result of a shift's staff asking the volunteer in person.
-``form.attempt`` runs an action and catches its refusal; ``form.trouble`` is one that names no
-field.
+One side is the record that staff entered, and the other is the claimant who has registered.
 """
 
 from collections.abc import Callable

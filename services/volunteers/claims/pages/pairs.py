@@ -1,8 +1,7 @@
 """The page on which a shift's staff ask a volunteer whether two profiles are both hers.
 
-Such a *pair* is a profile that staff entered and a self-registered account. The page shows only the
-name. Permission to check arrives by an event from the activities service, so the page reloads
-itself up to ``waits`` times (a query parameter) until it has.
+The page shows only the name. Permission to check arrives by an event from the activities service,
+so the page reloads itself up to ``waits`` times (a query parameter) until it has.
 """
 
 from urllib.parse import quote

@@ -219,7 +219,7 @@ def action_pages(context: Context) -> Pages:
         if form.sent and form.attempt(submit):
             unreachable = form.result.get("unreachable", 0)
             notice = describe_sent_message(form.result["recipients"], unreachable)
-            # *Unreachable* recipients have neither an account nor email. If there are any, open the
+            # Unreachable recipients have neither an account nor email. If there are any, open the
             # list of sent messages, where the sender can copy the text to pass it on.
             url = f"{request.full_path.rstrip('?')}#sent" if unreachable else results_url()
             return done(url, notice.zh, notice.en)

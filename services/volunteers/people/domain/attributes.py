@@ -1,8 +1,7 @@
 """A volunteer's qualifications, links to guardians, and credited minutes by year, month and day.
 
-A qualification is *attested* by a coordinator, or *earned* by passing a course. For one attested
-until "2027-05", ``qualification_expiry`` holds the last valid day, 2027-05-31, and
-``expiry_periods`` holds the month as it was stated.
+For a qualification that is attested until "2027-05", ``qualification_expiry`` holds the last valid
+day, 2027-05-31, and ``expiry_periods`` holds the month as it was stated.
 
 Anyone can register with any name and phone number, so only a coordinator links a guardian to a
 child's existing profile.

@@ -13,15 +13,15 @@ identity  staff changed the ID number                                 it proves 
 age       staff changed an adult's birth date to a minor's            no guardians
 opened    an upgrade closed a record that a reset had opened          no code opens it
 
-An account is *provisional* if a member of staff could have set its password (``provisional_by``).
+``provisional_by`` names the member of staff who could have set the account's password.
 
 If an unconfirmed password is replaced, the owner may know only the earlier one. The account then
 gets a *check number*, which only the present password shows, and which a confirmation must quote.
 
-In the table, *powers* are permissions over other people's data, and *spending* is that of time
-credits. For example, an organiser who resets her password by SMS can sign in, but cannot use her
-role until that step is cleared. ``reached_by`` records who typed the phone ("sms") and the email
-address, with None for the owner.
+In the table, powers are permissions over other people's data, and spending is that of time credits.
+For example, an organiser who resets her password by SMS can sign in, but cannot use her role until
+that step is cleared. ``reached_by`` records who typed the phone ("sms") and the email address, with
+None for the owner.
 """
 
 import hashlib

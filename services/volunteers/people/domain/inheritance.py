@@ -4,9 +4,9 @@ An *entry* is a team, qualification, skill, interest or opt-out. ``inherited`` l
 that duplicates added or extended, and which duplicates. An entry that is edited while the profiles
 are merged becomes the profile's own.
 
-For example, the kept profile (the *survivor*) has first aid until 2026 and its duplicate until
-2028. After the merge it lasts until 2028, with 2026 as ``own_until``, which an undo restores.
-Expiry dates are compared as text, and "" stands for an entry that is not held.
+For example, the survivor has first aid until 2026 and its duplicate until 2028. After the merge it
+lasts until 2028, with 2026 as ``own_until``, which an undo restores. Expiry dates are compared as
+text, and "" stands for an entry that is not held.
 """
 
 from collections.abc import Collection, Iterator

@@ -9,8 +9,8 @@ the one that it was created with, and gets back in an undo.
     entered on site as L, never confirmed           the account keeps A: L is on no certificate
     a second listed record is merged in later       the account keeps the first one's number
 
-A *listed* record is one that a coordinator imported, entered or confirmed. The *holder* is the
-profile that was kept, and the *lender* is the merged record whose number it bears.
+The *holder* is the profile that was kept, and the *lender* is the merged record whose number it
+bears.
 """
 
 from collections.abc import Sequence
@@ -37,7 +37,7 @@ def get_shown_number(person: Volunteer) -> str:
 def offers_number(duplicate: Volunteer, survivor: Volunteer) -> bool:
     """Return whether a merge brings a record of the office's list into an account.
 
-    An *unclaimed* survivor was entered by staff and has no password, so it is no account. The merge
+    An unclaimed survivor was entered by staff and has no password, so it is no account. The merge
     stores the result in the duplicate's ``before_merge``, where ``_has_offered`` reads it.
     """
     is_listed = is_from_staff(duplicate) and not awaits_confirmation(duplicate)

@@ -1,8 +1,4 @@
-"""Rules for granting and revoking roles. Each role applies to one organisation subtree.
-
-A *grant* is one role in one organisation. Its path, "/id/id/", is a prefix of every path below it.
-A *power* is any access to other people's data, such as leading a team.
-"""
+"""Rules for granting and revoking roles. Each role applies to one organisation subtree."""
 
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta

@@ -1,7 +1,6 @@
 """Look up the powers that people hold in all services.
 
-A *power* is any permission to see or change another person's data, such as a staff role or a seat
-at a rights desk. This service's kinds are declared in store/inventory.py and read from its own
+This service's kinds, such as staff roles, are declared in store/inventory.py and read from its own
 records. The other services publish theirs, and ``held_powers`` replicates them in one document per
 service and person.
 """

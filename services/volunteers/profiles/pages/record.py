@@ -1,7 +1,6 @@
 """The view model of a volunteer's record in the office: its header, tabs and details.
 
-``volunteer`` is the stored record, and ``person`` its serialised profile. An *unconfirmed step* is
-one that may have put the account into other hands, until staff confirm the owner in person.
+``volunteer`` is the stored record, and ``person`` its serialised profile.
 """
 
 from dataclasses import dataclass

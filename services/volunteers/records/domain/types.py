@@ -1,13 +1,4 @@
-"""Types of the stored volunteer, organisation and team records, and of updates to them.
-
-Similar words have different meanings here:
-
-- A *merge* joins two profiles of one person: the *duplicate* is merged into the *survivor*. A
-  *merger* joins two organisations: the *successor* takes over the other's people and teams.
-- A *listed* person's record was imported or entered by staff. If she later registers an account,
-  she can *claim* that record, which is then merged into the account.
-- An account's *generation* is a number that rises to revoke its earlier links and codes.
-"""
+"""Types of the stored volunteer, organisation and team records, and of updates to them."""
 
 from datetime import datetime
 from typing import NotRequired, TypedDict

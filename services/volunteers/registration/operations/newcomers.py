@@ -1,8 +1,7 @@
 """Add incomplete profiles for the unknown people whom a file of teams or hours names.
 
 ``Newcomers.plan`` validates and builds a profile in memory, once however many rows name the person.
-``add_newcomer`` stores it. People are told apart by their *list key*, which joins the name,
-organisation and other details of the row (listed.py).
+``add_newcomer`` stores it. People are told apart by their list key; see listed.py.
 """
 
 import secrets
