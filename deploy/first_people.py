@@ -19,7 +19,7 @@ from services.volunteers.organisations.operations import new_node
 from services.volunteers.organisations.store.tree import is_district
 from services.volunteers.people.domain.documents import parse_document
 from services.volunteers.site.operations import (
-    BootstrapPlan,
+    BootstrapRecords,
     InitialAccount,
     bootstrap_installation,
     build_first_person,
@@ -191,7 +191,7 @@ def create_initial_accounts(passwords_json: str, office: str = "") -> str:
         people = [
             _person(account, passwords[account.role], initial) for account in initial.accounts
         ]
-        result = bootstrap_installation(BootstrapPlan(initial.tree, people), context=context)
+        result = bootstrap_installation(BootstrapRecords(initial.tree, people), context=context)
     for role, person in zip(roles, result.people, strict=True):
         if not context.store.passwords.verify(passwords[role], person["password_hash"]):
             passwords[role] = ""

@@ -31,7 +31,7 @@ from services.volunteers.profiles.api import VolunteersAnswer
 from services.volunteers.records.store.spelling import name_search_fields
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.site.operations import (
-    BootstrapPlan,
+    BootstrapRecords,
     InitialAccount,
     bootstrap_installation,
 )
@@ -138,7 +138,7 @@ def build_county(mongo_uri: str, size: int) -> tuple[Context, Identity, str]:
     fields = registration_body("")
     del fields["organisation_id"], fields["consent_version"]
     account = InitialAccount(fields, "东区", [("administrator", "东区")])
-    result = bootstrap_installation(BootstrapPlan(tree, [account]), context=context)
+    result = bootstrap_installation(BootstrapRecords(tree, [account]), context=context)
     owner = store.people.get(result.people[0]["_id"])
     towns = [result.organisations[child["name"]] for child in children]
     people = generate_people(size - 1, owner, towns)

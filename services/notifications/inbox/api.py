@@ -10,7 +10,7 @@ from marshmallow import Schema, fields, validate
 from services.notifications.channels.domain.channels import KINDS_WITHOUT_EVENT, Preferences
 from services.notifications.context import Context
 from services.notifications.inbox import views as inbox_views
-from services.notifications.inbox.operations import mark_all_read, mark_read, save_preferences
+from services.notifications.inbox.operations import save_preferences, set_all_read, set_read
 from services.notifications.inbox.schemas import MessagesArgs
 from services.notifications.messages.domain.catalogue import KINDS
 from services.notifications.messages.domain.formatting import LANGUAGES
@@ -102,7 +102,7 @@ def _message_routes(context: Context) -> Blueprint:
     @routes.response(200, MessageAnswer())
     def read(message_id: str) -> JsonDict:
         """Mark a message as read, keeping the time it was first read."""
-        message = mark_read(message_id, current(), context=context)
+        message = set_read(message_id, current(), context=context)
         return inbox_views.serialise_message(message, store=context.store)
 
     @routes.post("/read-all")
@@ -110,7 +110,7 @@ def _message_routes(context: Context) -> Blueprint:
     @routes.response(200, ReadAnswer())
     def read_all() -> JsonDict:
         """Mark all your messages as read and return how many were unread."""
-        return {"read": mark_all_read(current(), context=context)}
+        return {"read": set_all_read(current(), context=context)}
 
     return routes
 

@@ -101,17 +101,17 @@ def _select_for_email(
     return selected
 
 
-def mark_read(message_id: str, reader: Identity, *, context: Context) -> Document:
+def set_read(message_id: str, reader: Identity, *, context: Context) -> Document:
     """Mark the message as read and return it. Raises MessageNotFound, also for another user's."""
-    message = context.store.inbox.mark_read(message_id, reader, context.clock())
+    message = context.store.inbox.set_read(message_id, reader, context.clock())
     if message is None:
         raise MessageNotFound()
     return message
 
 
-def mark_all_read(reader: Identity, *, context: Context) -> int:
+def set_all_read(reader: Identity, *, context: Context) -> int:
     """Mark the messages as read and return how many were unread."""
-    return context.store.inbox.mark_all_read(reader, context.clock())
+    return context.store.inbox.set_all_read(reader, context.clock())
 
 
 def save_preferences(volunteer_id: str, preferences: Preferences, *, store: Store) -> None:

@@ -99,7 +99,7 @@ class Inbox:
                 raise
         return self._messages.count_documents(unread, limit=limit)  # the index is not built yet
 
-    def mark_read(self, message_id: str, reader: Identity, now: datetime) -> Document | None:
+    def set_read(self, message_id: str, reader: Identity, now: datetime) -> Document | None:
         """Mark the volunteer's message as read and return it, keeping the first read time."""
         return self._messages.find_one_and_update(
             {"_id": message_id, **_readable_by(reader)},
@@ -107,7 +107,7 @@ class Inbox:
             return_document=ReturnDocument.AFTER,
         )
 
-    def mark_all_read(self, reader: Identity, now: datetime) -> int:
+    def set_all_read(self, reader: Identity, now: datetime) -> int:
         """Mark all messages as read and return how many were unread.
 
         A retry with the same idempotency key changes nothing and returns the same count.

@@ -177,7 +177,7 @@ class WebhookDeliveries:
         rows, next_cursor = paging.DESCENDING_IDS.find(self._rows, query, cursor, limit)
         return {"items": cast(list[Delivery], rows), "next_cursor": next_cursor}
 
-    def claim(self, endpoint_id: str, now: datetime, until: datetime) -> Delivery | None:
+    def lease(self, endpoint_id: str, now: datetime, until: datetime) -> Delivery | None:
         """Lease the delivery that has been due the longest."""
         # Also due: a time beyond any retry delay, which was set while the clock was ahead.
         is_due = {"$not": {"$gt": now, "$lte": now + LONGEST_WAIT}}
@@ -192,7 +192,7 @@ class WebhookDeliveries:
     def record_attempt(
         self, delivery: Delivery, attempt: Attempt, state: DeliveryState, due_at: datetime | None
     ) -> None:
-        """Save a claimed delivery's result, unless it has been resent or claimed again."""
+        """Save a leased delivery's result, unless it has been resent or leased again."""
         self._rows.update_one(
             {"_id": delivery["_id"], "claim": delivery["claim"]},
             {

@@ -93,8 +93,8 @@ def _list_confirmers(person: Volunteer, store: Store) -> list[Confirmer]:
         if grant["role"] != "organiser" and path.startswith(grant["organisation_path"])
     }
     nearest = sorted(offices)[:_MAX_CONFIRMERS]
-    places = get_by_ids(store, [key for _, key, _ in nearest])
-    return [{"role": role, "organisation": places[key]["name"]} for _, key, role in nearest]
+    organisations = get_by_ids(store, [key for _, key, _ in nearest])
+    return [{"role": role, "organisation": organisations[key]["name"]} for _, key, role in nearest]
 
 
 def _list_confirming_staff(person: Volunteer, store: Store) -> list[Volunteer]:

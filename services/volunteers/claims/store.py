@@ -158,7 +158,7 @@ class Claims:
         return [holder for holder in holders if holder["status"] != "left"]
 
     def change(self, claim_id: str, changes: Mapping[str, object], session: ClientSession) -> None:
-        push = {"$push": mark} if (mark := push_command_id()) else {}
+        push = {"$push": command} if (command := push_command_id()) else {}
         update = {"$set": {**changes, "is_published": False}, **push}
         self._rows.update_one({"_id": claim_id}, update, session=session)
 
@@ -179,7 +179,7 @@ class Claims:
         # Every id sorts after "", so this matches the lists that are not empty.
         return self._people.collection.distinct("_id", {"claimant_ids": {"$gt": ""}})
 
-    def mark_published(self, record_id: str, session: ClientSession) -> None:
+    def record_published(self, record_id: str, session: ClientSession) -> None:
         query = {"record_id": record_id, "is_published": {"$ne": True}}
         self._rows.update_many(query, {"$set": {"is_published": True}}, session=session)
 

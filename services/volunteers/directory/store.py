@@ -11,7 +11,7 @@ from pymongo.client_session import ClientSession
 from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX
 from services.volunteers.people.domain.search import SkipReason
 from services.volunteers.people.store import people
-from services.volunteers.people.store.date_ranges import plan_search
+from services.volunteers.people.store.date_ranges import prepare_search
 from services.volunteers.people.store.search import UNLISTED, Search
 from services.volunteers.records.domain.types import Volunteer
 from shared.people.shared_text import batch_possible_names
@@ -75,7 +75,7 @@ class OfficeMessages:
         self, filters: Search, limit: int, session: ClientSession | None
     ) -> list[Volunteer]:
         """Return the matching people, with the fields that decide who gets and reads a message."""
-        query = plan_search(self._people, filters).query() | {"$nor": [UNLISTED]}
+        query = prepare_search(self._people, filters).query() | {"$nor": [UNLISTED]}
         fields = [
             *("status", "accepts_messages", "messaged", "wants_email"),
             *("password_hash", "created_by", "imported", "from_list", "closed", "merged_into"),

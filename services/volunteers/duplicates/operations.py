@@ -343,12 +343,12 @@ def dismiss_duplicate(
             waiver = waive(duplicates_domain.OwnMerge(), actor, other["organisation_path"], context)
             if actor.volunteer_id not in other.get("not_duplicates", ()):
                 decide_alone(waiver, "own_profile", actor.volunteer_id, session)
-        mark_distinct(first, second, store, session)
+        record_distinct(first, second, store, session)
 
     store.transaction(work)
 
 
-def mark_distinct(
+def record_distinct(
     first: Volunteer, second: Volunteer, store: Store, session: ClientSession
 ) -> None:
     """Record on both profiles that they are different people."""

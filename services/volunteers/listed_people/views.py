@@ -49,14 +49,14 @@ def list_people(
     origins = {row["_id"]: row for row in store.people.find_many(ids, "created_by", "created_at")}
     staff = store.people.names(row["created_by"] for row in origins.values())
     nodes = store.organisations.find_many([*{person["organisation_id"] for person in people}])
-    places = {node["_id"]: node["name"] for node in nodes}
+    organisations = {node["_id"]: node["name"] for node in nodes}
     rows = [
         PersonRow(
             volunteer_id=person["_id"],
             name=person["name"],
             phone=mask_phone(person["phone"]) or "",
             birth_date=person["birth_date"],
-            organisation=places[person["organisation_id"]],
+            organisation=organisations[person["organisation_id"]],
             entered_by=staff.get(origins[person["_id"]]["created_by"] or "", ""),
             entered_at=origins[person["_id"]]["created_at"],
         )

@@ -213,7 +213,7 @@ def change_organisation(
         if not changes:
             return node
         # Must precede the change, which could otherwise make void staff invitations valid again.
-        context.store.invitations.mark_void(session)
+        context.store.invitations.record_void(session)
         _cascade(node, changes, context.store, session)
         return context.store.organisations.change(node, changes, at=at, session=session)
 

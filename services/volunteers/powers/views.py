@@ -55,20 +55,22 @@ def list_power_views(
     If the person's own organisation is outside that scope, only the powers within it are listed.
     """
     held = store.powers.by_holder([person["_id"]]).get(person["_id"], [])
-    places = get_by_ids(store, [row["organisation_id"] or "" for row in held])
-    in_scope = {key for key, row in places.items() if actor.reaches("coordinator", row["path"])}
+    organisations = get_by_ids(store, [row["organisation_id"] or "" for row in held])
+    in_scope = {
+        key for key, row in organisations.items() if actor.reaches("coordinator", row["path"])
+    }
     is_managed = actor.reaches("coordinator", person["organisation_path"])
     views = []
     for power in held:
         key = power["organisation_id"]
         if is_managed or key in in_scope:
-            place = places.get(key or "")
+            organisation = organisations.get(key or "")
             views += [
                 PowerView(
                     kind=power["kind"],
                     label=label.en if language == "en" else label.zh,
                     organisation_id=key,
-                    organisation=place["name"] if place else None,
+                    organisation=organisation["name"] if organisation else None,
                     page=(power["page"] or None) if key is None or key in in_scope else None,
                 )
                 for label in _list_labels(power, person)
@@ -99,12 +101,12 @@ def list_desk_factor_tasks(by: Identity, *, context: Context) -> list[Task]:
     seats = list_desk_seats(context.store.database)
     open_ids = {seat.organisation_id for seat in seats if seat.has_second_factor}
     locked = [seat for seat in seats if not seat.has_second_factor]
-    places = get_by_ids(context.store, [seat.organisation_id for seat in locked])
+    organisations = get_by_ids(context.store, [seat.organisation_id for seat in locked])
     return DESK_FACTOR.shorten(
         DESK_FACTOR.task(
             f"{seat.organisation_id}:{seat.volunteer_id}",
             t(f"请{seat.name}开启两步验证", f"Ask {seat.name} to set up two-step verification"),
-            place["name"],
+            organisation["name"],
             t("她开启两步验证后才能查看求助", "Until then this member cannot open help requests")
             if seat.organisation_id in open_ids
             else t("该权益岗目前无人能查看求助", "Nobody at this desk can open help requests"),
@@ -112,7 +114,8 @@ def list_desk_factor_tasks(by: Identity, *, context: Context) -> list[Task]:
             urgency="soon" if seat.organisation_id in open_ids else "urgent",
         )
         for seat in locked
-        if (place := places.get(seat.organisation_id)) and by.reaches("coordinator", place["path"])
+        if (organisation := organisations.get(seat.organisation_id))
+        and by.reaches("coordinator", organisation["path"])
     )
 
 

@@ -350,7 +350,7 @@ def hash_deleted_accounts(*, context: Context) -> None:
             if (linked := link_accounts(holder, [deleted["_id"]])) != holder:
                 changes: VolunteerChanges = {"former_account_ids": linked["former_account_ids"]}
                 store.people.change(holder, changes, told="details", at=context.clock())
-        store.former_identities.mark_hashed(deleted)
+        store.former_identities.record_hashed(deleted)
 
 
 def _archived_documents(person: Volunteer, context: Context) -> list[documents.IdentityDocument]:

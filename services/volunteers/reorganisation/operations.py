@@ -164,14 +164,14 @@ def merge_organisation(data: Mapping[str, Any], *, context: Context) -> Outcome:
         if node.get("merger_revision", 0) >= data["revision"]:
             return
         # Store which staff invitations are void now, so that the new tree cannot revive them.
-        store.invitations.mark_void(session)
+        store.invitations.record_void(session)
         # A change of successor is a revocation followed by a new merger.
         if merger := node.get("merger"):
             node = _revoke(node, merger, context, session)
-            _place_sub_organisations(key, context, session)
+            _move_sub_organisations(key, context, session)
         if data["successor_id"]:
             node = _merge(node, data["successor_id"], context, session)
-            _place_sub_organisations(key, context, session)
+            _move_sub_organisations(key, context, session)
         changes: OrganisationChanges = {"merger_revision": data["revision"]}
         store.organisations.change(node, changes, at=context.clock(), session=session)
 
@@ -223,7 +223,7 @@ def _revoke(
     return _move(node, parent, changes, context, session)
 
 
-def _place_sub_organisations(key: str, context: Context, session: ClientSession) -> None:
+def _move_sub_organisations(key: str, context: Context, session: ClientSession) -> None:
     queries = MergerQueries(context.store.database)
     for candidate in queries.candidates("organisations", key, session):
         placement = Placement(context, session)  # each move outdates the paths below it

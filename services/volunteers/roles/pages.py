@@ -82,7 +82,7 @@ def pages(context: Context) -> Pages:
         organisation_ids = [
             grant["organisation_id"] for item in results["items"] for grant in item["roles"]
         ]
-        places = organisations_views.get_by_ids(context.store, organisation_ids)
+        organisations = organisations_views.get_by_ids(context.store, organisation_ids)
         rows = [
             GrantRow(
                 holder["volunteer_id"],
@@ -90,7 +90,9 @@ def pages(context: Context) -> Pages:
                 holder["number"],
                 grant,
                 str(labels.ROLES[grant["role"]]),
-                place["name"] if (place := places.get(grant["organisation_id"])) else "",
+                organisation["name"]
+                if (organisation := organisations.get(grant["organisation_id"]))
+                else "",
                 can_remove=grant["role"] in grantable_roles(current())
                 and holder["volunteer_id"] != current().volunteer_id,
             )
@@ -252,8 +254,7 @@ def get_filter_query() -> str:
 def _confirm_removal(person: Volunteer, next_url: str, context: Context) -> Response:
     """Confirm the removal, on the page of the person's remaining duties if she has any.
 
-    A *power* is any permission over other people's data. Those that are not roles, such as leading
-    a team, do not end with the role.
+    Powers that are not roles, such as leading a team, do not end with the role.
     """
     kinds = {power["kind"] for power in list_powers(person, context.store)}
     if person["_id"] == current().volunteer_id or kinds <= {"role"}:

@@ -49,7 +49,7 @@ class InitialAccount:
 
 
 @dataclass(frozen=True, slots=True)
-class BootstrapPlan:
+class BootstrapRecords:
     """The organisations and accounts to create.
 
     ``tree`` is {"name", "level", "code"?, "children"?: […]}, with unique names.
@@ -61,25 +61,25 @@ class BootstrapPlan:
 
 @dataclass(frozen=True, slots=True)
 class BootstrapResult:
-    """The resulting organisations by name, and accounts in plan order."""
+    """The resulting organisations by name, and the accounts in the order given."""
 
     organisations: dict[str, Organisation]
     people: list[Volunteer]
 
 
-def bootstrap_installation(plan: BootstrapPlan, *, context: Context) -> BootstrapResult:
-    """Create the plan's missing records in one transaction and return the current records.
+def bootstrap_installation(initial: BootstrapRecords, *, context: Context) -> BootstrapResult:
+    """Create those records that are missing in one transaction and return the current records.
 
-    Raises a Refusal if the plan is invalid, and AlreadySetUp after set-up in the browser.
+    Raises a Refusal if a record is invalid, and AlreadySetUp after set-up in the browser.
     """
     store = context.store
     at = context.clock()
     tree: dict[str, Organisation] = {}
-    new_nodes = list(_missing_nodes(plan.tree, None, (), tree, store, at))
-    ids = [first_person_id(person, context) for person in plan.people]
+    new_nodes = list(_missing_nodes(initial.tree, None, (), tree, store, at))
+    ids = [first_person_id(person, context) for person in initial.people]
     new_people = [
         build_first_person(person, tree, context)
-        for person, person_id in zip(plan.people, ids, strict=True)
+        for person, person_id in zip(initial.people, ids, strict=True)
         if store.people.find(person_id) is None
     ]
 
@@ -91,9 +91,11 @@ def bootstrap_installation(plan: BootstrapPlan, *, context: Context) -> Bootstra
             store.organisations.insert(node, at, session)
         for person in new_people:
             store.people.insert(person, session)
-        name_site(plan.tree["name"], store, at, session)
+        name_site(initial.tree["name"], store, at, session)
         store.setup.revoke_links(session)
-        if len(plan.people) == len(new_people) == 1:  # a real office; a trial has one of each role
+        if (
+            len(initial.people) == len(new_people) == 1
+        ):  # a real office; a trial has one of each role
             store.setup.change_checklist(is_open=True, skipped={}, session=session)
 
     if new_nodes or new_people or not store.site.get()["revision"]:
@@ -110,57 +112,57 @@ def name_site(
 
 
 def _missing_nodes(
-    planned: Mapping[str, Any],
+    outline: Mapping[str, Any],
     parent: Organisation | None,
     ancestor_names: tuple[str, ...],
     tree: dict[str, Organisation],
     store: Store,
     at: datetime,
 ) -> Iterator[Organisation]:
-    """Add the planned node and its descendants to ``tree``; yield those not stored yet."""
-    name = planned["name"]
+    """Add the outline's node and its descendants to ``tree``; yield those not stored yet."""
+    name = outline["name"]
     if name in tree:
         raise ValueError(f"duplicate organisation name in the plan: {name}")
     names = (*ancestor_names, name)
     node_id = id_from("first organisation", *names)
     node = store.organisations.find(node_id)
     if node is None:
-        check_placement(planned["level"], parent)
-        code = parse_area_code(planned["level"], planned.get("code"), is_district)
-        node = new_node(node_id, name, planned["level"], code, parent, at)
+        check_placement(outline["level"], parent)
+        code = parse_area_code(outline["level"], outline.get("code"), is_district)
+        node = new_node(node_id, name, outline["level"], code, parent, at)
         yield node
     tree[name] = node
-    for child in planned.get("children", ()):
+    for child in outline.get("children", ()):
         yield from _missing_nodes(child, node, names, tree, store, at)
 
 
-def first_person_id(planned: InitialAccount, context: Context) -> str:
+def first_person_id(account: InitialAccount, context: Context) -> str:
     """Derive the id from phone and name, so that a second run finds the record."""
-    phone = parse_phone(planned.registration["phone"], context.settings.phone_region)
-    return id_from("first person", phone, planned.registration["name"])
+    phone = parse_phone(account.registration["phone"], context.settings.phone_region)
+    return id_from("first person", phone, account.registration["name"])
 
 
 def build_first_person(
-    planned: InitialAccount, tree: Mapping[str, Organisation], context: Context
+    account: InitialAccount, tree: Mapping[str, Organisation], context: Context
 ) -> Volunteer:
     """Validate a person and build the record with roles and password. Needs no database."""
     at = context.clock()
-    organisation = tree[planned.organisation]
+    organisation = tree[account.organisation]
     registration = Registration(
-        **planned.registration,
+        **account.registration,
         organisation_id=organisation["_id"],
         consent_version=context.settings.consent_version,
     )
     person = build_person(
         registration,
-        person_id=first_person_id(planned, context),
+        person_id=first_person_id(account, context),
         organisation=organisation,
         context=context,
         at=at,
         by=None,
     )
-    person["grants"] = [first_grant(role, tree[name], at) for role, name in planned.roles]
-    if planned.roles:
+    person["grants"] = [first_grant(role, tree[name], at) for role, name in account.roles]
+    if account.roles:
         check_adult(person, context.today)
     if registration.password is not None:
         person["password_hash"] = context.store.passwords.hash(registration.password)

@@ -60,7 +60,7 @@ class Invitations:
         change = {"$set": {field: by, "ended_at": at}}
         self._rows.update_one({"_id": invitation_id}, change, session=session)
 
-    def mark_void(self, session: ClientSession | None, inviter_id: str | None = None) -> None:
+    def record_void(self, session: ClientSession | None, inviter_id: str | None = None) -> None:
         """Store which unused invitations are void now, so that no later change revives them.
 
         Call it before changing an inviter or the tree, as the status is otherwise computed from

@@ -75,7 +75,7 @@ class Store:
         self.former_identities = FormerIdentities(database, self.vault, self.data_keys)
         self.passwords = Passwords(settings.password_profile, settings.password_workers)
         self.invitations = Invitations(database, settings.token_private_key)
-        self.people = People(database, before_staff_change=self.invitations.mark_void)
+        self.people = People(database, before_staff_change=self.invitations.record_void)
         self.staff = ProfileStaff(database)
         self.powers = Powers(database, INVENTORY.powers)
         self.merges = Merges(database, INVENTORY)

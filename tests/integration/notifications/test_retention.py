@@ -29,8 +29,8 @@ def test_only_old_messages_and_finished_deliveries_are_deleted(
     for number, days in enumerate((0, 731, 800)):
         at = AT - timedelta(days=days)
         notify(event(hours.HoursCredited, event_id=f"{number:024x}", at=at))
-    for claimed in store.deliveries.claim(clock.now, clock.now, 2):
-        store.deliveries.finish(claimed, "sent", clock.now - timedelta(days=91))
+    for leased in store.deliveries.lease(clock.now, clock.now, 2):
+        store.deliveries.finish(leased, "sent", clock.now - timedelta(days=91))
     delete_expired(context=make_context(store=store, settings=RETENTION, clock=clock))
     assert store.database["messages"].count_documents({}) == 1
     (delivery,) = store.database["deliveries"].find()

@@ -14,7 +14,7 @@ from services.volunteers import wsgi
 from services.volunteers.context import Context
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.site.operations import (
-    BootstrapPlan,
+    BootstrapRecords,
     BootstrapResult,
     InitialAccount,
     bootstrap_installation,
@@ -189,8 +189,8 @@ def _clock() -> SettableClock:
 
 
 def _bootstrap(store: Store, service_settings: VolunteerSettings) -> BootstrapResult:
-    plan = BootstrapPlan(TREE, [_initial_account(role, _NUMBERS[role]) for role in ACCOUNTS])
-    return bootstrap_installation(plan, context=make_context(store, _clock(), service_settings))
+    initial = BootstrapRecords(TREE, [_initial_account(role, _NUMBERS[role]) for role in ACCOUNTS])
+    return bootstrap_installation(initial, context=make_context(store, _clock(), service_settings))
 
 
 def _assemble(

@@ -6,7 +6,7 @@ from unittest.mock import patch
 from deploy.verify import bus
 from deploy.verify.verifier import verify
 from services.volunteers.site.operations import (
-    BootstrapPlan,
+    BootstrapRecords,
     InitialAccount,
     bootstrap_installation,
 )
@@ -27,8 +27,10 @@ def found_county(county):
     account = InitialAccount(
         administrator.registration(), root.name, [("administrator", root.name)]
     )
-    plan = BootstrapPlan({"name": root.name, "level": root.level, "code": root.code}, [account])
-    created = bootstrap_installation(plan, context=county.system.contexts["volunteers"])
+    initial = BootstrapRecords(
+        {"name": root.name, "level": root.level, "code": root.code}, [account]
+    )
+    created = bootstrap_installation(initial, context=county.system.contexts["volunteers"])
     root.id = created.organisations[root.name]["_id"]
     administrator.id, administrator.number = created.people[0]["_id"], created.people[0]["number"]
     for row in county.organisations[1:]:

@@ -38,7 +38,7 @@ ALERT_KINDS = frozenset({DANGER, "alert_unanswered"})
 class Channel:
     """A delivery channel.
 
-    ``max_age`` is the maximum age of a message that is still sent. One run claims up to ``rounds``
+    ``max_age`` is the maximum age of a message that is still sent. One run leases up to ``rounds``
     batches of ``batch_size`` deliveries.
     """
 

@@ -66,7 +66,7 @@ DESK_KINDS = (
 
 @dataclass(frozen=True)
 class Delivery:
-    """A claimed delivery; ``tries`` counts earlier failed attempts."""
+    """A leased delivery; ``tries`` counts earlier failed attempts."""
 
     id: str
     volunteer_id: str
@@ -74,7 +74,7 @@ class Delivery:
     at: datetime
     texts: dict[str, Text]
     tries: int
-    claim: str  # the id of the worker's lease
+    lease_id: str
     to: str | None = None
     """A previous email address, or the group. None means the recipient's current address."""
     max_age: timedelta = EMAIL.max_age

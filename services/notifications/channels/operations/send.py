@@ -78,10 +78,10 @@ from shared.security.keyring import KeyMissing
 from shared.storage import restore_hold
 from shared.storage.clock_guard import is_trusted
 
-# Long enough to send a batch to a slow server. A crash delays claimed deliveries by this much.
+# Long enough to send a batch to a slow server. A crash delays leased deliveries by this much.
 LEASE = timedelta(minutes=5)
 
-_LEASE = timedelta(minutes=1)  # a crash delays the claimed alerts by this much
+_LEASE = timedelta(minutes=1)  # a crash delays the leased alerts by this much
 _MAX_THREADS = 20
 
 
@@ -193,12 +193,12 @@ def _send_lane(send_context: SendContext, lane: Lane) -> None:
         with send_context.sender.connect() as connection:
             for _ in range(channel.rounds):
                 now = send_context.context.clock()
-                claimed = send_context.deliveries.claim(
+                leased = send_context.deliveries.lease(
                     now, now + LEASE, channel.batch_size, lane=lane
                 )
-                if not claimed:
+                if not leased:
                     break
-                _send_all(claimed, connection, send_context)
+                _send_all(leased, connection, send_context)
                 if lane == "notices" and _is_ready(send_context, "codes"):
                     break
     except ServerDown as error:
@@ -209,16 +209,14 @@ def _send_lane(send_context: SendContext, lane: Lane) -> None:
         backoff.reset()
 
 
-def _send_all(claimed: list[Delivery], connection: Connection, send_context: SendContext) -> None:
-    """Process a claimed batch. On ServerDown, release the deliveries not yet tried."""
-    people = send_context.context.store.people.look_up(
-        delivery.volunteer_id for delivery in claimed
-    )
+def _send_all(leased: list[Delivery], connection: Connection, send_context: SendContext) -> None:
+    """Process a leased batch. On ServerDown, release the deliveries not yet tried."""
+    people = send_context.context.store.people.look_up(delivery.volunteer_id for delivery in leased)
     try:
-        for delivery in claimed:
+        for delivery in leased:
             _process_delivery(delivery, *people[delivery.volunteer_id], connection, send_context)
     except ServerDown:
-        send_context.deliveries.release(claimed[0].claim, send_context.context.clock())
+        send_context.deliveries.release(leased[0].lease_id, send_context.context.clock())
         raise
 
 
@@ -364,7 +362,7 @@ class AlertSender:
         for _ in range(self.channel.rounds):
             now = self.context.clock()
             by_person = defaultdict(list)
-            for delivery in self._queue.claim(now, now + _LEASE, _MAX_THREADS, lane="alerts"):
+            for delivery in self._queue.lease(now, now + _LEASE, _MAX_THREADS, lane="alerts"):
                 by_person[delivery.volunteer_id].append(delivery)
             if not by_person:
                 return

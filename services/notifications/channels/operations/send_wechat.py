@@ -107,10 +107,10 @@ class WeChatSender:
             return
         for _ in range(WECHAT.rounds):
             now = self.context.clock()
-            if not (claimed := queue.claim(now, now + LEASE, WECHAT.batch_size)):
+            if not (leased := queue.lease(now, now + LEASE, WECHAT.batch_size)):
                 return
             self._load_settings()
-            for delivery in claimed:
+            for delivery in leased:
                 if content := queue.find_content(delivery):
                     self._process(delivery, content)
 
@@ -132,7 +132,7 @@ class WeChatSender:
             # A result can arrive before ``_send`` has stored its key, so wait for a match.
             elif now < received_at + _MATCH_WINDOW or not is_trusted(store.database, now):
                 continue
-            store.wechat_pushes.mark_handled(result)
+            store.wechat_pushes.record_handled(result)
 
     def _load_settings(self) -> None:
         try:

@@ -89,7 +89,7 @@ def collection_of(channel: Channel) -> str:
 
 
 class Deliveries:
-    """One channel's delivery queue. Each method is one round trip, ``claim`` three."""
+    """One channel's delivery queue. Each method is one round trip, ``lease`` three."""
 
     def __init__(self, database: Db, channel: Channel) -> None:
         self._channel = channel
@@ -134,7 +134,7 @@ class Deliveries:
     ) -> None:
         """Cancel a person's waiting alerts, or those about one case.
 
-        A claim stays valid, so that an alert that is just being sent is recorded as sent.
+        A lease stays valid, so that an alert that is just being sent is recorded as sent.
         """
         query: Document = {"volunteer_id": volunteer_id, "state": "waiting", **_ALERTS}
         if case_number:
@@ -167,15 +167,15 @@ class Deliveries:
     def any_due(self, now: datetime, *, lane: Lane = "notices") -> bool:
         return self._deliveries.find_one(self._due(now, lane), {"_id": 1}) is not None
 
-    def claim(
+    def lease(
         self, now: datetime, until: datetime, limit: int, *, lane: Lane = "notices"
     ) -> list[Delivery]:
         """Lease up to ``limit`` due deliveries of a lane, the oldest first.
 
-        The update repeats the condition, so a delivery that another worker claimed meanwhile is
+        The update repeats the condition, so a delivery that another worker leased meanwhile is
         left out. ``until`` is the end of the lease.
         """
-        claim = new_id()
+        lease_id = new_id()
         ids = [
             row["_id"]
             for row in self._deliveries.find(self._due(now, lane), {"_id": 1}, limit=limit).sort(
@@ -186,10 +186,10 @@ class Deliveries:
             return []
         self._deliveries.update_many(
             {"_id": {"$in": ids}, **self._due(now, lane)},
-            {"$set": {"claim": claim, "due_at": until}},
+            {"$set": {"claim": lease_id, "due_at": until}},
         )
-        claimed = self._deliveries.find({"_id": {"$in": ids}, "claim": claim})
-        return [from_document(row, claim, self._channel) for row in claimed]
+        leased = self._deliveries.find({"_id": {"$in": ids}, "claim": lease_id})
+        return [from_document(row, lease_id, self._channel) for row in leased]
 
     def finish(
         self,
@@ -199,10 +199,10 @@ class Deliveries:
         error: str | None = None,
         session: ClientSession | None = None,
     ) -> None:
-        """Move a claimed delivery to a final state, and forget its code."""
+        """Move a leased delivery to a final state, and forget its code."""
         secret = ("code", "texts") if delivery.code else ()
         self._deliveries.update_one(
-            {"_id": delivery.id, "claim": delivery.claim},
+            {"_id": delivery.id, "claim": delivery.lease_id},
             {
                 "$set": {"state": state, "settled_at": now, "error": error, "claim": None},
                 "$unset": dict.fromkeys(("due_at", *secret), ""),
@@ -223,17 +223,17 @@ class Deliveries:
     def postpone(self, delivery: Delivery, until: datetime, error: str) -> None:
         """Record a failed attempt and schedule a retry at ``until``."""
         self._deliveries.update_one(
-            {"_id": delivery.id, "claim": delivery.claim},
+            {"_id": delivery.id, "claim": delivery.lease_id},
             {
                 "$set": {"due_at": until, "error": error, "claim": None},
                 "$inc": {"tries": 1},
             },
         )
 
-    def release(self, claim: str, now: datetime) -> None:
-        """Release a claim's untried deliveries."""
+    def release(self, lease_id: str, now: datetime) -> None:
+        """Release a lease's untried deliveries."""
         self._deliveries.update_many(
-            {"claim": claim, "state": "waiting"}, {"$set": {"due_at": now, "claim": None}}
+            {"claim": lease_id, "state": "waiting"}, {"$set": {"due_at": now, "claim": None}}
         )
 
     def delete_before(self, before: datetime) -> int:
@@ -281,12 +281,14 @@ def to_document(message: Message, channel: Channel) -> Document:
     }
 
 
-def from_document(row: Document, claim: str, channel: Channel) -> Delivery:
+def from_document(row: Document, lease_id: str, channel: Channel) -> Delivery:
     texts = {language: Text(**text) for language, text in row["texts"].items()}
     copied = {key: row[key] for key in ("volunteer_id", "kind", "at", "tries")}
     max_age = row["until"] - row["at"] if "until" in row else channel.max_age
     optional: Document = {key: row.get(key) for key in ("to", "code", "case_number")}
-    return Delivery(id=row["_id"], claim=claim, texts=texts, max_age=max_age, **optional, **copied)
+    return Delivery(
+        id=row["_id"], lease_id=lease_id, texts=texts, max_age=max_age, **optional, **copied
+    )
 
 
 def _without_branch_groups(channel: Channel) -> Document:

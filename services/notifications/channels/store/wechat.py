@@ -69,8 +69,8 @@ class WeChatDeliveries(Deliveries):
         return {ids[row["_id"]] for row in rows}
 
     def find_content(self, delivery: Delivery) -> Content | None:
-        """Return the rest of a delivery, unless its claim has ended or it was erased."""
-        row = self._deliveries.find_one({"_id": delivery.id, "claim": delivery.claim})
+        """Return the rest of a delivery, unless its lease has ended or it was erased."""
+        row = self._deliveries.find_one({"_id": delivery.id, "claim": delivery.lease_id})
         return _content_of(row) if row else None
 
     def note_result_key(self, delivery: Delivery, key: str) -> None:
@@ -90,7 +90,7 @@ class WeChatDeliveries(Deliveries):
     def defer(self, delivery: Delivery, until: datetime) -> None:
         """Let a delivery wait without counting a failure."""
         self._deliveries.update_one(
-            {"_id": delivery.id, "claim": delivery.claim},
+            {"_id": delivery.id, "claim": delivery.lease_id},
             {"$set": {"due_at": until, "claim": None}},
         )
 

@@ -61,5 +61,5 @@ class WeChatPushes:
         rows = self._results.find(_PENDING)
         return [(SendResult(row["_id"], row["status"]), row["at"]) for row in rows]
 
-    def mark_handled(self, result: SendResult) -> None:
+    def record_handled(self, result: SendResult) -> None:
         self._results.update_one({"_id": result.key}, {"$set": {"is_pending": False}})

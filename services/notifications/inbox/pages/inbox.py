@@ -8,7 +8,7 @@ from flask import Response, request
 from services.notifications.channels.domain.configuration import MessageNotFound
 from services.notifications.context import Context
 from services.notifications.inbox import views as inbox_views
-from services.notifications.inbox.operations import mark_all_read, mark_read
+from services.notifications.inbox.operations import set_all_read, set_read
 from services.notifications.inbox.pages.kinds import SYMBOLS, related_link
 from services.notifications.inbox.schemas import MessagesArgs
 from shared.language.english import agree
@@ -50,7 +50,7 @@ def pages(context: Context) -> Pages:
     def show_message(message_id: str) -> Response:
         """Show a message and mark it as read."""
         try:
-            row = mark_read(message_id, current(), context=context)
+            row = set_read(message_id, current(), context=context)
         except MessageNotFound:
             # Messages about other people are hidden from some sessions, such as one without a
             # password. Explain how to get access instead of answering 404.
@@ -70,7 +70,7 @@ def pages(context: Context) -> Pages:
     @routes.post(f"{HERE}/read-all")
     @allow("volunteer", provisional=True)
     def mark_inbox_read() -> Response:
-        count = mark_all_read(current(), context=context)
+        count = set_all_read(current(), context=context)
         return done(
             HERE,
             f"{count}条消息已标为已读。",

@@ -39,7 +39,7 @@ _ME = ("/me", Bilingual("查看我的资料", "View my profile"))
 _TEAMS = ("/me/teams", Bilingual("查看或退出服务队", "View or leave my teams"))
 _CERTIFICATES = ("/my/certificates", Bilingual("查看我的证明", "View my certificates"))
 _PLAN = ("/desk/plan", Bilingual("查看工作计划", "View work plan"))
-_PLACES = ("/desk/places", Bilingual("查看阵地", "View venues"))
+_VENUES = ("/desk/places", Bilingual("查看阵地", "View venues"))
 _CALLS = ("/desk/calls", Bilingual("查看项目征集", "View calls for projects"))
 _PROJECTS = ("/desk/projects", Bilingual("查看项目", "View projects"))
 _OFFICE_TASKS = ("/office", Bilingual("查看待办", "View tasks"))
@@ -195,7 +195,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
             "tasks_due": _kind("计划尚未安排", "Plan item not scheduled", _PLAN),
             "projects_due": _kind("项目节点临近", "Project deadline", _PROJECTS),
             "calls_due": _kind("项目征集截止临近", "Call for projects deadline", _CALLS),
-            "places_unused": _kind("阵地闲置提醒", "Venue not used recently", _PLACES),
+            "places_unused": _kind("阵地闲置提醒", "Venue not used recently", _VENUES),
         },
     ),
 }

@@ -36,7 +36,7 @@ from shared.language.stored_texts import localise, localise_address
 from shared.people.shared_text import Censor
 
 # Titles of group messages. Pairs here are (Chinese, English), in the order of LANGUAGES.
-_TITLES = {
+_GROUP_TITLES = {
     "activity_published": ("新活动：{title}", "New: {title}"),
     "activity_changed": ("活动有变更（{changes}）：{title}", "Changed ({changes}): {title}"),
     "activity_cancelled": ("活动取消：{title}", "Cancelled: {title}"),
@@ -46,8 +46,8 @@ _ANNOUNCED_CHANGES = {"status", "shifts", "address"}
 _MAX_SHIFTS = 5
 _MORE_SHIFTS = ("……共{count}场", "… {count} shifts in total")
 
-# The (title, body) of a password reset code. Other messages use the imported TEMPLATES.
-_TEMPLATES = {
+# The (title, body) of a password reset code.
+_CODE_TEMPLATES = {
     "zh": (
         "验证码：{code}",
         "您的验证码是 {code}，10分钟内有效。非本人操作请勿理会，也不要告诉任何人。",
@@ -146,7 +146,7 @@ def build_message(event: Event, zone: tzinfo) -> Message:
         values = _placeholders(data, language, zone)
         if "sign_up_id" in data:
             values |= sign_up_placeholders(data, at, language, zone)
-        # A duty is a standing rota. Its placeholders replace any of the same name above.
+        # A duty's placeholders replace any of the same name above.
         if "duty_id" in data:
             values |= duty_placeholders(data, language, zone)
         if "qualification" in data:
@@ -159,13 +159,18 @@ def build_message(event: Event, zone: tzinfo) -> Message:
         for name in ("activity_id", "shift_id", "sign_up_id", "case_url")
         if name in data
     }
-    previous_email = data.get("email_before")
-    origin = data.get("merged_from")
-    recipient = data["volunteer_id"]
-    is_about_child = data.get("is_about_child", False)
-    # In the order of Message's fields: to, merged_from, is_about_child, supersedes.
-    rest = (previous_email, origin, is_about_child, list_superseded(data))
-    return Message(event["id"], recipient, kind, at, about, texts, *rest)
+    return Message(
+        event_id=event["id"],
+        volunteer_id=data["volunteer_id"],
+        kind=kind,
+        at=at,
+        about=about,
+        texts=texts,
+        to=data.get("email_before"),
+        merged_from=data.get("merged_from"),
+        is_about_child=data.get("is_about_child", False),
+        supersedes=list_superseded(data),
+    )
 
 
 def _placeholders(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[str, object]:
@@ -237,7 +242,7 @@ def build_group_message(event: Event, zone: tzinfo, url: str) -> Message | None:
     if max(ends, default=at) <= at or (changes and not _ANNOUNCED_CHANGES & set(changes)):
         return None
     # Cancelling has its own event, so a changed status here is a cancellation that was undone.
-    titles = _REINSTATED_TITLES if "status" in changes else _TITLES[kind]
+    titles = _REINSTATED_TITLES if "status" in changes else _GROUP_TITLES[kind]
     # This service does not know who may be named, so the filter hides only numbers.
     typed = {name: Censor().clean(data[name]) for name in ("title", "address")}
     data = {**data, **typed}
@@ -273,7 +278,7 @@ def build_code_message(event: Event) -> CodeMessage:
     at = datetime.fromisoformat(event["time"])
     texts = {
         language: Text(*(template.format(code=data["code"]) for template in templates))
-        for language, templates in _TEMPLATES.items()
+        for language, templates in _CODE_TEMPLATES.items()
     }
     until = datetime.fromisoformat(data["until"])
     volunteer_id = data["volunteer_id"]

@@ -53,35 +53,35 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "sign_up_accepted": {
         "zh": MessageTemplate(
             "报名成功：{activity}",
-            "报名已通过，您将担任「{activity}」的{role}。时间：{when}；地点：{address}。{lessons}{unless}",
+            "报名已通过，您将担任「{activity}」的{role}。时间：{when}；地点：{address}。{extent}{unless}",
         ),
         "en": MessageTemplate(
             "Sign-up accepted: {activity}",
             "You have been accepted as {role} for “{activity}”, {when}, at "
-            "{address}.{lessons}{unless}",
+            "{address}.{extent}{unless}",
         ),
     },
     "sign_up_accepted.organiser": {
         "zh": MessageTemplate(
             "已为您报名：{activity}",
             "{who}为您报名了「{activity}」的{role}。时间：{when}；地点：{address}。"
-            "{lessons}{clash}{unless}",
+            "{extent}{clash}{unless}",
         ),
         "en": MessageTemplate(
             "You have been signed up: {activity}",
             "{who} signed you up as {role} for “{activity}”, {when}, at {address}."
-            "{lessons}{clash}{unless}",
+            "{extent}{clash}{unless}",
         ),
     },
     "sign_up_accepted.restored": {
         "zh": MessageTemplate(
             "名额已恢复：{activity}",
-            "您在「{activity}」的{role}名额已恢复。时间：{when}；地点：{address}。{lessons}{clash}{unless}",
+            "您在「{activity}」的{role}名额已恢复。时间：{when}；地点：{address}。{extent}{clash}{unless}",
         ),
         "en": MessageTemplate(
             "Sign-up restored: {activity}",
             "Your sign-up as {role} for “{activity}” has been restored: {when}, at "
-            "{address}.{lessons}{clash}{unless}",
+            "{address}.{extent}{clash}{unless}",
         ),
     },
     "sign_up_accepted.profiles_changed": {
@@ -112,12 +112,12 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "sign_up_moved_up": {
         "zh": MessageTemplate(
             "候补成功：{activity}",
-            "有空位了，您已递补为「{activity}」的{role}。时间：{when}；地点：{address}。{lessons}{unless}",
+            "有空位了，您已递补为「{activity}」的{role}。时间：{when}；地点：{address}。{extent}{unless}",
         ),
         "en": MessageTemplate(
             "Accepted from the waitlist: {activity}",
             "A place became available and you have been accepted as {role} for "
-            "“{activity}”, {when}, at {address}.{lessons}{unless}",
+            "“{activity}”, {when}, at {address}.{extent}{unless}",
         ),
     },
     "sign_up_eligibility_changed": {
@@ -155,11 +155,11 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "sign_up_declined": {
         "zh": MessageTemplate(
             "报名未通过：{activity}",
-            "很抱歉，您报名的「{activity}」的{role}（{when}）未通过审核。{lessons}{because}",
+            "很抱歉，您报名的「{activity}」的{role}（{when}）未通过审核。{extent}{because}",
         ),
         "en": MessageTemplate(
             "Sign-up declined: {activity}",
-            "Sorry, you were not selected as {role} for “{activity}” ({when}).{lessons}{because}",
+            "Sorry, you were not selected as {role} for “{activity}” ({when}).{extent}{because}",
         ),
     },
     "sign_up_declined.had_place": {
@@ -175,11 +175,11 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "sign_up_withdrawn": {
         "zh": MessageTemplate(
             "已取消报名：{activity}",
-            "您已取消「{activity}」的{role}报名（{when}）。{lessons}感谢您提前告知。",
+            "您已取消「{activity}」的{role}报名（{when}）。{extent}感谢您提前告知。",
         ),
         "en": MessageTemplate(
             "Sign-up cancelled: {activity}",
-            "You cancelled your sign-up as {role} for “{activity}” ({when}).{lessons} "
+            "You cancelled your sign-up as {role} for “{activity}” ({when}).{extent} "
             "Thank you for letting us know.",
         ),
     },
@@ -234,13 +234,13 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "名额已取消：{activity}",
             "您的志愿者资格已被暂停，"
             "因此您在「{activity}」的{role}名额（{when}）已取消。"
-            "{lessons}{because}资格恢复后，如仍有空位将自动恢复报名。如有疑问，"
+            "{extent}{because}资格恢复后，如仍有空位将自动恢复报名。如有疑问，"
             "请联系您所在的组织。",
         ),
         "en": MessageTemplate(
             "Sign-up cancelled: {activity}",
             "You are suspended as a volunteer, so your sign-up as {role} for "
-            "“{activity}” ({when}) was cancelled.{lessons}{because} It will be restored "
+            "“{activity}” ({when}) was cancelled.{extent}{because} It will be restored "
             "when the suspension ends if a place is still available. If you have "
             "questions, contact your organisation.",
         ),
@@ -248,24 +248,24 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "sign_up_withdrawn.leaving": {
         "zh": MessageTemplate(
             "报名已取消：{activity}",
-            "您的志愿者账号已注销，因此您在「{activity}」的{role}报名（{when}）已取消。{lessons}",
+            "您的志愿者账号已注销，因此您在「{activity}」的{role}报名（{when}）已取消。{extent}",
         ),
         "en": MessageTemplate(
             "Sign-up cancelled: {activity}",
             "You are no longer registered as a volunteer, so your sign-up as {role} for "
-            "“{activity}” ({when}) was cancelled.{lessons}",
+            "“{activity}” ({when}) was cancelled.{extent}",
         ),
     },
     "sign_up_rescheduled": {
         "zh": MessageTemplate(
             "活动有变更：{activity}",
             "您报名的「{activity}」有变更：{changes}。最新安排：{role}，{when}，地点："
-            "{address}。{lessons}{clash}{unless}",
+            "{address}。{extent}{clash}{unless}",
         ),
         "en": MessageTemplate(
             "Changed: {activity}",
             "“{activity}” has changed: {changes}. New details: {role}, {when}, at "
-            "{address}.{lessons}{clash}{unless}",
+            "{address}.{extent}{clash}{unless}",
         ),
     },
     "sign_up_rescheduled.organiser": {
@@ -283,11 +283,11 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "sign_up_cancelled": {
         "zh": MessageTemplate(
             "活动取消：{activity}",
-            "您报名的「{activity}」（{when}）已取消。{lessons}{because}{left}",
+            "您报名的「{activity}」（{when}）已取消。{extent}{because}{left}",
         ),
         "en": MessageTemplate(
             "Cancelled: {activity}",
-            "“{activity}” ({when}) has been cancelled.{lessons}{because}{left}",
+            "“{activity}” ({when}) has been cancelled.{extent}{because}{left}",
         ),
     },
     "sign_up_reminded": {
@@ -493,17 +493,14 @@ def sign_up_placeholders(
 ) -> dict[str, str]:
     """Return the placeholder values for a sign-up notification.
 
-    ``who`` names the organiser and ``unmet`` lists unmet requirements. The rest are a sentence or
-    "": ``unless`` (how to cancel), ``lessons`` (the lessons covered), ``clash`` (an overlapping
-    shift), ``again`` (may sign up again), ``bring`` (what to bring), ``left`` (automatic
-    check-out). An offered place also has the times ``claim_at`` and ``open_at``.
+    ``who`` names the organiser and ``unmet`` lists unmet requirements. An offered place also has
+    the times ``claim_at`` and ``open_at``. The others are whole sentences, or "" if none applies.
     """
     values = {
         "who": _organiser_phrase(data, language),
         "unless": _cancellation_sentence(data, event_time, language, zone),
         "unmet": _unmet_requirements(data, language),
-        # Despite its name, {lessons} also covers a series. {dates} covers only a series.
-        "lessons": _partial_course_sentence(data, language)
+        "extent": _partial_course_sentence(data, language)
         or _lessons_sentence(data.get("lessons"), "was" in data, language)
         or _dates_sentence(data.get("dates"), language),
         "dates": _dates_sentence(data.get("dates"), language),

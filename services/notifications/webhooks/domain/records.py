@@ -71,8 +71,9 @@ class Delivery(TypedDict):
     payload: Payload
     state: DeliveryState
     due_at: datetime | None
-    """The next attempt. A claim moves it to the lease's end, so that a crash releases it."""
+    """The next attempt. A lease moves it to the lease's end, so that a crash releases it."""
     claim: str | None
+    """The id of the current lease."""
     tries: int
     """The position in the retry schedule, which resending resets."""
     attempts: list[Attempt]

@@ -63,7 +63,7 @@ class WebhookSender:
         endpoint = store.webhook_endpoints.get(endpoint_id)
         if not (endpoint and self._is_ready(endpoint)):
             return False
-        if not (delivery := store.webhook_deliveries.claim(endpoint_id, now, now + LEASE)):
+        if not (delivery := store.webhook_deliveries.lease(endpoint_id, now, now + LEASE)):
             return False
         reply = attempt_delivery(endpoint, delivery, self._context, self._resolve)
         now = self._context.clock()

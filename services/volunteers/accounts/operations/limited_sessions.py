@@ -186,9 +186,9 @@ def _begin(
     if person is None:
         sign_out(token, context=context)
         return None
-    place = store.vault.hash_ip(client.address)
+    ip_hash = store.vault.hash_ip(client.address)
     logger().info(
-        "sign-in", outcome="signed in", volunteer_ids=[volunteer_id], place=place, by=proof.method
+        "sign-in", outcome="signed in", volunteer_ids=[volunteer_id], place=ip_hash, by=proof.method
     )
     # Without its address, which would otherwise be trusted with more guesses at the password.
     store.sign_ins.record([volunteer_id], "", client.device, at, went_well=True)

@@ -169,14 +169,14 @@ class _SignInAttempt:
     at: datetime
 
     @property
-    def place(self) -> str:
+    def ip_hash(self) -> str:
         """Return the keyed hash of the client's IP address."""
         return self.store.vault.hash_ip(self.credentials.address)
 
     def log(self, outcome: str) -> None:
         named_accounts.set(tuple(self.volunteer_ids))
         logger().info(
-            "sign-in", outcome=outcome, volunteer_ids=self.volunteer_ids, place=self.place
+            "sign-in", outcome=outcome, volunteer_ids=self.volunteer_ids, place=self.ip_hash
         )
 
     def record(self, outcome: str) -> None:
@@ -184,7 +184,7 @@ class _SignInAttempt:
         succeeded = outcome == "signed in"
         device = self.credentials.device
         self.store.sign_ins.record(
-            self.volunteer_ids, self.place, device, self.at, went_well=succeeded
+            self.volunteer_ids, self.ip_hash, device, self.at, went_well=succeeded
         )
 
 
@@ -253,7 +253,7 @@ def _apply_rate_limits(login: str, attempt: _SignInAttempt) -> bool:
     at = attempt.at
     throttles.check("address", address, at=at)
     throttles.count("sign in", login, address, at=at)
-    if attempt.store.sign_ins.has_signed_in_from(attempt.volunteer_ids, attempt.place):
+    if attempt.store.sign_ins.has_signed_in_from(attempt.volunteer_ids, attempt.ip_hash):
         return True
     free_attempts = FREE_ATTEMPTS_PER_ACCOUNT
     max_delay = MAX_ACCOUNT_DELAY_SECONDS

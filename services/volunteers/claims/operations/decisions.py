@@ -183,7 +183,7 @@ def decline_claim(claim_id: str, *, actor: Identity, context: Context) -> Claim:
         if not domain.is_open(claim, record, account):
             raise domain.ClaimNotPending()
         if account:
-            merges.mark_distinct(record, account, store, session)
+            merges.record_distinct(record, account, store, session)
         decision = {"decided_by": actor.volunteer_id, "decided_at": context.clock()}
         store.claims.change(claim_id, {**decision, "status": "declined", "entered": None}, session)
         return store.claims.get(claim_id, session)

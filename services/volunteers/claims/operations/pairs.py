@@ -75,7 +75,7 @@ def _publish(record_ids: Iterable[str], context: Context) -> int:
         # record.
         is_settled = any(domain.get_witness(pair.claim) for pair in pairs)
         ids = [pair.account["_id"] for pair in pairs if not (is_settled or pair.claim.get("check"))]
-        store.claims.mark_published(record_id, session)
+        store.claims.record_published(record_id, session)
         if ids == record.get("claimant_ids", []):
             return False
         changes: VolunteerChanges = {"claimant_ids": ids}

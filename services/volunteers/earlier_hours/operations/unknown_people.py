@@ -98,7 +98,7 @@ class UnknownPeople:
         if (key := listed.key()) not in self._by_key:
             self._check_is_new(listed, documents)
             same = self._find_earlier(listed, row)
-            self._by_key[key] = same or self._newcomers.plan(listed, row, self._job)
+            self._by_key[key] = same or self._newcomers.prepare(listed, row, self._job)
             if not same:
                 self._by_name[normalise_name(listed.name)].append((listed, row))
         return self._by_key[key]

@@ -101,12 +101,12 @@ class Members:
             raise PersonNotFound(field=field, text=redact(text)).asking(self._ask(directory))
         # Report any registration error under this cell's column.
         with blaming(field):
-            person = self._newcomers.plan(listed, row, job, details.age)
+            person = self._newcomers.prepare(listed, row, job, details.age)
         return Member(person["_id"], person)
 
     def new(self, holders: Mapping[str, Volunteer]) -> list[Volunteer]:
         """Select those who are not stored yet."""
-        return [person for person in holders.values() if self._newcomers.is_planned(person)]
+        return [person for person in holders.values() if self._newcomers.is_prepared(person)]
 
     def _ask(self, directory: Directory) -> Question:
         if self._question is None:

@@ -160,7 +160,7 @@ class DateRangeSearch:
                     yield row["_id"], row.get("key")
 
 
-def plan_search(
+def prepare_search(
     people: Collection[Document], filters: Search
 ) -> DateRangeSearch | search.IndexedSearch:
     """Choose how to run a search."""

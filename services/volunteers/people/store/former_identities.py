@@ -96,13 +96,13 @@ class FormerIdentities:
         return cast(list[Volunteer], rows.to_list())
 
     def add_documents(self, person: Volunteer, documents: Iterable[IdentityDocument]) -> None:
-        """Store the hashes of an unhashed account, which stays listed until ``mark_hashed``."""
+        """Store the hashes of an unhashed account, which stays listed until ``record_hashed``."""
         hashes = self.with_documents(person, documents)
         self._people.update_one(
             {"_id": person["_id"]}, {"$addToSet": {"former_identities": {"$each": hashes}}}
         )
 
-    def mark_hashed(self, person: Volunteer) -> None:
+    def record_hashed(self, person: Volunteer) -> None:
         self._people.update_one({"_id": person["_id"]}, {"$pull": {"former_identities": UNHASHED}})
 
     def _add_hashes(self, person: Volunteer, identifiers: Iterable[str]) -> list[str]:

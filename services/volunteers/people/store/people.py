@@ -39,7 +39,7 @@ from services.volunteers.people.domain.volunteers import (
     status_reason,
 )
 from services.volunteers.people.store import search
-from services.volunteers.people.store.date_ranges import plan_search
+from services.volunteers.people.store.date_ranges import prepare_search
 from services.volunteers.people.store.search import MemberTotals, Search
 from services.volunteers.records.domain.types import (
     EncryptedIdentity,
@@ -176,18 +176,18 @@ class People:
 
     def search(self, filters: Search) -> tuple[list[Volunteer], str | None]:
         """Return a page of matches (list fields only) and the next cursor. Raises CursorInvalid."""
-        return _split_page(plan_search(self._documents, filters).page(), filters)
+        return _split_page(prepare_search(self._documents, filters).page(), filters)
 
     def search_and_count(self, filters: Search) -> tuple[list[Volunteer], str | None, int]:
         """Return the results of ``search`` and ``count``, doing their common work once."""
-        plan = plan_search(self._documents, filters)
-        rows, cursor = _split_page(plan.page(), filters)
+        prepared = prepare_search(self._documents, filters)
+        rows, cursor = _split_page(prepared.page(), filters)
         # If this is the only page, its length is the total and no count is needed.
-        return rows, cursor, plan.count() if cursor or filters.cursor else len(rows)
+        return rows, cursor, prepared.count() if cursor or filters.cursor else len(rows)
 
     def count(self, filters: Search, limit: int | None = None) -> int:
         """Count the matching volunteers on all pages, stopping at ``limit``."""
-        return plan_search(self._documents, filters).count(limit)
+        return prepare_search(self._documents, filters).count(limit)
 
     def list_members_of_many(self, team_id: str, more_than: int) -> list[Volunteer]:
         """Return the team's members whose records have more than this many teams."""

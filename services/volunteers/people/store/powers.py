@@ -26,7 +26,7 @@ def _key_of(event: Event) -> str:
 
 
 class DeskSeat(NamedTuple):
-    """An active person's place at an organisation's rights desk."""
+    """An active person's membership of an organisation's rights desk."""
 
     organisation_id: str
     volunteer_id: str

@@ -1,11 +1,6 @@
 """Column definitions for the volunteer import and its template (Order 67, article 5).
 
-Order 67 is the Ministry of Civil Affairs regulation on volunteer service records. ``also`` lists
-alternative headings that are accepted for a column.
-
-A column's positional arguments are its field, its Chinese and English headings, and its Chinese and
-English help. ``listed=False`` leaves it out of the template. ``Column`` in
-shared/imports/columns.py describes the other options.
+``Column`` in shared/imports/columns.py describes the options.
 """
 
 import re

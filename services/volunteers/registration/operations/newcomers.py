@@ -1,7 +1,7 @@
 """Add incomplete profiles for the unknown people whom a file of teams or hours names.
 
-``Newcomers.plan`` validates and builds a profile in memory, once however many rows name the person.
-``add_newcomer`` stores it. People are told apart by their list key; see listed.py.
+``Newcomers.prepare`` validates and builds a profile in memory, once however many rows name the
+person. ``add_newcomer`` stores it. People are told apart by their list key; see listed.py.
 """
 
 import secrets
@@ -39,26 +39,26 @@ class Newcomers:
         self._context = context
         self._store = context.store
         self._former = FormerRows(context)
-        self._planned: dict[str, Volunteer] = {}  # by import key
+        self._prepared: dict[str, Volunteer] = {}  # by import key
         self._phones: Counter[str] = Counter()
 
     def find_stored(self, listed: ListedPerson) -> Volunteer | None:
         """Return the profile that an earlier import added for the same details."""
         return self._store.import_lookups.listed(import_key(listed.key()))
 
-    def plan(
+    def prepare(
         self, listed: ListedPerson, row: ParsedRow, job: Document, age: int | None = None
     ) -> Volunteer:
         """Return the one new profile for these details.
 
         Raises DeletedOnRequest, MayBeDeleted and registration errors.
         """
-        if (key := import_key(listed.key())) not in self._planned:
-            self._planned[key] = self._build(listed, age, row, job)
-        return self._planned[key]
+        if (key := import_key(listed.key())) not in self._prepared:
+            self._prepared[key] = self._build(listed, age, row, job)
+        return self._prepared[key]
 
-    def is_planned(self, person: Volunteer) -> bool:
-        return "imported" in person and self._planned.get(person["imported"]["key"]) is person
+    def is_prepared(self, person: Volunteer) -> bool:
+        return "imported" in person and self._prepared.get(person["imported"]["key"]) is person
 
     def _build(
         self, listed: ListedPerson, age: int | None, row: ParsedRow, job: Document
@@ -102,7 +102,7 @@ class Newcomers:
 
 
 def add_newcomer(person: Volunteer, context: Context, session: ClientSession) -> str:
-    """Insert a planned person unless somebody has her list key by now, and return the stored id.
+    """Insert a prepared person unless somebody has her list key by now, and return the stored id.
 
     Raises NoSuchOrganisation, OrganisationClosed.
     """

@@ -66,7 +66,7 @@ def test_email_claimed_by_a_crashed_worker_is_sent_after_the_lease(
     mail_service.credit_hours("v1")
     assert (
         len(
-            mail_service.store.deliveries.claim(
+            mail_service.store.deliveries.lease(
                 mail_service.clock.now, mail_service.clock.now + LEASE, 10
             )
         )
@@ -83,7 +83,7 @@ def test_two_workers_never_claim_the_same_email(mail_service: MailService) -> No
     mail_service.credit_hours(*(f"v{n}" for n in range(30)))
     until = mail_service.clock.now + LEASE
     first, second = (
-        mail_service.store.deliveries.claim(mail_service.clock.now, until, 20) for _ in range(2)
+        mail_service.store.deliveries.lease(mail_service.clock.now, until, 20) for _ in range(2)
     )
     assert len({delivery.id for delivery in first + second}) == len(first) + len(second) == 30
 

@@ -87,7 +87,7 @@ def test_duplicate_shuffled_and_invalid_events_give_the_same_state(
 
 def test_redelivery_leaves_a_read_message_read(store: Store, notify: Notify) -> None:
     notify(event(activities_sign_ups.SignUpAccepted))
-    store.inbox.mark_all_read(Identity("v1", "1"), AT)
+    store.inbox.set_all_read(Identity("v1", "1"), AT)
     notify(event(activities_sign_ups.SignUpAccepted))
     assert store.inbox.count_unread(Identity("v1", "1")) == 0
 

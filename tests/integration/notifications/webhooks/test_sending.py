@@ -116,7 +116,7 @@ def test_retry_after_holds_back_all_deliveries_and_410_pauses_them(office, recei
 def test_delivery_claimed_by_a_killed_worker_is_sent_after_its_lease(office, receiver):
     endpoint, _ = office.add(receiver.url)
     office.consume(office.event())
-    office.store.webhook_deliveries.claim(endpoint[1:], office.clock.now, office.clock.now + LEASE)
+    office.store.webhook_deliveries.lease(endpoint[1:], office.clock.now, office.clock.now + LEASE)
     office.send()
     assert receiver.requests == []
     office.clock.now += LEASE

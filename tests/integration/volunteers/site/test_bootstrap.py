@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from services.volunteers.site.operations import (
-    BootstrapPlan,
+    BootstrapRecords,
     InitialAccount,
     bootstrap_installation,
 )
@@ -24,8 +24,8 @@ def bootstrap_again(service: VolunteersService, **overrides: Any) -> Any:
         fields = registration_body("", name=person["name"], phone=person["phone"], number=number)
         del fields["organisation_id"], fields["consent_version"]
         people.append(InitialAccount(fields, "东区"))
-    plan = BootstrapPlan(overrides.get("tree", TREE), overrides.get("people", people))
-    return bootstrap_installation(plan, context=service.context)
+    initial = BootstrapRecords(overrides.get("tree", TREE), overrides.get("people", people))
+    return bootstrap_installation(initial, context=service.context)
 
 
 def test_bootstrap_creates_accounts_and_publishes_events(service: VolunteersService) -> None:
