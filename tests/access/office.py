@@ -6,7 +6,7 @@ from typing import Literal
 
 from PIL import Image
 
-from services.volunteers.accounts.operations.sessions import issue_tokens
+from services.volunteers.accounts.operations.tokens import issue_tokens
 from services.volunteers.accounts.store.sessions import SMS
 from services.volunteers.people.domain import evidence
 from tests.integration.activities.duties.office import DUTY

@@ -12,6 +12,7 @@ from services.volunteers.accounts.operations.limited_sessions import (
     choose_profile,
     get_offer,
 )
+from services.volunteers.accounts.operations.password_sign_in import sign_in
 from services.volunteers.accounts.operations.phone_proofs import (
     is_phone_proved,
     prove_phone,
@@ -27,7 +28,6 @@ from services.volunteers.accounts.operations.second_factors import (
 from services.volunteers.accounts.operations.sessions import (
     end_session,
     refresh_session,
-    sign_in,
     sign_out,
     sign_out_everywhere,
 )

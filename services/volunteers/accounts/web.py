@@ -1,6 +1,6 @@
 """Build a sign-in request from the HTTP request, for the pages and the API."""
 
-from services.volunteers.accounts.operations.sessions import SignInRequest
+from services.volunteers.accounts.operations.password_sign_in import SignInRequest
 from shared.json_types import JsonDict
 from shared.web import current_or_none
 from shared.web.caller import client_network, device

@@ -6,7 +6,7 @@ and this service cannot decrypt. It is *on offer* until somebody confirms having
 
 from services.volunteers.accounts.operations.passwords import confirm_password
 from services.volunteers.accounts.operations.second_factors import check_one_time_code
-from services.volunteers.accounts.operations.sessions import build_identity
+from services.volunteers.accounts.operations.tokens import build_identity
 from services.volunteers.context import Context
 from services.volunteers.secrets_file.store import load_offer
 from shared.observability.logs import logger

@@ -5,7 +5,7 @@ from dataclasses import replace
 from flask import Response, make_response, redirect, request
 from marshmallow import fields, validate
 
-from services.volunteers.accounts.operations.sessions import SessionTokens
+from services.volunteers.accounts.operations.tokens import SessionTokens
 from services.volunteers.accounts.pages import cookies
 from services.volunteers.accounts.pages.sign_in import (
     check_password_confirmation,

@@ -3,7 +3,7 @@
 import segno
 from flask import Response, request
 
-from services.volunteers.accounts.operations.sessions import SessionTokens
+from services.volunteers.accounts.operations.tokens import SessionTokens
 from services.volunteers.accounts.pages import cookies as session_cookies
 from services.volunteers.accounts.pages.phone import with_phone_proof
 from services.volunteers.accounts.pages.sign_in import (

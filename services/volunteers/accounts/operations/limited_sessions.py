@@ -18,12 +18,8 @@ from services.volunteers.accounts.operations.phone_owners import (
     needs_id_check,
 )
 from services.volunteers.accounts.operations.phone_proofs import note_code_sign_in
-from services.volunteers.accounts.operations.sessions import (
-    SessionOver,
-    SessionTokens,
-    issue_tokens,
-    sign_out,
-)
+from services.volunteers.accounts.operations.sessions import SessionOver, sign_out
+from services.volunteers.accounts.operations.tokens import SessionTokens, issue_tokens
 from services.volunteers.accounts.store.pending import PendingSignIn
 from services.volunteers.accounts.store.sessions import SMS, WECHAT
 from services.volunteers.context import Context

@@ -8,6 +8,7 @@ from services.volunteers.accounts.operations.codes import (
     is_sms_limit_reached,
     send_code,
 )
+from services.volunteers.accounts.operations.password_sign_in import SeveralAccounts
 from services.volunteers.accounts.operations.passwords import (
     Reset,
     can_reset_by_code,
@@ -23,7 +24,6 @@ from services.volunteers.accounts.operations.phone_owners import (
     is_dormant,
 )
 from services.volunteers.accounts.operations.phone_proofs import is_pre_registered
-from services.volunteers.accounts.operations.sessions import SeveralAccounts
 from services.volunteers.accounts.store.codes import StoredCode
 from services.volunteers.context import Context
 from services.volunteers.people.domain.volunteers import is_unclaimed

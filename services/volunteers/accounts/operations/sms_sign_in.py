@@ -11,7 +11,7 @@ from services.volunteers.accounts.operations.limited_sessions import (
     sign_in_limited,
 )
 from services.volunteers.accounts.operations.phone_owners import list_on_phone
-from services.volunteers.accounts.operations.sessions import SessionTokens
+from services.volunteers.accounts.operations.tokens import SessionTokens
 from services.volunteers.accounts.store.sessions import SMS
 from services.volunteers.context import Context
 from services.volunteers.records.store.phones import can_receive_sms

@@ -12,7 +12,8 @@ from services.volunteers.accounts.operations.limited_sessions import (
     get_offer,
     sign_in_limited,
 )
-from services.volunteers.accounts.operations.sessions import SessionOver, SessionTokens
+from services.volunteers.accounts.operations.sessions import SessionOver
+from services.volunteers.accounts.operations.tokens import SessionTokens
 from services.volunteers.accounts.pages.consent import with_consent_prompt
 from services.volunteers.accounts.pages.cookies import put_pending, start_session
 from services.volunteers.accounts.schemas import IdEndingInput

@@ -2,7 +2,7 @@
 
 from flask import Response
 
-from services.volunteers.accounts.operations.sessions import SessionTokens
+from services.volunteers.accounts.operations.tokens import SessionTokens
 from services.volunteers.accounts.store.pending import LIFETIME
 from services.volunteers.settings import VolunteerSettings
 from shared.pages import cookies

@@ -15,11 +15,8 @@ from services.volunteers.accounts.operations.second_factors import (
     start_second_factor_setup,
     turn_off_second_factor,
 )
-from services.volunteers.accounts.operations.sessions import (
-    SessionTokens,
-    end_session,
-    sign_out_everywhere,
-)
+from services.volunteers.accounts.operations.sessions import end_session, sign_out_everywhere
+from services.volunteers.accounts.operations.tokens import SessionTokens
 from services.volunteers.accounts.pages import cookies
 from services.volunteers.accounts.pages.sign_in import (
     check_password_confirmation,

@@ -1,62 +1,34 @@
-"""Pages for signing in and out, refreshing a session and resetting a forgotten password.
+"""Pages for signing in with a password, an SMS code or a coordinator's sign-in code.
 
 A ``next_url`` of "/" means that no page was requested.
 """
 
-import hashlib
-from datetime import timedelta
 from typing import Any
-from urllib.parse import urlsplit
 
-from flask import Response, g, make_response, redirect, request
+from flask import Response, make_response, redirect, request
 
 from services.volunteers.accounts.operations import sessions
 from services.volunteers.accounts.operations.codes import available_channels
+from services.volunteers.accounts.operations.password_sign_in import SignInFailed, sign_in
 from services.volunteers.accounts.operations.passwords import use_sign_in_code
-from services.volunteers.accounts.operations.recovery import (
-    check_reset_code,
-    recover_password,
-    request_reset_code,
-)
 from services.volunteers.accounts.operations.second_factors import OneTimeCodeNeeded
-from services.volunteers.accounts.operations.sessions import (
-    SessionIdle,
-    SessionTokens,
-    SignInFailed,
-    build_identity,
-    is_newly_confirmed,
-    refresh_session,
-    sign_in,
-    sign_out,
-)
 from services.volunteers.accounts.operations.staff_sessions import is_under_baseline
+from services.volunteers.accounts.operations.tokens import SessionTokens, build_identity
 from services.volunteers.accounts.pages import arrival, consent, cookies, sms, wechat_offers
 from services.volunteers.accounts.schemas import (
-    AskForCodeInput,
     CodeInput,
-    OwnCodeInput,
     Secret,
     SignInInput,
 )
 from services.volunteers.accounts.web import build_sign_in_request
 from services.volunteers.context import Context
 from services.volunteers.people.views import has_closed_powers
-from shared.baseline import Purpose
 from shared.pages import Form, Pages, done, show, t
-from shared.pages.cookies import RENEWAL, get
 from shared.pages.return_urls import quote_local_url, safe_local_url
 from shared.refusal import Invalid
 from shared.security.auth import Identity
-from shared.security.tokens import NotSignedIn
-from shared.web import allow, current_or_none, idempotency, problems
+from shared.web import allow, current_or_none
 from shared.web.caller import client_network
-from shared.web.origin import is_navigation, is_own
-from shared.web.staff_limits import get_purpose, is_unrecorded_action
-
-# The fields of the reset's code step. A long-unused account also needs ``id_ending``, the last
-# characters of its ID number.
-_CODE_FIELDS = ("phone", "code", "id_ending")
-_CLOCK_SKEW = timedelta(seconds=30)  # or a service whose clock is ahead would redirect in a loop
 
 
 class NotThisPair(Invalid):
@@ -225,168 +197,3 @@ def _render_page(template: str, title: str, form: Form, next_url: str, **more: o
     onward = None if next_url == "/" else quote_local_url(next_url)
     values: dict[str, Any] = {"next": onward, **more}
     return show(template, title=title, form=form, status=form.status, **values)
-
-
-def renewal_pages(context: Context) -> Pages:
-    """Build the blueprint for /session/renew, /sign-out and /session/end."""
-    routes = Pages("renewal", __name__)
-
-    @routes.route("/session/renew", methods=["GET", "POST"])
-    @allow("public", secret=True)
-    def renew() -> Response:
-        """Refresh the tokens and redirect to ``next`` with 307, which preserves a form post."""
-        next_url = safe_local_url(request.args.get("next"))
-        caller = current_or_none()
-        purpose = get_purpose(next_url)
-        # A token that is still valid is also renewed to restart the staff idle limit.
-        only_records_action = caller and is_unrecorded_action(
-            caller, next_url, context.settings.baseline, context.clock() + _CLOCK_SKEW
-        )
-        if caller and not (only_records_action or is_newly_confirmed(caller, context.store)):
-            return make_response(redirect(next_url, 307))  # another tab has just renewed it
-        try:
-            tokens = _refresh_tokens(get(RENEWAL) or "", purpose, context)
-        except NotSignedIn as refusal:
-            return _refuse_renewal(refusal, next_url, purpose)
-        is_page_view = request.method == "GET" and is_navigation()
-        if is_page_view and not only_records_action:
-            next_url = consent.with_consent_prompt(next_url, tokens.volunteer_id, context)
-        return cookies.set_tokens(make_response(redirect(next_url, 307)), tokens, context.settings)
-
-    @routes.route("/sign-out", methods=["GET", "POST"])
-    @allow("public", secret=True)
-    def confirm_sign_out() -> Response:
-        """Confirm sign-out, then redirect to the path that receives the refresh cookie."""
-        if request.method == "POST":
-            return make_response(redirect("/session/end", 307))
-        return show("accounts/sign_out.html", title=t("退出登录", "Sign out"))
-
-    @routes.post("/session/end")
-    @allow("public", secret=True)
-    def end_session() -> Response:
-        """End the session and clear its cookies."""
-        if token := get(RENEWAL):
-            sign_out(token, context=context)
-        return cookies.clear_session(done("/sign-in", "您已退出登录。", "You are signed out."))
-
-    return routes
-
-
-def _refuse_renewal(refusal: NotSignedIn, next_url: str, purpose: Purpose) -> Response:
-    """Clear the cookies and redirect, usually to the sign-in page.
-
-    A background poll that passed the idle limit only gets an error. It leaves the cookies, because
-    a check-in screen in another tab may still use the session.
-    """
-    sign_in_url = f"/sign-in?next={quote_local_url(_return_url(next_url))}"
-    if not isinstance(refusal, SessionIdle):
-        response = make_response(redirect(sign_in_url, 303))
-    elif purpose == "poll":
-        return problems.on_refusal(refusal)
-    elif next_url.startswith(("/kiosk", "/sign-in")):  # these need no session
-        response = make_response(redirect(next_url, 303))
-    else:
-        response = done(sign_in_url, refusal.zh, refusal.en, is_refusal=True)
-    return cookies.clear_session(response, has_expired=True)
-
-
-def _refresh_tokens(token: str, purpose: Purpose, context: Context) -> SessionTokens:
-    """Refresh idempotently, so that concurrent tabs get the same tokens. Raises NotSignedIn."""
-    if not token:
-        raise NotSignedIn
-    g.identity = None  # the command id must not depend on whether a tab's token is still valid
-    key = "renewal " + hashlib.sha256(token.encode()).hexdigest()
-    tokens: SessionTokens = idempotency.run_with_command_id(
-        key, lambda: refresh_session(token, context=context, purpose=purpose)
-    )
-    return tokens
-
-
-def _return_url(next_url: str) -> str:
-    """Return the URL to open after sign-in: for a form post, the page containing the form."""
-    referrer = request.headers.get("Referer", "")
-    if request.method == "POST" and is_own(referrer):
-        return safe_local_url(urlsplit(referrer).path)
-    return next_url
-
-
-class OwnCodePage(OwnCodeInput):
-    """The reset form: code, new password and password confirmation."""
-
-    password_again = Secret(required=True)
-
-
-def password_reset_pages(context: Context) -> Pages:
-    """Build the blueprint for requesting a code and resetting the password."""
-    routes = Pages("forgotten", __name__)
-
-    @routes.route("/sign-in/forgotten", methods=["GET", "POST"])
-    @allow("public", secret=True)
-    def request_code() -> Response:
-        """Request a reset code. The response does not reveal whether the account exists."""
-        caller = current_or_none()
-        form = Form({"phone": caller.number} if caller else None)
-
-        def send() -> None:
-            phone = form.load(AskForCodeInput())["phone"]
-            request_reset_code(phone, address=client_network(), context=context)
-
-        if form.sent and form.attempt(send):
-            return _render_reset_page("accounts/forgotten_code.html", form, context)
-        return _render_reset_page("accounts/forgotten.html", form, context)
-
-    @routes.route("/sign-in/forgotten/code", methods=["GET", "POST"])
-    @allow("public", secret=True)
-    def set_new_password() -> Response:
-        """Check the code, then set the password and sign in unless two-step verification is on."""
-        form = Form()
-        if "new_password" not in request.form:
-            is_correct = form.sent and form.attempt(lambda: _check_reset_code(form, context))
-            step = "password" if is_correct else "code"
-            return _render_reset_page(f"accounts/forgotten_{step}.html", form, context)
-        if form.attempt(lambda: _reset_password(form, context)):
-            if form.result is None:
-                return done(
-                    "/sign-in",
-                    "密码已设置，请登录。",
-                    "Your password has been set. You can now sign in.",
-                )
-            return redirect_after_sign_in("/", form.result, context)
-        step = "code" if form.errors.keys() & _CODE_FIELDS else "password"
-        return _render_reset_page(f"accounts/forgotten_{step}.html", form, context)
-
-    return routes
-
-
-def _check_reset_code(form: Form, context: Context) -> None:
-    fields = form.load(OwnCodeInput(only=_CODE_FIELDS))
-    check_reset_code(fields.pop("phone"), **fields, address=client_network(), context=context)
-
-
-def _reset_password(form: Form, context: Context) -> SessionTokens | None:
-    """Reset the password and return session tokens, or None if a one-time code is required."""
-    fields = form.load(OwnCodePage())
-    check_password_confirmation(fields, "new_password")
-    phone = fields["phone"]
-    code = fields["code"]
-    new = fields["new_password"]
-    ending = fields.get("id_ending", "")
-    number = recover_password(
-        phone, code, new, id_ending=ending, address=client_network(), context=context
-    )
-    try:
-        return sign_in_with_password(number, new, context)
-    except OneTimeCodeNeeded:
-        return None
-
-
-def _render_reset_page(template: str, form: Form, context: Context) -> Response:
-    if current_or_none():
-        title = t("设置密码", "Set a password")
-        back = ("/me", t("我的资料", "My profile"))
-    else:
-        title = t("忘记密码", "Reset your password")
-        # The parameter prevents an automatic sign-in through WeChat.
-        back = ("/sign-in?wechat=no", t("登录", "Sign in"))
-    login = sms.format_login(form.value("phone"), context)
-    return show(template, title=title, back=back, form=form, login=login, status=form.status)

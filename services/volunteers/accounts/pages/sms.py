@@ -4,8 +4,8 @@ from flask import Response, make_response, redirect, request
 
 from services.volunteers.accounts.domain import RESEND_SECONDS
 from services.volunteers.accounts.operations.limited_sessions import Client, ProfileChoice
-from services.volunteers.accounts.operations.sessions import SessionTokens
 from services.volunteers.accounts.operations.sms_sign_in import request_sms_code, sign_in_with_sms
+from services.volunteers.accounts.operations.tokens import SessionTokens
 from services.volunteers.accounts.pages.arrival import registration_url
 from services.volunteers.accounts.pages.choose import go_on
 from services.volunteers.accounts.schemas import SmsCodeInput, SmsCodeRequestInput

@@ -10,7 +10,8 @@ from itertools import product
 from flask import Response, abort, make_response, redirect, request
 
 from services.volunteers.accounts.operations.second_factors import OneTimeCodeNeeded
-from services.volunteers.accounts.operations.sessions import SessionTokens, sign_out
+from services.volunteers.accounts.operations.sessions import sign_out
+from services.volunteers.accounts.operations.tokens import SessionTokens
 from services.volunteers.accounts.pages.cookies import (
     RENEWAL_PATH,
     clear_session,

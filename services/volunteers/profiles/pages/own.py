@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from flask import Response, request
 
 from services.volunteers.accounts.operations.phone_proofs import should_prove_phone
-from services.volunteers.accounts.operations.sessions import is_newly_confirmed
+from services.volunteers.accounts.operations.tokens import is_newly_confirmed
 from services.volunteers.accounts.pages import cookies
 from services.volunteers.accounts.pages.phone import with_phone_proof
 from services.volunteers.accounts.schemas import Phone

@@ -8,7 +8,7 @@ from ipaddress import ip_network
 import pytest
 
 from deploy.health.probes import PROBES, Installation
-from services.volunteers.accounts.operations import sessions
+from services.volunteers.accounts.operations import password_sign_in
 from services.volunteers.accounts.operations.staff_sessions import replicate_powers
 from shared.baseline import Baseline
 from shared.security.tokens import NotSignedIn
@@ -132,8 +132,8 @@ def test_a_later_place_at_a_desk_needs_the_factor(service, kind):
 def test_a_session_from_before_the_setting_opens_no_powers(service):
     before = replace(service.context, settings=replace(service.settings, baseline=None))
     phone = phone_of(service, "coordinator")
-    old = sessions.sign_in(
-        sessions.SignInRequest(phone=phone, password=PASSWORD, address="a"), context=before
+    old = password_sign_in.sign_in(
+        password_sign_in.SignInRequest(phone=phone, password=PASSWORD, address="a"), context=before
     )
     tokens = {"access_token": old.access_token, "refresh_token": old.refresh_token}
     assert outcome(service, tokens) == "not-signed-in"
