@@ -115,7 +115,10 @@ MOVED: dict[str, tuple[str, ...]] = {
     "services.volunteers.operations.people.register_volunteer": (
         "services.volunteers.registration.operations.register",
     ),
-    "services.volunteers.store.people": ("services.volunteers.people.store.people",),
+    "services.volunteers.store.people": (
+        "services.volunteers.people.store.people",
+        "services.volunteers.people.store.indexes",
+    ),
     "services.volunteers.store.phones": (
         "services.volunteers.records.store.phones",
         "shared.parsing.phones",

@@ -26,7 +26,7 @@ from services.volunteers.directory.operations import search_directory
 from services.volunteers.directory.schemas import DirectoryArgs
 from services.volunteers.directory.views import build_search
 from services.volunteers.people.domain.attributes import encode_days, sum_credits
-from services.volunteers.people.store.people import INDEXES
+from services.volunteers.people.store.indexes import INDEXES
 from services.volunteers.profiles.api import VolunteersAnswer
 from services.volunteers.records.store.spelling import name_search_fields
 from services.volunteers.settings import VolunteerSettings

@@ -25,14 +25,13 @@ from services.volunteers.people.domain.attributes import (
     list_qualifications,
     stated_expiry,
 )
-from services.volunteers.people.domain.search import MAX_EXPORT_ROWS, TooManyResults
+from services.volunteers.people.domain.search import MAX_EXPORT_ROWS, Search, TooManyResults
 from services.volunteers.people.domain.volunteers import (
     STATUS_LABELS,
     is_unclaimed,
     lacks_needed_details,
 )
 from services.volunteers.people.operations import log_list_access
-from services.volunteers.people.store.search import Search
 from services.volunteers.records.domain.types import Volunteer
 from shared.context import request_id
 from shared.contracts.activities_courses import CoursePassed

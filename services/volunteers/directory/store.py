@@ -9,10 +9,10 @@ from pymongo import IndexModel
 from pymongo.client_session import ClientSession
 
 from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX
-from services.volunteers.people.domain.search import SkipReason
+from services.volunteers.people.domain.search import Search, SkipReason
 from services.volunteers.people.store import people
 from services.volunteers.people.store.date_ranges import prepare_search
-from services.volunteers.people.store.search import UNLISTED, Search
+from services.volunteers.people.store.indexes import UNLISTED
 from services.volunteers.records.domain.types import Volunteer
 from shared.people.shared_text import batch_possible_names
 from shared.storage.mongo import Db

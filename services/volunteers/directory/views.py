@@ -8,8 +8,13 @@ from typing import Any
 from services.volunteers.context import Context
 from services.volunteers.organisations.domain.tree import final_successor
 from services.volunteers.people.domain.known import KNOWN_PEOPLE
-from services.volunteers.people.domain.search import RangeReversed, resolve_period
-from services.volunteers.people.store.search import FreeFilter, QualificationFilter, Search
+from services.volunteers.people.domain.search import (
+    FreeFilter,
+    QualificationFilter,
+    RangeReversed,
+    Search,
+    resolve_period,
+)
 from services.volunteers.people.views import list_with_closed_powers
 from services.volunteers.records.domain.formats import is_volunteer_number
 from services.volunteers.records.domain.types import Volunteer

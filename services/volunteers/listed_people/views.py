@@ -5,7 +5,7 @@ from typing import Literal, NamedTuple
 
 from services.volunteers.context import Context
 from services.volunteers.listed_people.domain import MAX_PEOPLE
-from services.volunteers.people.store.search import Search
+from services.volunteers.people.domain.search import Search
 from shared.parsing.phones import mask_phone
 from shared.security.auth import Identity
 

@@ -15,8 +15,8 @@ from services.volunteers.people.domain.attributes import Qualification, list_qua
 from services.volunteers.people.domain.documents import AgeLimits, must_be_accompanied
 from services.volunteers.people.domain.numbers import get_shown_number
 from services.volunteers.people.domain.roles import history
+from services.volunteers.people.domain.search import Search
 from services.volunteers.people.domain.volunteers import get_profile_fields, list_missing_details
-from services.volunteers.people.store.search import Search
 from services.volunteers.records.domain.types import (
     Consent,
     Guardian,

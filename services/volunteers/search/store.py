@@ -1,7 +1,7 @@
 """Find the first few people, teams and organisations for the office's search box.
 
-People match as in the directory (people/store/search.py): by name, phone or number, by those of a
-duplicate that was merged into them, or by a skill or qualification.
+People match as in the directory (people/store/conditions.py): by name, phone or number, by those of
+a duplicate that was merged into them, or by a skill or qualification.
 """
 
 from collections.abc import Sequence
@@ -11,18 +11,16 @@ from typing import cast
 from pymongo.collection import Collection
 
 from services.volunteers.organisations.store.queries import within
-from services.volunteers.people.store.search import (
-    BY_NAME,
-    ROW_FIELDS,
-    SCOPED_INDEXES,
-    Search,
+from services.volunteers.people.domain.search import Search
+from services.volunteers.people.store.conditions import (
     abilities_named,
-    find_page,
     listed,
     name_condition,
     phone_condition,
     survivor_ids,
 )
+from services.volunteers.people.store.indexes import BY_NAME, SCOPED_INDEXES
+from services.volunteers.people.store.search import ROW_FIELDS, find_page
 from services.volunteers.records.domain.types import Volunteer
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document

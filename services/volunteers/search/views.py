@@ -6,8 +6,8 @@ from datetime import date
 from services.volunteers.context import Context
 from services.volunteers.directory.views import parse_search_term
 from services.volunteers.organisations.views import get_by_ids
+from services.volunteers.people.domain.search import Search
 from services.volunteers.people.domain.volunteers import STATUS_LABELS
-from services.volunteers.people.store.search import Search
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.search.store import find_organisations, find_people, find_teams
 from shared.office.search import Group, Hit, Query, hit

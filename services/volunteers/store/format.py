@@ -18,6 +18,7 @@ from services.volunteers.directory import store as directory_store
 from services.volunteers.earlier_hours import store as earlier_hours_store
 from services.volunteers.organisations.store import tree
 from services.volunteers.people.store import accesses, busy_days, people, powers, service_records
+from services.volunteers.people.store.indexes import INDEXES as PEOPLE_INDEXES
 from services.volunteers.privacy import store as privacy_store
 from services.volunteers.site import store as site_store
 from services.volunteers.staff_invitations import store as invitations_store
@@ -70,8 +71,9 @@ STEPS: tuple[Migration, ...] = (
 
 def build_format(accesses_days: int) -> Format:
     """Build the schema with the given access log retention period."""
-    collections = (people, tree, teams_store, site_store, sessions, sign_ins, throttles, codes)
+    collections = (tree, teams_store, site_store, sessions, sign_ins, throttles, codes)
     indexes = {module.COLLECTION: module.INDEXES for module in collections}
+    indexes[people.COLLECTION] = PEOPLE_INDEXES
     indexes[claims_store.COLLECTION] = claims_store.INDEXES
     indexes[privacy_store.COLLECTION] = privacy_store.INDEXES
     indexes |= {module.COLLECTION: module.INDEXES for module in (pending, wechat_links)}

@@ -13,7 +13,8 @@ from typing import cast
 from pymongo import UpdateOne
 
 from services.volunteers.people.domain.inheritance import OPT_OUT, get_holdings
-from services.volunteers.people.domain.volunteers import event_payload, is_unclaimed, past_payload
+from services.volunteers.people.domain.payloads import event_payload, past_payload
+from services.volunteers.people.domain.volunteers import is_unclaimed
 from services.volunteers.people.store.former_identities import UNHASHED
 from services.volunteers.people.store.people import COLLECTION
 from services.volunteers.records.domain.types import FormerHome, Inherited, InheritedFrom, Volunteer

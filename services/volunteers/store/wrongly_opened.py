@@ -20,10 +20,10 @@ from services.volunteers.claims.store import Claims
 from services.volunteers.people.domain import evidence, opening
 from services.volunteers.people.domain.volunteers import is_from_staff
 from services.volunteers.people.store.accesses import AccessLog
+from services.volunteers.people.store.indexes import PROVISIONAL
 from services.volunteers.people.store.opening import ListedRecords
 from services.volunteers.people.store.people import COLLECTION, People
 from services.volunteers.people.store.powers import Powers
-from services.volunteers.people.store.search import PROVISIONAL
 from services.volunteers.privacy.store import DataRequests
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.store.inventory import INVENTORY

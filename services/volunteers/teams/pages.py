@@ -12,9 +12,9 @@ from services.volunteers.context import Context
 from services.volunteers.organisations import views as organisations_views
 from services.volunteers.organisations.pages import picker
 from services.volunteers.people import views as people_views
+from services.volunteers.people.domain.search import Search
 from services.volunteers.people.operations import log_list_access
 from services.volunteers.people.pages.lookup import find_volunteer_id
-from services.volunteers.people.store.search import Search
 from services.volunteers.people.views import VolunteerSummary
 from services.volunteers.records.domain.types import Team, TeamChanges, Volunteer
 from services.volunteers.records.pages.queries import parse_query

@@ -13,7 +13,7 @@ from services.volunteers.earlier_hours.views import list_imports
 from services.volunteers.listed_people.views import build_search
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.roles import can_manage, is_second_factor_overdue
-from services.volunteers.people.store.search import Search
+from services.volunteers.people.domain.search import Search
 from services.volunteers.people.views import list_with_closed_powers
 from services.volunteers.powers.views import list_desk_factor_tasks, list_regrant_tasks
 from services.volunteers.records.domain.types import Volunteer

@@ -13,9 +13,8 @@ from werkzeug.datastructures import MultiDict
 from services.volunteers.context import Context
 from services.volunteers.directory.schemas import PAGING, DirectoryArgs
 from services.volunteers.directory.views import build_search, parse_search_term
-from services.volunteers.people.domain.search import EXPIRING_DAYS
+from services.volunteers.people.domain.search import EXPIRING_DAYS, Search
 from services.volunteers.people.pages import labels
-from services.volunteers.people.store.search import Search
 from services.volunteers.records.pages import labels as labels_pages
 from services.volunteers.records.pages.queries import AddressUnreadable
 from services.volunteers.store import Store

@@ -1,6 +1,8 @@
-"""Periods, limits and errors of the volunteer directory."""
+"""Filters, periods, limits and errors of the volunteer directory."""
 
-from datetime import date, timedelta
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
 from typing import Literal, NamedTuple
 
 from services.volunteers.records.domain.types import Volunteer
@@ -80,3 +82,58 @@ def message_skip_reason(person: Volunteer, today: date) -> SkipReason | None:
     if received and received["day"] == today.isoformat() and received["count"] >= MESSAGES_PER_DAY:
         return "limit_reached"
     return None
+
+
+@dataclass(frozen=True, slots=True)
+class QualificationFilter:
+    name: str | None  # None matches any
+    validity: str  # "valid", "expiring" (within EXPIRING_DAYS) or "expired"
+    today: date
+
+
+@dataclass(frozen=True, slots=True)
+class FreeFilter:
+    """Matches those who are not busy, and who stated either this time or no availability at all."""
+
+    slot: str  # a weekly slot, or a weekday for any of its slots
+    busy_ids: Sequence[str]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Search:
+    """Volunteer search filters. ``paths`` are the subtrees that the caller may see."""
+
+    paths: Sequence[str]
+    organisation_path: str | None = None
+    q: str | None = None  # part of a name, its pinyin or its initials
+    phone_tail: str | None = None
+    number: str | None = None
+    status: str | None = None
+    team_id: str | None = None
+    unverified: bool = False  # has a placeholder instead of an ID document
+    incomplete: bool = False  # also was entered or imported by name only
+    unconfirmed_entry: bool = False  # with ``incomplete``: entered on site by an organiser
+    age_unknown: bool = False  # no birth date, guardian or statement of adulthood
+    provisional: bool = False
+    # The people whose permissions are on hold until staff confirm them, as after a password reset.
+    closed_power_ids: Sequence[str] = ()  # ``provisional`` matches these volunteers too
+    sort: str = "name"
+    cursor: str | None = None
+    limit: int = 50
+    volunteer_ids: Sequence[str] = ()
+    skills: Sequence[str] = ()  # each must be part of a skill
+    abilities_on: date | None = None
+    """With a day, ``skills`` also match the qualifications valid then, and ``q`` matches both."""
+    ability_names: Sequence[str] = ()
+    """Stored names in the example data whose English translation matches ``q``."""
+    qualification: QualificationFilter | None = None
+    available: str | None = None  # a weekly slot, or a weekday for any of its slots
+    free: FreeFilter | None = None
+    born_after: date | None = None
+    born_until: date | None = None
+    period: Period | None = None  # applies to the minutes and to sorting by hours
+    min_minutes: int = 0
+    max_minutes: int | None = None
+    last_service_from: str | None = None
+    last_service_before: str | None = None
+    inactive_since: datetime | None = None  # local midnight

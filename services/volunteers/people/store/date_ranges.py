@@ -19,9 +19,10 @@ from itertools import chain, islice
 from pymongo.collection import Collection
 
 from services.volunteers.people.domain.attributes import lower_bound, period_key, range_total
-from services.volunteers.people.domain.search import Period
+from services.volunteers.people.domain.search import Period, Search
 from services.volunteers.people.store import search
-from services.volunteers.people.store.search import Search
+from services.volunteers.people.store.conditions import build_query, listed
+from services.volunteers.people.store.indexes import UNLISTED
 from shared.storage import paging
 from shared.storage.mongo import Document
 
@@ -72,18 +73,18 @@ class DateRangeSearch:
 
     @cached_property
     def _other_query(self) -> Document:
-        return search.build_query(self._people, self._other_filters)
+        return build_query(self._people, self._other_filters)
 
     @cached_property
     def _unlisted(self) -> set[str]:
         """The ids of the merged and deleted profiles, which results leave out."""
-        query = search.UNLISTED | {"$nor": [search.listed(self._filters)]}
+        query = UNLISTED | {"$nor": [listed(self._filters)]}
         return {row["_id"] for row in self._people.find(query, ["_id"], hint="unlisted")}
 
     @cached_property
     def _minutes(self) -> dict[str, int]:
         """The minutes of everyone who served in the range and matches the other filters."""
-        query = search.build_query(self._people, self._other_filters, by_path=True)
+        query = build_query(self._people, self._other_filters, by_path=True)
         # ``service.last`` is the latest date of service. The index holds it with the days, status
         # and path, so it is forced only if no other field is filtered.
         hint = None if search.fields_beyond_scope(query) else "service_days"

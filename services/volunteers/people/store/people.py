@@ -1,22 +1,15 @@
 """The ``people`` collection: one document per volunteer, each with an embedded outbox.
 
-records/domain/types.py describes the fields. Some methods deal with merged duplicates:
-
-- The *holder* is the profile that a merge kept. The duplicate's ``merged_into`` names it.
-- The two may swap volunteer numbers while they are merged (``number_exchange``). If an imported
-  record numbered L is merged into an account numbered A, the account then *bears* L, although its
-  *own* number is A. See people/domain/numbers.py.
-
-A ``path`` lists organisation ids from the root, as "/id/id/". ``grants`` are a person's roles. ID
-numbers are encrypted, and are found by *blind indexes*: keyed hashes, stored in
-``identity.indexes`` as one "version:digest" for each active key.
+records/domain/types.py describes the fields, and indexes.py holds the indexes. Two merged profiles
+may swap their volunteer numbers; see people/domain/numbers.py.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from datetime import date, datetime
 from typing import cast
 
-from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
+from pymongo import DESCENDING, UpdateOne
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 from pymongo.errors import DuplicateKeyError
@@ -28,19 +21,21 @@ from services.volunteers.organisations.store.queries import (
     starts_with,
     with_event,
 )
-from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.erasure import check_change_allowed
 from services.volunteers.people.domain.inheritance import adopt_edited
+from services.volunteers.people.domain.payloads import event_payload
 from services.volunteers.people.domain.roles import RoleNotYours
+from services.volunteers.people.domain.search import (
+    Search,
+)
 from services.volunteers.people.domain.volunteers import (
     AlreadyRegistered,
-    event_payload,
     home_changes,
     status_reason,
 )
 from services.volunteers.people.store import search
+from services.volunteers.people.store.conditions import build_query, listed
 from services.volunteers.people.store.date_ranges import prepare_search
-from services.volunteers.people.store.search import MemberTotals, Search
 from services.volunteers.records.domain.types import (
     EncryptedIdentity,
     SearchFields,
@@ -57,52 +52,18 @@ from shared.replicas.volunteers import number_variants
 from shared.storage import paging
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
+from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import push_command_id
 from shared.storage.scans import scan
 from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "people"
-INDEXES = [
-    IndexModel([("identity.indexes", ASCENDING)], name="one_document_one_person", unique=True),
-    IndexModel([("former_identities", ASCENDING)], name="former_identities", sparse=True),
-    IndexModel([("number", ASCENDING)], name="number", unique=True),
-    IndexModel([("phone", ASCENDING)], name="phone"),
-    IndexModel([("guardian_links.guardian_id", ASCENDING)], name="guardians", sparse=True),
-    IndexModel([("claimant_ids", ASCENDING)], name="pairs", sparse=True),
-    IndexModel([("ancestors", ASCENDING), ("sort_name", ASCENDING), ("_id", ASCENDING)]),
-    IndexModel(
-        [("ancestors", ASCENDING), ("created_at", DESCENDING), ("_id", DESCENDING)], name="newest"
-    ),
-    # Partial indexes for the counts on Today.
-    IndexModel(
-        [("status", ASCENDING), ("ancestors", ASCENDING)],
-        name="suspended",
-        partialFilterExpression={"status": "suspended"},
-    ),
-    IndexModel(
-        [("identity.kind", ASCENDING), ("status", ASCENDING), ("ancestors", ASCENDING)],
-        name="unverified",
-        partialFilterExpression={"identity.kind": UNVERIFIED},
-    ),
-    IndexModel([("organisation_path", ASCENDING)]),
-    IndexModel([("team_ids", ASCENDING)]),
-    IndexModel([("grants.organisation_path", ASCENDING)], name="grants", sparse=True),
-    IndexModel([("identity.key_version", ASCENDING)], name="key_version"),
-    IndexModel([("second_factor.key_version", ASCENDING)], sparse=True),
-    IndexModel([("second_factor_offered.key_version", ASCENDING)], sparse=True),
-    IndexModel([("provisional_by", ASCENDING)], partialFilterExpression=search.PROVISIONAL),
-    IndexModel([("unconfirmed.step", ASCENDING)], name="unconfirmed", sparse=True),
-    IndexModel([("invitation.token_hash", ASCENDING)], name="invitation", sparse=True),
-    IndexModel(
-        [("imported.key", ASCENDING)],
-        name="imported_once",
-        unique=True,
-        partialFilterExpression={"imported.key": {"$exists": True}},
-    ),
-    *search.INDEXES,
-    outbox_index(),
-]
+
+
+@dataclass(frozen=True, slots=True)
+class MemberTotals:
+    members: int
+    minutes: int  # all their service, with the team or not
 
 
 class UnknownVolunteer(NotFound):
@@ -199,7 +160,7 @@ class People:
     ) -> dict[str, MemberTotals]:
         """Count each team's members within ``paths``. Teams without any are left out."""
         scope = Search(paths=paths)
-        query = search.build_query(self._documents, scope) | search.listed(scope)
+        query = build_query(self._documents, scope) | listed(scope)
         stages: list[Document] = [
             {"$match": query | {"team_ids": {"$in": list(team_ids)}}},
             {"$unwind": "$team_ids"},

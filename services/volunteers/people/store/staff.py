@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, cast
 
 from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX
-from services.volunteers.people.domain.volunteers import past_payload
+from services.volunteers.people.domain.payloads import past_payload
 from services.volunteers.records.domain.types import Volunteer
 from shared.sole_decisions.staff import Staff
 from shared.storage.mongo import Document

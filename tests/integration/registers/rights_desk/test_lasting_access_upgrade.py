@@ -56,7 +56,7 @@ def test_earlier_moves_revocations_and_deletions_take_effect(federation, migrate
     pause(federation, accused)
     with monkeypatch.context() as earlier_release:
         earlier_release.setattr(
-            "services.volunteers.people.domain.volunteers.past_payload", lambda _: {}
+            "services.volunteers.people.domain.payloads.past_payload", lambda _: {}
         )
         federation.edit(mover, organisation_id=federation.county)
         federation.revoke(former, federation.county)

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.people.store.search import Search
+from services.volunteers.people.domain.search import Search
 from services.volunteers.people.views import search
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
