@@ -14,7 +14,7 @@ from services.volunteers.context import Context
 from services.volunteers.directory.operations import replicate_service
 from services.volunteers.people.operations import log_reads
 from services.volunteers.privacy.consumers import collect_replies
-from services.volunteers.registration.operations.register import register_entered
+from services.volunteers.registration.operations.walk_ins import register_entered
 from services.volunteers.reorganisation.operations import merge_organisation
 from services.volunteers.store.references import REFERENCES
 from shared.imports.undo.uses import use_check_handler

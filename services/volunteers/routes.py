@@ -51,7 +51,7 @@ from services.volunteers.powers import pages as powers_pages
 from services.volunteers.privacy import api as privacy_api
 from services.volunteers.privacy import pages as privacy_pages
 from services.volunteers.profiles import api as profiles_api
-from services.volunteers.profiles.pages import office, own
+from services.volunteers.profiles.pages import corrections, office, own
 from services.volunteers.registration import api as registration_api
 from services.volunteers.registration.pages import forms as registration_pages
 from services.volunteers.roles import api as roles_api
@@ -168,11 +168,11 @@ def page_blueprints(context: Context) -> list[Pages]:
         directory_pages.directory_pages(context),
         directory_pages.action_pages(context),
         own.availability_pages(context),
-        office.qualifications_pages(context),
+        corrections.qualifications_pages(context),
         office.person_pages(context),
-        office.person_change_pages(context),
+        corrections.person_change_pages(context),
         duplicates_pages.pages(context),
-        office.guardians_pages(context),
+        corrections.guardians_pages(context),
         listed_people_pages.pages(context),
         office_notes_pages.pages(context),
         identity_tickets_pages.pages(context),

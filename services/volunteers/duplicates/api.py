@@ -7,11 +7,8 @@ from marshmallow import Schema, fields, validate
 
 from services.volunteers.context import Context
 from services.volunteers.duplicates.domain import REASONS
-from services.volunteers.duplicates.operations import (
-    dismiss_duplicate,
-    merge_volunteers,
-    undo_merge,
-)
+from services.volunteers.duplicates.operations.merge import merge_volunteers
+from services.volunteers.duplicates.operations.separate import dismiss_duplicate, undo_merge
 from services.volunteers.duplicates.schemas import MergeInput, NotDuplicateInput, UnmergeInput
 from services.volunteers.duplicates.views import DuplicatePair, list_duplicates, listed_ids
 from services.volunteers.people.operations import log_list_access

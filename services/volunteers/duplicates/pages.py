@@ -11,13 +11,9 @@ from flask import Response, request
 
 from services.volunteers.context import Context
 from services.volunteers.duplicates.domain import SameProfile, has_document, opens_to_another_phone
-from services.volunteers.duplicates.operations import (
-    check_merge,
-    closes_powers,
-    dismiss_duplicate,
-    merge_volunteers,
-    undo_merge,
-)
+from services.volunteers.duplicates.operations.merge import check_merge, merge_volunteers
+from services.volunteers.duplicates.operations.restrictions import closes_powers
+from services.volunteers.duplicates.operations.separate import dismiss_duplicate, undo_merge
 from services.volunteers.duplicates.schemas import MergeInput, NotDuplicateInput, UnmergeInput
 from services.volunteers.duplicates.views import list_duplicates, listed_ids
 from services.volunteers.organisations import views as organisations_views

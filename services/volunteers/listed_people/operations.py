@@ -7,7 +7,7 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.listed_people import domain
 from services.volunteers.people.domain import documents, volunteers
-from services.volunteers.profiles.operations import change_details
+from services.volunteers.profiles.operations.change import change_details
 from services.volunteers.records.domain.types import Statement, Volunteer, VolunteerChanges
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry

@@ -21,7 +21,8 @@ from services.volunteers.people import views as people_views
 from services.volunteers.people.operations import change_status, view_volunteer
 from services.volunteers.people.views import Profile
 from services.volunteers.people.views import list_by_subject as list_accesses
-from services.volunteers.profiles.operations import change_details, link_guardian, unlink_guardian
+from services.volunteers.profiles.operations.change import change_details
+from services.volunteers.profiles.operations.guardians import link_guardian, unlink_guardian
 from services.volunteers.profiles.schemas import (
     AllFields,
     GuardianLinkInput,

@@ -11,7 +11,7 @@ from services.registers.settings import RegistersSettings
 from services.volunteers.earlier_hours.operations.crediting import import_hours
 from services.volunteers.import_export.operations.jobs import run_imports
 from services.volunteers.organisations.operations import new_node
-from services.volunteers.registration.operations.register import register_entered
+from services.volunteers.registration.operations.walk_ins import register_entered
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.ids import new_id
 from shared.messaging.batch import process_events

@@ -24,11 +24,8 @@ from bson import json_util
 
 from services.volunteers.records.domain import formats
 from services.volunteers.registration.operations.columns import COLUMNS
-from services.volunteers.registration.operations.register import (
-    Registration,
-    register_entered,
-    register_volunteer,
-)
+from services.volunteers.registration.operations.register import Registration, register_volunteer
+from services.volunteers.registration.operations.walk_ins import register_entered
 from services.volunteers.store import Store
 from services.volunteers.teams.operations import NewTeam, create_team
 from shared.imports.extraction import extract_table

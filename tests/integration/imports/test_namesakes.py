@@ -7,7 +7,7 @@ import pytest
 from webtest import Upload
 
 from services.volunteers.earlier_hours.operations.crediting import import_hours
-from services.volunteers.profiles.operations import change_details
+from services.volunteers.profiles.operations.change import change_details
 from shared.security.auth import Grant, Identity
 from shared.spreadsheets import write_csv
 from tests.integration.imports.conftest import VOLUNTEER_SETTINGS

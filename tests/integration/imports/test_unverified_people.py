@@ -9,7 +9,7 @@ job. ``FOREIGN`` is the other system's export, and ``MAPPING`` turns its columns
 from typing import Any
 
 from services.volunteers.people.views import serialise_profile
-from services.volunteers.profiles.operations import change_details
+from services.volunteers.profiles.operations.change import change_details
 from shared.security.auth import Grant, Identity
 from tests.integration.imports.conftest import ImportClient
 from tests.integration.imports.lists import TOWN, card, counts

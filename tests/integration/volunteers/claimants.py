@@ -5,11 +5,8 @@ from typing import Any
 
 from services.volunteers.claims.operations.pairs import open_checks
 from services.volunteers.people.domain.documents import placeholder_document
-from services.volunteers.registration.operations.register import (
-    Registration,
-    register_entered,
-    register_volunteer,
-)
+from services.volunteers.registration.operations.register import Registration, register_volunteer
+from services.volunteers.registration.operations.walk_ins import register_entered
 from shared.ids import new_id
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import registration_body

@@ -17,7 +17,8 @@ from services.volunteers.claims import domain
 from services.volunteers.claims.domain import Claim
 from services.volunteers.context import Context
 from services.volunteers.duplicates import domain as duplicates_domain
-from services.volunteers.duplicates import operations as merges
+from services.volunteers.duplicates.operations.merge import apply_merge, check_merge
+from services.volunteers.duplicates.operations.separate import record_distinct, separate
 from services.volunteers.people.domain import evidence, opening, roles
 from services.volunteers.people.domain.volunteers import AlreadyMerged, get_profile_fields
 from services.volunteers.records.domain.types import Volunteer, VolunteerChanges
@@ -50,7 +51,7 @@ def check_acceptance(
     if not domain.is_open(claim, record, account):
         raise domain.ClaimNotPending()
     if account:
-        merges.check_merge(record, account, actor, context, session, is_claim=True)
+        check_merge(record, account, actor, context, session, is_claim=True)
     elif record["status"] != "active":
         raise duplicates_domain.MergeInactive(number=record["number"])
     # Whoever checked the claimant in person must leave the decision to a colleague. ``waive``
@@ -95,7 +96,7 @@ def grant_claim(claim: Claim, by: str | None, context: Context, session: ClientS
         # A code alone must not claim a team leader's record. A coordinator may decide that.
         leads_team = by is None and bool(store.teams.led_by(record["_id"], session))
         duplicates_domain.check_merge(record, account, leads_team=leads_team)
-        merges.apply_merge(record, account, by, CLAIMED, context, session)
+        apply_merge(record, account, by, CLAIMED, context, session)
     else:
         before = _take_over(record, claim["entered"] or {}, by, context, session)
     store.reset_codes.invalidate(record["_id"], session)
@@ -183,7 +184,7 @@ def decline_claim(claim_id: str, *, actor: Identity, context: Context) -> Claim:
         if not domain.is_open(claim, record, account):
             raise domain.ClaimNotPending()
         if account:
-            merges.record_distinct(record, account, store, session)
+            record_distinct(record, account, store, session)
         decision = {"decided_by": actor.volunteer_id, "decided_at": context.clock()}
         store.claims.change(claim_id, {**decision, "status": "declined", "entered": None}, session)
         return store.claims.get(claim_id, session)
@@ -206,7 +207,7 @@ def undo_claim(claim_id: str, *, reason: str, actor: Identity, context: Context)
         if not domain.is_in_effect(claim, record):
             raise domain.ClaimNotAccepted()
         if account:
-            merges.separate(record, reason, actor, context, session)
+            separate(record, reason, actor, context, session)
         else:
             _take_back(record, claim, actor, context, session)
         changes = {"status": "undone", "before": None, "undo_reason": reason}

@@ -15,10 +15,11 @@ from services.volunteers.people.domain.documents import (
 from services.volunteers.people.domain.volunteers import has_age_on_record
 from services.volunteers.records.domain.stated_dates import check_stated
 from services.volunteers.records.domain.types import Organisation, Volunteer
+from services.volunteers.registration.operations.details import find_area_code
 from services.volunteers.registration.operations.listed import (
     ListedPerson,
 )
-from services.volunteers.registration.operations.register import build_person, find_area_code
+from services.volunteers.registration.operations.register import build_person
 from shared.ids import new_id
 from shared.imports.importer import ParsedRow
 from shared.imports.jobs import submitters

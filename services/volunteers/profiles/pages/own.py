@@ -20,7 +20,7 @@ from services.volunteers.people.operations import change_status, view_volunteer
 from services.volunteers.people.pages import labels
 from services.volunteers.people.pages.profile import profile_context
 from services.volunteers.people.views import Profile, has_closed_powers, serialise_profile
-from services.volunteers.profiles.operations import change_details
+from services.volunteers.profiles.operations.change import change_details
 from services.volunteers.profiles.schemas import OwnFields, StandingInput
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.records.pages import labels as labels_pages

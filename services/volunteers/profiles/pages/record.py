@@ -4,37 +4,37 @@
 """
 
 from dataclasses import dataclass
-from datetime import datetime
 from typing import NamedTuple
 
-from services.volunteers.account_invitations.domain import can_withdraw
 from services.volunteers.claims.views import ClaimSummary, list_for_profile
 from services.volunteers.context import Context
-from services.volunteers.duplicates.views import merge_history
 from services.volunteers.office_notes.operations import Notes, as_coordinator, read_notes
 from services.volunteers.people.domain import evidence
-from services.volunteers.people.domain.attributes import is_minor
 from services.volunteers.people.domain.documents import UNVERIFIED
-from services.volunteers.people.domain.roles import can_manage, needs_second_person
+from services.volunteers.people.domain.roles import needs_second_person
 from services.volunteers.people.domain.volunteers import (
     awaits_confirmation,
     has_age_on_record,
-    is_unclaimed,
     lacks_needed_details,
 )
 from services.volunteers.people.pages import labels
 from services.volunteers.people.pages.badges import Badge, qualification_badge, status_badge
 from services.volunteers.people.pages.profile import describe_birth_date, profile_context
 from services.volunteers.people.views import Profile, has_closed_powers, serialise_profile
+from services.volunteers.profiles.pages.history import (
+    HistoryEntry,
+    handled_by,
+    list_changes,
+    list_merges,
+)
+from services.volunteers.profiles.pages.offers import Offers, list_offers
 from services.volunteers.records.domain.types import Volunteer
 from shared.contracts.volunteer_fields import FIELDS
 from shared.fields import field_values
-from shared.language.stored_texts import localise
 from shared.pages import Bilingual, t
 from shared.pages.navigation import Link
 from shared.pages.words import when
 from shared.web import current
-from shared.web.problems import language
 
 _UNCONFIRMED_STEPS = {
     "reset": Bilingual("凭验证码重设了密码", "Password reset with a code"),
@@ -59,45 +59,11 @@ _TABS = {
     "account": Bilingual("账号与角色", "Account and roles"),
     "history": Bilingual("变更记录", "History"),
 }
-_MERGE_STEPS = {
-    "merged": Bilingual("并入", "Merged into"),
-    "absorbed": Bilingual("合并了重复档案", "Merged with duplicate"),
-    "undone": Bilingual("撤销合并", "Separated from"),
-}
 
 
 class Detail(NamedTuple):
     label: str
     value: str
-
-
-class HistoryEntry(NamedTuple):
-    at: datetime
-    symbol: str
-    title: str
-    notes: tuple[str | None, ...] = ()
-    href: str = ""
-
-
-class Offers(NamedTuple):
-    """The actions that the page offers. Their operations make the full checks."""
-
-    edit: bool
-    manage: bool  # hours, honours, merging, death and deletion
-    invite: bool
-    certify: bool  # issue a certificate
-    attest: bool  # edit qualifications
-    link_guardians: bool
-    assign_role: bool
-    audit: bool  # see whose data this person has accessed
-    issue_code: bool
-    invite_to_account: bool  # or withdraw such an invitation
-    reset_second_factor: bool
-    vouch: bool  # confirm in person that the account is in its owner's hands
-    refer_vouching: bool  # that is needed, but the reader may not manage the person's role
-    suspend: bool
-    reinstate: bool
-    leave: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,11 +106,11 @@ def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Contex
     keys = [key for key in _TABS if not (is_deleted and key == "account")]
     tab = tab if tab in keys else "overview"
     history = [
-        HistoryEntry(at, "person-lock", f"{step}{t('：', ': ')}{role}", (where, _handled_by(by)))
+        HistoryEntry(at, "person-lock", f"{step}{t('：', ': ')}{role}", (where, handled_by(by)))
         for step, role, where, by, at in names["role_steps"]
     ]
     if tab == "history" and not is_deleted:
-        history = _list_changes(person) + history + _list_merges(volunteer, context)
+        history = list_changes(person) + history + list_merges(volunteer, context)
     merges = volunteer.get("merge_history")
     return Record(
         href=href,
@@ -153,7 +119,7 @@ def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Contex
         tabs=[Link(f"{href}?tab={key}", str(_TABS[key]), key == tab) for key in keys],
         badges=_list_badges(volunteer, person, context),
         organisation_path=names["organisation"],
-        can=_list_offers(volunteer, person, reader_id, context),
+        can=list_offers(volunteer, person, reader_id, context),
         is_deleted=is_deleted,
         # ``closed`` is "deceased" or "erased", so this is also true for a deleted account.
         is_deceased=bool(volunteer.get("closed")),
@@ -193,15 +159,15 @@ def _list_unconfirmed(volunteer: Volunteer, context: Context) -> list[Detail]:
     details = []
     if issuer := volunteer.get("provisional_by"):
         label = t("经妇联干部设置了密码", "Password set with a coordinator's help")
-        details.append(Detail(label, _handled_by(names.get(issuer))))
+        details.append(Detail(label, handled_by(names.get(issuer))))
     for step in evidence.list_steps(volunteer):
         is_by_staff = step["step"] not in ("reset", "claim", "opened")
-        by = f" · {_handled_by(names.get(step['by'] or ''))}" if is_by_staff else ""
+        by = f" · {handled_by(names.get(step['by'] or ''))}" if is_by_staff else ""
         details.append(Detail(str(_UNCONFIRMED_STEPS[step["step"]]), when(step["at"]) + by))
     # Earlier releases recorded who entered the phone, but no step and no time.
     if evidence.get_editor(volunteer, "phone") and not evidence.has_step(volunteer, "phone"):
         editor = names.get(evidence.get_editor(volunteer, "phone") or "")
-        details.append(Detail(str(_UNCONFIRMED_STEPS["phone"]), _handled_by(editor)))
+        details.append(Detail(str(_UNCONFIRMED_STEPS["phone"]), handled_by(editor)))
     return details
 
 
@@ -209,10 +175,6 @@ def _list_claims(volunteer: Volunteer, tab: str, context: Context) -> list[Claim
     """Return the claims to decide, which every tab shows, and on History the accepted ones."""
     claims = list_for_profile(volunteer["_id"], current(), context.store)
     return [claim for claim in claims if claim["status"] == "pending" or tab == "history"]
-
-
-def _handled_by(name: str | None) -> str:
-    return t("经办：", "by ") + (name or t("系统", "the system"))
 
 
 def _list_badges(volunteer: Volunteer, person: Profile, context: Context) -> list[Badge]:
@@ -234,40 +196,6 @@ def _list_badges(volunteer: Volunteer, person: Profile, context: Context) -> lis
     if person["must_be_accompanied"]:
         badges.append(Badge(t("须有成年人陪同", "Must be accompanied"), "info"))
     return badges
-
-
-def _list_offers(volunteer: Volunteer, person: Profile, reader_id: str, context: Context) -> Offers:
-    """Decide which actions a volunteer's page offers to the member of staff who reads it."""
-    is_other = volunteer["_id"] != reader_id
-    is_editable = not person["merged_into"] and "erased_at" not in volunteer
-    manage = is_other and is_editable  # staff cannot manage their own record
-    is_active = person["status"] == "active"
-    has_left = person["status"] == "left"
-    manages_active = manage and is_active
-    is_unconfirmed = manages_active and evidence.needs_confirmation(volunteer)
-    # If the volunteer holds a role, only a reader who may manage that role controls the account.
-    controls_account = manage and (
-        not volunteer["grants"] or can_manage(context.store.people.get(reader_id), volunteer)
-    )
-    has_invitation_page = is_unclaimed(volunteer) or can_withdraw(volunteer)
-    return Offers(
-        edit=is_editable,
-        manage=manage,
-        invite=manages_active,
-        certify=is_editable and is_active,
-        attest=manage and not has_left,
-        link_guardians=is_minor(volunteer, context.today) or bool(volunteer.get("guardian_links")),
-        assign_role=manages_active,
-        audit=is_other and bool(person["role_history"]),
-        issue_code=controls_account and not has_left,
-        invite_to_account=manages_active and has_invitation_page,
-        reset_second_factor=controls_account and person["second_factor"],
-        vouch=is_unconfirmed and controls_account,
-        refer_vouching=is_unconfirmed and not controls_account,
-        suspend=controls_account and is_active,
-        reinstate=controls_account and not is_active and not volunteer.get("closed"),
-        leave=controls_account and not has_left,
-    )
 
 
 def _list_volunteering_details(person: Profile, teams: list[str]) -> list[Detail]:
@@ -315,36 +243,6 @@ def _list_statements(volunteer: Volunteer, context: Context) -> list[Detail]:
     given = {label: statement for label, statement in statements.items() if statement}
     names = context.store.people.names(row["by"] for row in given.values()) if given else {}
     return [
-        Detail(label, f"{when(row['at'])} · {_handled_by(names.get(row['by']))}")
+        Detail(label, f"{when(row['at'])} · {handled_by(names.get(row['by']))}")
         for label, row in given.items()
-    ]
-
-
-def _list_changes(person: Profile) -> list[HistoryEntry]:
-    entries = [HistoryEntry(person["created_at"], "person-plus", t("注册", "Registered"))]
-    for consent in person["consents"]:
-        version = consent["version"]
-        title = t(
-            f"同意个人信息处理说明第{version}版", f"Accepted the privacy notice, version {version}"
-        )
-        note = (
-            t("由妇联干部代为登记", "entered by a coordinator") if consent["entered_by"] else None
-        )
-        entries.append(HistoryEntry(consent["at"], "shield-check", title, (note,)))
-    for change in person["standings"]:
-        title = str(labels.STATUS_CHANGES[change["step"]])
-        entries.append(HistoryEntry(change["at"], "toggles", title, (change["reason"],)))
-    return entries
-
-
-def _list_merges(volunteer: Volunteer, context: Context) -> list[HistoryEntry]:
-    return [
-        HistoryEntry(
-            step["at"],
-            "intersect",
-            f"{_MERGE_STEPS[step['step']]} {step['other_number']}",
-            (_handled_by(step["by_name"]), localise(step["reason"], language())),
-            f"/office/people/{step['other_id']}",
-        )
-        for step in merge_history(volunteer, context.store)
     ]

@@ -9,11 +9,8 @@ from services.volunteers.organisations.store.tree import is_district
 from services.volunteers.people.domain import documents
 from services.volunteers.records.domain import formats
 from services.volunteers.records.domain.types import Guardian
-from services.volunteers.registration.operations.register import (
-    Registration,
-    complete_identity,
-    find_area_code,
-)
+from services.volunteers.registration.operations.details import complete_identity, find_area_code
+from services.volunteers.registration.operations.register import Registration
 from services.volunteers.store import Store
 from shared.json_types import JsonDict
 from shared.time.births import age_range

@@ -1,12 +1,8 @@
 """Validate and store registrations.
 
 Order 67, the regulation on volunteer service records, sets the required details and consent
-(articles 5 and 6). Birth date and sex default to those in the ID number, and the area of residence
-to the organisation's area.
-
-A person who is entered on site or imported from a list may have only a name (``by_name_only``) and
-a placeholder for the ID document. Staff add the rest later. Someone whom an organiser enters on
-site earns hours only once a coordinator confirms the entry.
+(articles 5 and 6). A person who is imported from a list may have only a name (``by_name_only``) and
+a placeholder for the ID document. Staff add the rest later.
 """
 
 import secrets
@@ -14,41 +10,30 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
-from zoneinfo import ZoneInfo
 
 from services.volunteers.accounts.store.passwords import personal_data
 from services.volunteers.context import Context
 from services.volunteers.organisations.domain.tree import (
-    AreaMissing,
-    final_successor,
     parse_residence_code,
-    split_path,
 )
 from services.volunteers.organisations.store.tree import is_district
 from services.volunteers.people.domain import documents, volunteers
 from services.volunteers.people.domain.documents import (
     UNVERIFIED,
-    AgeLimits,
-    build_external_key,
-    check_age,
-    placeholder_document,
 )
 from services.volunteers.people.store.people import NumberTaken, SameCommand
 from services.volunteers.records.domain import formats
-from services.volunteers.records.domain.formats import parse_date
 from services.volunteers.records.domain.types import AccountState, Guardian, Organisation, Volunteer
+from services.volunteers.registration.operations.details import (
+    check_personal_details,
+    parse_guardian,
+)
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
 from shared.contracts.volunteer_fields import FIELDS
 from shared.ids import command_id
-from shared.json_types import JsonDict
-from shared.parsing.identity_numbers import redact
 from shared.parsing.phones import parse_phone
-from shared.refusal import Invalid
 from shared.security.auth import Identity
-
-# A part of the stored placeholder document of people who are entered on site.
-_SOURCE = "on site"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -195,56 +180,11 @@ def _validate_identity(
     return document, born, guardian
 
 
-def check_personal_details(
-    document: documents.IdentityDocument,
-    born: str,
-    sex: str,
-    guardian: Guardian | None,
-    *,
-    may_be_incomplete: bool,
-    settings: VolunteerSettings,
-    at: datetime,
-) -> str:
-    """Cross-check the details, and return the birth date as it is stored.
-
-    Only an incomplete record may lack the sex or all or part of the birth date.
-    """
-    if may_be_incomplete:
-        born = born and formats.parse_birth_date(born)
-    elif not born:
-        raise BirthDateNeeded(field="birth_date")
-    elif not sex:
-        raise SexNeeded(field="sex")
-    else:
-        day = parse_date(born)
-        documents.check_matches_holder(document, day, sex)
-        born = day.isoformat()
-    if born:
-        ages = AgeLimits(settings.minimum_age, settings.accompanied_age, settings.guardian_age)
-        check_age(born, at.astimezone(ZoneInfo(settings.timezone)).date(), guardian, ages)
-    return born
-
-
 def _parse_residence(registration: Registration) -> str | None:
     """Return the residence code, which is optional when ``document`` is set."""
     if registration.document is not None and not registration.residence_code:
         return None
     return parse_residence_code(registration.residence_code or "", is_district)
-
-
-def parse_guardian(
-    details: Mapping[str, Any] | None, settings: VolunteerSettings, at: datetime
-) -> Guardian | None:
-    """Validate a guardian's details and record their consent time."""
-    if details is None:
-        return None
-    return {
-        "name": formats.parse_name(details["name"], field="guardian.name"),
-        "relation": details["relation"],
-        "phone": parse_phone(details["phone"], settings.phone_region, field="guardian.phone"),
-        "accompanies": bool(details.get("accompanies")),
-        "consented_at": at,
-    }
 
 
 def initial_fields(at: datetime, by: str | None) -> AccountState:
@@ -288,54 +228,6 @@ def _resolve_duplicate(person: Volunteer, holders: set[str], store: Store) -> Vo
     raise volunteers.AlreadyRegistered()
 
 
-class BirthDateNeeded(Invalid):
-    zh = "该证件号码不含出生日期，请填写。"
-    en = "Enter the date of birth. It is not part of this type of ID number."
-
-
-class SexNeeded(Invalid):
-    zh = "该证件号码不含性别信息，请选择。"
-    en = "Select the gender. It is not part of this type of ID number."
-
-
-def complete_identity(form_data: JsonDict) -> tuple[documents.IdentityDocument, JsonDict]:
-    """Return the ID document, and the form data with birth date and sex filled in.
-
-    Raises ID document errors, BirthDateNeeded, SexNeeded.
-    """
-    identity = form_data["identity"]
-    document = documents.parse_document(identity["kind"], identity["number"], identity["country"])
-    birth_date = form_data["birth_date"] or document.birth_date()
-    if birth_date is None:
-        raise BirthDateNeeded(field="birth_date")
-    sex = form_data["sex"] or document.sex()
-    if sex is None:
-        raise SexNeeded(field="sex")
-    return document, {**form_data, "birth_date": str(birth_date), "sex": sex}
-
-
-def complete_registration(form_data: JsonDict, *, store: Store) -> JsonDict:
-    """Return the form data with birth date, sex and area of residence filled in.
-
-    Raises the errors of complete_identity, and AreaMissing.
-    """
-    _, completed = complete_identity(form_data)
-    code = form_data["residence_code"] or find_area_code(form_data["organisation_id"], store)
-    if code is None:
-        raise AreaMissing(field="residence_code")
-    return {**completed, "residence_code": code}
-
-
-def find_area_code(organisation_id: str, store: Store) -> str | None:
-    """Return the area code of the organisation or of its nearest ancestor that has one."""
-    node = store.organisations.find(organisation_id)
-    if node is None:
-        return None
-    ids = split_path(node["path"])
-    codes = {ancestor["_id"]: ancestor["code"] for ancestor in store.organisations.find_many(ids)}
-    return next((code[:12] for key in reversed(ids) if (code := codes.get(key))), None)
-
-
 def enter_volunteer(registration: Registration, *, actor: Identity, context: Context) -> Volunteer:
     """Register a volunteer without a password. They can set one with a sign-in code.
 
@@ -346,61 +238,3 @@ def enter_volunteer(registration: Registration, *, actor: Identity, context: Con
     )
     actor.must_reach("coordinator", organisation["path"])
     return register_volunteer(registration, context=context, by=actor.volunteer_id)
-
-
-def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
-    """Create the volunteer from a person_entered or child_added event. Redeliveries are ignored.
-
-    A payload with ``stated_age`` is a child, and ``entered_by`` is then the guardian.
-    """
-    person_id = data["volunteer_id"]
-    at = context.clock()
-    data = {"sex": "", "birth_date": "", "phone": None, **data}  # child_added has none of them
-    if context.store.people.find(person_id):
-        return
-    host_id = data["organisation_id"]
-    organisation = final_successor(host_id, context.store.organisations.get)
-    document = placeholder_document(build_external_key(host_id, _SOURCE, person_id))
-    person: Volunteer = {
-        "_id": person_id,
-        "number": formats.new_number(secrets.randbelow),
-        "name": redact(data["name"]),  # an event of an earlier release may still be queued
-        "sex": data["sex"] or "",
-        "birth_date": data["birth_date"] or "",
-        "phone": data["phone"],
-        "identity": context.store.vault.seal(document, person_id),
-        "residence_code": None,
-        **volunteers.get_profile_fields({}),
-        "consents": [
-            {
-                "version": context.settings.consent_version,
-                "at": at,
-                "entered_by": data["entered_by"],
-            }
-        ],
-        "guardian": None,
-        "organisation_id": organisation["_id"],
-        "organisation_path": organisation["path"],
-        "email": None,
-        "wants_email": False,
-        "language": "zh",
-        **initial_fields(at, data["entered_by"]),
-        "by_name_only": True,
-    }
-    if "stated_age" in data:
-        by = data["entered_by"]
-        person["stated_age"] = data["stated_age"]
-        # ``is_own_word``: only the guardian says so, and no coordinator has checked it.
-        person["guardian_links"] = [
-            {"guardian_id": by, "confirmed_by": by, "confirmed_at": at, "is_own_word": True}
-        ]
-    coordinators = context.store.people.list_coordinators_over(organisation["path"])
-    if "stated_age" not in data and any(row["_id"] == data["entered_by"] for row in coordinators):
-        person["entry_confirmed"] = {"by": data["entered_by"], "at": at}
-    if not data["birth_date"] and "stated_age" not in data:
-        # By the event's contract, omitting the birth date states that the person is an adult.
-        person["adult"] = {"by": data["entered_by"], "at": at}
-    if organisation["_id"] != host_id:  # a merged organisation's activity goes on
-        # Revoking the merger then returns the person to the activity's organisation.
-        person["handover"] = {"from_id": host_id, "to_id": organisation["_id"]}
-    insert_volunteer(person, at, context.store)

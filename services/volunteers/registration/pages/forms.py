@@ -26,9 +26,9 @@ from services.volunteers.registration.operations.applicants import (
     build_own_registration,
     check_applicant,
 )
+from services.volunteers.registration.operations.details import complete_registration
 from services.volunteers.registration.operations.register import (
     Registration,
-    complete_registration,
     enter_volunteer,
     register_volunteer,
 )

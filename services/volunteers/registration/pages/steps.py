@@ -13,7 +13,7 @@ from marshmallow import Schema
 from services.volunteers.context import Context
 from services.volunteers.organisations.pages import picker
 from services.volunteers.registration.operations.applicants import check_applicant
-from services.volunteers.registration.operations.register import parse_guardian
+from services.volunteers.registration.operations.details import parse_guardian
 from shared.contracts.volunteer_fields import FIELDS
 from shared.pages import Form
 from shared.parsing.phones import parse_phone

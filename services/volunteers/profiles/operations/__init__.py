@@ -1,0 +1,1 @@
+"""Update or correct a profile, and link a child to a guardian."""
