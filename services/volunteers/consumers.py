@@ -11,7 +11,7 @@ from services.volunteers.accounts.operations.staff_sessions import replicate_pow
 from services.volunteers.api_keys.operations import log_key_uses
 from services.volunteers.claims.operations.pairs import open_checks
 from services.volunteers.context import Context
-from services.volunteers.directory.operations import replicate_service
+from services.volunteers.directory.operations.replicate import replicate_service
 from services.volunteers.people.operations import log_reads
 from services.volunteers.privacy.consumers import collect_replies
 from services.volunteers.registration.operations.walk_ins import register_entered

@@ -8,7 +8,7 @@ from services.volunteers.earlier_hours.operations.crediting import import_hours
 from services.volunteers.import_export.operations.jobs import run_imports
 from services.volunteers.import_undo.operations.people import bring_back_served
 from services.volunteers.people.operations import forget_past_states, renew_identity_keys
-from services.volunteers.privacy.operations import hash_deleted_accounts
+from services.volunteers.privacy.operations.deletion import hash_deleted_accounts
 from services.volunteers.reorganisation.operations import follow_moves
 from shared.background.jobs import Job
 from shared.time.clock import system_clock

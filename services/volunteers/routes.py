@@ -64,7 +64,9 @@ from services.volunteers.staff_invitations import api as invitations_api
 from services.volunteers.staff_invitations import pages as invitations_pages
 from services.volunteers.store import Store
 from services.volunteers.teams import api as teams_api
-from services.volunteers.teams import pages as teams_pages
+from services.volunteers.teams.pages.members import team_pages
+from services.volunteers.teams.pages.own import own_team_pages
+from services.volunteers.teams.pages.teams import team_list_pages
 from services.volunteers.today.views import list_tasks
 from shared.health.pages import pages as health_pages
 from shared.office import search_routes, sole_decision_pages, sole_decision_routes
@@ -179,9 +181,9 @@ def page_blueprints(context: Context) -> list[Pages]:
         account_invitations_pages.office_pages(context),
         account_invitations_pages.invitee_pages(context),
         powers_pages.pages(context),
-        teams_pages.team_list_pages(context),
-        teams_pages.team_pages(context),
-        teams_pages.own_team_pages(context),
+        team_list_pages(context),
+        team_pages(context),
+        own_team_pages(context),
         tree.pages(context),
         roles_pages.pages(context),
         roles_pages.sole_decision_pages(),

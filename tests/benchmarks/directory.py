@@ -22,7 +22,7 @@ from psutil import Process
 
 from deploy.local.embedded import temporary_mongo
 from services.volunteers.context import Context
-from services.volunteers.directory.operations import search_directory
+from services.volunteers.directory.operations.results import search_directory
 from services.volunteers.directory.schemas import DirectoryArgs
 from services.volunteers.directory.views import build_search
 from services.volunteers.people.domain.attributes import encode_days, sum_credits

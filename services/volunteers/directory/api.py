@@ -5,11 +5,8 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.volunteers.context import Context
-from services.volunteers.directory.operations import (
-    MessageDraft,
-    export_directory,
-    send_office_message,
-)
+from services.volunteers.directory.operations.messages import MessageDraft, send_office_message
+from services.volunteers.directory.operations.results import export_directory
 from services.volunteers.directory.schemas import (
     PAGING,
     DirectoryArgs,

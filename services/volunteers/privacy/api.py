@@ -5,14 +5,9 @@ from marshmallow import Schema, fields, validate
 
 from services.volunteers.context import Context
 from services.volunteers.people.operations import view_volunteer
-from services.volunteers.privacy.operations import (
-    delete_on_request,
-    delete_own_account,
-    own_sections,
-    record_death,
-    request_download,
-    undo_death,
-)
+from services.volunteers.privacy.operations.deaths import record_death, undo_death
+from services.volunteers.privacy.operations.deletion import delete_on_request, delete_own_account
+from services.volunteers.privacy.operations.downloads import own_sections, request_download
 from services.volunteers.privacy.schemas import DeathInput, ErasureInput, OwnErasureInput
 from services.volunteers.privacy.views import Progress, minutes_after_death, progress
 from services.volunteers.records.domain.types import Volunteer

@@ -5,7 +5,7 @@ from typing import cast
 
 from services.volunteers.context import Context
 from services.volunteers.people.domain.erasure import archive_document
-from services.volunteers.privacy.operations import erase_from_messages
+from services.volunteers.privacy.operations.deletion import erase_from_messages
 from services.volunteers.privacy.store import DataRequest, Reply
 from services.volunteers.store import OUTBOXES, Store
 from services.volunteers.store.inventory import INVENTORY

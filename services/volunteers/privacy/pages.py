@@ -9,14 +9,12 @@ from services.volunteers.accounts.pages import cookies
 from services.volunteers.context import Context
 from services.volunteers.people.operations import view_volunteer
 from services.volunteers.privacy import views as privacy_views
-from services.volunteers.privacy.operations import (
+from services.volunteers.privacy.operations.deaths import record_death, undo_death
+from services.volunteers.privacy.operations.deletion import delete_on_request, delete_own_account
+from services.volunteers.privacy.operations.downloads import (
     RETENTION,
-    delete_on_request,
-    delete_own_account,
     own_sections,
-    record_death,
     request_download,
-    undo_death,
 )
 from services.volunteers.privacy.schemas import RECEIVED, DeathInput, ErasureInput, OwnErasureInput
 from shared.contracts.catalogue import SERVICES

@@ -13,7 +13,7 @@ from services.volunteers.accounts.operations.passwords import (
 from services.volunteers.accounts.schemas import CodeInput, ConsentInput, PasswordInput
 from services.volunteers.accounts.views import Confirmation, describe_confirmation
 from services.volunteers.context import Context
-from services.volunteers.directory.operations import DirectoryRow, search_directory
+from services.volunteers.directory.operations.results import DirectoryRow, search_directory
 from services.volunteers.directory.schemas import DirectoryArgs
 from services.volunteers.directory.views import build_search
 from services.volunteers.duplicates.api import PersonFields, QualificationAnswer, VolunteerAnswer

@@ -12,14 +12,16 @@ from urllib.parse import urlencode
 from flask import Response, make_response, redirect, request
 
 from services.volunteers.context import Context
-from services.volunteers.directory.operations import (
-    DirectoryRow,
+from services.volunteers.directory.operations.messages import (
     MessageDraft,
-    export_directory,
     find_audience,
+    send_office_message,
+)
+from services.volunteers.directory.operations.results import (
+    DirectoryRow,
+    export_directory,
     list_all_results,
     search_directory,
-    send_office_message,
 )
 from services.volunteers.directory.pages.filters import (
     active_filters,

@@ -13,7 +13,7 @@ and ``card()`` makes an identity card number.
 import pytest
 
 from services.registers.store.format import STEPS as REGISTERS_STEPS
-from services.volunteers.privacy.operations import hash_deleted_accounts
+from services.volunteers.privacy.operations.deletion import hash_deleted_accounts
 from services.volunteers.store.format import STEPS as VOLUNTEERS_STEPS
 from shared.contracts.volunteer_fields import PAST_FIELDS
 from tests.integration.registers.families.pauses_helpers import can_visit, pause, report

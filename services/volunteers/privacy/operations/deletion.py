@@ -1,20 +1,13 @@
-"""Download one's data, delete an account and record a death.
-
-See articles 45 and 47 of the Personal Information Protection Law. A death stops all messages.
+"""Delete an account (Personal Information Protection Law, article 47).
 
 One transaction blanks the profile and publishes the erasure request, so a crash leaves the deletion
 either not begun or certain to finish.
 
-Each service answers a download or erasure request with an event. Its part of a download is
-encrypted with the request's public key; the private key stays in the stored ``DataRequest``.
-
-``require_owner`` accepts a password session, or one that an SMS code has just opened.
-``with_duplicates`` lists the person's own profile first, then those merged into it.
+Each service then erases its own records, and answers with an event.
 """
 
 import re
 from contextlib import suppress
-from datetime import timedelta
 
 from pymongo.client_session import ClientSession
 
@@ -22,89 +15,24 @@ from services.volunteers.accounts.operations.passwords import confirm_password
 from services.volunteers.accounts.operations.phone_owners import require_owner
 from services.volunteers.context import Context
 from services.volunteers.people.domain import documents, erasure, roles
-from services.volunteers.people.domain.erasure import AccountDeleted, read_archive
+from services.volunteers.people.domain.erasure import read_archive
 from services.volunteers.people.domain.known import KNOWN_PEOPLE
 from services.volunteers.people.domain.numbers import get_own_number
 from services.volunteers.people.operations import prepare_leaving
 from services.volunteers.people.store.former_identities import link_accounts
 from services.volunteers.privacy import store as privacy_store
-from services.volunteers.privacy.store import DataRequest, with_duplicates
-from services.volunteers.records.domain.types import StatusChange, Volunteer, VolunteerChanges
-from shared.contracts.catalogue import SERVICES
-from shared.contracts.volunteers_privacy import DownloadRequested, ErasureRequested
+from services.volunteers.privacy.store import DataRequest
+from services.volunteers.records.domain.types import Volunteer, VolunteerChanges
+from shared.contracts.volunteers_privacy import ErasureRequested
 from shared.ids import command_id
 from shared.people.shared_names import is_left_off
 from shared.people.shared_text import name_pattern
-from shared.privacy import download
-from shared.privacy.download import Section
 from shared.refusal import Invalid
 from shared.replicas.volunteers import number_variants
-from shared.security.auth import Identity, NotVouched
+from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
-from shared.storage.repeats import is_retry
 from shared.time.births import age_of
-from shared.time.clock import system_clock
 from shared.time.dates import ADULT_AGE
-
-RETENTION = timedelta(days=7)
-
-
-def request_download(*, actor: Identity, context: Context) -> DataRequest:
-    """Ask every service for the caller's data, replacing an earlier copy. Raises TooManyTries."""
-    require_owner(actor, context)
-    store = context.store
-    at = context.clock()
-    volunteer_id = actor.volunteer_id
-    request_id = command_id()
-    store.throttles.count("data download", volunteer_id, at=at)
-
-    def work(session: ClientSession) -> DataRequest:
-        person = store.people.get(volunteer_id, session)
-        if person.get("closed") == "erased":
-            raise AccountDeleted()
-        if is_retry(person) and (
-            stored := store.data_requests.find(volunteer_id, "download", session)
-        ):
-            return stored
-        records = with_duplicates(store.people, person, session)
-        request: DataRequest = {
-            "_id": request_id,
-            "kind": "download",
-            "record_ids": [record["_id"] for record in records],
-            "by": volunteer_id,
-            "at": at,
-            "private_key": download.new_private_key(),
-            # MongoDB deletes the request then. It goes by the machine's clock, not the context's.
-            "gone_at": system_clock() + RETENTION,
-            "replies": {},
-            "completed_at": None,
-        }
-        data = {
-            "request_id": request_id,
-            "volunteer_id": volunteer_id,
-            "record_ids": request["record_ids"],
-            "public_key": download.public_key_of(request["private_key"]),
-        }
-        event = outbox_entry(DownloadRequested, volunteer_id, data, at=at)
-        store.people.append_event(volunteer_id, event, session)
-        store.data_requests.add(request, session)
-        return request
-
-    return store.transaction(work)
-
-
-def own_sections(actor: Identity, context: Context) -> list[Section]:
-    """Return the caller's finished download. Raises NoDownload, NotVouched."""
-    require_owner(actor, context)
-    # Staff helped to set the password or phone, so the caller may not be the owner.
-    if actor.provisional:
-        raise NotVouched
-    request = context.store.data_requests.find(actor.volunteer_id, "download")
-    if not request or not request["completed_at"] or request["by"] != actor.volunteer_id:
-        raise erasure.NoDownload()
-    contents = (request["replies"][service]["content"] for service in SERVICES)
-    key = request["private_key"]
-    return [section for content in contents for section in download.decrypt(content, key)]
 
 
 def delete_own_account(
@@ -242,95 +170,6 @@ def erase_from_messages(request: DataRequest, has_served: bool, context: Context
 
 def _top_path(person: Volunteer) -> str:
     return f"/{person['organisation_path'].split('/')[1]}/"
-
-
-def record_death(
-    volunteer_id: str, died_on: str | None, *, actor: Identity, context: Context
-) -> Volunteer:
-    """Record a death, or correct its date. The volunteer's status becomes "left".
-
-    Raises OutOfScope, RanksAbove, OwnDeath, DeathDateImpossible, AccountDeleted.
-    """
-
-    def work(session: ClientSession) -> Volunteer:
-        person = _authorise(volunteer_id, actor, context, session)
-        if is_retry(person):
-            return person
-        erasure.check_death_date(person, died_on, context.today)
-        changes: VolunteerChanges = {"died_on": died_on}
-        if person.get("closed") != "deceased":
-            changes |= prepare_leaving(person, actor, context, session)
-            changes |= {
-                "closed": "deceased",
-                "before_death": {"status": person["status"], "team_ids": person["team_ids"]},
-                # Leaving clears the password. Keep it, so that ``undo_death`` restores the sign-in.
-                "password_hash": person["password_hash"],  # unusable until the record is undone
-                "sign_in_code": None,
-            }
-        return _save(
-            person, changes, "left" if "status" in changes else "details", actor, context, session
-        )
-
-    return context.store.transaction(work)
-
-
-def undo_death(volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
-    """Restore the earlier status and teams, but not roles. Raises OutOfScope, NoDeathRecorded."""
-    store = context.store
-
-    def work(session: ClientSession) -> Volunteer:
-        person = _authorise(volunteer_id, actor, context, session)
-        if is_retry(person):
-            return person
-        if person.get("closed") != "deceased":
-            raise erasure.NoDeathRecorded()
-        before = person["before_death"]
-        changes: VolunteerChanges = {"closed": None, "died_on": None}
-        organisation = store.organisations.get(person["organisation_id"], session)
-        if before["status"] == "left" or organisation["status"] != "active":
-            return _save(person, changes, "details", actor, context, session)
-        step = "returned" if before["status"] == "active" else "suspended"
-        entry: StatusChange = {
-            "step": step,
-            "by": actor.volunteer_id,
-            "reason": None,
-            "at": context.clock(),
-        }
-        teams = (store.teams.get(team_id, session) for team_id in before["team_ids"])
-        changes |= {
-            "status": before["status"],
-            "standings": [*person["standings"], entry],
-            "team_ids": [team["_id"] for team in teams if team["status"] == "active"],
-        }
-        return _save(person, changes, step, actor, context, session)
-
-    return store.transaction(work)
-
-
-def _authorise(
-    volunteer_id: str, actor: Identity, context: Context, session: ClientSession
-) -> Volunteer:
-    person = context.store.people.get(volunteer_id, session)
-    actor.must_reach("coordinator", person["organisation_path"])
-    if volunteer_id == actor.volunteer_id:
-        raise erasure.OwnDeath()
-    roles.check_rank(context.store.people.get_actor(actor.volunteer_id, session), person)
-    if person.get("merged_into"):
-        raise erasure.UseSurvivingRecord()
-    return person
-
-
-def _save(
-    person: Volunteer,
-    changes: VolunteerChanges,
-    change_type: str,
-    actor: Identity,
-    context: Context,
-    session: ClientSession,
-) -> Volunteer:
-    at = context.clock()
-    context.store.accesses.record(actor.volunteer_id, [person["_id"]], "change", at, session)
-    return context.store.people.change(person, changes, told=change_type, at=at, session=session)
 
 
 def hash_deleted_accounts(*, context: Context) -> None:

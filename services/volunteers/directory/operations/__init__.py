@@ -1,0 +1,1 @@
+"""Search, export and message the directory, and copy the hours and passes that it shows."""

@@ -1,0 +1,1 @@
+"""Download one's data, delete an account and record a death."""

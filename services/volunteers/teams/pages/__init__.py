@@ -1,0 +1,1 @@
+"""Pages for teams, their members and their leaders."""
