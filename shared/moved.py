@@ -84,6 +84,7 @@ MOVED: dict[str, tuple[str, ...]] = {
     ),
     "services.notifications.operations.send_deliveries": (
         "services.notifications.channels.operations.send",
+        "services.notifications.channels.operations.send_alerts",
     ),
     "services.notifications.operations.tell_volunteer": (
         "services.notifications.inbox.operations",

@@ -29,7 +29,8 @@ from services.notifications.messages.domain.formatting import (
     overdue_clause,
     verdict_label,
 )
-from services.notifications.messages.domain.sign_ups import sign_up_placeholders, template_variant
+from services.notifications.messages.domain.sign_up_sentences import sign_up_placeholders
+from services.notifications.messages.domain.variants import template_variant
 from shared.contracts.event import Event
 from shared.language.numerals import star_name
 from shared.language.stored_texts import localise, localise_address

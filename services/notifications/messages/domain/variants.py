@@ -1,0 +1,42 @@
+"""Choose the variant of a notification: another wording, such as for an organiser's sign-up.
+
+In event data, ``was`` is the status that a sign-up had before it ended.
+"""
+
+from collections.abc import Mapping
+from typing import Any
+
+_HAD_PLACE = ("accepted", "waitlisted")
+# Event fields that select the variant of the same name. The first one that is set wins.
+_VARIANT_FLAGS = (
+    *("restored", "profiles_changed", "reopened_revision", "family", "handed_over"),
+    *("is_about_child", "is_minor", "line_count", "is_undone"),
+)
+
+
+def template_variant(kind: str, data: Mapping[str, Any]) -> str:
+    """Return the template variant for an event, or "" for the default template.
+
+    It serves all kinds of notification, not only sign-ups. If the variant has no template, the
+    caller uses the default.
+    """
+    for name in _VARIANT_FLAGS:
+        if data.get(name):
+            return name
+    if kind == "sign_in_changed" and data.get("merged"):
+        return "merged"
+    if kind == "sign_up_eligibility_changed":
+        return str(data["status"]) if data["unmet"] else "met"
+    if kind == "course_passed" and data.get("revoked"):
+        return "revoked"
+    # A later revision corrects a result: the pass is withdrawn ("void") or valid ("again").
+    if kind == "course_passed" and data["revision"] > 1:
+        return "void" if data["void"] else "again"
+    if kind == "earlier_hours_credited" and data["star"]:
+        return "star"
+    if kind in ("desk_changed", "stand_in_changed", "cover_changed"):
+        return str(data["change"])
+    if kind == "sign_up_declined":
+        return "had_place" if data.get("was") in _HAD_PLACE else ""
+    # ``done_by`` is the cause of a change, such as "organiser", "suspension" or "leaving".
+    return str(data.get("done_by", ""))
