@@ -110,62 +110,70 @@ def sign_in(credentials: SignInRequest, *, context: Context) -> SessionTokens:
 
     Raises SignInFailed, SeveralAccounts, PhoneProofNeeded, TooManyTries, PhoneUnreadable.
     """
+    store = context.store
     at = context.clock()
-    raw_login = str(credentials.phone)
-    login = (
-        raw_login
-        if is_volunteer_number(raw_login)
-        else parse_phone(credentials.phone, context.settings.phone_region)
-    )
-    accounts = _find_accounts(login, context.store)
-    attempt = _SignInAttempt(
-        context.store, [account["_id"] for account in accounts], credentials, at
-    )
-    try:
-        known_ip = _apply_rate_limits(login, attempt)
-    except TooManyTries:
-        attempt.log("refused")
-        raise
-    matches = _match_password(accounts, credentials.password, context.store)
-    if not matches:
-        context.store.throttles.count_failure(
-            "address", credentials.address, at=at, free_attempts=FREE_ATTEMPTS_PER_IP
-        )
-        attempt.record("failed")
-        raise SignInFailed()
-    # Attempts are counted before the password is checked, so a correct one is taken back.
-    if not known_ip:
-        context.store.throttles.refund_attempt("account", login, at=at)
-    if len(accounts) > 1:  # on a shared phone, success must not reset the failure count
-        context.store.throttles.refund_attempt("sign in", login, credentials.address, at=at)
-    else:
-        context.store.throttles.reset("sign in", login, credentials.address)
-    if len(matches) > 1:
-        raise SeveralAccounts(field="phone")
-    person = matches[0]
+    login = _parse_login(credentials, context)
+    accounts = _find_accounts(login, store)
+    attempt = _SignInAttempt(store, [account["_id"] for account in accounts], credentials, at)
+    person = _check_password(login, accounts, attempt)
     attempt = replace(attempt, volunteer_ids=[person["_id"]])
     if person.get("second_factor") and not credentials.skip_second_factor:
         _check_second_factor(person, attempt)
     person = _apply_further_proofs(person, attempt, context)
-    _rehash_if_outdated(person, credentials.password, context.store)
+    _rehash_if_outdated(person, credentials.password, store)
     attempt.record("signed in")
-    token = context.store.sessions.begin(person["_id"], credentials.device, at)
-    if _credentials_version(context.store.people.get(person["_id"])) != _credentials_version(
-        person
-    ):
+    token = store.sessions.begin(person["_id"], credentials.device, at)
+    latest = store.people.get(person["_id"])
+    if _credentials_version(latest) != _credentials_version(person):
         sign_out(token, context=context)  # the credentials changed during the check
         raise SignInFailed()
-    return issue_tokens(person, token, context, at, context.store.people.find_child_ids(person))
+    return issue_tokens(person, token, context, at, store.people.find_child_ids(person))
+
+
+def _parse_login(credentials: SignInRequest, context: Context) -> str:
+    """Return the volunteer number, or the phone number as it is stored. Raises PhoneUnreadable."""
+    text = str(credentials.phone)
+    if is_volunteer_number(text):
+        return text
+    return parse_phone(credentials.phone, context.settings.phone_region)
 
 
 def _find_accounts(login: str, store: Store) -> list[Volunteer]:
     """Return the accounts that have a password and this phone, or this own or claimed number."""
-    accounts = (
-        store.people.find_by_number(login) or store.claims.find_claimant(login)
-        if is_volunteer_number(login)
-        else store.people.find_by_phone(login)
-    )
-    return [person for person in accounts if person["password_hash"]]
+    if is_volunteer_number(login):
+        people = store.people.find_by_number(login) or store.claims.find_claimant(login)
+    else:
+        people = store.people.find_by_phone(login)
+    return [person for person in people if person["password_hash"]]
+
+
+def _check_password(
+    login: str, accounts: Sequence[Volunteer], attempt: _SignInAttempt
+) -> Volunteer:
+    """Return the account with this password. Raises TooManyTries, SignInFailed, SeveralAccounts."""
+    throttles = attempt.store.throttles
+    address = attempt.credentials.address
+    at = attempt.at
+    try:
+        is_known_ip = _apply_rate_limits(login, attempt)
+    except TooManyTries:
+        attempt.log("refused")
+        raise
+    matches = _match_password(accounts, attempt.credentials.password, attempt.store)
+    if not matches:
+        throttles.count_failure("address", address, at=at, free_attempts=FREE_ATTEMPTS_PER_IP)
+        attempt.record("failed")
+        raise SignInFailed()
+    # Attempts are counted before the password is checked, so a correct one is taken back.
+    if not is_known_ip:
+        throttles.refund_attempt("account", login, at=at)
+    if len(accounts) > 1:  # on a shared phone, success must not reset the failure count
+        throttles.refund_attempt("sign in", login, address, at=at)
+    else:
+        throttles.reset("sign in", login, address)
+    if len(matches) > 1:
+        raise SeveralAccounts(field="phone")
+    return matches[0]
 
 
 def _apply_rate_limits(login: str, attempt: _SignInAttempt) -> bool:
@@ -223,22 +231,24 @@ def _apply_further_proofs(
     """
     store = context.store
     credentials = attempt.credentials
-    current = credentials.session_id and store.sessions.find_own(
+    current_session = credentials.session_id and store.sessions.find_own(
         credentials.session_id, person["_id"]
     )
-    has_phone = bool(current and current.get("method") == SMS)
+    has_phone = bool(current_session and current_session.get("method") == SMS)
     if person.get("set_aside") and not has_phone:
         attempt.record("failed")
         raise PhoneProofNeeded()
-    is_cleared = not credentials.skip_second_factor and evidence.is_cleared_by_second_factor(person)
-    if not (is_cleared or person.get("set_aside")):
+    clears_reset = not credentials.skip_second_factor and evidence.is_cleared_by_second_factor(
+        person
+    )
+    if not (clears_reset or person.get("set_aside")):
         return person
 
     def work(session: ClientSession) -> Volunteer:
         latest = store.people.get(person["_id"], session)
         if latest["password_hash"] != person["password_hash"]:
             raise SignInFailed()
-        if is_cleared:
+        if clears_reset:
             changes = evidence.remove_steps(latest, ["reset"])
             latest = store.people.change_silently(latest, changes, session)
         return accept_phone(latest, context, session) if latest.get("set_aside") else latest

@@ -25,7 +25,7 @@ from shared.storage.mongo import Document
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
-_GRACE = timedelta(seconds=10)
+_REUSE_GRACE = timedelta(seconds=10)
 _MAX_SCREEN_IDLE = timedelta(hours=24)
 
 
@@ -49,34 +49,33 @@ def refresh_session(token: str, *, context: Context, purpose: Purpose = "action"
     Reuse of a rotated token indicates theft: the session ends and the owner is notified. Reuse
     within ten seconds (two tabs) or by an idempotent retry does not count as theft.
     """
+    store = context.store
     at = context.clock()
-    active_at = _check_idle_limit(token, purpose, context, at)
-    rotated = context.store.sessions.rotate(token, at)
+    active_at = _check_baseline_idle_limit(token, purpose, context, at)
+    rotated = store.sessions.rotate(token, at)
     if rotated is None:
-        session = context.store.sessions.find_by_token(token)
-        if session and at < session["expires_at"] and at - session["rotated_at"] > _GRACE:
-            _end_stolen_session(session, context.store, at)
+        session = store.sessions.find_by_token(token)
+        if session and at < session["expires_at"] and at - session["rotated_at"] > _REUSE_GRACE:
+            _end_stolen_session(session, store, at)
         raise SessionOver()
     session, next_token = rotated
-    person = context.store.people.get(session["volunteer_id"])
-    if not context.store.sessions.find_own(session["_id"], person["_id"]):
+    person = store.people.get(session["volunteer_id"])
+    if not store.sessions.find_own(session["_id"], person["_id"]):
         raise SessionOver()  # it ended meanwhile, and must get no token of the next generation
-    if _is_idle(session, person, context.settings, at):
-        context.store.transaction(
-            lambda db_session: context.store.sessions.end(session, at, db_session)
-        )
+    if _has_passed_office_timeout(session, person, context.settings, at):
+        _end(session, store, at)
         raise SessionOver()
-    child_ids = context.store.people.find_child_ids(person)
+    child_ids = store.people.find_child_ids(person)
     method = session.get("method")
-    # This holds when the refresh counts as an action under the baseline.
-    if active_at == at:
-        context.store.sessions.record_action(session["_id"], at)
+    counts_as_action = active_at == at  # only under the baseline
+    if counts_as_action:
+        store.sessions.record_action(session["_id"], at)
     return issue_tokens(
         person, next_token, context, at, child_ids, method=method, active_at=active_at
     )
 
 
-def _check_idle_limit(
+def _check_baseline_idle_limit(
     token: str, purpose: Purpose, context: Context, at: datetime
 ) -> datetime | None:
     """Return the time of the last action, or None without the baseline. Raises SessionIdle.
@@ -92,12 +91,12 @@ def _check_idle_limit(
     is_idle = at - active_at.replace(microsecond=0) > limit and not session.get("method")
     if is_idle and is_under_baseline(store.people.get(session["volunteer_id"]), context):
         if purpose != "poll":
-            store.transaction(lambda db_session: store.sessions.end(session, at, db_session))
+            _end(session, store, at)
         raise SessionIdle()
     return at if purpose == "action" else active_at
 
 
-def _is_idle(
+def _has_passed_office_timeout(
     session: Document, person: Volunteer, settings: VolunteerSettings, at: datetime
 ) -> bool:
     """Return whether a coordinator's or administrator's session has passed the idle timeout.
@@ -116,6 +115,10 @@ def _end_stolen_session(session: Document, store: Store, at: datetime) -> None:
     retry_on_conflict(
         lambda: store.people.change_silently(store.people.get(volunteer_id), {}, events=[event])
     )
+    _end(session, store, at)
+
+
+def _end(session: Document, store: Store, at: datetime) -> None:
     store.transaction(lambda db_session: store.sessions.end(session, at, db_session))
 
 

@@ -7,13 +7,12 @@ from services.volunteers.accounts.operations.recovery import (
     recover_password,
     request_reset_code,
 )
-from services.volunteers.accounts.operations.second_factors import OneTimeCodeNeeded
 from services.volunteers.accounts.operations.tokens import SessionTokens
 from services.volunteers.accounts.pages import sms
 from services.volunteers.accounts.pages.sign_in import (
     check_password_confirmation,
-    redirect_after_sign_in,
-    sign_in_with_password,
+    redirect_after_new_password,
+    sign_in_with_new_password,
 )
 from services.volunteers.accounts.schemas import (
     AskForCodeInput,
@@ -21,7 +20,7 @@ from services.volunteers.accounts.schemas import (
     Secret,
 )
 from services.volunteers.context import Context
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import Form, Pages, show, t
 from shared.web import allow, current_or_none
 from shared.web.caller import client_network
 
@@ -65,13 +64,7 @@ def password_reset_pages(context: Context) -> Pages:
             step = "password" if is_correct else "code"
             return _render_reset_page(f"accounts/forgotten_{step}.html", form, context)
         if form.attempt(lambda: _reset_password(form, context)):
-            if form.result is None:
-                return done(
-                    "/sign-in",
-                    "密码已设置，请登录。",
-                    "Your password has been set. You can now sign in.",
-                )
-            return redirect_after_sign_in("/", form.result, context)
+            return redirect_after_new_password("/", form.result, context)
         step = "code" if form.errors.keys() & _CODE_FIELDS else "password"
         return _render_reset_page(f"accounts/forgotten_{step}.html", form, context)
 
@@ -94,10 +87,7 @@ def _reset_password(form: Form, context: Context) -> SessionTokens | None:
     number = recover_password(
         phone, code, new, id_ending=ending, address=client_network(), context=context
     )
-    try:
-        return sign_in_with_password(number, new, context)
-    except OneTimeCodeNeeded:
-        return None
+    return sign_in_with_new_password(number, new, context)
 
 
 def _render_reset_page(template: str, form: Form, context: Context) -> Response:

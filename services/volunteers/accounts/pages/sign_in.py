@@ -23,6 +23,7 @@ from services.volunteers.accounts.schemas import (
 from services.volunteers.accounts.web import build_sign_in_request
 from services.volunteers.context import Context
 from services.volunteers.people.views import has_closed_powers
+from services.volunteers.records.domain.types import Volunteer
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.return_urls import quote_local_url, safe_local_url
 from shared.refusal import Invalid
@@ -59,7 +60,7 @@ def sign_in_pages(context: Context) -> Pages:
     def password_sign_in() -> Response:
         """Sign in and redirect to ``next``, which must be a local path."""
         next_url = safe_local_url(request.args.get("next"))
-        if request.method == "GET" and (onward_url := _skip_form(next_url, context)):
+        if request.method == "GET" and (onward_url := _find_url_without_form(next_url, context)):
             return make_response(redirect(onward_url, 303))
         form = Form()
         channels = available_channels(context)
@@ -98,13 +99,7 @@ def sign_in_pages(context: Context) -> Pages:
         next_url = safe_local_url(request.args.get("next"))
         form = Form()
         if form.sent and form.attempt(lambda: _use_code(form, context)):
-            if form.result is None:
-                return done(
-                    "/sign-in",
-                    "密码已设置，请登录。",
-                    "Your password has been set. You can now sign in.",
-                )
-            return redirect_after_sign_in(next_url, form.result, context)
+            return redirect_after_new_password(next_url, form.result, context)
         title = t("用登录码设置密码", "Set a password with a code")
         return _render_page("accounts/sign_in_code.html", title, form, next_url)
 
@@ -117,7 +112,7 @@ def _wants_code() -> bool:
     return button == "sms" if button else not request.form.get("password")
 
 
-def _skip_form(next_url: str, context: Context) -> str | None:
+def _find_url_without_form(next_url: str, context: Context) -> str | None:
     """Return a URL to open instead of the sign-in form, or None to show the form.
 
     A caller with a limited session gets the form, so that she can enter her password.
@@ -162,30 +157,45 @@ def _use_code(form: Form, context: Context) -> SessionTokens | None:
     code = fields["code"]
     new = fields["new_password"]
     use_sign_in_code(number, code, new, address=client_network(), context=context)
+    return sign_in_with_new_password(number, new, context)
+
+
+def sign_in_with_new_password(number: str, password: str, context: Context) -> SessionTokens | None:
+    """Start a session, or return None if the account also needs a one-time code."""
     try:
-        return sign_in_with_password(number, new, context)
+        return sign_in_with_password(number, password, context)
     except OneTimeCodeNeeded:
         return None
+
+
+def redirect_after_new_password(
+    next_url: str, tokens: SessionTokens | None, context: Context
+) -> Response:
+    """Go on signed in or, without tokens, to the sign-in page."""
+    if tokens is None:
+        return done(
+            "/sign-in", "密码已设置，请登录。", "Your password has been set. You can now sign in."
+        )
+    return redirect_after_sign_in(next_url, tokens, context)
 
 
 def redirect_after_sign_in(next_url: str, tokens: SessionTokens, context: Context) -> Response:
     """Set the session cookies and redirect, via the consent page if required."""
     person = context.store.people.get(tokens.volunteer_id)
-    # Powers are closed after a step such as a reset by SMS, until staff confirm the owner in
-    # person.
-    if has_closed_powers(person, context.store):
-        next_url = "/me" if next_url == "/" else next_url  # which says how to open them
-    else:
-        next_url = _landing_page(next_url, build_identity(person))
-        next_url = wechat_offers.with_link_offer(next_url, tokens.volunteer_id, context)
-        if (
-            next_url == "/"
-            and is_under_baseline(person, context)
-            and not person.get("second_factor")
-        ):
-            next_url = "/me"  # which asks a desk member without a role to set one up
+    next_url = _choose_first_page(next_url, person, context)
     next_url = consent.with_consent_prompt(next_url, tokens.volunteer_id, context)
     return cookies.start_session(make_response(redirect(next_url, 303)), tokens, context.settings)
+
+
+def _choose_first_page(requested: str, person: Volunteer, context: Context) -> str:
+    """Return the requested page or, without one, the page that the person needs first."""
+    if has_closed_powers(person, context.store):
+        return "/me" if requested == "/" else requested  # /me says how to open them
+    url = _landing_page(requested, build_identity(person))
+    url = wechat_offers.with_link_offer(url, person["_id"], context)
+    if url == "/" and is_under_baseline(person, context) and not person.get("second_factor"):
+        return "/me"  # which asks a desk member without a role to set up a second factor
+    return url
 
 
 def _landing_page(requested: str, identity: Identity) -> str:
