@@ -23,6 +23,7 @@ from services.volunteers.records.domain.types import (
     BeforeMerge,
     MergeStep,
     Volunteer,
+    VolunteerChanges,
 )
 from shared.contracts.volunteers import (
     ProfilesMerged,
@@ -106,36 +107,49 @@ def apply_merge(
     store = context.store
     at = context.clock()
     duplicate_id = duplicate["_id"]
-    into = survivor["_id"]
-    absorbed = duplicate.get("merged_ids", [])
-    for person in (store.people.get(key, session) for key in absorbed):
-        chain = duplicates_domain.chain_changes(person, [*person["merge_chain"], into])
+    survivor_id = survivor["_id"]
+    absorbed_ids = duplicate.get("merged_ids", [])
+    for key in absorbed_ids:
+        person = store.people.get(key, session)
+        chain = duplicates_domain.chain_changes(person, [*person["merge_chain"], survivor_id])
         store.people.change(person, chain, told="details", at=at, session=session)
     # End the duplicate's sessions, links and codes.
     store.sessions.start_generation(duplicate_id, at, session)
-    step = MergeStep(step="absorbed", other_id=duplicate_id, by=by or into, reason=reason, at=at)
+
     changes = inheritance.inherit(survivor, duplicate)
     changes |= restrict_survivor(duplicate, survivor, by, context, session)
     duplicates_domain.check_size({**survivor, **changes}, store.teams.find_dissolved_ids)
     changes |= duplicates_domain.chain_changes(survivor, [])
-    changes["merged_ids"] = [*survivor.get("merged_ids", ()), duplicate_id, *absorbed]
-    save_step(survivor, changes, step, ProfilesMerged, store, session)
+    changes["merged_ids"] = [*survivor.get("merged_ids", ()), duplicate_id, *absorbed_ids]
+    step = MergeStep(
+        step="absorbed", other_id=duplicate_id, by=by or survivor_id, reason=reason, at=at
+    )
+    save_step(survivor, changes, step, store, session, notification=ProfilesMerged)
+
+    changes = _retire_duplicate(duplicate, survivor, context, session)
+    step |= {"step": "merged", "other_id": survivor_id}
+    alerts = _notify_replaced_phone(duplicate, survivor, at)
+    save_step(duplicate, changes, step, store, session, other_events=alerts)
+
+    renumber(survivor_id, context, session)
+    return store.people.get(duplicate_id, session)
+
+
+def _retire_duplicate(
+    duplicate: Volunteer, survivor: Volunteer, context: Context, session: ClientSession
+) -> VolunteerChanges:
+    """End the duplicate's team leadership, and return its update with all that an undo needs."""
     before = BeforeMerge(status=duplicate["status"], team_ids=duplicate["team_ids"])
     if team_ids := remove_as_team_leader(duplicate, context, session):
         before["led_team_ids"] = team_ids
     if numbers.offers_number(duplicate, survivor):
         before["offers_number"] = True
-    changes = duplicates_domain.chain_changes(duplicate, [into]) | {
+    return duplicates_domain.chain_changes(duplicate, [survivor["_id"]]) | {
         "status": "left",
         "team_ids": [],
         "sign_in_code": None,
         "before_merge": before,
     }
-    step |= {"step": "merged", "other_id": into}
-    notices = _notify_replaced_phone(duplicate, survivor, at)
-    save_step(duplicate, changes, step, None, store, session, notices)
-    renumber(into, None, context, session)
-    return store.people.get(duplicate_id, session)
 
 
 def _notify_replaced_phone(

@@ -29,7 +29,7 @@ def restrict_survivor(
     spending of time credits, and "handover" both. After "phone", a sign-in by SMS code is
     provisional: it allows only viewing, signing up, and checking in and out.
 
-    It is deliberate that "claim" and "handover" go to a survivor *without* powers. They block any
+    It is deliberate that "claim" and "handover" go to a survivor without powers. They block any
     power that she is granted later, when staff may take her for the duplicate's owner. A survivor
     who already has powers did not get them through this merge and may go on using them. She gets
     no step after a code, and only "merge" from a coordinator unless ``closes_powers`` applies.

@@ -58,8 +58,9 @@ def separate(
     if survivor.get("merged_into"):
         raise duplicates_domain.LaterMergeFirst(number=survivor["number"])
     decide_alone(waiver, "own_profile", survivor["_id"], session)
-    absorbed = duplicate.get("merged_ids", [])
-    for person in (store.people.get(key, session) for key in absorbed):
+    absorbed_ids = duplicate.get("merged_ids", [])
+    for key in absorbed_ids:
+        person = store.people.get(key, session)
         chain = duplicates_domain.chain_changes(person, person["merge_chain"][:-1])
         store.people.change(person, chain, told="details", at=at, session=session)
     # A copy made while merged would show the survivor another person's data.
@@ -67,31 +68,45 @@ def separate(
     # Links made meanwhile may be either person's. The survivor's password is still her own.
     store.sessions.unlink_wechat(survivor["_id"], at, session)
     store.sessions.end_phone_access(survivor["_id"], at, session)
-    staying = [key for key in survivor["merged_ids"] if key not in (duplicate_id, *absorbed)]
-    returns = store.organisations.get(duplicate["organisation_id"], session)["status"] == "active"
-    leader_id = duplicate_id if returns else None
+
+    organisation = store.organisations.get(duplicate["organisation_id"], session)
+    can_return = organisation["status"] == "active"
+    leader_id = duplicate_id if can_return else None
     # Only merges of release 0.4 have ``led``: there the survivor took over the duplicate's teams.
     hand_back_leadership(before.get("led", {}), survivor["_id"], leader_id, context, session)
-    if returns:
+    if can_return:
         restore_leadership(before.get("led_team_ids", []), duplicate_id, context, session)
-    # The survivor stays a member of the inherited teams that she now leads.
-    led = [("team_ids", team["_id"]) for team in store.teams.led_by(survivor["_id"], session)]
+
+    changes = _detach_changes(survivor, duplicate, store, session)
     step = MergeStep(
         step="undone", other_id=duplicate_id, by=actor.volunteer_id, reason=reason, at=at
     )
-    changes = inheritance.disinherit(survivor, duplicate_id, keeping=led)
-    changes |= _distinct(survivor, duplicate) | evidence.remove_steps(
-        survivor, record_id=duplicate_id
-    )
-    save_step(survivor, changes | {"merged_ids": staying}, step, ProfilesSeparated, store, session)
+    save_step(survivor, changes, step, store, session, notification=ProfilesSeparated)
+
     changes = duplicates_domain.chain_changes(duplicate, []) | _distinct(duplicate, survivor)
     changes["before_merge"] = None
-    if returns:
+    if can_return:
         changes |= {"status": before["status"], "team_ids": before["team_ids"]}
     step |= {"other_id": survivor["_id"]}
-    save_step(duplicate, changes, step, ProfilesSeparated, store, session)
-    renumber(survivor["_id"], duplicate_id, context, session)
+    save_step(duplicate, changes, step, store, session, notification=ProfilesSeparated)
+
+    renumber(survivor["_id"], context, session, separated_id=duplicate_id)
     return store.people.get(duplicate_id, session)
+
+
+def _detach_changes(
+    survivor: Volunteer, duplicate: Volunteer, store: Store, session: ClientSession
+) -> VolunteerChanges:
+    """Return the update that takes from the survivor all that came with the duplicate."""
+    duplicate_id = duplicate["_id"]
+    # She stays a member of the inherited teams that she now leads.
+    led = [("team_ids", team["_id"]) for team in store.teams.led_by(survivor["_id"], session)]
+    changes = inheritance.disinherit(survivor, duplicate_id, keeping=led)
+    changes |= _distinct(survivor, duplicate)
+    changes |= evidence.remove_steps(survivor, record_id=duplicate_id)
+    leaving_ids = (duplicate_id, *duplicate.get("merged_ids", ()))
+    changes["merged_ids"] = [key for key in survivor["merged_ids"] if key not in leaving_ids]
+    return changes
 
 
 def dismiss_duplicate(

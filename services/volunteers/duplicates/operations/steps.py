@@ -25,6 +25,7 @@ from shared.storage.outbox import OutboxEntry, outbox_entry
 def get_in_scope(
     volunteer_id: str, actor: Identity, store: Store, session: ClientSession
 ) -> Volunteer:
+    """Load a profile that the actor manages. Raises UnknownVolunteer, OutOfScope."""
     person = store.people.get(volunteer_id, session)
     actor.must_reach("coordinator", person["organisation_path"])
     return person
@@ -37,6 +38,7 @@ def authorise_merge(
     context: Context,
     session: ClientSession | None,
 ) -> Waiver | None:
+    """Check that the actor may merge or separate the two; her own profile needs a waiver."""
     if actor.volunteer_id == duplicate["_id"]:
         raise duplicates_domain.OwnMerge()
     if actor.volunteer_id == survivor["_id"]:
@@ -49,10 +51,11 @@ def save_step(
     person: Volunteer,
     changes: VolunteerChanges,
     step: MergeStep,
-    notification: type[Contract] | None,
     store: Store,
     session: ClientSession,
-    notices: Sequence[OutboxEntry] = (),
+    *,
+    notification: type[Contract] | None = None,
+    other_events: Sequence[OutboxEntry] = (),
 ) -> None:
     """Save the changes with their history entry, access log entry and notification."""
     key = person["_id"]
@@ -60,22 +63,21 @@ def save_step(
     other = store.people.get(step["other_id"], session)
     data = {"volunteer_id": key, "number": numbers.get_own_number(other)}
     events = [outbox_entry(notification, key, data, at=at)] if notification else []
-    events += notices
+    events += other_events
     store.accesses.record(step["by"], [key], "change", at, session)
-    # ``told`` is the type of change that the published event reports.
     status = changes.get("status", person["status"])
     if status == person["status"]:
-        told = "details"
+        change_type = "details"
     elif status == "left":
-        told = "left"
+        change_type = "left"
     else:
-        told = "returned"
+        change_type = "returned"
     changes = changes | {"merge_history": [*person.get("merge_history", ()), step]}
-    store.people.change(person, changes, told=told, at=at, session=session, events=events)
+    store.people.change(person, changes, told=change_type, at=at, session=session, events=events)
 
 
 def renumber(
-    survivor_id: str, separated_id: str | None, context: Context, session: ClientSession
+    survivor_id: str, context: Context, session: ClientSession, *, separated_id: str | None = None
 ) -> None:
     """Give the records of a saved merge or undo their numbers; see people/domain/numbers.py.
 
