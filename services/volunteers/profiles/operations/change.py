@@ -62,14 +62,7 @@ def change_details(
         _check_actor(person, actor, context.store)
         if person["status"] == "left":
             raise volunteers.StandingUnfit()
-        updates = parse_patch(person, patch, context)
-        if "organisation_path" in updates and actor.volunteer_id != volunteer_id:
-            actor.must_reach("coordinator", updates["organisation_path"])
-        opt_outs = [name for name in inheritance.PREFERENCES if patch.get(name) is False]
-        changes = changed_fields(person, updates)
-        # An opt-out that came from a merged duplicate becomes the profile's own when it is
-        # submitted, so that undoing the merge keeps it.
-        changes |= inheritance.adopt(person, [(inheritance.OPT_OUT, name) for name in opt_outs])
+        changes = _find_changes(person, patch, actor, context)
         if not changes:
             return person
         roles.check_birth_change(person, changes, context.today)
@@ -88,13 +81,30 @@ def change_details(
         events = [
             credential_changed_event(person, name, context.clock()) for name in changed_contacts
         ]
-        if changes.keys() & {*QUALIFICATION_FIELDS, "qualification_expiry"}:
+        if changes.keys() & QUALIFICATION_FIELDS:
             decide_alone(waiver, "qualifications", volunteer_id)
         return _save(person, changes, events, actor, context)
 
     changed = retry_on_conflict(work)
     context.store.accesses.record(actor.volunteer_id, [volunteer_id], "change", context.clock())
     return changed
+
+
+def _find_changes(
+    person: Volunteer, patch: Mapping[str, Any], actor: Identity, context: Context
+) -> VolunteerChanges:
+    """Return the submitted fields that differ. Staff may move a person only within their scope."""
+    updates = parse_patch(person, patch, context)
+    if "organisation_path" in updates and actor.volunteer_id != person["_id"]:
+        actor.must_reach("coordinator", updates["organisation_path"])
+    # An opt-out that came from a merged duplicate becomes the profile's own when it is submitted,
+    # so that undoing the merge keeps it.
+    opt_outs = [
+        (inheritance.OPT_OUT, name) for name in inheritance.PREFERENCES if patch.get(name) is False
+    ]
+    changes = changed_fields(person, updates)
+    changes |= inheritance.adopt(person, opt_outs)
+    return changes
 
 
 def _contact_editor_changes(
@@ -138,10 +148,9 @@ def _save(
     and passes to the person's children. Changed guardian links revoke the guardians' tokens.
     """
     change_type = "qualifications" if set(changes) <= QUALIFICATION_FIELDS else "details"
-    # This key is present exactly when the phone or email changes.
-    if "reached_by" in changes:
-        context.store.reset_codes.invalidate(person["_id"])
     store = context.store
+    if changes.keys() & {"phone", "email"}:
+        store.reset_codes.invalidate(person["_id"])
     at = context.clock()
 
     def write(session: ClientSession | None = None) -> Volunteer:
@@ -156,8 +165,9 @@ def _save(
                 store.token_revocations.revoke(link["guardian_id"], at, session)
         return saved
 
+    needs_transaction = changes.keys() & {"phone", "guardian_links"}
     try:
-        return store.transaction(write) if changes.keys() & {"phone", "guardian_links"} else write()
+        return store.transaction(write) if needs_transaction else write()
     except DuplicateKeyError:
         raise volunteers.AlreadyRegistered() from None
 

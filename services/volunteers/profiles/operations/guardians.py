@@ -36,13 +36,12 @@ def link_guardian(child_id: str, guardian_id: str, *, actor: Identity, context: 
         coordinator = store.people.get(actor.volunteer_id, session)
         if actor.volunteer_id == child_id or may_be_same_person(guardian, coordinator):
             waiver = waive(attributes.OwnGuardianLink(), actor, child["organisation_path"], context)
-        links = child.get("guardian_links", [])
         at = context.clock()
+        # A link that rests only on the guardian's own statement is replaced by a confirmed one.
         links = [
-            # A link that rests only on the guardian's own statement is replaced by a confirmed one.
-            row
-            for row in links
-            if row["guardian_id"] != guardian_id or not row.get("is_own_word")
+            link
+            for link in child.get("guardian_links", [])
+            if link["guardian_id"] != guardian_id or not link.get("is_own_word")
         ]
         if is_retry(child) or any(link["guardian_id"] == guardian_id for link in links):
             return

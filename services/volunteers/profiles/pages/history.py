@@ -31,9 +31,9 @@ def handled_by(name: str | None) -> str:
     return t("经办：", "by ") + (name or t("系统", "the system"))
 
 
-def list_changes(person: Profile) -> list[HistoryEntry]:
-    entries = [HistoryEntry(person["created_at"], "person-plus", t("注册", "Registered"))]
-    for consent in person["consents"]:
+def list_changes(profile: Profile) -> list[HistoryEntry]:
+    entries = [HistoryEntry(profile["created_at"], "person-plus", t("注册", "Registered"))]
+    for consent in profile["consents"]:
         version = consent["version"]
         title = t(
             f"同意个人信息处理说明第{version}版", f"Accepted the privacy notice, version {version}"
@@ -42,7 +42,7 @@ def list_changes(person: Profile) -> list[HistoryEntry]:
             t("由妇联干部代为登记", "entered by a coordinator") if consent["entered_by"] else None
         )
         entries.append(HistoryEntry(consent["at"], "shield-check", title, (note,)))
-    for change in person["standings"]:
+    for change in profile["standings"]:
         title = str(labels.STATUS_CHANGES[change["step"]])
         entries.append(HistoryEntry(change["at"], "toggles", title, (change["reason"],)))
     return entries

@@ -35,13 +35,13 @@ class Offers(NamedTuple):
     leave: bool
 
 
-def list_offers(volunteer: Volunteer, person: Profile, reader_id: str, context: Context) -> Offers:
+def list_offers(volunteer: Volunteer, profile: Profile, reader_id: str, context: Context) -> Offers:
     """Decide which actions a volunteer's page offers to the member of staff who reads it."""
     is_other = volunteer["_id"] != reader_id
-    is_editable = not person["merged_into"] and "erased_at" not in volunteer
+    is_editable = not profile["merged_into"] and "erased_at" not in volunteer
     manage = is_other and is_editable  # staff cannot manage their own record
-    is_active = person["status"] == "active"
-    has_left = person["status"] == "left"
+    is_active = profile["status"] == "active"
+    has_left = profile["status"] == "left"
     manages_active = manage and is_active
     is_unconfirmed = manages_active and evidence.needs_confirmation(volunteer)
     # If the volunteer holds a role, only a reader who may manage that role controls the account.
@@ -57,10 +57,10 @@ def list_offers(volunteer: Volunteer, person: Profile, reader_id: str, context: 
         attest=manage and not has_left,
         link_guardians=is_minor(volunteer, context.today) or bool(volunteer.get("guardian_links")),
         assign_role=manages_active,
-        audit=is_other and bool(person["role_history"]),
+        audit=is_other and bool(profile["role_history"]),
         issue_code=controls_account and not has_left,
         invite_to_account=manages_active and has_invitation_page,
-        reset_second_factor=controls_account and person["second_factor"],
+        reset_second_factor=controls_account and profile["second_factor"],
         vouch=is_unconfirmed and controls_account,
         refer_vouching=is_unconfirmed and not controls_account,
         suspend=controls_account and is_active,

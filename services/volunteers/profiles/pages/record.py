@@ -1,7 +1,4 @@
-"""The view model of a volunteer's record in the office: its header, tabs and details.
-
-``volunteer`` is the stored record, and ``person`` its serialised profile.
-"""
+"""The view model of a volunteer's record in the office: its header, tabs and details."""
 
 from dataclasses import dataclass
 from typing import NamedTuple
@@ -99,8 +96,8 @@ class Record:
 
 def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Context) -> Record:
     """Describe the record with ``tab`` open; an unknown tab opens the overview."""
-    person = serialise_profile(volunteer, context.settings, context.clock())
-    names = profile_context(person, context.store)
+    profile = serialise_profile(volunteer, context.settings, context.clock())
+    names = profile_context(profile, context.store)
     href = f"/office/people/{volunteer['_id']}"
     is_deleted = "erased_at" in volunteer
     keys = [key for key in _TABS if not (is_deleted and key == "account")]
@@ -110,36 +107,38 @@ def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Contex
         for step, role, where, by, at in names["role_steps"]
     ]
     if tab == "history" and not is_deleted:
-        history = list_changes(person) + history + list_merges(volunteer, context)
+        history = list_changes(profile) + history + list_merges(volunteer, context)
     merges = volunteer.get("merge_history")
     return Record(
         href=href,
-        person=person,
+        person=profile,
         tab=tab,
         tabs=[Link(f"{href}?tab={key}", str(_TABS[key]), key == tab) for key in keys],
-        badges=_list_badges(volunteer, person, context),
+        badges=_list_badges(volunteer, profile, context),
         organisation_path=names["organisation"],
-        can=list_offers(volunteer, person, reader_id, context),
+        can=list_offers(volunteer, profile, reader_id, context),
         is_deleted=is_deleted,
         # ``closed`` is "deceased" or "erased", so this is also true for a deleted account.
         is_deceased=bool(volunteer.get("closed")),
         has_absorbed=bool(merges and merges[-1]["step"] == "absorbed"),
         guardian_count=len(volunteer.get("guardian_links", ())),
-        status_reason=person["standings"][-1]["reason"] if person["standings"] else None,
+        status_reason=profile["standings"][-1]["reason"] if profile["standings"] else None,
         document=names["document"],
-        missing=t("、", ", ").join(str(labels.MISSING_DETAILS[name]) for name in person["missing"]),
+        missing=t("、", ", ").join(
+            str(labels.MISSING_DETAILS[name]) for name in profile["missing"]
+        ),
         awaits_confirmation=awaits_confirmation(volunteer),
         is_age_unknown=not (has_age_on_record(volunteer) or volunteer.get("adult")),
         is_stated_adult=bool(volunteer.get("adult") and not volunteer["birth_date"]),
-        password=_describe_password(person),
+        password=_describe_password(profile),
         needs_second_person=tab == "account" and needs_second_person(volunteer),
         unconfirmed=_list_unconfirmed(volunteer, context) if tab == "account" else [],
         qualifications=[
             qualification_badge(entry, context.today, dated=True)
-            for entry in person["all_qualifications"]
+            for entry in profile["all_qualifications"]
         ],
-        volunteering=_list_volunteering_details(person, names["teams"]),
-        personal=_list_personal_details(volunteer, person) + _list_statements(volunteer, context),
+        volunteering=_list_volunteering_details(profile, names["teams"]),
+        personal=_list_personal_details(volunteer, profile) + _list_statements(volunteer, context),
         roles=[Detail(str(role), where) for role, where, _ in names["roles"]],
         claims=_list_claims(volunteer, tab, context),
         notes=_read_notes(volunteer, context),
@@ -177,37 +176,37 @@ def _list_claims(volunteer: Volunteer, tab: str, context: Context) -> list[Claim
     return [claim for claim in claims if claim["status"] == "pending" or tab == "history"]
 
 
-def _list_badges(volunteer: Volunteer, person: Profile, context: Context) -> list[Badge]:
+def _list_badges(volunteer: Volunteer, profile: Profile, context: Context) -> list[Badge]:
     if "erased_at" in volunteer:
         return [Badge(t("已注销", "Deleted"), "secondary")]
-    if person["merged_into"]:
+    if profile["merged_into"]:
         return [Badge(t("已合并", "Merged"), "secondary")]
     if volunteer.get("closed"):
         text = f"{t('已去世', 'Deceased')} {volunteer.get('died_on') or ''}"
         return [Badge(text.strip(), "secondary")]
-    badges = [status_badge(person["status"])]
+    badges = [status_badge(profile["status"])]
     if lacks_needed_details(volunteer):
         badges.append(Badge(str(labels.INCOMPLETE), "secondary"))
-    elif person["identity_kind"] == UNVERIFIED and not person["incomplete"]:
+    elif profile["identity_kind"] == UNVERIFIED and not profile["incomplete"]:
         badges.append(Badge(str(labels.UNVERIFIED), "warning"))
     # Staff helped to set the password, or an unconfirmed step has put her permissions on hold.
-    if person["provisional"] or has_closed_powers(volunteer, context.store):
+    if profile["provisional"] or has_closed_powers(volunteer, context.store):
         badges.append(Badge(t("密码待当面确认", "Password to be confirmed"), "warning"))
-    if person["must_be_accompanied"]:
+    if profile["must_be_accompanied"]:
         badges.append(Badge(t("须有成年人陪同", "Must be accompanied"), "info"))
     return badges
 
 
-def _list_volunteering_details(person: Profile, teams: list[str]) -> list[Detail]:
+def _list_volunteering_details(profile: Profile, teams: list[str]) -> list[Detail]:
     join = t("、", ", ").join
     details = [
         Detail(t("服务队", "Teams"), join(teams)),
         Detail(
             t("空闲时间", "Usually free"),
-            join(str(labels.SLOTS[slot]) for slot in person["availability"]),
+            join(str(labels.SLOTS[slot]) for slot in profile["availability"]),
         ),
     ]
-    values = field_values(FIELDS, person)
+    values = field_values(FIELDS, profile)
     for field in FIELDS:
         value = values[field.name]
         text = join(value) if isinstance(value, list) else str(value or "")
@@ -215,21 +214,21 @@ def _list_volunteering_details(person: Profile, teams: list[str]) -> list[Detail
     return details
 
 
-def _describe_password(person: Profile) -> str:
-    if person["can_sign_in"]:
+def _describe_password(profile: Profile) -> str:
+    if profile["can_sign_in"]:
         return t("已设密码", "Password set")
     return t("未设密码，需开具登录码", "No password (needs a sign-in code)")
 
 
-def _list_personal_details(volunteer: Volunteer, person: Profile) -> list[Detail]:
+def _list_personal_details(volunteer: Volunteer, profile: Profile) -> list[Detail]:
     details = [
-        Detail(t("性别", "Gender"), labels.sex_label(person["sex"])),
+        Detail(t("性别", "Gender"), labels.sex_label(profile["sex"])),
         Detail(t("出生日期", "Date of birth"), describe_birth_date(volunteer)),
-        Detail(t("证件", "ID document"), labels.document_label(person["identity_kind"])),
-        Detail(t("语言", "Language"), str(labels.LANGUAGES[person["language"]])),
-        Detail(t("登录", "Sign-in"), _describe_password(person)),
+        Detail(t("证件", "ID document"), labels.document_label(profile["identity_kind"])),
+        Detail(t("语言", "Language"), str(labels.LANGUAGES[profile["language"]])),
+        Detail(t("登录", "Sign-in"), _describe_password(profile)),
     ]
-    if guardian := person["guardian"]:
+    if guardian := profile["guardian"]:
         parts = guardian["name"], labels.RELATIONS[guardian["relation"]], guardian["phone"]
         details.append(Detail(t("监护人", "Guardian"), " · ".join(map(str, parts))))
     return details

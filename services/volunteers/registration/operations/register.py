@@ -79,10 +79,7 @@ def register_volunteer(
     person = build_person(
         registration, person_id=person_id, organisation=organisation, context=context, at=at, by=by
     )
-    # ID numbers are encrypted, so a duplicate is found by its keyed hashes (blind indexes).
-    holders = set(
-        context.store.people.find_by_blind_indexes(person["identity"]["indexes"]).values()
-    )
+    holders = _find_document_holders(person, context.store)
     if holders == {person_id}:  # a retry: this command has stored the ID number already
         person = context.store.people.get(person_id)
     else:
@@ -154,7 +151,8 @@ def build_person(
         **initial_fields(at, by),
     }
     if registration.by_name_only:
-        person["by_name_only"] = person["from_list"] = True
+        person["by_name_only"] = True
+        person["from_list"] = True
     return person
 
 
@@ -215,17 +213,16 @@ def insert_volunteer(person: Volunteer, at: datetime, store: Store) -> Volunteer
         except NumberTaken:
             person = {**person, "number": formats.new_number(secrets.randbelow)}
         except (SameCommand, volunteers.AlreadyRegistered):
-            holders = store.people.find_by_blind_indexes(person["identity"]["indexes"])
-            return _resolve_duplicate(person, set(holders.values()), store)
+            if _find_document_holders(person, store) != {person["_id"]}:
+                raise volunteers.AlreadyRegistered() from None
+            return store.people.get(person["_id"])  # a retry: this command has stored her already
         else:
             return record
 
 
-def _resolve_duplicate(person: Volunteer, holders: set[str], store: Store) -> Volunteer:
-    """Return the existing record on an idempotent retry, otherwise raise AlreadyRegistered."""
-    if holders == {person["_id"]}:
-        return store.people.get(person["_id"])
-    raise volunteers.AlreadyRegistered()
+def _find_document_holders(person: Volunteer, store: Store) -> set[str]:
+    """Return the ids of the stored volunteers who have this person's ID document."""
+    return set(store.people.find_by_blind_indexes(person["identity"]["indexes"]).values())
 
 
 def enter_volunteer(registration: Registration, *, actor: Identity, context: Context) -> Volunteer:

@@ -6,6 +6,7 @@ whom an organiser enters earns hours only once a coordinator confirms the entry.
 
 import secrets
 from collections.abc import Mapping
+from datetime import datetime
 from typing import Any
 
 from services.volunteers.context import Context
@@ -18,7 +19,7 @@ from services.volunteers.people.domain.documents import (
     placeholder_document,
 )
 from services.volunteers.records.domain import formats
-from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.records.domain.types import Organisation, Volunteer
 from services.volunteers.registration.operations.register import initial_fields, insert_volunteer
 from shared.parsing.identity_numbers import redact
 
@@ -31,54 +32,56 @@ def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
 
     A payload with ``stated_age`` is a child, and ``entered_by`` is then the guardian.
     """
-    person_id = data["volunteer_id"]
+    store = context.store
     at = context.clock()
-    data = {"sex": "", "birth_date": "", "phone": None, **data}  # child_added has none of them
-    if context.store.people.find(person_id):
+    if store.people.find(data["volunteer_id"]):
         return
+    by = data["entered_by"]
     host_id = data["organisation_id"]
-    organisation = final_successor(host_id, context.store.organisations.get)
-    document = placeholder_document(build_external_key(host_id, _SOURCE, person_id))
-    person: Volunteer = {
+    organisation = final_successor(host_id, store.organisations.get)
+    person = _build_walk_in(data, organisation, context, at)
+    if "stated_age" in data:
+        person["stated_age"] = data["stated_age"]
+        person["guardian_links"] = [
+            {"guardian_id": by, "confirmed_by": by, "confirmed_at": at, "is_own_word": True}
+        ]
+    else:
+        coordinators = store.people.list_coordinators_over(organisation["path"])
+        if any(coordinator["_id"] == by for coordinator in coordinators):
+            person["entry_confirmed"] = {"by": by, "at": at}
+        # By the event's contract, omitting the birth date states that the person is an adult.
+        if not person["birth_date"]:
+            person["adult"] = {"by": by, "at": at}
+    if organisation["_id"] != host_id:  # a merged organisation's activity goes on
+        # Revoking the merger then returns the person to the activity's organisation.
+        person["handover"] = {"from_id": host_id, "to_id": organisation["_id"]}
+    insert_volunteer(person, at, store)
+
+
+def _build_walk_in(
+    data: Mapping[str, Any], organisation: Organisation, context: Context, at: datetime
+) -> Volunteer:
+    """Build the incomplete profile. A child_added event has no sex, birth date or phone."""
+    person_id = data["volunteer_id"]
+    by = data["entered_by"]
+    document = placeholder_document(build_external_key(data["organisation_id"], _SOURCE, person_id))
+    return {
         "_id": person_id,
         "number": formats.new_number(secrets.randbelow),
         "name": redact(data["name"]),  # an event of an earlier release may still be queued
-        "sex": data["sex"] or "",
-        "birth_date": data["birth_date"] or "",
-        "phone": data["phone"],
+        "sex": data.get("sex") or "",
+        "birth_date": data.get("birth_date") or "",
+        "phone": data.get("phone"),
         "identity": context.store.vault.seal(document, person_id),
         "residence_code": None,
         **volunteers.get_profile_fields({}),
-        "consents": [
-            {
-                "version": context.settings.consent_version,
-                "at": at,
-                "entered_by": data["entered_by"],
-            }
-        ],
+        "consents": [{"version": context.settings.consent_version, "at": at, "entered_by": by}],
         "guardian": None,
         "organisation_id": organisation["_id"],
         "organisation_path": organisation["path"],
         "email": None,
         "wants_email": False,
         "language": "zh",
-        **initial_fields(at, data["entered_by"]),
+        **initial_fields(at, by),
         "by_name_only": True,
     }
-    if "stated_age" in data:
-        by = data["entered_by"]
-        person["stated_age"] = data["stated_age"]
-        # ``is_own_word``: only the guardian says so, and no coordinator has checked it.
-        person["guardian_links"] = [
-            {"guardian_id": by, "confirmed_by": by, "confirmed_at": at, "is_own_word": True}
-        ]
-    coordinators = context.store.people.list_coordinators_over(organisation["path"])
-    if "stated_age" not in data and any(row["_id"] == data["entered_by"] for row in coordinators):
-        person["entry_confirmed"] = {"by": data["entered_by"], "at": at}
-    if not data["birth_date"] and "stated_age" not in data:
-        # By the event's contract, omitting the birth date states that the person is an adult.
-        person["adult"] = {"by": data["entered_by"], "at": at}
-    if organisation["_id"] != host_id:  # a merged organisation's activity goes on
-        # Revoking the merger then returns the person to the activity's organisation.
-        person["handover"] = {"from_id": host_id, "to_id": organisation["_id"]}
-    insert_volunteer(person, at, context.store)
