@@ -32,17 +32,13 @@ _PUBLISHED_FIELDS: Final = (
     "qualifications",
     "revision",
 )
+# Fields that are published only if the record has them.
+_OPTIONAL_FIELDS = (*MERGE_FIELDS, "registered_on", "undone", "stated_age", "claimant_ids")
 
 
 def event_payload(person: Volunteer) -> dict[str, Any]:
-    """Build the payload of the volunteer_registered and volunteer_changed events.
-
-    Some keys appear only if the record has them. ``undone`` means that the undo of an import erased
-    the profile. ``claimant_ids`` are the accounts that ask to take it over. ``handed_over`` means
-    that it holds hours which only one coordinator says are its owner's. ``adult`` is a statement by
-    staff, and ``stated_age`` one by a guardian, in place of a birth date.
-    """
-    return {
+    """Build the payload of the volunteer_registered and volunteer_changed events."""
+    payload: dict[str, Any] = {
         "volunteer_id": person["_id"],
         **{key: person[key] for key in _PUBLISHED_FIELDS},
         **field_values(ON_ROSTER, person),
@@ -53,21 +49,24 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
         ],
         "availability": person.get("availability", []),
         "accepts_invitations": person.get("accepts_invitations", True),
-        **({key: person.get(key) for key in ("closed", "died_on")} if "closed" in person else {}),
-        **{key: person.get(key) for key in MERGE_FIELDS if key in person},
-        **({"registered_on": person["registered_on"]} if "registered_on" in person else {}),
-        **({"undone": person["undone"]} if "undone" in person else {}),
+        "identified": not person.get("by_name_only"),
+        **{key: person.get(key) for key in _OPTIONAL_FIELDS if key in person},
         **past_payload(person),
         **_guardians_payload(person),
         **_number_payload(person),
-        **({"stated_age": person["stated_age"]} if "stated_age" in person else {}),
-        **({"claimant_ids": person["claimant_ids"]} if "claimant_ids" in person else {}),
-        **({"handed_over": evidence.is_handed_over(person)} if "unconfirmed" in person else {}),
-        "identified": not person.get("by_name_only"),
-        **({"listed": True} if is_listed(person) else {}),
-        **({"unclaimed": is_unclaimed(person)} if is_from_staff(person) else {}),
-        **({"adult": bool(person["adult"])} if "adult" in person else {}),
     }
+    if "closed" in person:
+        payload["closed"] = person["closed"]
+        payload["died_on"] = person.get("died_on")
+    if "unconfirmed" in person:
+        payload["handed_over"] = evidence.is_handed_over(person)
+    if is_listed(person):
+        payload["listed"] = True
+    if is_from_staff(person):
+        payload["unclaimed"] = is_unclaimed(person)
+    if "adult" in person:
+        payload["adult"] = bool(person["adult"])
+    return payload
 
 
 def _number_payload(person: Volunteer) -> dict[str, str | None]:

@@ -7,9 +7,9 @@ date, ID document, area of residence, contact details, skills and service types.
 A profile is ``by_name_only`` while it is incomplete. It is also ``from_list`` if it came from a
 list, rather than from an organiser on site. ``standings`` is its history of status changes.
 
-``closed`` is "erased" for a deleted account and "deceased" after a death. ``merged_into`` marks a
-duplicate, and names the profile that was kept. ``grants`` are the roles held now, and
-``role_history`` has a step for each role that was "given" or "taken" (revoked).
+``closed`` is "erased" for a deleted account and "deceased" after a death. In a duplicate,
+``merged_into`` names the survivor. ``grants`` are the roles held now, and ``role_history`` has a
+step for each role that was "given" or "taken" (revoked).
 """
 
 from collections.abc import Mapping, Sequence
@@ -37,6 +37,12 @@ STATUS_LABELS = {
     "active": ("正常", "Active"),
     "suspended": ("已停用", "Suspended"),
     "left": ("已退出", "Left"),
+}
+# The statuses from which each transition can start.
+_STATUSES_BEFORE = {
+    "suspended": ("active",),
+    "left": ("active", "suspended"),
+    "returned": ("suspended", "left"),
 }
 RELATIONS = ("father", "mother", "grandparent", "sibling", "other")
 MAX_TAGS = 20
@@ -194,10 +200,7 @@ def status_changes(
     """
     if person.get("merged_into"):
         raise AlreadyMerged(number=person["number"])
-    allowed_from = {"suspended": ("active",), "left": ("active", "suspended")}.get(
-        step, ("suspended", "left")
-    )
-    if person["status"] not in allowed_from:
+    if person["status"] not in _STATUSES_BEFORE[step]:
         raise StandingUnfit()
     status = "active" if step == "returned" else step
     entry: StatusChange = {"step": step, "by": by, "reason": reason, "at": at}

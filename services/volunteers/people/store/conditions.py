@@ -48,10 +48,15 @@ def listed(filters: Search) -> Document:
 def build_query(
     people: Collection[Document], filters: Search, *, by_path: bool = False
 ) -> Document:
-    """Build the query, which does not exclude UNLISTED records."""
+    """Build the query, which does not exclude UNLISTED records.
+
+    ``by_path`` limits it to the subtrees by ``organisation_path`` instead of ``ancestors``. The
+    result is the same, but other indexes can serve it.
+    """
     conditions = [
         *_scope_conditions(filters, by_path=by_path or bool(filters.q or filters.phone_tail)),
         *_identity_conditions(people, filters),
+        *_membership_conditions(filters),
         *_profile_conditions(filters),
         *_service_conditions(filters),
         *(_skill_condition(people, term, filters) for term in filters.skills),
@@ -91,8 +96,13 @@ def _identity_conditions(people: Collection[Document], filters: Search) -> Itera
         yield {"$or": [PROVISIONAL, _WRONGLY_OPENED, has_closed_powers]}
     if filters.volunteer_ids:
         yield {"_id": {"$in": list(filters.volunteer_ids)}}
-    exact = {"status": filters.status, "team_ids": filters.team_id}
-    yield from ({key: value} for key, value in exact.items() if value is not None)
+
+
+def _membership_conditions(filters: Search) -> Iterator[Document]:
+    if filters.status is not None:
+        yield {"status": filters.status}
+    if filters.team_id is not None:
+        yield {"team_ids": filters.team_id}
 
 
 def _widen(
@@ -164,7 +174,9 @@ def abilities_named(people: Collection[Document], q: str, filters: Search) -> li
 def _skill_condition(people: Collection[Document], term: str, filters: Search) -> Document:
     """Match the abilities whose names contain ``term``, or nobody if there are none."""
     matches = _ability_conditions(people, lambda name: term.casefold() in name.casefold(), filters)
-    return {"$or": matches} if matches[1:] else next(iter(matches), {"skills": {"$in": []}})
+    if not matches:
+        return {"skills": {"$in": []}}
+    return matches[0] if len(matches) == 1 else {"$or": matches}
 
 
 def _ability_conditions(
@@ -208,14 +220,12 @@ def _list_slots(slot_or_weekday: str) -> list[str]:
 def _qualification_condition(query: QualificationFilter) -> Document:
     """Match by the longest validity, so that a renewed qualification is not listed as expired."""
     name = query.name or {"$gt": ""}  # any name
-    names = _names_valid_on(query.today)
-    candidates: list[Document] = [{"qualifications": name}, {"earned.name": name}]
-    # The others end within a period: they are valid on ``first``, but no longer on ``end``.
-    if query.validity != "valid":
-        horizon = query.today + timedelta(days=EXPIRING_DAYS + 1)
-        first, end = (
-            (query.today, horizon) if query.validity == "expiring" else (date.min, query.today)
-        )
+    candidates: list[Document]  # a wider condition that an index can serve
+    if query.validity == "valid":
+        names = _names_valid_on(query.today)
+        candidates = [{"qualifications": name}, {"earned.name": name}]
+    else:
+        first, end = _expiry_range(query)
         names = {"$setDifference": [_names_valid_on(first), _names_valid_on(end)]}
         entry = {"name": name, "until": {"$gte": first.isoformat(), "$lt": end.isoformat()}}
         candidates = [
@@ -225,6 +235,13 @@ def _qualification_condition(query: QualificationFilter) -> Document:
         "$or": candidates,
         "$expr": {"$in": [{"$literal": name}, names]} if query.name else {"$ne": [names, []]},
     }
+
+
+def _expiry_range(query: QualificationFilter) -> tuple[date, date]:
+    """Return a day on which the wanted qualifications are valid, and one on which they are not."""
+    if query.validity == "expiring":
+        return query.today, query.today + timedelta(days=EXPIRING_DAYS + 1)
+    return date.min, query.today
 
 
 def _names_valid_on(day: date) -> Document:

@@ -89,9 +89,8 @@ _DUPLICATE_ERRORS: dict[str, type[Exception]] = {
 class People:
     """The volunteer repository, which also maintains the derived search fields.
 
-    ``before_staff_change`` receives the session and the id before a role holder is changed.
-
-    The store uses it to mark that person's void staff invitations, which the change could revive.
+    ``before_staff_change`` receives the session and the id before a role holder is changed. The
+    store uses it to record that person's void staff invitations, which the change could revive.
     """
 
     def __init__(
@@ -103,12 +102,22 @@ class People:
         self.collection = cast(Collection[Volunteer], database[COLLECTION])
         self._documents = database[COLLECTION]
 
+    # By id
+
     def get(self, volunteer_id: str, session: ClientSession | None = None) -> Volunteer:
         """Return the volunteer without the outbox. Raises UnknownVolunteer."""
         person = self.collection.find_one({"_id": volunteer_id}, WITHOUT_OUTBOX, session=session)
         if person is None:
             raise UnknownVolunteer()
         return person
+
+    def find(self, volunteer_id: str) -> Volunteer | None:
+        """Return the record without its outbox, or None."""
+        return self.collection.find_one({"_id": volunteer_id}, WITHOUT_OUTBOX)
+
+    def find_many(self, ids: Iterable[str], *fields: str) -> list[Volunteer]:
+        """Load only the given fields of these volunteers, skipping unknown IDs."""
+        return list(self.collection.find({"_id": {"$in": list(set(ids))}}, fields))
 
     def names(self, ids: Iterable[str | None]) -> dict[str, str]:
         """Map volunteer IDs to names, skipping unknown IDs."""
@@ -127,13 +136,70 @@ class People:
             raise RoleNotYours()
         return person
 
-    def find(self, volunteer_id: str) -> Volunteer | None:
-        """Return the record without its outbox, or None."""
-        return self.collection.find_one({"_id": volunteer_id}, WITHOUT_OUTBOX)
+    # By number, name, phone or document
 
-    def find_many(self, ids: Iterable[str], *fields: str) -> list[Volunteer]:
-        """Load only the given fields of these volunteers, skipping unknown IDs."""
-        return list(self.collection.find({"_id": {"$in": list(set(ids))}}, fields))
+    def find_by_number(self, number: str) -> list[Volunteer]:
+        """Return the volunteer with this number in a list, which is empty if they have left.
+
+        An account that swapped numbers in a merge is found by either number.
+        """
+        person = self.collection.find_one({"number": number}, WITHOUT_OUTBOX)
+        if person and person.get("merged_into") and (exchange := person.get("number_exchange")):
+            person = self.get(exchange["with_id"])
+        return [person] if person and person["status"] != "left" else []
+
+    def find_by_phone(self, phone: str) -> list[Volunteer]:
+        """Return the volunteers with this phone number, excluding those who have left."""
+        return list(
+            self.collection.find({"phone": phone, "status": {"$ne": "left"}}, WITHOUT_OUTBOX)
+        )
+
+    def find_by_blind_indexes(
+        self, indexes: Iterable[str], session: ClientSession | None = None
+    ) -> dict[str, str]:
+        """Look up blind indexes and map the registered ones to volunteer IDs."""
+        index_list = list(indexes)
+        rows = self.collection.find(
+            {"identity.indexes": {"$in": index_list}}, {"identity.indexes": 1}, session=session
+        )
+        return {index: row["_id"] for row in rows for index in row["identity"]["indexes"]}
+
+    def find_invited(
+        self, token_hash: str, session: ClientSession | None = None
+    ) -> Volunteer | None:
+        """Return the person whose latest invitation has this token, whatever its status."""
+        query = {"invitation.token_hash": token_hash}
+        return self.collection.find_one(query, WITHOUT_OUTBOX, session=session)
+
+    def match_text(
+        self, text: str, paths: Sequence[str], today: date, *, field: str
+    ) -> tuple[Volunteer | None, list[Volunteer]]:
+        """Return the volunteer that a name or number identifies, if any, and the near matches."""
+        directory = Directory(cast(Collection[Document], self.collection), paths, today)
+        match = directory.match_text(text, field)
+        return cast(Volunteer | None, match.person), cast(list[Volunteer], list(match.candidates))
+
+    def named_id(self, survivor_id: str, text: str, today: date) -> str:
+        """Return the id of the record that ``text`` names: the survivor or its duplicate.
+
+        ``survivor_id`` is the volunteer whom ``match_text`` returned for the same text.
+        """
+        directory = Directory(cast(Collection[Document], self.collection), (), today)
+        profile = directory.profile_in_text(dict(self.get(survivor_id)), text)
+        return self.get_named(cast(Volunteer, profile), text)["_id"]
+
+    def get_named(self, profile: Volunteer, text: str) -> Volunteer:
+        """Return the profile or, if ``text`` has its swapped number, the number's original record.
+
+        Whatever is entered under a number then stays with that number if the merge is undone.
+        """
+        exchange = profile.get("number_exchange")
+        # The last variant is the text without spaces and hyphens, so "王芳 1234-…" matches too.
+        if exchange and profile["number"] in number_variants(text)[-1]:
+            return self.get(exchange["with_id"])
+        return profile
+
+    # Directory and teams
 
     def search(self, filters: Search) -> tuple[list[Volunteer], str | None]:
         """Return a page of matches (list fields only) and the next cursor. Raises CursorInvalid."""
@@ -143,17 +209,20 @@ class People:
         """Return the results of ``search`` and ``count``, doing their common work once."""
         prepared = prepare_search(self._documents, filters)
         rows, cursor = _split_page(prepared.page(), filters)
-        # If this is the only page, its length is the total and no count is needed.
-        return rows, cursor, prepared.count() if cursor or filters.cursor else len(rows)
+        is_only_page = not (cursor or filters.cursor)
+        total = len(rows) if is_only_page else prepared.count()
+        return rows, cursor, total
 
     def count(self, filters: Search, limit: int | None = None) -> int:
         """Count the matching volunteers on all pages, stopping at ``limit``."""
         return prepare_search(self._documents, filters).count(limit)
 
-    def list_members_of_many(self, team_id: str, more_than: int) -> list[Volunteer]:
-        """Return the team's members whose records have more than this many teams."""
-        query = {"team_ids": team_id, f"team_ids.{more_than}": {"$exists": True}}
-        return list(self.collection.find(query, WITHOUT_OUTBOX))
+    def qualification_names(self) -> list[str]:
+        """Return the name of every qualification that somebody holds or held."""
+        fields = ("qualifications", "earned.name")
+        return sorted(
+            {name for field in fields for name in self.collection.distinct(field) if name}
+        )
 
     def totals_by_team(
         self, team_ids: Sequence[str], paths: Sequence[str]
@@ -177,40 +246,25 @@ class People:
             for row in aggregate_in_memory(self._documents, stages)
         }
 
-    def qualification_names(self) -> list[str]:
-        """Return the name of every qualification that somebody holds or held."""
-        fields = ("qualifications", "earned.name")
-        return sorted(
-            {name for field in fields for name in self.collection.distinct(field) if name}
-        )
+    def list_members_of_many(self, team_id: str, more_than: int) -> list[Volunteer]:
+        """Return the team's members whose records have more than this many teams."""
+        query = {"team_ids": team_id, f"team_ids.{more_than}": {"$exists": True}}
+        return list(self.collection.find(query, WITHOUT_OUTBOX))
 
-    def match_text(
-        self, text: str, paths: Sequence[str], today: date, *, field: str
-    ) -> tuple[Volunteer | None, list[Volunteer]]:
-        """Return the volunteer that a name or number identifies, if any, and the near matches."""
-        directory = Directory(cast(Collection[Document], self.collection), paths, today)
-        match = directory.match_text(text, field)
-        return cast(Volunteer | None, match.person), cast(list[Volunteer], list(match.candidates))
+    def iter_in_subtree(self, path: str) -> Iterator[Volunteer]:
+        """Yield the volunteers whose stored path is at or below ``path``."""
+        return scan(self.collection, in_subtrees("organisation_path", [path]), WITHOUT_OUTBOX)
 
-    def named_id(self, holder_id: str, text: str, today: date) -> str:
-        """Return the id of the record that ``text`` names: the holder or a duplicate of it.
+    def list_ids_with_steps(self, names: Sequence[str], paths: Sequence[str]) -> list[str]:
+        """Return the ids of the active volunteers in ``paths`` with one of these steps.
 
-        ``holder_id`` is the volunteer whom ``match_text`` returned for the same text.
+        ``names`` are kinds of ``unconfirmed`` step, such as "reset"; see people/domain/evidence.py.
         """
-        directory = Directory(cast(Collection[Document], self.collection), (), today)
-        profile = directory.profile_in_text(dict(self.get(holder_id)), text)
-        return self.get_named(cast(Volunteer, profile), text)["_id"]
+        query: Document = {"unconfirmed.step": {"$in": list(names)}, "status": "active"}
+        query |= in_subtrees("organisation_path", paths)
+        return self.collection.distinct("_id", query) if paths else []
 
-    def get_named(self, profile: Volunteer, text: str) -> Volunteer:
-        """Return the profile or, if ``text`` has its swapped number, the number's original record.
-
-        Whatever is entered under a number then stays with that number if the merge is undone.
-        """
-        exchange = profile.get("number_exchange")
-        # The last variant is the text without spaces and hyphens, so "王芳 1234-…" matches too.
-        if exchange and profile["number"] in number_variants(text)[-1]:
-            return self.get(exchange["with_id"])
-        return profile
+    # Roles
 
     def list_role_holders(
         self, paths: Sequence[str], cursor: str | None, limit: int, volunteer_id: str | None = None
@@ -222,14 +276,11 @@ class People:
         fields = ["number", "name", "grants", "organisation_path"]
         return paging.ASCENDING_IDS.find(self.collection, in_scope, cursor, limit, fields)
 
-    def list_ids_with_steps(self, names: Sequence[str], paths: Sequence[str]) -> list[str]:
-        """Return the ids of the active volunteers in ``paths`` with one of these steps.
-
-        ``names`` are kinds of ``unconfirmed`` step, such as "reset"; see people/domain/evidence.py.
-        """
-        query: Document = {"unconfirmed.step": {"$in": list(names)}, "status": "active"}
-        query |= in_subtrees("organisation_path", paths)
-        return self.collection.distinct("_id", query) if paths else []
+    def with_roles_below(self, path: str) -> Iterator[Volunteer]:
+        """Yield the volunteers with a role at or below ``path``."""
+        yield from self.collection.find(
+            in_subtrees("grants.organisation_path", [path]), WITHOUT_OUTBOX
+        )
 
     def list_coordinators_over(self, path: str) -> list[Volunteer]:
         """Return the active coordinators and administrators appointed at ``path`` or above."""
@@ -261,11 +312,7 @@ class People:
         query = {"grants": grant, "status": "active", "_id": {"$ne": than}}
         return self.collection.find_one(query, {"_id": 1}, session=session) is not None
 
-    def find_by_phone(self, phone: str) -> list[Volunteer]:
-        """Return the volunteers with this phone number, excluding those who have left."""
-        return list(
-            self.collection.find({"phone": phone, "status": {"$ne": "left"}}, WITHOUT_OUTBOX)
-        )
+    # Guardians
 
     def find_child_ids(self, person: Volunteer) -> tuple[str, ...]:
         """Return the volunteers who are linked to this guardian, youngest first."""
@@ -280,47 +327,7 @@ class People:
         query = {"$or": [{"guardian_links.guardian_id": ids}, as_child]}
         return list(self.collection.find(query, WITHOUT_OUTBOX))
 
-    def find_by_number(self, number: str) -> list[Volunteer]:
-        """Return the volunteer with this number in a list, which is empty if they have left.
-
-        An account that swapped numbers in a merge is found by either number.
-        """
-        person = self.collection.find_one({"number": number}, WITHOUT_OUTBOX)
-        if person and person.get("merged_into") and (exchange := person.get("number_exchange")):
-            person = self.get(exchange["with_id"])
-        return [person] if person and person["status"] != "left" else []
-
-    def release_numbers(self, volunteer_ids: Iterable[str], session: ClientSession) -> None:
-        """Free these records' numbers in the unique index. The transaction must set new ones."""
-        for key in volunteer_ids:
-            self.collection.update_one({"_id": key}, {"$set": {"number": key}}, session=session)
-
-    def find_invited(
-        self, token_hash: str, session: ClientSession | None = None
-    ) -> Volunteer | None:
-        """Return the person whose latest invitation has this token, whatever its status."""
-        query = {"invitation.token_hash": token_hash}
-        return self.collection.find_one(query, WITHOUT_OUTBOX, session=session)
-
-    def find_by_blind_indexes(
-        self, indexes: Iterable[str], session: ClientSession | None = None
-    ) -> dict[str, str]:
-        """Look up blind indexes and map the registered ones to volunteer IDs."""
-        index_list = list(indexes)
-        rows = self.collection.find(
-            {"identity.indexes": {"$in": index_list}}, {"identity.indexes": 1}, session=session
-        )
-        return {index: row["_id"] for row in rows for index in row["identity"]["indexes"]}
-
-    def iter_in_subtree(self, path: str) -> Iterator[Volunteer]:
-        """Yield the volunteers whose stored path is at or below ``path``."""
-        return scan(self.collection, in_subtrees("organisation_path", [path]), WITHOUT_OUTBOX)
-
-    def with_roles_below(self, path: str) -> Iterator[Volunteer]:
-        """Yield the volunteers with a role at or below ``path``."""
-        yield from self.collection.find(
-            in_subtrees("grants.organisation_path", [path]), WITHOUT_OUTBOX
-        )
+    # Key rotation
 
     def iter_with_outdated_keys(
         self, version: int, index_versions: set[str]
@@ -344,6 +351,8 @@ class People:
             {"$set": {"identity": sealed}},
         )
         return bool(result.matched_count)
+
+    # Writes
 
     def prepare_insert(self, person: Volunteer, at: datetime) -> Volunteer:
         """Add the search fields and the registration event to a new record."""
@@ -392,6 +401,28 @@ class People:
         event = outbox_entry(VolunteerChanged, person["_id"], state, at=at)
         return self._save(person, updates, [*events, event], session)
 
+    def change_silently(
+        self,
+        person: Volunteer,
+        changes: VolunteerChanges,
+        session: ClientSession | None = None,
+        events: Sequence[OutboxEntry] = (),
+    ) -> Volunteer:
+        """Save private fields, such as passwords, without volunteer_changed. Raises Changed."""
+        check_change_allowed(person, changes)
+        return self._save(person, changes, events, session)
+
+    def _save(
+        self,
+        person: Volunteer,
+        changes: VolunteerChanges,
+        events: Sequence[OutboxEntry],
+        session: ClientSession | None,
+    ) -> Volunteer:
+        if self._before_staff_change and (person.get("grants") or changes.get("grants")):
+            self._before_staff_change(session, person["_id"])
+        return save(self.collection, person, changes, events, session)
+
     def rewrite(
         self,
         records: Sequence[tuple[Volunteer, Volunteer]],
@@ -428,36 +459,15 @@ class People:
 
         ``latest`` gives fields to set, each only if its value is greater than the stored one.
         """
-        self.collection.update_one(
-            {"_id": volunteer_id},
-            {
-                "$push": {"outbox": event, **push_command_id()},
-                **({"$max": latest} if latest else {}),
-            },
-            session=session,
-        )
+        update: Document = {"$push": {"outbox": event, **push_command_id()}}
+        if latest:
+            update["$max"] = latest
+        self.collection.update_one({"_id": volunteer_id}, update, session=session)
 
-    def change_silently(
-        self,
-        person: Volunteer,
-        changes: VolunteerChanges,
-        session: ClientSession | None = None,
-        events: Sequence[OutboxEntry] = (),
-    ) -> Volunteer:
-        """Save private fields, such as passwords, without volunteer_changed. Raises Changed."""
-        check_change_allowed(person, changes)
-        return self._save(person, changes, events, session)
-
-    def _save(
-        self,
-        person: Volunteer,
-        changes: VolunteerChanges,
-        events: Sequence[OutboxEntry],
-        session: ClientSession | None,
-    ) -> Volunteer:
-        if self._before_staff_change and (person.get("grants") or changes.get("grants")):
-            self._before_staff_change(session, person["_id"])
-        return save(self.collection, person, changes, events, session)
+    def release_numbers(self, volunteer_ids: Iterable[str], session: ClientSession) -> None:
+        """Free these records' numbers in the unique index. The transaction must set new ones."""
+        for key in volunteer_ids:
+            self.collection.update_one({"_id": key}, {"$set": {"number": key}}, session=session)
 
     # Aliases for the names of earlier releases.
     authority = get_actor
@@ -472,7 +482,7 @@ class People:
 
 
 def _split_page(rows: list[Document], filters: Search) -> paging.Page[Volunteer]:
-    order = search.order_by("key", search.SORTS[filters.sort][1])
+    order = search.order_by("key", search.SORTS[filters.sort].direction)
     return order.split(cast(list[Volunteer], rows), filters.limit)
 
 

@@ -4,6 +4,7 @@ conditions.py builds the query.
 """
 
 from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from pymongo.collection import Collection
 
@@ -19,7 +20,12 @@ ROW_FIELDS = (
     "sex",
     "birth_date",
     "by_name_only",
-    *("from_list", "entry_confirmed", "adult", "stated_age", "guardian", "guardian_links"),
+    "from_list",
+    "entry_confirmed",
+    "adult",
+    "stated_age",
+    "guardian",
+    "guardian_links",
     "phone",
     "status",
     "organisation_id",
@@ -34,13 +40,20 @@ ROW_FIELDS = (
     "service.minutes",
     "service.last",
 )
+
+
+class SortOrder(NamedTuple):
+    field: str
+    direction: int  # 1 ascending, -1 descending
+
+
 SORTS = {
-    "name": ("sort_name", 1),
-    "newest": ("created_at", -1),
-    "most_hours": ("service.minutes", -1),
-    "fewest_hours": ("service.minutes", 1),
-    "recent_service": ("service.last", -1),
-    "oldest_service": ("service.last", 1),
+    "name": SortOrder("sort_name", 1),
+    "newest": SortOrder("created_at", -1),
+    "most_hours": SortOrder("service.minutes", -1),
+    "fewest_hours": SortOrder("service.minutes", 1),
+    "recent_service": SortOrder("service.last", -1),
+    "oldest_service": SortOrder("service.last", 1),
 }
 
 
@@ -71,6 +84,7 @@ def find_page(people: Collection[Document], filters: Search) -> list[Document]:
     period = filters.period if field == "service.minutes" else None
     query = build_query(people, filters, by_path=period is not None)
     stages: list[Document] = [{"$match": query | listed(filters)}]
+    # Sort by a stored field where an index has it, and otherwise by a computed ``key``.
     if period and filters.min_minutes:
         field = minutes_field(period)
     elif period:
@@ -83,7 +97,7 @@ def find_page(people: Collection[Document], filters: Search) -> list[Document]:
     if position := order.position(filters.cursor):
         stages.append({"$match": order.after(position)})
     stages += [{"$sort": dict(order.sort)}, {"$limit": filters.limit + 1}]
-    if field == "key":  # only the keys were sorted
+    if field == "key":  # only the keys were sorted, so load the page's records
         lookup = {"from": people.name, "localField": "_id", "foreignField": "_id", "as": "person"}
         merged = {"$mergeObjects": [{"$first": "$person"}, {"key": "$key"}]}
         stages += [{"$lookup": lookup}, {"$replaceWith": merged}]
