@@ -266,62 +266,88 @@ class OfficeNote(TypedDict):
     text: str
 
 
-class AccountState(MergeFields, SearchFields):
+class DirectoryFields(TypedDict, total=False):
+    """Optional fields by which the office finds and contacts volunteers."""
+
+    qualification_expiry: list[QualificationExpiry]  # of the attested ones that expire
+    expiry_periods: list[QualificationExpiry]  # imported as only a month or year
+    withdrawn_qualifications: list[QualificationExpiry]  # as before staff cut them
+    availability: list[str]  # keys of WEEKLY_SLOTS; empty if not stated
+    accepts_invitations: bool  # True if absent
+    accepts_messages: bool  # True if absent
+    office_notes: list[OfficeNote]  # oldest first
+    imported_remarks: list[str]  # fingerprints of the lines that lists have added
+
+
+class SecurityFields(TypedDict, total=False):
+    """Optional fields about an account's sign-in, and the evidence of who holds it."""
+
+    invitation: AccountInvitation  # the latest
+    provisional_by: str | None  # who issued the code, until identity is confirmed
+    unconfirmed: list[UnconfirmedStep]
+    check_number: str | None  # read it with evidence.get_check_number
+    phone_proved_at: datetime | None  # absent in records of earlier releases
+    set_aside: SetAside | None
+    had_own_password: bool  # a code replaced a password that was not provisional
+    reached_by: dict[str, str | None]  # who entered the "sms" and "email" contact
+    second_factor: SecondFactor | None
+
+
+class ListFields(TypedDict, total=False):
+    """Optional fields of a profile that staff entered, and of the claims to it."""
+
+    by_name_only: bool  # entered on site or from a list, and still incomplete
+    entry_confirmed: Statement  # entered on site, and since put on the office's list
+    adult: Statement | None  # stated to be an adult; None once that is withdrawn
+    claim_asked_at: datetime  # the last request to claim, matched or not
+    claimant_ids: list[str]  # accounts that claim this record and await a check
+
+
+class HistoryFields(TypedDict, total=False):
+    """Optional fields about earlier roles, organisations and accounts, erasure and death."""
+
+    role_history: list[RoleChange]  # read it with roles.history
+    handover: MergerTrace | None
+    former_homes: list[FormerHome]
+    former_identities: list[str]  # keyed hashes; see people/store/former_identities.py
+    former_account_ids: list[str]  # the accounts whose hashes this one has matched
+    closed: str | None  # "erased" or "deceased"; None after a death was undone
+    erased_at: datetime
+    died_on: str | None  # ISO 8601; None if unknown
+    before_death: StatusBeforeDeath
+
+
+class OptionalFields(
+    DirectoryFields, SecurityFields, ListFields, HistoryFields, MergeFields, SearchFields
+):
+    """The optional fields that both a stored volunteer and an update may have."""
+
+
+class AccountState(OptionalFields):
     """The volunteer fields that do not come from registration input."""
 
     status: str  # one of volunteers.STATUSES
     standings: list[StatusChange]  # oldest first
     team_ids: list[str]
     qualifications: list[str]  # attested by a coordinator
-    qualification_expiry: NotRequired[list[QualificationExpiry]]  # of the attested ones that expire
-    expiry_periods: NotRequired[list[QualificationExpiry]]  # imported as only a month or year
-    withdrawn_qualifications: NotRequired[list[QualificationExpiry]]  # as before staff cut them
     earned: NotRequired[list[QualificationExpiry]]  # derived from course passes
     service: NotRequired[ServiceTotals]  # derived from credits; absent without any
     service_days: NotRequired[str]  # see encode_days; an index returns top-level fields fastest
     period_minutes: NotRequired[int]  # not stored; added by a search with a period
-    availability: NotRequired[list[str]]  # keys of WEEKLY_SLOTS; empty if not stated
-    accepts_invitations: NotRequired[bool]  # True if absent
-    accepts_messages: NotRequired[bool]  # True if absent
     messaged: NotRequired[DailyCount]  # office messages received
     grants: list[RoleGrant]
     password_hash: str | None
     sign_in_code: SignInCode | None
-    invitation: NotRequired[AccountInvitation]  # the latest
-    provisional_by: NotRequired[str | None]  # who issued the code, until identity is confirmed
-    unconfirmed: NotRequired[list[UnconfirmedStep]]
-    check_number: NotRequired[str | None]  # read it with evidence.get_check_number
-    phone_proved_at: NotRequired[datetime | None]  # absent in records of earlier releases
-    set_aside: NotRequired[SetAside | None]
-    had_own_password: NotRequired[bool]  # a code replaced a password that was not provisional
-    reached_by: NotRequired[dict[str, str | None]]  # who entered the "sms" and "email" contact
     revision: int
     created_at: datetime
     registered_on: NotRequired[str]  # see stated_dates.py
     created_by: str | None  # None after self-registration
-    role_history: NotRequired[list[RoleChange]]  # read it with roles.history
     guardian_links: NotRequired[list[GuardianLink]]
-    handover: NotRequired[MergerTrace | None]
-    former_homes: NotRequired[list[FormerHome]]
-    former_identities: NotRequired[list[str]]  # keyed hashes; see people/store/former_identities.py
-    former_account_ids: NotRequired[list[str]]  # the accounts whose hashes this one has matched
-    by_name_only: NotRequired[bool]  # entered on site or from a list, and still incomplete
-    claim_asked_at: NotRequired[datetime]  # the last request to claim, matched or not
-    claimant_ids: NotRequired[list[str]]  # accounts that claim this record and await a check
     from_list: NotRequired[bool]  # imported by name only, so the birth date is no estimate
-    entry_confirmed: NotRequired[Statement]  # entered on site, and since put on the office's list
     stated_age: NotRequired[StatedAge]  # of a child whom a guardian brought
-    adult: NotRequired[Statement | None]  # stated to be an adult; None once that is withdrawn
     imported: NotRequired[ImportOrigin]
-    office_notes: NotRequired[list[OfficeNote]]  # oldest first
-    imported_remarks: NotRequired[list[str]]  # fingerprints of the lines that lists have added
-    second_factor: NotRequired[SecondFactor | None]
     second_factor_offered: NotRequired[SecondFactor]
-    closed: NotRequired[str | None]  # "erased" or "deceased"; None after a death was undone
-    erased_at: NotRequired[datetime]
     undone: NotRequired[bool]  # erased by the undo of its import; False once restored
-    died_on: NotRequired[str | None]  # ISO 8601; None if unknown
-    before_death: NotRequired[StatusBeforeDeath]
     not_before: NotRequired[datetime]  # access tokens issued earlier are revoked
     generation: NotRequired[int]  # see shared/security/generations.py
 
@@ -346,7 +372,7 @@ class Volunteer(AccountState, ProfileFields):
     organisation_path: str
 
 
-class VolunteerChanges(MergeFields, ProfileFields, SearchFields, total=False):
+class VolunteerChanges(OptionalFields, ProfileFields, total=False):
     """A partial update of a Volunteer."""
 
     number: str
@@ -354,8 +380,6 @@ class VolunteerChanges(MergeFields, ProfileFields, SearchFields, total=False):
     sex: str
     birth_date: str
     identity: EncryptedIdentity
-    claim_asked_at: datetime
-    claimant_ids: list[str]
     residence_code: str | None
     phone: str | None
     email: str | None
@@ -370,38 +394,9 @@ class VolunteerChanges(MergeFields, ProfileFields, SearchFields, total=False):
     standings: list[StatusChange]
     team_ids: list[str]
     qualifications: list[str]
-    qualification_expiry: list[QualificationExpiry]
-    expiry_periods: list[QualificationExpiry]
-    withdrawn_qualifications: list[QualificationExpiry]
-    availability: list[str]
-    accepts_invitations: bool
-    accepts_messages: bool
     grants: list[RoleGrant]
-    role_history: list[RoleChange]
     password_hash: str | None
     sign_in_code: SignInCode | None
-    invitation: AccountInvitation
-    provisional_by: str | None
-    unconfirmed: list[UnconfirmedStep]
-    check_number: str | None
-    phone_proved_at: datetime | None
-    set_aside: SetAside | None
-    had_own_password: bool
-    reached_by: dict[str, str | None]
-    by_name_only: bool
-    entry_confirmed: Statement
-    adult: Statement | None
-    office_notes: list[OfficeNote]
-    imported_remarks: list[str]
-    handover: MergerTrace | None
-    former_homes: list[FormerHome]
-    former_identities: list[str]
-    former_account_ids: list[str]
-    closed: str | None
-    erased_at: datetime
-    died_on: str | None
-    before_death: StatusBeforeDeath
-    second_factor: SecondFactor | None
 
 
 class FormerParent(TypedDict):
