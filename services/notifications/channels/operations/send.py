@@ -10,7 +10,7 @@ domain/deliveries.py lists the states in which a delivery can end.
 from collections.abc import Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field, replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from services.notifications.channels.domain.channels import (
     EMAIL,
@@ -51,6 +51,7 @@ from services.notifications.channels.store.deliveries import Deliveries
 from services.notifications.context import Context
 from services.notifications.messages.domain.unsent_code import build_unsent_code_message
 from services.notifications.settings import ChannelConfig, Group, Sms
+from services.notifications.store import Store
 from shared.observability.logs import logger
 from shared.security.keyring import KeyMissing
 from shared.storage import restore_hold
@@ -75,12 +76,19 @@ class SendContext:
     """The SMS provider's limit per number."""
 
     @property
+    def store(self) -> Store:
+        return self.context.store
+
+    def now(self) -> datetime:
+        return self.context.clock()
+
+    @property
     def deliveries(self) -> Deliveries:
         """Return this channel's delivery queue."""
         # A branch's own WeCom group is set up at run time, so ``queues`` does not list it.
         if self.channel.branch_id:
-            return Deliveries(self.context.store.database, self.channel)
-        return self.context.store.queues[self.channel.name]
+            return Deliveries(self.store.database, self.channel)
+        return self.store.queues[self.channel.name]
 
 
 @dataclass
@@ -149,12 +157,12 @@ def _backoff_of(send_context: SendContext, lane: Lane) -> Backoff:
 
 
 def _is_ready(send_context: SendContext, lane: Lane) -> bool:
-    now = send_context.context.clock()
+    now = send_context.now()
     backoff = _backoff_of(send_context, lane)
     return (
         not backoff.is_active(now)
         and send_context.deliveries.any_due(now, lane=lane)
-        and not restore_hold.is_held(send_context.context.store.database)
+        and not restore_hold.is_held(send_context.store.database)
     )
 
 
@@ -167,7 +175,7 @@ def _send_lane(send_context: SendContext, lane: Lane) -> None:
     try:
         with send_context.sender.connect() as connection:
             for _ in range(channel.rounds):
-                now = send_context.context.clock()
+                now = send_context.now()
                 leased = send_context.deliveries.lease(
                     now, now + LEASE, channel.batch_size, lane=lane
                 )
@@ -177,7 +185,7 @@ def _send_lane(send_context: SendContext, lane: Lane) -> None:
                 if lane == "notices" and _is_ready(send_context, "codes"):
                     break
     except ServerDown as error:
-        backoff.record_failure(send_context.context.clock())
+        backoff.record_failure(send_context.now())
         until = str(backoff.until)
         logger().warning("mail_server_down", by=channel.name, reason=str(error), until=until)
     else:
@@ -186,12 +194,13 @@ def _send_lane(send_context: SendContext, lane: Lane) -> None:
 
 def _send_all(leased: list[Delivery], connection: Connection, send_context: SendContext) -> None:
     """Process a leased batch. On ServerDown, release the deliveries not yet tried."""
-    people = send_context.context.store.people.look_up(delivery.volunteer_id for delivery in leased)
+    people = send_context.store.people.look_up(delivery.volunteer_id for delivery in leased)
     try:
         for delivery in leased:
-            _process_delivery(delivery, *people[delivery.volunteer_id], connection, send_context)
+            person, preferences = people[delivery.volunteer_id]
+            _process_delivery(delivery, person, preferences, connection, send_context)
     except ServerDown:
-        send_context.deliveries.release(leased[0].lease_id, send_context.context.clock())
+        send_context.deliveries.release(leased[0].lease_id, send_context.now())
         raise
 
 
@@ -203,8 +212,8 @@ def _process_delivery(
     send_context: SendContext,
 ) -> None:
     """Send a delivery, unless it has expired, is unwanted or its recipient is still unknown."""
-    now = send_context.context.clock()
-    if is_stale(delivery, now) and is_trusted(send_context.context.store.database, now):
+    now = send_context.now()
+    if is_stale(delivery, now) and is_trusted(send_context.store.database, now):
         send_context.deliveries.finish(delivery, "expired", now)
         # After a restore or an outage there are many, and each would use up a turn to send.
         send_context.deliveries.expire_stale_notices(now)
@@ -223,9 +232,9 @@ def _process_delivery(
 
 def _phone_is_known(delivery: Delivery, send_context: SendContext) -> bool:
     """Check that the phone replica has arrived (it may hold no number). True for other channels."""
-    return send_context.channel is not SMS or send_context.context.store.phones.is_replicated(
-        delivery.volunteer_id
-    )
+    if send_context.channel is not SMS:
+        return True
+    return send_context.store.phones.is_replicated(delivery.volunteer_id)
 
 
 def _recipient_address(
@@ -233,16 +242,12 @@ def _recipient_address(
 ) -> str | None:
     """Return the recipient's address on this channel, or None if they have none or opted out."""
     if send_context.channel is SMS:
-        allowed = person.status != "left" and (
-            delivery.ignores_preferences or wants_sms(preferences)
-        )
-        return (
-            send_context.context.store.phones.get_number(delivery.volunteer_id) if allowed else None
-        )
-    allowed = can_mail(person) and (
-        delivery.ignores_preferences or wants_email(delivery.kind, person, preferences)
-    )
-    return person.email if allowed else None
+        is_wanted = delivery.ignores_preferences or wants_sms(preferences)
+        if person.status == "left" or not is_wanted:
+            return None
+        return send_context.store.phones.get_number(delivery.volunteer_id)
+    is_wanted = delivery.ignores_preferences or wants_email(delivery.kind, person, preferences)
+    return person.email if can_mail(person) and is_wanted else None
 
 
 def _send(
@@ -255,9 +260,7 @@ def _send(
     try:
         connection.send(render_delivery(delivery, to, send_context.language or language, url))
     except Refused as error:
-        send_context.deliveries.finish(
-            delivery, "refused", send_context.context.clock(), str(error)
-        )
+        send_context.deliveries.finish(delivery, "refused", send_context.now(), str(error))
     except TemporaryFailure as error:
         if delivery.code and isinstance(error, DailyLimitReached):
             _explain_unsent_code(delivery, send_context.context)
@@ -267,13 +270,13 @@ def _send(
         _schedule_retry(delivery, str(error), send_context)
         raise
     else:
-        send_context.deliveries.finish(delivery, "sent", send_context.context.clock())
+        send_context.deliveries.finish(delivery, "sent", send_context.now())
 
 
 def _yield_to_alerts(delivery: Delivery, send_context: SendContext) -> bool:
-    """Withhold or postpone a desk member's SMS if an alert may need its place. True if so."""
-    store = send_context.context.store
-    now = send_context.context.clock()
+    """Withhold or postpone a desk member's SMS if an alert may need the room. True if so."""
+    store = send_context.store
+    now = send_context.now()
     # Desk members are recognised by the kinds of message in their inbox. The limit is per number,
     # so it also restricts anyone who shares a phone with one.
     if not store.inbox.has_any(store.phones.sharing_number(delivery.volunteer_id), DESK_KINDS):
@@ -281,7 +284,8 @@ def _yield_to_alerts(delivery: Delivery, send_context: SendContext) -> bool:
     allowance = store.sms_allowance(delivery.volunteer_id, send_context.daily_limit, now)
     alerts = due_by_sms(store.alerts.get(delivery.volunteer_id), now)
     # An alerted member may need the code to sign in and acknowledge.
-    has_room = bool(alerts or allowance.allows_code) if delivery.code else allowance.allows_notice
+    allows_code = bool(alerts or allowance.allows_code)
+    has_room = allows_code if delivery.code else allowance.allows_notice
     if not has_room:
         if delivery.code:
             _explain_unsent_code(delivery, send_context.context)
@@ -312,9 +316,9 @@ def _explain_unsent_code(delivery: Delivery, context: Context) -> None:
 
 
 def _schedule_retry(delivery: Delivery, error: str, send_context: SendContext) -> None:
-    now = send_context.context.clock()
+    now = send_context.now()
     is_last_try = next_retry_at(delivery, now) is None
-    if is_last_try and is_trusted(send_context.context.store.database, now):
+    if is_last_try and is_trusted(send_context.store.database, now):
         send_context.deliveries.finish(delivery, "expired", now, error)
     else:
         send_context.deliveries.postpone(delivery, now + retry_wait(delivery), error)

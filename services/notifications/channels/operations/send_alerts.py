@@ -15,6 +15,7 @@ from datetime import datetime, timedelta
 from services.notifications.channels.domain.channels import (
     SMS,
     Channel,
+    Person,
     can_mail,
     language_of,
 )
@@ -128,10 +129,7 @@ class AlertSender:
             if delivery.tries:
                 self._record_failure(delivery, alerts)
             return
-        if self.channel is SMS:
-            to = store.phones.get_number(volunteer_id) if person.status != "left" else None
-        else:
-            to = person.email if can_mail(person) else None
+        to = self._address_of(person, volunteer_id)
         if person.closed or not to:
             self._record_failure(delivery, alerts)
             self._queue.finish(delivery, "unwanted", self.context.clock())
@@ -154,6 +152,13 @@ class AlertSender:
                 self._record_failure(delivery, alerts)
         else:
             self._record_submission(delivery, alerts, to, serial)
+
+    def _address_of(self, person: Person, volunteer_id: str) -> str | None:
+        if self.channel is not SMS:
+            return person.email if can_mail(person) else None
+        if person.status == "left":
+            return None
+        return self.context.store.phones.get_number(volunteer_id)
 
     def _log_cause(self, error: Exception) -> None:
         """Log what the operator must put right. A server's own text may quote the recipient."""

@@ -30,29 +30,28 @@ def sign_up_placeholders(
     ``who`` names the organiser and ``unmet`` lists unmet requirements. An offered place also has
     the times ``claim_at`` and ``open_at``. The others are whole sentences, or "" if none applies.
     """
-    values = {
-        "who": _organiser_phrase(data, language),
+    texts = {
         "unless": _cancellation_sentence(data, event_time, language, zone),
         "unmet": _unmet_requirements(data, language),
-        "extent": _partial_course_sentence(data, language)
-        or _lessons_sentence(data.get("lessons"), "was" in data, language)
-        or _dates_sentence(data.get("dates"), language),
+        "extent": _extent_sentence(data, language),
         "dates": _dates_sentence(data.get("dates"), language),
         "clash": _overlap_sentence(data.get("overlaps"), language),
         "again": _SIGN_UP_AGAIN[language] if data.get("again") else "",
         "bring": _items_to_bring_sentence(data.get("bring"), language),
         "left": _auto_check_out_sentence(data.get("left_at"), language, zone),
     }
+    if language != "zh":
+        # English templates leave no space before an optional text, so each brings its own.
+        texts = {name: f" {text}" if text else "" for name, text in texts.items()}
     times = {
-        name: format_datetime(datetime.fromisoformat(data[name]).astimezone(zone), language)
+        name: _format_time(data[name], language, zone)
         for name in data.keys() & {"claim_at", "open_at"}
     }
-    # English templates leave no space before an optional text, so each brings its own.
-    return times | (
-        values
-        if language == "zh"
-        else {k: v and f" {v}" for k, v in values.items()} | {"who": values["who"]}
-    )
+    return {"who": _organiser_phrase(data, language), **texts, **times}
+
+
+def _format_time(timestamp: str, language: str, zone: tzinfo) -> str:
+    return format_datetime(datetime.fromisoformat(timestamp).astimezone(zone), language)
 
 
 def _organiser_phrase(data: Data, language: str) -> str:
@@ -65,20 +64,25 @@ def _cancellation_sentence(data: Data, event_time: datetime, language: str, zone
     if "start" not in data or datetime.fromisoformat(data["start"]) <= event_time:
         return ""
     if "withdraw_until" not in data:
-        early = (
-            "如不能参加，请尽早取消报名。",
-            "If you cannot attend, please cancel as soon as possible.",
-        )
-        return early[language != "zh"]
-    until = format_datetime(
-        datetime.fromisoformat(data["withdraw_until"]).astimezone(zone), language
-    )
+        if language == "zh":
+            return "如不能参加，请尽早取消报名。"
+        return "If you cannot attend, please cancel as soon as possible."
+    until = _format_time(data["withdraw_until"], language, zone)
     if language == "zh":
         return f"如不能参加，请在{until}前取消报名。"
     return f"If you cannot attend, please cancel by {until}."
 
 
-def _lessons_sentence(number: int | None, ended: bool, language: str) -> str:
+def _extent_sentence(data: Data, language: str) -> str:
+    """Say how many lessons of a course, or dates of a series, the notification covers."""
+    return (
+        _partial_course_sentence(data, language)
+        or _lessons_sentence(data.get("lessons"), language, ended="was" in data)
+        or _dates_sentence(data.get("dates"), language)
+    )
+
+
+def _lessons_sentence(number: int | None, language: str, *, ended: bool) -> str:
     if not number:
         return ""
     if language == "zh":
@@ -99,7 +103,9 @@ def _partial_course_sentence(data: Data, language: str) -> str:
     """Describe a partial sign-up. ``lessons_held`` counts the lessons in which she has a place."""
     if "lessons_held" not in data:
         return ""
-    held, total, needed = (data.get(f"lessons_{name}") for name in ("held", "total", "needed"))
+    held = data["lessons_held"]
+    total = data.get("lessons_total")
+    needed = data.get("lessons_needed")
     if language == "zh":
         return f"课程共{total}节，您有其中{held}节的名额；到课{needed}节才能结业。"
     return f"You have a place in {held} of the {total} lessons. You must attend {needed} to pass."

@@ -9,8 +9,15 @@ from typing import Any
 _HAD_PLACE = ("accepted", "waitlisted")
 # Event fields that select the variant of the same name. The first one that is set wins.
 _VARIANT_FLAGS = (
-    *("restored", "profiles_changed", "reopened_revision", "family", "handed_over"),
-    *("is_about_child", "is_minor", "line_count", "is_undone"),
+    "restored",
+    "profiles_changed",
+    "reopened_revision",
+    "family",
+    "handed_over",
+    "is_about_child",
+    "is_minor",
+    "line_count",
+    "is_undone",
 )
 
 
