@@ -73,7 +73,7 @@ class Record:
     organisation_path: str  # the names, from the top down
     can: Offers
     is_deleted: bool
-    is_deceased: bool
+    is_closed: bool  # deleted or deceased
     has_absorbed: bool  # the latest merge step took in a duplicate
     guardian_count: int
     status_reason: str | None
@@ -118,8 +118,7 @@ def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Contex
         organisation_path=names["organisation"],
         can=list_offers(volunteer, profile, reader_id, context),
         is_deleted=is_deleted,
-        # ``closed`` is "deceased" or "erased", so this is also true for a deleted account.
-        is_deceased=bool(volunteer.get("closed")),
+        is_closed=bool(volunteer.get("closed")),
         has_absorbed=bool(merges and merges[-1]["step"] == "absorbed"),
         guardian_count=len(volunteer.get("guardian_links", ())),
         status_reason=profile["standings"][-1]["reason"] if profile["standings"] else None,
