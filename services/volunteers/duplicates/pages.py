@@ -78,29 +78,8 @@ def pages(context: Context) -> Pages:
         person = view_volunteer(volunteer_id, actor=current(), context=context)
         if into := request.args.get("into"):
             return _render_comparison(person, into, Form(), context)
-        text = request.args.get("q", "").strip()
-        candidates = list[VolunteerSummary]()
-        form = Form({"q": redact(text)})
-        if text and form.attempt(partial(_find_other, person, text, candidates, context)):
-            return _render_comparison(person, form.result, Form(), context)
-        log_list_access(
-            [row["volunteer_id"] for row in candidates], actor=current(), context=context
-        )
-        return show(
-            "duplicates/merge_search.html",
-            title=t("合并档案", "Merge profiles"),
-            status=form.status,
-            back=(f"/office/people/{volunteer_id}", person["name"]),
-            person=person,
-            form=form,
-            candidates=candidates,
-        )
+        return _render_search(person, context)
 
-    _add_actions(routes, context)
-    return routes
-
-
-def _add_actions(routes: Pages, context: Context) -> None:
     @routes.post("/<string:volunteer_id>/merge")
     @allow("coordinator")
     def merge(volunteer_id: str) -> Response:
@@ -143,6 +122,27 @@ def _add_actions(routes: Pages, context: Context) -> None:
         if form.attempt(lambda: submit(**form.load(NotDuplicateInput()))):
             return done(_LIST, "已标记为不是同一人。", "Marked as different people.")
         return _render_refusal(volunteer_id, form, t("未能保存", "Not saved"))
+
+    return routes
+
+
+def _render_search(person: Volunteer, context: Context) -> Response:
+    """Ask for the other profile, and compare the two once the search finds exactly one."""
+    text = request.args.get("q", "").strip()
+    candidates = list[VolunteerSummary]()
+    form = Form({"q": redact(text)})
+    if text and form.attempt(partial(_find_other, person, text, candidates, context)):
+        return _render_comparison(person, form.result, Form(), context)
+    log_list_access([row["volunteer_id"] for row in candidates], actor=current(), context=context)
+    return show(
+        "duplicates/merge_search.html",
+        title=t("合并档案", "Merge profiles"),
+        status=form.status,
+        back=(f"/office/people/{person['_id']}", person["name"]),
+        person=person,
+        form=form,
+        candidates=candidates,
+    )
 
 
 def _find_other(

@@ -1,8 +1,5 @@
 """Pages for changing the password, managing signed-in devices and two-step verification."""
 
-from collections.abc import Callable
-from typing import Any
-
 import segno
 from flask import Response, make_response, redirect, request
 from markupsafe import Markup
@@ -103,32 +100,12 @@ def second_factor_pages(context: Context) -> Pages:
     """Build the blueprint for /me/second-factor and the coordinator's reset action."""
     routes = Pages("second_factor", __name__)
 
-    def page(form: Form, secret: str = "", address: str = "") -> Response:
-        factor = context.store.people.get(current().volunteer_id).get("second_factor")
-        return show(
-            "accounts/second_factor.html",
-            title=t("两步验证", "Two-step verification"),
-            status=form.status,
-            back=("/me", t("我的资料", "My profile")),
-            form=form,
-            since=factor["since"] if factor else None,
-            secret=secret,
-            next_url=quote_local_url(_get_next_url()) if "next" in request.args else "",
-            code=_render_qr_code(address) if address else "",
-        )
-
-    _add_own_routes(routes, page, context)
-    _add_reset_route(routes, context)
-    return routes
-
-
-def _add_own_routes(routes: Pages, page: Callable[..., Response], context: Context) -> None:
     @routes.get("/me/second-factor")
     @allow("volunteer")
     def show_status() -> Response:
         """Show whether two-step verification is on and how to set it up."""
         current().require_password_sign_in()
-        return page(Form())
+        return _render_status(Form(), context)
 
     @routes.post("/me/second-factor")
     @allow("volunteer", secret=True)
@@ -136,22 +113,19 @@ def _add_own_routes(routes: Pages, page: Callable[..., Response], context: Conte
         """Generate a secret and display it once."""
         form = Form()
         if form.attempt(
-            lambda: start_second_factor_setup(_read_password(form), **_operation_kwargs(context))
+            lambda: start_second_factor_setup(
+                _read_password(form), actor=current(), context=context
+            )
         ):
-            return page(form, *form.result)
-        return page(form)
+            return _render_status(form, context, *form.result)
+        return _render_status(form, context)
 
     @routes.post("/me/second-factor/confirm")
     @allow("volunteer", secret=True)
     def confirm() -> Response:
         """Verify the first code and turn on two-step verification."""
         form = Form()
-
-        def submit() -> None:
-            code = form.load(OneTimeCodeInput())["one_time_code"]
-            set_second_factor(code, **_operation_kwargs(context))
-
-        if form.attempt(submit):
+        if form.attempt(lambda: _turn_on(form, context)):
             next_url = _get_next_url()
             if current().restriction:  # only the next token opens the powers
                 next_url = f"/session/renew?next={quote_local_url(next_url)}"
@@ -160,7 +134,7 @@ def _add_own_routes(routes: Pages, page: Callable[..., Response], context: Conte
                 "两步验证已开启，其他设备已退出登录。",
                 "Two-step verification is on. Your other devices were signed out.",
             )
-        return page(form)
+        return _render_status(form, context)
 
     @routes.post("/me/second-factor/off")
     @allow("volunteer", secret=True)
@@ -168,22 +142,20 @@ def _add_own_routes(routes: Pages, page: Callable[..., Response], context: Conte
         """Turn off two-step verification."""
         form = Form()
         if form.attempt(
-            lambda: turn_off_second_factor(_read_password(form), **_operation_kwargs(context))
+            lambda: turn_off_second_factor(_read_password(form), actor=current(), context=context)
         ):
             return done(
                 "/me",
                 "两步验证已关闭，其他设备已退出登录。",
                 "Two-step verification is off. Your other devices were signed out.",
             )
-        return page(form)
+        return _render_status(form, context)
 
-
-def _add_reset_route(routes: Pages, context: Context) -> None:
     @routes.post("/office/people/<string:volunteer_id>/second-factor")
     @allow("coordinator")
     def reset_for_volunteer(volunteer_id: str) -> Response:
         """Reset two-step verification for a volunteer who has lost their device."""
-        reset_second_factor(volunteer_id, **_operation_kwargs(context))
+        reset_second_factor(volunteer_id, actor=current(), context=context)
         url = f"/office/people/{volunteer_id}?tab=account"
         return done(
             url,
@@ -191,13 +163,31 @@ def _add_reset_route(routes: Pages, context: Context) -> None:
             "Two-step verification is now off for this volunteer.",
         )
 
+    return routes
+
+
+def _render_status(form: Form, context: Context, secret: str = "", address: str = "") -> Response:
+    factor = context.store.people.get(current().volunteer_id).get("second_factor")
+    return show(
+        "accounts/second_factor.html",
+        title=t("两步验证", "Two-step verification"),
+        status=form.status,
+        back=("/me", t("我的资料", "My profile")),
+        form=form,
+        since=factor["since"] if factor else None,
+        secret=secret,
+        next_url=quote_local_url(_get_next_url()) if "next" in request.args else "",
+        code=_render_qr_code(address) if address else "",
+    )
+
+
+def _turn_on(form: Form, context: Context) -> None:
+    code = form.load(OneTimeCodeInput())["one_time_code"]
+    set_second_factor(code, actor=current(), context=context)
+
 
 def _get_next_url() -> str:
     return safe_local_url(request.args.get("next", "/me"))
-
-
-def _operation_kwargs(context: Context) -> Any:
-    return {"actor": current(), "context": context}
 
 
 def _read_password(form: Form) -> str | None:

@@ -1,7 +1,7 @@
 """Pages to browse, add, rename, move, close and reopen organisations."""
 
-from collections.abc import Callable, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Sequence
+from typing import NamedTuple
 
 from flask import Response, request
 from marshmallow import fields
@@ -29,7 +29,6 @@ from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Id, Input, PastedText, Text
 
 _MAX_TREE_ROWS = 300
-Change = Callable[[str, dict[str, Any]], Organisation]
 
 
 class TreeRow(NamedTuple):
@@ -64,26 +63,14 @@ class ListPage(Input):
 def pages(context: Context) -> Pages:
     """Build the /office/organisations blueprint."""
     routes = Pages("organisations", __name__, url_prefix="/office/organisations")
+    store = context.store
 
-    def change(organisation_id: str, fields: dict[str, Any]) -> Organisation:
-        return change_organisation(organisation_id, fields, actor=current(), context=context)
-
-    _add_read_routes(routes, context.store)
-    _add_edit_routes(routes, context.store, change)
-    _add_move_route(routes, context.store, change)
-    _add_create_routes(routes, context)
-    return routes
-
-
-def _add_read_routes(routes: Pages, store: Store) -> None:
     @routes.get("")
     @allow("coordinator")
     def show_tree() -> Response:
         """Show the organisation tree in the caller's scope, or search results."""
         query = request.args.get("q", "").strip()[:100]
         paths = current().paths("coordinator")
-        # In the translated example data, ``stored_phrase`` turns a displayed name back into the
-        # stored one.
         rows = (
             organisations_views.search_organisations(store, stored_phrase(query), paths, limit=100)
             if query
@@ -129,17 +116,6 @@ def _add_read_routes(routes: Pages, store: Store) -> None:
             can_edit=current().reaches("administrator", node["path"]),
         )
 
-
-def _tree_rows(store: Store, paths: Sequence[str]) -> list[OrganisationView]:
-    """Return the subtrees at ``paths``, parents first, or only their roots if they are large."""
-    roots = organisations_views.list_roots(store, paths)
-    nodes = organisations_views.list_subtrees(
-        store, [root["organisation_id"] for root in roots], limit=_MAX_TREE_ROWS + 1
-    )
-    return nodes if len(nodes) <= _MAX_TREE_ROWS else roots
-
-
-def _add_edit_routes(routes: Pages, store: Store, change: Change) -> None:
     @routes.route("/<string:organisation_id>/rename", methods=["GET", "POST"])
     @allow("administrator")
     def rename(organisation_id: str) -> Response:
@@ -147,7 +123,11 @@ def _add_edit_routes(routes: Pages, store: Store, change: Change) -> None:
         lock_for_edit(organisation_id)
         node = get_managed_organisation(organisation_id, store)
         form = EditForm({"name": node["name"], "code": node["code"]}, record=node)
-        if form.sent and form.attempt(lambda: change(organisation_id, form.load(NamePage()))):
+        if form.sent and form.attempt(
+            lambda: change_organisation(
+                organisation_id, form.load(NamePage()), actor=current(), context=context
+            )
+        ):
             return _redirect_after_save(organisation_id)
         return show(
             "organisations/rename.html",
@@ -162,18 +142,33 @@ def _add_edit_routes(routes: Pages, store: Store, change: Change) -> None:
     @allow("administrator")
     def close(organisation_id: str) -> Response:
         """Close the subtree to new volunteers and teams. Existing records are kept."""
-        change(organisation_id, {"status": "closed"})
+        change_organisation(organisation_id, {"status": "closed"}, actor=current(), context=context)
         return _redirect_after_save(organisation_id)
 
     @routes.post("/<string:organisation_id>/open")
     @allow("administrator")
     def reopen(organisation_id: str) -> Response:
         """Reopen a closed organisation."""
-        change(organisation_id, {"status": "active"})
+        change_organisation(organisation_id, {"status": "active"}, actor=current(), context=context)
         return _redirect_after_save(organisation_id)
 
+    _add_move_route(routes, context)
+    _add_create_routes(routes, context)
+    return routes
 
-def _add_move_route(routes: Pages, store: Store, change: Change) -> None:
+
+def _tree_rows(store: Store, paths: Sequence[str]) -> list[OrganisationView]:
+    """Return the subtrees at ``paths``, parents first, or only their roots if they are large."""
+    roots = organisations_views.list_roots(store, paths)
+    nodes = organisations_views.list_subtrees(
+        store, [root["organisation_id"] for root in roots], limit=_MAX_TREE_ROWS + 1
+    )
+    return nodes if len(nodes) <= _MAX_TREE_ROWS else roots
+
+
+def _add_move_route(routes: Pages, context: Context) -> None:
+    store = context.store
+
     @routes.route("/<string:organisation_id>/move", methods=["GET", "POST"])
     @allow("administrator")
     def move(organisation_id: str) -> Response:
@@ -184,7 +179,8 @@ def _add_move_route(routes: Pages, store: Store, change: Change) -> None:
 
         def submit() -> Organisation:
             values = form.load(MovePage())
-            return change(organisation_id, {"parent_id": values.pop("organisation_id"), **values})
+            changes = {"parent_id": values.pop("organisation_id"), **values}
+            return change_organisation(organisation_id, changes, actor=current(), context=context)
 
         if picker.submit_unless_search(form, submit):
             return _redirect_after_save(organisation_id)

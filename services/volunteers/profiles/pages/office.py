@@ -1,8 +1,5 @@
 """A volunteer's record in the office, with its actions on her status and her account."""
 
-from collections.abc import Callable
-from typing import Any
-
 from flask import Response, request
 
 from services.volunteers.accounts.operations.confirmation import vouch_for_password
@@ -23,9 +20,13 @@ from services.volunteers.profiles.schemas import (
 from services.volunteers.records.domain.types import Volunteer
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
+from shared.web.schemas import Input
 
-RefusalRenderer = Callable[[str, Form], Response]
-
+_STATUS_CHANGED = {
+    "suspended": ("已停用。", "Suspended."),
+    "left": ("已办理退出。", "Marked as left."),
+    "returned": ("已恢复。", "Reinstated."),
+}
 _CONFIRMED = (
     "已确认她的身份。请她刷新自己手机上的页面，再点“继续”。",
     "Identity confirmed. Ask the volunteer to reload her page and choose Continue.",
@@ -43,20 +44,6 @@ def person_pages(context: Context) -> Pages:
     """Build the blueprint for /office/people/{id} and its actions."""
     routes = Pages("person", __name__, url_prefix="/office/people")
 
-    def render(volunteer: Volunteer, tab: str, form: Form) -> Response:
-        return show(
-            "profiles/person.html",
-            title=volunteer["name"],
-            status=form.status,
-            record=build_record(volunteer, tab, current().volunteer_id, context),
-            form=form,
-        )
-
-    def render_refusal(volunteer_id: str, form: Form) -> Response:
-        """Return to the tab with the account's actions, showing the errors of ``form``."""
-        volunteer = view_volunteer_again(volunteer_id, actor=current(), context=context)
-        return render(volunteer, "account", form)
-
     @routes.get("/<string:volunteer_id>")
     @allow("coordinator")
     def show_volunteer(volunteer_id: str) -> Response:
@@ -64,66 +51,36 @@ def person_pages(context: Context) -> Pages:
         tab = request.args.get("tab", "")
         # Both log the access, but changing tabs during one visit does not log it again.
         view = view_volunteer_again if tab else view_volunteer
-        return render(view(volunteer_id, actor=current(), context=context), tab, Form())
-
-    _add_status_routes(routes, render_refusal, context)
-    _add_sign_in_code_routes(routes, render_refusal, context)
-    return routes
-
-
-def _add_status_routes(routes: Pages, render_refusal: RefusalRenderer, context: Context) -> None:
-    def apply_transition(volunteer_id: str, name: str, schema: Any, zh: str, en: str) -> Response:
-        form = Form()
-
-        def submit() -> Volunteer:
-            reason = form.load(schema)["reason"]
-            return change_status(
-                volunteer_id, name, reason=reason, actor=current(), context=context
-            )
-
-        if form.attempt(submit):
-            return done(f"/office/people/{volunteer_id}?tab=account", zh, en)
-        return render_refusal(volunteer_id, form)
+        volunteer = view(volunteer_id, actor=current(), context=context)
+        return _render(volunteer, tab, Form(), context)
 
     @routes.post("/<string:volunteer_id>/suspend")
     @allow("coordinator")
     def suspend(volunteer_id: str) -> Response:
         """Suspend the volunteer and their roles, recording the reason."""
-        return apply_transition(
-            volunteer_id, "suspended", SuspensionInput(), "已停用。", "Suspended."
-        )
+        return _change_status(volunteer_id, "suspended", SuspensionInput(), context)
 
     @routes.post("/<string:volunteer_id>/leave")
     @allow("coordinator")
     def leave(volunteer_id: str) -> Response:
         """Mark the volunteer as having left. Their service record is retained."""
-        return apply_transition(
-            volunteer_id, "left", StandingInput(), "已办理退出。", "Marked as left."
-        )
+        return _change_status(volunteer_id, "left", StandingInput(), context)
 
     @routes.post("/<string:volunteer_id>/return")
     @allow("coordinator")
     def reinstate(volunteer_id: str) -> Response:
         """Reinstate the volunteer."""
-        return apply_transition(
-            volunteer_id, "returned", StandingInput(), "已恢复。", "Reinstated."
-        )
+        return _change_status(volunteer_id, "returned", StandingInput(), context)
 
-
-def _add_sign_in_code_routes(
-    routes: Pages, render_refusal: RefusalRenderer, context: Context
-) -> None:
     @routes.post("/<string:volunteer_id>/sign-in-code")
     @allow("coordinator", secret=True)
     def sign_in_code(volunteer_id: str) -> Response:
         """Issue a sign-in code, display it once and notify the volunteer."""
         form = Form()
-
-        def issue() -> Any:
-            return issue_sign_in_code(volunteer_id, actor=current(), context=context)
-
-        if not form.attempt(issue):
-            return render_refusal(volunteer_id, form)
+        if not form.attempt(
+            lambda: issue_sign_in_code(volunteer_id, actor=current(), context=context)
+        ):
+            return _render_refusal(volunteer_id, form, context)
         code, until = form.result
         person = context.store.people.get(volunteer_id)
         return show(
@@ -150,4 +107,34 @@ def _add_sign_in_code_routes(
                 f"/office/people/{volunteer_id}?tab=account",
                 *(_PARTLY_CONFIRMED if evidence.needs_confirmation(form.result) else _CONFIRMED),
             )
-        return render_refusal(volunteer_id, form)
+        return _render_refusal(volunteer_id, form, context)
+
+    return routes
+
+
+def _change_status(volunteer_id: str, step: str, schema: Input, context: Context) -> Response:
+    form = Form()
+
+    def submit() -> Volunteer:
+        reason = form.load(schema)["reason"]
+        return change_status(volunteer_id, step, reason=reason, actor=current(), context=context)
+
+    if form.attempt(submit):
+        return done(f"/office/people/{volunteer_id}?tab=account", *_STATUS_CHANGED[step])
+    return _render_refusal(volunteer_id, form, context)
+
+
+def _render(volunteer: Volunteer, tab: str, form: Form, context: Context) -> Response:
+    return show(
+        "profiles/person.html",
+        title=volunteer["name"],
+        status=form.status,
+        record=build_record(volunteer, tab, current().volunteer_id, context),
+        form=form,
+    )
+
+
+def _render_refusal(volunteer_id: str, form: Form, context: Context) -> Response:
+    """Return to the tab with the account's actions, showing the errors of ``form``."""
+    volunteer = view_volunteer_again(volunteer_id, actor=current(), context=context)
+    return _render(volunteer, "account", form, context)

@@ -1,6 +1,5 @@
 """My profile pages: details, availability, the access log, and stopping volunteering."""
 
-from collections.abc import Callable
 from datetime import timedelta
 from typing import Any, NamedTuple
 
@@ -100,24 +99,11 @@ def me_pages(context: Context) -> Pages:
     """Build the /me profile blueprint."""
     routes = Pages("me", __name__, url_prefix="/me")
 
-    def load_profile() -> Profile:
-        actor = current()
-        person = view_volunteer(actor.volunteer_id, actor=actor, context=context)
-        return people_views.serialise_profile(person, context.settings, context.clock())
-
-    _add_read_routes(routes, load_profile, context)
-    _add_contact_route(routes, load_profile, context)
-    _add_move_route(routes, load_profile, context)
-    _add_leave_route(routes, context)
-    return routes
-
-
-def _add_read_routes(routes: Pages, load_profile: Callable[[], Profile], context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def show_profile() -> Response:
         """Show the caller's profile, without the ID number."""
-        person = load_profile()
+        person = _load_own_profile(context)
         codes = people_views.list_code_events(
             person["volunteer_id"], context.store, after=context.clock() - _CODE_NOTICE_PERIOD
         )
@@ -148,16 +134,12 @@ def _add_read_routes(routes: Pages, load_profile: Callable[[], Profile], context
             actions=labels.ACCESS_LOG_ACTIONS,
         )
 
-
-def _add_contact_route(
-    routes: Pages, load_profile: Callable[[], Profile], context: Context
-) -> None:
     @routes.route("/contact", methods=["GET", "POST"])
     @allow("volunteer", secret=True)
     def edit_contact_details() -> Response:
         """Edit phone, email, language, skills, service types and area of residence."""
         lock_for_edit(current().volunteer_id)
-        values = to_form_values(load_profile(), context.settings.phone_region)
+        values = to_form_values(_load_own_profile(context), context.settings.phone_region)
         form = EditForm(values, record=context.store.people.get(current().volunteer_id))
         phone_before = context.store.people.get(current().volunteer_id)["phone"]
         # ``form.first`` holds the initial values: a profile without a phone need not add one.
@@ -178,14 +160,12 @@ def _add_contact_route(
             languages=labels_pages.options(labels.LANGUAGES),
         )
 
-
-def _add_move_route(routes: Pages, load_profile: Callable[[], Profile], context: Context) -> None:
     @routes.route("/organisation", methods=["GET", "POST"])
     @allow("volunteer")
     def organisation() -> Response:
         """Move the caller, with their hours, to another organisation."""
         lock_for_edit(current().volunteer_id)
-        person = load_profile()
+        person = _load_own_profile(context)
         form = EditForm(person)
         if picker.submit_unless_search(
             form, lambda: _save_profile(form, OrganisationPage(), context)
@@ -201,19 +181,12 @@ def _add_move_route(routes: Pages, load_profile: Callable[[], Profile], context:
             choice=picker.build_picker(context.store, form),
         )
 
-
-def _save_profile(form: Form, schema: Input, context: Context) -> Volunteer:
-    actor = current()
-    return change_details(actor.volunteer_id, form.load(schema), actor=actor, context=context)
-
-
-def _add_leave_route(routes: Pages, context: Context) -> None:
     @routes.route("/leave", methods=["GET", "POST"])
     @allow("volunteer")
     def close_account() -> Response:
         """Confirm that the caller wants to stop volunteering, and close the account."""
         form = Form()
-        if form.sent and form.attempt(lambda: _leave(form)):
+        if form.sent and form.attempt(lambda: _leave(form, context)):
             return cookies.clear_session(
                 done(
                     "/",
@@ -229,12 +202,24 @@ def _add_leave_route(routes: Pages, context: Context) -> None:
             form=form,
         )
 
-    def _leave(form: Form) -> Volunteer:
-        actor = current()
-        reason = form.load(StandingInput())["reason"]
-        return change_status(
-            actor.volunteer_id, "left", reason=reason, actor=actor, context=context
-        )
+    return routes
+
+
+def _load_own_profile(context: Context) -> Profile:
+    actor = current()
+    person = view_volunteer(actor.volunteer_id, actor=actor, context=context)
+    return people_views.serialise_profile(person, context.settings, context.clock())
+
+
+def _leave(form: Form, context: Context) -> Volunteer:
+    actor = current()
+    reason = form.load(StandingInput())["reason"]
+    return change_status(actor.volunteer_id, "left", reason=reason, actor=actor, context=context)
+
+
+def _save_profile(form: Form, schema: Input, context: Context) -> Volunteer:
+    actor = current()
+    return change_details(actor.volunteer_id, form.load(schema), actor=actor, context=context)
 
 
 def to_form_values(person: Profile, phone_region: str) -> dict[str, Any]:

@@ -1,8 +1,6 @@
 """A team's page in the office, with its members and leaders."""
 
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass
-from typing import Any
+from collections.abc import Sequence
 
 from flask import Response, request
 from marshmallow import fields
@@ -48,80 +46,114 @@ def team_pages(context: Context) -> Pages:
     """Build the /office/teams/{id} blueprint."""
     routes = Pages("team", __name__, url_prefix="/office/teams")
 
-    def render_page(
-        team_id: str, form: Form, candidates: Sequence[VolunteerSummary] = ()
-    ) -> Response:
-        team = get_managed_team(team_id, context.store)
-        href = f"/office/teams/{team_id}"
-        # None selects the Activities tab. A failed form always returns to the Members tab.
-        members = None
-        if form.sent or request.args.get("tab") != "activities":
-            members = _search(context.store, team_id=team_id)
-            # Leaders come first, but only within this page of members.
-            members["items"].sort(key=lambda row: row["volunteer_id"] not in team["leader_ids"])
-            ids = [person["volunteer_id"] for person in (*members["items"], *candidates)]
-            log_list_access(ids, actor=current(), context=context)
-        nodes = organisations_views.get_by_ids(context.store, [team["organisation_id"]])
-        trails = organisations_views.build_breadcrumbs(context.store, list(nodes.values()))
-        cursor = members["next_cursor"] if members else None
-        return show(
-            "teams/team.html",
-            title=team["name"],
-            status=form.status,
-            team=team,
-            href=href,
-            is_active=team["status"] == "active",
-            tabs=[
-                Link(href, t("成员", "Members"), members is not None),
-                Link(f"{href}?tab=activities", t("活动", "Activities"), members is None),
-            ],
-            form=form,
-            members=members,
-            totals=context.store.people.totals_by_team(
-                [team_id], current().paths("coordinator")
-            ).get(team_id),
-            candidates=candidates,
-            organisation=trails.get(team["organisation_id"], ""),
-            next_url=f"{href}?cursor={cursor}" if cursor else "",
-        )
-
     @routes.get("/<string:team_id>")
     @allow("coordinator")
     def show_team(team_id: str) -> Response:
         """Show the team and those of its members who are in the caller's scope."""
-        return render_page(team_id, Form())
+        return _render_team(team_id, Form(), context)
 
-    actions = TeamActions(context, render_page)
-    _add_join_route(routes, actions)
-    _add_remove_route(routes, actions)
-    _add_leaders_route(routes, actions)
+    @routes.post("/<string:team_id>/add")
+    @allow("coordinator")
+    def add_member(team_id: str) -> Response:
+        """Add a member by number or name, or from a list of matching candidates."""
+        form = Form()
+        candidates: list[VolunteerSummary] = []
+        if form.attempt(lambda: _join(team_id, form, candidates, context)):
+            return done(f"/office/teams/{team_id}", "已加入。", "Member added.")
+        return _render_team(team_id, form, context, candidates)
+
+    @routes.post("/<string:team_id>/remove")
+    @allow("coordinator")
+    def remove_member(team_id: str) -> Response:
+        """Remove a member."""
+        form = Form()
+
+        def leave() -> Volunteer:
+            volunteer_id = form.load(MemberPage())["volunteer_id"]
+            return leave_team(team_id, volunteer_id, actor=current(), context=context)
+
+        if form.attempt(leave):
+            member = {"volunteer_id": form.value("volunteer_id")}
+            return _confirm_update(team_id, Undo(f"/office/teams/{team_id}/add", member))
+        return _render_team(team_id, form, context)
+
+    @routes.post("/<string:team_id>/leaders")
+    @allow("coordinator")
+    def update_leaders(team_id: str) -> Response:
+        """Appoint or remove a team leader."""
+        form = Form()
+        if form.attempt(lambda: _change_leaders(team_id, form, context)):
+            return _confirm_update(team_id)
+        return _render_team(team_id, form, context)
+
     return routes
 
 
-@dataclass(frozen=True, slots=True)
-class TeamActions:
-    """Helpers shared by the team page's action routes."""
+def _join(
+    team_id: str, form: Form, candidates: list[VolunteerSummary], context: Context
+) -> Volunteer:
+    """Add the chosen volunteer. If the typed text matches several, fill ``candidates``."""
+    if "volunteer_id" in request.form:
+        volunteer_id = form.load(MemberPage())["volunteer_id"]
+    else:
+        text = form.load(WhoPage())["who"]
+        volunteer_id = find_volunteer_id(text, "who", candidates, context)
+        named_id = context.store.people.named_id(volunteer_id, text, context.today)
+        if named_id != volunteer_id:  # the text names a duplicate merged into this person
+            return join_team_as_duplicate(team_id, named_id, actor=current(), context=context)
+    return join_team(team_id, volunteer_id, actor=current(), context=context)
 
-    context: Context
-    render_page: Callable[..., Response]
 
-    def operation_kwargs(self) -> dict[str, Any]:
-        """Return the actor and context arguments for an operation."""
-        return {"actor": current(), "context": self.context}
+def _change_leaders(team_id: str, form: Form, context: Context) -> Team:
+    values = form.load(MemberPage())
+    volunteer_id = values["volunteer_id"]
+    current_ids = context.store.teams.get(team_id)["leader_ids"]
+    others = [leader_id for leader_id in current_ids if leader_id != volunteer_id]
+    leader_ids = [*others, volunteer_id] if values["leads"] else others
+    return change_team(team_id, {"leader_ids": leader_ids}, actor=current(), context=context)
 
-    def run(
-        self, team_id: str, form: Form, action: Callable[[], Any], inverse: str = ""
-    ) -> Response:
-        """Run an action on a member, then redirect, or render the page with its errors.
 
-        ``inverse`` is the route that undoes it.
-        """
-        href = f"/office/teams/{team_id}"
-        if form.attempt(action):
-            member = {"volunteer_id": form.value("volunteer_id")}
-            undo = Undo(f"{href}/{inverse}", member) if inverse else None
-            return done(href, "服务队已修改。", "The team has been updated.", undo=undo)
-        return self.render_page(team_id, form)
+def _confirm_update(team_id: str, undo: Undo | None = None) -> Response:
+    url = f"/office/teams/{team_id}"
+    return done(url, "服务队已修改。", "The team has been updated.", undo=undo)
+
+
+def _render_team(
+    team_id: str, form: Form, context: Context, candidates: Sequence[VolunteerSummary] = ()
+) -> Response:
+    team = get_managed_team(team_id, context.store)
+    href = f"/office/teams/{team_id}"
+    # None selects the Activities tab. A failed form always returns to the Members tab.
+    members = None
+    if form.sent or request.args.get("tab") != "activities":
+        members = _list_members(team_id, context.store)
+        # Leaders come first, but only within this page of members.
+        members["items"].sort(key=lambda row: row["volunteer_id"] not in team["leader_ids"])
+        ids = [person["volunteer_id"] for person in (*members["items"], *candidates)]
+        log_list_access(ids, actor=current(), context=context)
+    nodes = organisations_views.get_by_ids(context.store, [team["organisation_id"]])
+    trails = organisations_views.build_breadcrumbs(context.store, list(nodes.values()))
+    cursor = members["next_cursor"] if members else None
+    return show(
+        "teams/team.html",
+        title=team["name"],
+        status=form.status,
+        team=team,
+        href=href,
+        is_active=team["status"] == "active",
+        tabs=[
+            Link(href, t("成员", "Members"), members is not None),
+            Link(f"{href}?tab=activities", t("活动", "Activities"), members is None),
+        ],
+        form=form,
+        members=members,
+        totals=context.store.people.totals_by_team([team_id], current().paths("coordinator")).get(
+            team_id
+        ),
+        candidates=candidates,
+        organisation=trails.get(team["organisation_id"], ""),
+        next_url=f"{href}?cursor={cursor}" if cursor else "",
+    )
 
 
 def get_managed_team(team_id: str, store: Store) -> Team:
@@ -131,64 +163,7 @@ def get_managed_team(team_id: str, store: Store) -> Team:
     return team
 
 
-def _add_join_route(routes: Pages, actions: TeamActions) -> None:
-    @routes.post("/<string:team_id>/add")
-    @allow("coordinator")
-    def add_member(team_id: str) -> Response:
-        """Add a member by number or name, or from a list of matching candidates."""
-        form = Form()
-        candidates: list[VolunteerSummary] = []
-
-        def join() -> Volunteer:
-            if "volunteer_id" in request.form:
-                volunteer_id = form.load(MemberPage())["volunteer_id"]
-            else:
-                text = form.load(WhoPage())["who"]
-                context = actions.context
-                volunteer_id = find_volunteer_id(text, "who", candidates, context)
-                named_id = context.store.people.named_id(volunteer_id, text, context.today)
-                if named_id != volunteer_id:  # the text names a duplicate merged into this person
-                    return join_team_as_duplicate(team_id, named_id, **actions.operation_kwargs())
-            return join_team(team_id, volunteer_id, **actions.operation_kwargs())
-
-        if form.attempt(join):
-            return done(f"/office/teams/{team_id}", "已加入。", "Member added.")
-        return actions.render_page(team_id, form, candidates)
-
-
-def _add_remove_route(routes: Pages, actions: TeamActions) -> None:
-    @routes.post("/<string:team_id>/remove")
-    @allow("coordinator")
-    def remove_member(team_id: str) -> Response:
-        """Remove a member."""
-        form = Form()
-
-        def leave() -> Volunteer:
-            volunteer_id = form.load(MemberPage())["volunteer_id"]
-            return leave_team(team_id, volunteer_id, **actions.operation_kwargs())
-
-        return actions.run(team_id, form, leave, inverse="add")
-
-
-def _add_leaders_route(routes: Pages, actions: TeamActions) -> None:
-    @routes.post("/<string:team_id>/leaders")
-    @allow("coordinator")
-    def update_leaders(team_id: str) -> Response:
-        """Appoint or remove a team leader."""
-        form = Form()
-
-        def change() -> Team:
-            values = form.load(MemberPage())
-            volunteer_id = values["volunteer_id"]
-            current_ids = actions.context.store.teams.get(team_id)["leader_ids"]
-            others = [leader_id for leader_id in current_ids if leader_id != volunteer_id]
-            leader_ids = [*others, volunteer_id] if values["leads"] else others
-            return change_team(team_id, {"leader_ids": leader_ids}, **actions.operation_kwargs())
-
-        return actions.run(team_id, form, change)
-
-
-def _search(store: Store, **filters: Any) -> CountedPage[VolunteerSummary]:
-    args = parse_query(VolunteersArgs(), *(("cursor",) if "team_id" in filters else ()), **filters)
+def _list_members(team_id: str, store: Store) -> CountedPage[VolunteerSummary]:
+    args = parse_query(VolunteersArgs(), "cursor", team_id=team_id)
     del args["organisation_id"]
     return people_views.search(Search(paths=current().paths("coordinator"), **args), store)

@@ -1,5 +1,6 @@
 """Pages for listing, creating, renaming, dissolving and restoring teams."""
 
+from typing import Any
 from urllib.parse import urlencode
 
 from flask import Response, request
@@ -34,22 +35,14 @@ class NamePage(Input):
 def team_list_pages(context: Context) -> Pages:
     """Build the /office/teams blueprint."""
     routes = Pages("teams", __name__, url_prefix="/office/teams")
-    _add_list_route(routes, context.store)
-    _add_create_route(routes, context)
-    _add_edit_routes(routes, context)
-    return routes
+    store = context.store
 
-
-def _add_list_route(routes: Pages, store: Store) -> None:
     @routes.get("")
     @allow("coordinator")
     def list_teams() -> Response:
         """List the teams in the caller's scope, optionally filtered by organisation."""
-        args = parse_query(TeamsArgs(), "organisation_id", "cursor", "status")
+        args = _parse_filters(store)
         paths = current().paths("coordinator")
-        if args["organisation_id"]:
-            path = store.organisations.get(args["organisation_id"])["path"]
-            current().must_reach("coordinator", path)
         results = teams_views.list_teams(store, paths=paths, **args)
         form = Form(request.args.to_dict())
         names = organisations_views.get_by_ids(
@@ -75,15 +68,13 @@ def _add_list_route(routes: Pages, store: Store) -> None:
             next_url="?" + urlencode(next_params) if results["next_cursor"] else "",
         )
 
-
-def _add_create_route(routes: Pages, context: Context) -> None:
     @routes.route("/new", methods=["GET", "POST"])
     @allow("coordinator")
     def add_team() -> Response:
         """Create a team."""
         form = Form({"organisation_id": request.args.get("organisation", "")})
         # The organisation picker's search button posts this form too, and must create nothing.
-        if picker.submit_unless_search(form, lambda: _create(form)):
+        if picker.submit_unless_search(form, lambda: _create(form, context)):
             return done(
                 f"/office/teams/{form.result['_id']}",
                 "服务队已创建。现在可以添加成员，再从成员中选定队长。",
@@ -98,15 +89,6 @@ def _add_create_route(routes: Pages, context: Context) -> None:
             choice=picker.build_picker(context.store, form, current().paths("coordinator")),
         )
 
-    def _create(form: Form) -> Team:
-        details = NewTeam(**form.load(NewTeamInput()))
-        return create_team(details, actor=current(), context=context)
-
-
-def _add_edit_routes(routes: Pages, context: Context) -> None:
-    def change(team_id: str, fields: TeamChanges) -> Team:
-        return change_team(team_id, fields, actor=current(), context=context)
-
     @routes.route("/<string:team_id>/rename", methods=["GET", "POST"])
     @allow("coordinator")
     def rename(team_id: str) -> Response:
@@ -115,7 +97,7 @@ def _add_edit_routes(routes: Pages, context: Context) -> None:
         team = get_managed_team(team_id, context.store)
         form = EditForm({"name": team["name"]}, record=team)
         if form.sent and form.attempt(
-            lambda: change(team_id, {"name": form.load(NamePage())["name"]})
+            lambda: _change(team_id, {"name": form.load(NamePage())["name"]}, context)
         ):
             return done(
                 f"/office/teams/{team_id}", "服务队名称已修改。", "The team has been renamed."
@@ -134,7 +116,7 @@ def _add_edit_routes(routes: Pages, context: Context) -> None:
     def dissolve(team_id: str) -> Response:
         """Say whom dissolving a team affects or, for a POST, dissolve it and keep its record."""
         if request.method == "POST":
-            change(team_id, {"status": "dissolved"})
+            _change(team_id, {"status": "dissolved"}, context)
             return done("/office/teams", "服务队已解散。", "The team has been dissolved.")
         team = get_managed_team(team_id, context.store)
         if team["status"] != "active":
@@ -152,5 +134,25 @@ def _add_edit_routes(routes: Pages, context: Context) -> None:
     @allow("coordinator")
     def restore(team_id: str) -> Response:
         """Reactivate a dissolved team with its members."""
-        change(team_id, {"status": "active"})
+        _change(team_id, {"status": "active"}, context)
         return done(f"/office/teams/{team_id}", "服务队已恢复。", "The team has been restored.")
+
+    return routes
+
+
+def _parse_filters(store: Store) -> dict[str, Any]:
+    """Read the list's query parameters. Raises OutOfScope for another office's organisation."""
+    args = parse_query(TeamsArgs(), "organisation_id", "cursor", "status")
+    if args["organisation_id"]:
+        path = store.organisations.get(args["organisation_id"])["path"]
+        current().must_reach("coordinator", path)
+    return args
+
+
+def _create(form: Form, context: Context) -> Team:
+    details = NewTeam(**form.load(NewTeamInput()))
+    return create_team(details, actor=current(), context=context)
+
+
+def _change(team_id: str, changes: TeamChanges, context: Context) -> Team:
+    return change_team(team_id, changes, actor=current(), context=context)
