@@ -5,12 +5,8 @@ from typing import get_args
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
+from services.volunteers.account_invitations import operations
 from services.volunteers.account_invitations.domain import Status
-from services.volunteers.account_invitations.operations import invitations
-from services.volunteers.account_invitations.operations.state import (
-    InvitationState,
-    describe_invitation,
-)
 from services.volunteers.account_invitations.schemas import AccountInvitationInput
 from services.volunteers.context import Context
 from services.volunteers.people.operations import view_volunteer_again
@@ -53,24 +49,24 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/<string:volunteer_id>/invitation")
     @allow("coordinator")
     @routes.response(200, AccountInvitation())
-    def get_account_invitation(volunteer_id: str) -> InvitationState:
+    def get_account_invitation(volunteer_id: str) -> operations.InvitationState:
         """Get the state of a person's invitation to sign in. Access is logged."""
         person = view_volunteer_again(volunteer_id, actor=current(), context=context)
-        return describe_invitation(person, context)
+        return operations.describe_invitation(person, context)
 
     @routes.post("/<string:volunteer_id>/invitation")
     @allow("coordinator", secret=True)
     @routes.response(201, AccountInvitationLink())
     def create_account_invitation(volunteer_id: str) -> JsonDict:
         """Invite an adult who has no account to set a password. An earlier invitation ends."""
-        return invitations.invite(volunteer_id, actor=current(), context=context)._asdict()
+        return operations.invite(volunteer_id, actor=current(), context=context)._asdict()
 
     @routes.delete("/<string:volunteer_id>/invitation")
     @allow("coordinator")
     @routes.response(204)
     def withdraw_account_invitation(volunteer_id: str) -> None:
         """Withdraw an invitation. If it was used, the unconfirmed password and its sessions end."""
-        invitations.withdraw_invitation(volunteer_id, actor=current(), context=context)
+        operations.withdraw_invitation(volunteer_id, actor=current(), context=context)
 
     @routes.post("/invitations/accept")
     @allow("public", secret=True)
@@ -78,6 +74,6 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, InvitedVolunteer())
     def accept_account_invitation(body: JsonDict) -> Volunteer:
         """Set the password of the invited record. The account is provisional until confirmed."""
-        return invitations.accept_invitation(**body, context=context)
+        return operations.accept_invitation(**body, context=context)
 
     return routes

@@ -5,13 +5,7 @@ from typing import NamedTuple
 import segno
 from flask import Response, request
 
-from services.volunteers.account_invitations import domain
-from services.volunteers.account_invitations.operations import invitations
-from services.volunteers.account_invitations.operations.state import (
-    describe_invitation,
-    find_obstacle,
-    has_open_claim,
-)
+from services.volunteers.account_invitations import domain, operations
 from services.volunteers.account_invitations.schemas import AccountInvitationInput
 from services.volunteers.accounts.pages import cookies
 from services.volunteers.accounts.pages.sign_in import (
@@ -64,7 +58,7 @@ def office_pages(context: Context) -> Pages:
         form = Form()
         actor = current()
         is_issued = form.sent and form.attempt(
-            lambda: invitations.invite(volunteer_id, actor=actor, context=context)
+            lambda: operations.invite(volunteer_id, actor=actor, context=context)
         )
         person = view_volunteer_again(volunteer_id, actor=actor, context=context)
         if is_issued:
@@ -74,7 +68,7 @@ def office_pages(context: Context) -> Pages:
     @routes.post("/invitation/withdraw")
     @allow("coordinator")
     def withdraw_account_invitation(volunteer_id: str) -> Response:
-        invitations.withdraw_invitation(volunteer_id, actor=current(), context=context)
+        operations.withdraw_invitation(volunteer_id, actor=current(), context=context)
         url = invitation_url(volunteer_id, request.form.get("then", ""))
         return done(url, "邀请已撤回。", "Invitation withdrawn.")
 
@@ -100,8 +94,8 @@ def _find_remedy(obstacle: Refusal | None, person: Volunteer) -> tuple[str, str]
 
 
 def _show_state(person: Volunteer, form: Form, context: Context) -> Response:
-    state = describe_invitation(person, context)
-    obstacle = find_obstacle(person, context)
+    state = operations.describe_invitation(person, context)
+    obstacle = operations.find_obstacle(person, context)
     inviters = context.store.people.names([state["invited_by"]])
     return show(
         "account_invitations/state.html",
@@ -115,14 +109,14 @@ def _show_state(person: Volunteer, form: Form, context: Context) -> Response:
         inviter=inviters.get(state["invited_by"] or ""),
         obstacle=obstacle.text(language()) if obstacle else "",
         remedy=_find_remedy(obstacle, person),
-        has_open_claim=has_open_claim(person, context),
+        has_open_claim=operations.has_open_claim(person, context),
         days=context.settings.sign_in_code_days,
         then=request.args.get("then", ""),
     )
 
 
 def _show_link(
-    person: Volunteer, issued: invitations.IssuedInvitation, context: Context
+    person: Volunteer, issued: operations.IssuedInvitation, context: Context
 ) -> Response:
     return show(
         "account_invitations/link.html",
@@ -138,7 +132,7 @@ def _show_link(
 
 
 def _write_chat_texts(
-    name: str, issued: invitations.IssuedInvitation, context: Context
+    name: str, issued: operations.IssuedInvitation, context: Context
 ) -> list[ChatText]:
     """Write the message in both languages, the reader's first. It names no duty, day or place."""
     until = issued.expires_at.astimezone(context.zone)
@@ -168,7 +162,7 @@ def invitee_pages(context: Context) -> Pages:
         response.headers["Referrer-Policy"] = "strict-origin"  # no-referrer would blank the Origin
         return response
 
-    @routes.route(invitations.PAGE, methods=["GET", "POST"])
+    @routes.route(operations.PAGE, methods=["GET", "POST"])
     @allow("public", secret=True)
     def accept_account_invitation() -> Response:
         token = request.values.get("token", "")
@@ -178,7 +172,7 @@ def invitee_pages(context: Context) -> Pages:
             response: Response = form.result
             return response
         try:
-            invitations.open_invitation(token, context)
+            operations.open_invitation(token, context)
         except domain.AccountInvitationInvalid as refusal:
             return show(
                 "account_invitations/closed.html",
@@ -196,7 +190,7 @@ def _accept(form: Form, context: Context) -> Response:
     """Set the password, and sign the woman in."""
     values = form.load(InviteePage())
     check_password_confirmation(values, "new_password")
-    person = invitations.accept_invitation(**values, context=context)
+    person = operations.accept_invitation(**values, context=context)
     number = person["number"]
     tokens = sign_in_with_password(number, values["new_password"], context)
     if person["phone"]:

@@ -1,4 +1,4 @@
-"""Issue, accept and withdraw the invitation of a volunteer whom staff entered or imported.
+"""Issue, accept, withdraw and describe the invitation of a volunteer whom staff entered.
 
 A coordinator sends the volunteer a link and tells her a PIN separately. With both, the volunteer
 sets her first password. The account is then restricted until her identity is confirmed in person,
@@ -7,22 +7,19 @@ because the coordinator knew the link and the PIN too.
 
 import hmac
 from datetime import datetime, timedelta
-from typing import NamedTuple
+from typing import NamedTuple, TypedDict
 
 from pymongo.client_session import ClientSession
 
 from services.volunteers.account_invitations import domain
-from services.volunteers.account_invitations.operations.state import (
-    build_guess_key,
-    find_obstacle,
-    get_status,
-)
 from services.volunteers.accounts.operations import passwords
+from services.volunteers.claims.domain import is_open
 from services.volunteers.context import Context
 from services.volunteers.people.domain import opening, roles
 from services.volunteers.records.domain.types import AccountInvitation, Volunteer, VolunteerChanges
 from services.volunteers.staff_invitations.store import hash_token
 from shared.ids import command_id
+from shared.refusal import Refusal
 from shared.security.auth import Identity
 from shared.security.generations import get_generation
 from shared.storage.repeats import is_retry
@@ -168,3 +165,64 @@ def _take_back(
     store.people.change(person, changes, told="details", at=at, session=session)
     store.sessions.start_generation(person["_id"], at, session, used_at)
     store.reset_codes.invalidate(person["_id"], session)
+
+
+class InvitationState(TypedDict):
+    status: domain.Status
+    invited_by: str | None
+    created_at: datetime | None
+    expires_at: datetime | None
+    used_at: datetime | None
+    can_invite: bool
+    can_withdraw: bool
+
+
+def find_obstacle(
+    person: Volunteer, context: Context, session: ClientSession | None = None
+) -> Refusal | None:
+    """Return why the person cannot be invited, if there is a reason."""
+    records = context.store.listed_records
+    obstacles = records.list_obstacles(person, "invitation", context.today, session)
+    return domain.find_refusal(person, obstacles)
+
+
+def get_status(
+    person: Volunteer, context: Context, session: ClientSession | None = None
+) -> domain.Status:
+    """Return the status of the person's latest invitation."""
+    if not (invitation := person.get("invitation")):
+        return "none"
+    return domain.get_status(
+        person,
+        context.store.people.get(invitation["by"], session),
+        context.clock(),
+        wrong_pins=context.store.daily_counts.get_count(build_guess_key(invitation)),
+        is_invitable=find_obstacle(person, context, session) is None,
+    )
+
+
+def build_guess_key(invitation: AccountInvitation) -> str:
+    """Return the key of the counter of wrong PINs."""
+    return f"invitation {invitation['token_hash']}"
+
+
+def describe_invitation(person: Volunteer, context: Context) -> InvitationState:
+    invitation = person.get("invitation")
+    return {
+        "status": get_status(person, context),
+        "invited_by": invitation["by"] if invitation else None,
+        "created_at": invitation["at"] if invitation else None,
+        "expires_at": invitation["expires_at"] if invitation else None,
+        "used_at": invitation["used_at"] if invitation else None,
+        "can_invite": find_obstacle(person, context) is None,
+        "can_withdraw": domain.can_withdraw(person),
+    }
+
+
+def has_open_claim(person: Volunteer, context: Context) -> bool:
+    """Return whether somebody has registered who may be this person, and needs no invitation."""
+    claims = context.store.claims
+    return any(
+        claim["record_id"] == person["_id"] and is_open(claim, *claims.load_profiles(claim))
+        for claim in claims.list_for_profile(person["_id"])
+    )

@@ -1,1 +1,0 @@
-"""Use cases of invitations to sign in."""
