@@ -16,7 +16,7 @@ from services.volunteers import settings as own_settings
 from services.volunteers.context import Context
 from services.volunteers.organisations.domain.tree import LEVELS, parse_area_code
 from services.volunteers.organisations.operations import new_node
-from services.volunteers.organisations.store.tree import is_district
+from services.volunteers.organisations.store.districts import is_district
 from services.volunteers.people.domain.documents import parse_document
 from services.volunteers.site.operations import (
     BootstrapRecords,

@@ -31,8 +31,8 @@ from services.volunteers.organisations.domain.tree import (
     parse_area_code,
     record_move,
 )
+from services.volunteers.organisations.store.districts import is_district
 from services.volunteers.organisations.store.queries import changed_fields
-from services.volunteers.organisations.store.tree import is_district
 from services.volunteers.records.domain.stated_dates import check_stated
 from services.volunteers.records.domain.types import Organisation, OrganisationChanges
 from services.volunteers.store import Store

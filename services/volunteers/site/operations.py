@@ -17,8 +17,8 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.organisations.domain.tree import check_placement, parse_area_code
 from services.volunteers.organisations.operations import new_node
+from services.volunteers.organisations.store.districts import is_district
 from services.volunteers.organisations.store.queries import retry_on_conflict
-from services.volunteers.organisations.store.tree import is_district
 from services.volunteers.people.domain.roles import ROLES, check_adult
 from services.volunteers.records.domain.types import Organisation, RoleGrant, Volunteer
 from services.volunteers.registration.operations.register import Registration, build_person

@@ -26,7 +26,7 @@ from services.volunteers.organisations.domain.tree import (
     parse_area_code,
 )
 from services.volunteers.organisations.operations import new_node
-from services.volunteers.organisations.store.tree import is_district
+from services.volunteers.organisations.store.districts import is_district
 from services.volunteers.records.domain.stated_dates import check_stated
 from services.volunteers.records.domain.types import Organisation
 from services.volunteers.registration.operations.columns import FOUNDED_ON

@@ -5,7 +5,7 @@ from datetime import date
 from zoneinfo import ZoneInfo
 
 from services.volunteers.context import Context
-from services.volunteers.organisations.store.tree import is_district
+from services.volunteers.organisations.store.districts import is_district
 from services.volunteers.people.domain import documents
 from services.volunteers.records.domain import formats
 from services.volunteers.records.domain.types import Guardian

@@ -16,7 +16,7 @@ from services.volunteers.context import Context
 from services.volunteers.organisations.domain.tree import (
     parse_residence_code,
 )
-from services.volunteers.organisations.store.tree import is_district
+from services.volunteers.organisations.store.districts import is_district
 from services.volunteers.people.domain import documents, volunteers
 from services.volunteers.people.domain.documents import (
     UNVERIFIED,

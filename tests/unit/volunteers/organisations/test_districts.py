@@ -7,7 +7,7 @@ from threading import Barrier
 
 import pytest
 
-from services.volunteers.organisations.store import tree
+from services.volunteers.organisations.store import districts
 
 THREADS = 8
 
@@ -24,12 +24,12 @@ def _frequent_thread_switches() -> Iterator[None]:
 @pytest.mark.usefixtures("_frequent_thread_switches")
 def test_concurrent_first_lookups_all_find_the_district() -> None:
     """A fresh process gets its first registrations all at once."""
-    tree._read_codes.cache_clear()
+    districts._read_codes.cache_clear()
     barrier = Barrier(THREADS)
 
     def look_up(_: int) -> bool:
         barrier.wait()
-        return tree.is_district("330624")
+        return districts.is_district("330624")
 
     with ThreadPoolExecutor(THREADS) as threads:
         assert list(threads.map(look_up, range(THREADS))) == [True] * THREADS

@@ -22,7 +22,7 @@ from services.volunteers.organisations.domain.tree import (
     parse_area_code,
     parse_residence_code,
 )
-from services.volunteers.organisations.store.tree import is_district
+from services.volunteers.organisations.store.districts import is_district
 
 
 def node(level: str, path: str = "/a/", status: str = "active") -> dict[str, Any]:
