@@ -9,6 +9,7 @@ from typing import Any
 from unittest.mock import patch
 
 import click
+from flask import Flask
 
 from deploy.cli import main
 from deploy.documents.asyncapi import asyncapi
@@ -32,17 +33,24 @@ def current_interfaces() -> Plain:
 
 
 def openapi() -> dict[str, Plain]:
-    """Return each service's OpenAPI document, without starting a server."""
+    """Return each service's OpenAPI document."""
+    return {
+        service: app.extensions["flask-smorest"]["apis"][""]["ext_obj"].document()
+        for service, app in applications().items()
+    }
+
+
+def applications() -> dict[str, Flask]:
+    """Build each service's web application, without starting a server."""
     with TemporaryDirectory() as folder:
         secrets = keys.load_or_generate(Path(folder))
     nowhere = dict.fromkeys(SERVICES, "mongodb://127.0.0.1:1")
     around = ServiceEnvironments(secrets, nowhere, nowhere, "http://kindhours.test", {})
-    documents = {}
+    apps = {}
     for service in SERVICES:
         with patch.dict(os.environ, around.for_service(service)):
-            app = import_module(f"services.{service}.wsgi").create(read(service))
-        documents[service] = app.extensions["flask-smorest"]["apis"][""]["ext_obj"].document()
-    return documents
+            apps[service] = import_module(f"services.{service}.wsgi").create(read(service))
+    return apps
 
 
 def commands(at: str, command: click.Command) -> Iterator[tuple[str, Plain]]:

@@ -9,7 +9,7 @@ is the public form for women in danger; 110 and 12338 are the police and women's
 import json
 import re
 import socket
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import ExitStack
 from functools import partial
 from http.client import HTTPResponse
@@ -23,49 +23,11 @@ from deploy.local import keys, nginx, ports
 from deploy.local.processes import wait_until
 from deploy.local.service_environment import ServiceEnvironments
 from shared.contracts.catalogue import SERVICES
-from shared.settings import Settings
 from shared.web.caller import client_network
 from shared.web.openapi import Problem
 from tests.integration.deploy.nginx_helpers import Echo, start_nginx
 
 pytestmark = pytest.mark.system
-
-TEMPLATE = nginx.TEMPLATE.read_text()
-TABLE = re.search(r"map \$uri \$service \{\n(.*?)\n\}", TEMPLATE, re.DOTALL)
-_SHARED_PAGES = re.search(r"location ~ (\S+) \{[^}]*http://any_service;", TEMPLATE)[1]
-ANY_SERVICE = re.compile(f"{_SHARED_PAGES}|^/parts/gathered/|^/api/(docs/|openapi.json)")
-
-
-def service_for(path: str) -> str | None:
-    """Return the service of the first routing pattern that matches ``path``."""
-    assert TABLE
-    for line in TABLE[1].splitlines():
-        if line.strip().startswith("#"):
-            continue
-        pattern, service = line.strip().removesuffix(";").split()
-        if match := re.search(pattern.removeprefix("~").replace("(?<", "(?P<"), path):
-            return match["named"] if service == "$named" else service
-    return None
-
-
-@pytest.mark.parametrize("service", SERVICES)
-def test_the_routing_table_sends_every_route_to_its_service(
-    service: str,
-    make_settings: Callable[..., Settings],
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    nobody = dict.fromkeys(SERVICES, "")
-    around = ServiceEnvironments(keys.load_or_generate(tmp_path), nobody, nobody, "http://here", {})
-    for name, value in around.for_service(service).items():
-        monkeypatch.setenv(name, value)
-    app = import_module(f"services.{service}.wsgi").create(make_settings(service))
-    paths = [re.sub(r"<[^>]+>", "x", rule.rule) for rule in app.url_map.iter_rules()]
-    paths = [path for path in paths if not path.startswith("/assets/")]  # all have the same
-    paths = [path for path in paths if not ANY_SERVICE.search(path)]
-    assert len(paths) > 5
-    assert {path: service_for(path) for path in paths} == dict.fromkeys(paths, service)
-
 
 get = partial(requests.get, timeout=10)
 
