@@ -120,6 +120,40 @@ class RecordField(Field):
         return self.label or self.words
 
 
+_DETAIL_BLANKS: dict[str, Any] = {
+    "prose": "",
+    "text": "",
+    "texts": [],
+    "number": None,
+    "choice": None,
+    "yes": False,
+}
+"""The kinds that a ``DetailField`` may have, with the value of each when it is not filled in."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DetailField(RecordField):
+    """An optional field that only describes an activity, so that it needs no code of its own.
+
+    Its declaration puts it on the form and the office's page, in the API and in Move out.
+    """
+
+    is_public: bool = False
+    """Show it to everybody, on the public page and in the API, and not only to organisers."""
+    in_events: bool = False
+    """Include it in the activity's events."""
+
+    def __post_init__(self) -> None:
+        if self.kind not in _DETAIL_BLANKS:
+            raise ValueError(f"{self.name}: the kind must be one of {', '.join(_DETAIL_BLANKS)}")
+        if self.required:
+            raise ValueError(f"{self.name}: duties and imports could not fill in a required field")
+        if self.on_roster and not (self.is_public and self.kind in ("prose", "text")):
+            raise ValueError(f"{self.name}: only a public text can be copied to sign-ups")
+        if self.blank == "":
+            object.__setattr__(self, "blank", _DETAIL_BLANKS[self.kind])
+
+
 def field_values(fields: Iterable[Field], record: Mapping[str, Any]) -> dict[str, Any]:
     """Return the record's values for these fields, using ``blank`` for missing ones."""
     return {definition.name: record.get(definition.name, definition.blank) for definition in fields}

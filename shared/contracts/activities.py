@@ -1,12 +1,15 @@
 """Events about activities and attendance, published by the activities service."""
 
+from typing import Any, ClassVar
+
 from marshmallow import Schema, fields, validate
 
 from shared.contracts.activities_sign_ups import SignUpReference
-from shared.contracts.activity_fields import CREDIT_TYPES
+from shared.contracts.activity_fields import CREDIT_TYPES, DETAILS_IN_EVENTS
 from shared.contracts.envelope import Contract, Instant, integer, merge_origin, previous_path, text
 from shared.contracts.volunteers import StatedAge
 from shared.contracts.volunteers_privacy import DataReply
+from shared.fields import DetailField
 
 # ``offline``: recorded on an organiser's phone without a connection and uploaded later.
 CHECK_METHODS = (
@@ -69,8 +72,26 @@ class HeadCount(Schema):
     count = integer()
 
 
+def _detail_field(definition: DetailField) -> fields.Field[Any]:
+    """Build an optional field, because the events from before its declaration lack it."""
+    options: dict[str, Any] = {
+        "allow_none": definition.blank is None,
+        "metadata": {"description": definition.about or definition.words[1]},
+    }
+    if definition.kind == "texts":
+        return fields.List(fields.String(), **options)
+    if definition.kind == "number":
+        return fields.Integer(strict=True, **options)
+    if definition.kind == "yes":
+        return fields.Boolean(**options)
+    return fields.String(**options)
+
+
 class ActivityState(Contract):
     """The public state of an activity. The highest ``revision`` is current."""
+
+    class Meta(Contract.Meta):
+        include: ClassVar = {field.name: _detail_field(field) for field in DETAILS_IN_EVENTS}
 
     activity_id = text()
     title = text()

@@ -3,14 +3,17 @@
 They generate the API schemas, the defaults of a new activity, form labels, roster and export
 columns, and the field names in change notifications. A record that predates a field takes the
 field's ``blank`` value.
+
+A ``RecordField`` is public, and the templates and events name it themselves. A ``DetailField``
+needs only its line here: see docs/develop/features.md.
 """
 
 from collections.abc import Mapping
 from typing import Any
 
-from shared.fields import RecordField, field_values
+from shared.fields import DetailField, RecordField, field_values
 
-FIELDS = (
+FIELDS: tuple[RecordField, ...] = (
     RecordField(
         name="title",
         zh="名称",
@@ -196,6 +199,9 @@ CREDIT_TYPES = {
 """The kinds of credit a role gives. Only service is credited as hours."""
 FIELDS_BY_NAME = {field.name: field for field in FIELDS}
 ON_ROSTER = tuple(field for field in FIELDS if field.on_roster)
+DETAIL_FIELDS = tuple(field for field in FIELDS if isinstance(field, DetailField))
+DETAILS_IN_EVENTS = tuple(field for field in DETAIL_FIELDS if field.in_events)
+PRIVATE_FIELD_NAMES = frozenset(field.name for field in DETAIL_FIELDS if not field.is_public)
 _SHIFT_LABELS = {
     "start": ("开始时间", "start"),
     "end": ("结束时间", "end"),

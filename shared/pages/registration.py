@@ -7,6 +7,7 @@ from flask import Blueprint, Flask
 from jinja2 import ChoiceLoader, FileSystemLoader, PrefixLoader
 from werkzeug.exceptions import HTTPException
 
+from shared.contracts.activity_fields import DETAIL_FIELDS
 from shared.language.stored_texts import TRANSLATIONS, localise
 from shared.pages import assets, charts, rendering, tables
 from shared.pages.components import PageTemplate
@@ -34,6 +35,7 @@ from shared.web.problems import language
 
 _HERE = Path(__file__).parent
 _TEMPLATE_HELPERS = {
+    "activity_detail_fields": DETAIL_FIELDS,
     "as_columns": tables.as_columns,
     "attributes": attributes,
     "option_columns": option_columns,

@@ -5,14 +5,20 @@ Times in responses are RFC 3339 in UTC.
 
 from typing import Any, ClassVar
 
-from marshmallow import Schema, fields, post_load, validate
+from marshmallow import Schema, fields, missing, post_load, validate
 
 from services.activities.programme.domain import courses
 from services.activities.programme.domain.co_hosts import read_co_hosts
-from shared.contracts.activity_fields import CREDIT_TYPES, FIELDS, FIELDS_BY_NAME
+from shared.contracts.activity_fields import (
+    CREDIT_TYPES,
+    FIELDS,
+    FIELDS_BY_NAME,
+    PRIVATE_FIELD_NAMES,
+)
+from shared.fields import RecordField
 from shared.parsing.coordinates import MAP_DESCRIPTION, MAPS, to_wgs84
 from shared.parsing.numbers import METRES, MONTHS, PERCENT
-from shared.web.schema_fields import input_field, patch_field, response_field
+from shared.web.schema_fields import SchemaField, input_field, patch_field, response_field
 from shared.web.schemas import (
     CursorArgs,
     Id,
@@ -252,12 +258,21 @@ class CourseAnswer(Schema):
     months = fields.Integer(required=True, allow_none=True)
 
 
+def _answer_field(definition: RecordField) -> SchemaField:
+    """Build a response field. A private one is left out if the view has removed its value."""
+    field = response_field(definition)
+    if definition.name in PRIVATE_FIELD_NAMES:
+        field.required = False
+        field.dump_default = missing
+    return field
+
+
 class ActivityAnswer(Schema):
     """An activity with its shifts. ``take_back_until`` is the deadline to undo the last edit."""
 
     class Meta(Schema.Meta):
         include: ClassVar = {
-            field.name: response_field(field)
+            field.name: _answer_field(field)
             for field in FIELDS
             if field.kind not in ("other", "person")
         }

@@ -1,7 +1,7 @@
 """API routes to list, create and edit activities and weekly series, and to change their status."""
 
 from collections.abc import Sequence
-from typing import Any
+from typing import Any, cast
 
 from flask import request
 from flask_smorest import Blueprint
@@ -64,6 +64,7 @@ from services.activities.publishing.operations.series import (
 )
 from services.activities.publishing.schemas import BelongsTo, RepeatInput
 from services.activities.store import Store
+from shared.contracts.activity_fields import PRIVATE_FIELD_NAMES
 from shared.impacts.domain import Consent
 from shared.impacts.schemas import ImpactResponse, ReasonAndConsent, take_consent
 from shared.imports.http import File, Routes
@@ -86,9 +87,11 @@ def activity_blueprint(context: Context) -> Blueprint:
     @routes.response(200, ActivitiesAnswer())
     def list_activities(args: JsonDict) -> CursorPage[ActivityView]:
         """List activities in order of start time."""
-        return programme_views.search_activities(
+        page = programme_views.search_activities(
             args, current_or_none(), store=context.store, now=context.clock()
         )
+        page["items"] = [_hide_private_fields(activity) for activity in page["items"]]
+        return page
 
     @routes.get("/<string:activity_id>")
     @allow("public")
@@ -101,7 +104,7 @@ def activity_blueprint(context: Context) -> Blueprint:
         body = programme_views.get_activity_view(
             activity_id, current_or_none(), store=context.store
         )
-        return body, 200, etag(body)
+        return _hide_private_fields(body), 200, etag(body)
 
     @routes.post("")
     @allow("organiser")
@@ -149,6 +152,15 @@ def activity_blueprint(context: Context) -> Blueprint:
         return preview_activity_edit(message, context=context, whole_series=query["series"])
 
     return routes
+
+
+def _hide_private_fields(activity: ActivityView) -> ActivityView:
+    """Remove the fields that are not public, unless the caller is an organiser in its scope."""
+    caller = current_or_none()
+    if caller and caller.reaches("organiser", activity["organisation_path"]):
+        return activity
+    public = {name: value for name, value in activity.items() if name not in PRIVATE_FIELD_NAMES}
+    return cast(ActivityView, public)
 
 
 class EffectsArgs(Schema):

@@ -1,31 +1,94 @@
-"""Checks that test_new_fields.py runs on a copy of the sources with two added fields.
+"""Checks that test_adding_a_field.py runs on a copy of the source with added fields.
 
-Activities get ``meeting_point`` and volunteers get ``dialect``. The fields must reach the form,
-change messages, the roster and its export, and older records must still open.
+Activities get a public ``meeting_point`` and a private field of each kind, and volunteers get
+``dialect``. Each must appear only where its declaration says, and older records must still open.
 """
 
 import csv
 import io
 from typing import Any
+from zipfile import ZipFile
 
+from webtest import Upload
+
+from services.activities.import_export.operations.importer import import_activities
 from services.notifications.messages.domain.builders import build_message
 from tests.integration.activities.browsers import (
     ACTIVITY_FORM,
+    browser_for,
     fill_activity_form,
+    form_posting_to,
+    main_text,
     organiser_browser,
 )
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import shift_id_of
+from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS, shift_id_of
 from tests.integration.activities.scenario import ShiftScenario
 
+PUBLIC = {"meeting_point": "东门花坛"}
+PRIVATE = {
+    "note": "钥匙在门卫",
+    "seats": 12,
+    "has_lunch": True,
+    "tools": ["铁锹", "手套"],
+    "setting": "outdoors",
+}
+VALUES = PUBLIC | PRIVATE
 
-def test_publish_form_saves_the_field(service: ActivitiesService) -> None:
-    sheet = fill_activity_form(
-        organiser_browser(service).get("/organise/new"), **ACTIVITY_FORM, meeting_point="东门花坛"
-    )
-    sheet.submit("do", value="publish").follow()
+
+def _added_values(record: Any) -> dict[str, Any]:
+    return {name: record[name] for name in VALUES if name in record}
+
+
+def test_the_form_saves_the_fields_and_shows_them_again(service: ActivitiesService) -> None:
+    browser = organiser_browser(service)
+    typed = VALUES | {"seats": "12", "tools": "铁锹、手套"}
+    sheet = fill_activity_form(browser.get("/organise/new"), **ACTIVITY_FORM, **typed)
+    page = main_text(sheet.submit("do", value="publish").follow())
     [activity] = service.store.activities.rows.find()
-    assert (activity["status"], activity["meeting_point"]) == ("published", "东门花坛")
+    assert _added_values(activity) == VALUES
+    for text in ("东门花坛", "钥匙在门卫", "车位", "提供午餐", "铁锹、手套", "户外"):
+        assert text in page
+    sheet = browser.get(f"/organise/{activity['_id']}/edit").forms["sheet"]
+    sheet["seats"] = ""
+    sheet.submit("do", value="save").follow()
+    assert _added_values(service.store.activities.rows.find_one()) == VALUES | {"seats": None}
+
+
+def test_only_organisers_see_a_private_field(service: ActivitiesService) -> None:
+    url = f"/activities/{service.publish_activity(**VALUES)['activity_id']}"
+    assert _added_values(service.request("GET", url).json) == PUBLIC
+    assert _added_values(service.request("GET", "/activities").json["items"][0]) == PUBLIC
+    assert _added_values(service.request("GET", url, by=service.organiser_headers()).json) == VALUES
+    page = browser_for(service, service.put_volunteer(), []).get(url)
+    assert "东门花坛" in page
+    assert "钥匙在门卫" not in page
+
+
+def test_events_carry_the_fields_that_are_declared_so(service: ActivitiesService) -> None:
+    service.publish_activity(**VALUES)
+    events = service.publish_and_consume()
+    [event] = [event for event in events if event["type"].endswith("activity_published")]
+    assert _added_values(event["data"]) == {name: VALUES[name] for name in VALUES if name != "note"}
+
+
+def test_move_out_carries_the_fields(service: ActivitiesService) -> None:
+    service.publish_activity(**VALUES)
+    grants = [("coordinator", PATHS[COUNTY])]
+    url = f"/exports/activities?organisation_id={COUNTY}"
+    archive = ZipFile(
+        io.BytesIO(service.request("GET", url, by=service.bearer(ORGANISER, grants)).data)
+    )
+    [name] = [name for name in archive.namelist() if "activities" in name]
+    service.store.activities.rows.delete_many({})
+    form = browser_for(service, ORGANISER, grants).get("/office/activities/import").forms[0]
+    form["organisation_id"] = COUNTY
+    form["file"] = Upload(name.rpartition("/")[2], archive.read(name))
+    review = form.submit().follow()
+    assert "/decide" in review, main_text(review)[:1500]
+    form_posting_to(review, "/decide").submit()
+    import_activities(context=service.context)
+    assert _added_values(service.store.activities.rows.find_one()) == VALUES
 
 
 def test_change_message_names_the_field(service: ActivitiesService) -> None:

@@ -1,7 +1,4 @@
-"""Add a text field to a copy of the source as a maintainer would, and run the field tests there.
-
-The field must appear on rosters and in their export.
-"""
+"""Add fields to a copy of the source as docs/develop/features.md says, and test them there."""
 
 import os
 import subprocess
@@ -18,12 +15,17 @@ Edits = dict[str, tuple[str, str]]
 """By file: a line is put before the one that begins so."""
 ACTIVITY_EDITS: Edits = {
     "shared/contracts/activity_fields.py": (
-        '    RecordField(name="point"',
-        '    RecordField(name="meeting_point", zh="集合地点", en="meeting point", on_roster=True),',
-    ),
-    "services/activities/publishing/templates/form.html": (
-        "        {{ ui.record_field(form, fields.address",
-        "{{ ui.record_field(form, fields.meeting_point) }}",
+        ")\nCREDIT_TYPES",
+        """
+    DetailField(name="meeting_point", zh="集合地点", en="meeting point",
+                is_public=True, in_events=True, on_roster=True),
+    DetailField(name="note", zh="内部备注", en="internal note"),
+    DetailField(name="seats", zh="车位", en="parking spaces", kind="number", in_events=True),
+    DetailField(name="has_lunch", zh="提供午餐", en="lunch", kind="yes", in_events=True),
+    DetailField(name="tools", zh="工具", en="tools", kind="texts", in_events=True),
+    DetailField(name="setting", zh="场地", en="setting", kind="choice", in_events=True,
+                choices={"indoors": ("室内", "indoors"), "outdoors": ("户外", "outdoors")}),
+        """,
     ),
 }
 VOLUNTEER_EDITS: Edits = {
@@ -39,7 +41,7 @@ VOLUNTEER_EDITS: Edits = {
 SERVICES = ("activities", "volunteers")
 
 
-def test_a_new_text_field_needs_only_two_lines(tmp_path: Path, mongo_uri: str) -> None:
+def test_a_new_field_needs_only_its_declaration(tmp_path: Path, mongo_uri: str) -> None:
     for folder in ("services", "shared", "deploy", "tests"):
         copytree(ROOT / folder, tmp_path / folder, ignore=ignore_patterns("__pycache__"))
     copy(ROOT / "pyproject.toml", tmp_path)

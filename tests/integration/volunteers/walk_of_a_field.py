@@ -1,4 +1,4 @@
-"""Run by test_new_fields.py on a copy of the sources in which volunteers have a ``dialect``.
+"""Run by test_adding_a_field.py on a copy of the source in which volunteers have a ``dialect``.
 
 The new field must appear in forms, the API and events, also for records that predate it.
 """

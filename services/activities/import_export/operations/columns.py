@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from services.activities.import_export.domain.rows import ARCHIVE, Moment
-from services.activities.import_export.operations.settings import SETTING_COLUMNS
+from services.activities.import_export.operations.settings import MOVE_OUT_HELP, SETTING_COLUMNS
 from shared.imports.columns import (
     CellUnreadable,
     Column,
@@ -70,7 +70,6 @@ def parse_time_cell(text: str, formats: Sequence[str] = ()) -> Moment | Yearless
     return Moment(clock=text)
 
 
-_MOVED = ("“数据迁出”的文件带有此列，无需手填。", "Move out fills this in. You can leave it blank.")
 _TOTAL_HELP = ("已结束的活动填写合计数，只填一行。", "For past activities: the total, in one row.")
 COLUMNS = (
     Column(
@@ -178,9 +177,9 @@ COLUMNS = (
            also=("发放金额", "慰问金", "慰问金额", "发放资金", "发放慰问金", "Given (yuan)")),
     Column("summary", "活动总结", "Closing summary", "仅已结束的活动填写。", "For past activities.",
            parse=text_up_to(5000), also=("总结", "活动小结", "活动成效", "活动效果")),
-    Column("fewest_places", "岗位最少人数", "Fewest people in the role", *_MOVED,
+    Column("fewest_places", "岗位最少人数", "Fewest people in the role", *MOVE_OUT_HELP,
            parse=parse_count, listed=False, unit=PEOPLE),
-    Column("parallel_shift", "同时段第几场", "Parallel shift", *_MOVED, parse=parse_count,
+    Column("parallel_shift", "同时段第几场", "Parallel shift", *MOVE_OUT_HELP, parse=parse_count,
            listed=False),
     *SETTING_COLUMNS,
     YEAR,

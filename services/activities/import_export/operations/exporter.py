@@ -16,7 +16,7 @@ from itertools import islice
 from services.activities.context import Context
 from services.activities.duties.domain.pattern import month_key
 from services.activities.duties.domain.records import Duty
-from services.activities.import_export.domain.rows import ARCHIVE
+from services.activities.import_export.domain.rows import ARCHIVE, TEXT_COLUMNS
 from services.activities.import_export.operations.columns import COLUMNS
 from services.activities.import_export.operations.results import result_cells
 from services.activities.import_export.operations.settings import SettingCells
@@ -132,10 +132,7 @@ def _rows(path: str, names: _Names, context: Context) -> Iterator[Cells]:
     for activity, attendees in _with_attendees(path, context):
         longitude, latitude = point["coordinates"] if (point := activity["point"]) else (None, None)
         common = {
-            **{
-                key: activity.get(key)
-                for key in ("title", "kind", "description", "risks", "address", "contact")
-            },
+            **{name: activity.get(name) for name in TEXT_COLUMNS},
             "latitude": latitude,
             "longitude": longitude,
             "organisation": names.label(activity["organisation_path"]),

@@ -11,7 +11,7 @@ from datetime import date, datetime, tzinfo
 from functools import cache
 from typing import Any
 
-from services.activities.import_export.domain.rows import Values, common_value
+from services.activities.import_export.domain.rows import TEXT_COLUMNS, Values, common_value
 from services.activities.programme.domain.case_links import PLACE
 from services.activities.programme.domain.charge import charge_holder_id
 from services.activities.programme.domain.courses import DEFAULT_TERMS
@@ -20,8 +20,9 @@ from services.activities.sign_ups.domain import agreements
 from services.activities.sign_ups.domain.questions import MAX_OPTIONS, MAX_QUESTIONS, get_form
 from services.activities.sign_ups.operations.form import build_questions
 from services.activities.store import Store
-from shared.contracts.activity_fields import FIELDS_BY_NAME
+from shared.contracts.activity_fields import FIELDS, FIELDS_BY_NAME
 from shared.exports.archive import Cells, format_list, format_person
+from shared.fields import Words
 from shared.imports.columns import (
     CellUnreadable,
     Column,
@@ -37,16 +38,28 @@ from shared.people.directory import Directory
 from shared.refusal import Invalid
 from shared.replicas.records import OrganisationReplica
 
+MOVE_OUT_HELP = (
+    "“数据迁出”的文件带有此列，无需手填。",
+    "Move out fills this in. You can leave it blank.",
+)
 _PREFIX = "setting_"
 _REQUIRED = "必答"
 _OPTIONAL = "选答"
-# The activity's fields that go into a cell, and come back, without conversion.
-_PLAIN = (
-    *("bodily_risk", "insurance", "bring", "mode", "withdrawal_minutes"),
-    *("minimum_age", "maximum_age", "qualifications", "co_hosts"),
+# The fields whose column is built from their declaration. The other kinds are ids or nested values.
+_DECLARED = {
+    field.name: field
+    for field in FIELDS
+    if field.kind in ("prose", "text", "texts", "number", "minutes", "yes", "choice", "moment")
+    and field.name not in TEXT_COLUMNS
+}
+# Released files have these first. Any other field's column comes last, so that no column moves.
+_LEADING = (
+    *("bodily_risk", "insurance", "bring", "mode", "opens_at", "closes_at", "withdrawal_minutes"),
+    *("minimum_age", "maximum_age", "qualifications"),
 )
-# The times at which sign-up opens and closes.
-_MOMENTS = ("opens_at", "closes_at")
+_TRAILING = ("co_hosts", *(name for name in _DECLARED if name not in (*_LEADING, "co_hosts")))
+# A heading that must state the unit, which the field's name lacks.
+_HEADINGS = {"withdrawal_minutes": ("提前多少分钟停止取消报名", "minutes of notice to cancel")}
 
 
 class NotMovedIn(Invalid):
@@ -103,52 +116,57 @@ def _parse_questions(text: str, _formats: Sequence[str] = ()) -> list[SignUpQues
     return build_questions(rows, get_form({}))
 
 
-def _column(name: str, parse: Parse | None = None, *words: str, **options: Any) -> Column:
-    """Define a column. ``words`` are its Chinese and English labels, by default the field's."""
+def _column(name: str, words: Words | None = None, **options: Any) -> Column:
+    """Define a setting's column. ``words`` are its labels, by default those of the field."""
     zh, en = words or (FIELDS_BY_NAME[name].zh, FIELDS_BY_NAME[name].en)
-    help_texts = (
-        "“数据迁出”的文件带有此列，无需手填。",
-        "Move out fills this in. You can leave it blank.",
-    )
-    options |= {"parse": parse} if parse else {}
     return Column(
-        _PREFIX + name, f"设置-{zh}", f"Setting - {en}", *help_texts, listed=False, **options
+        _PREFIX + name, f"设置-{zh}", f"Setting - {en}", *MOVE_OUT_HELP, listed=False, **options
     )
+
+
+def _declared_column(name: str) -> Column:
+    """Build the column that accepts what the field's declaration allows."""
+    field = _DECLARED[name]
+    if field.kind == "choice":
+        return _column(name, choices=field.choices)
+    parsers: dict[str, Parse] = {
+        "prose": text_up_to(field.maximum),
+        "text": text_up_to(field.maximum),
+        "texts": _texts(field.maximum, field.longest),
+        "number": count_between(field.minimum, field.maximum),
+        "minutes": count_between(field.minimum, field.maximum),
+        "yes": parse_yes_no,
+        "moment": _parse_moment,
+    }
+    return _column(name, _HEADINGS.get(name), parse=parsers[field.kind])
 
 
 SETTING_COLUMNS = (
-    _column("person_in_charge_id", text_up_to(300), default=("上传者", "the uploader")),
-    _column("bodily_risk", parse_yes_no),
-    *(_column(name, text_up_to(FIELDS_BY_NAME[name].maximum)) for name in ("insurance", "bring")),
-    _column("mode", choices=FIELDS_BY_NAME["mode"].choices),
-    *(_column(name, _parse_moment) for name in _MOMENTS),
+    _column("person_in_charge_id", parse=text_up_to(300), default=("上传者", "the uploader")),
+    *map(_declared_column, _LEADING),
+    _column("team_ids", parse=_texts(FIELDS_BY_NAME["team_ids"].maximum, 1000)),
+    _column("place_id", parse=text_up_to(1000)),
+    _column("location", ("允许定位签到", "check-in by location"), parse=parse_yes_no),
+    _column("radius", ("签到半径米数", "check-in radius in metres"), parse=count_between(20, 5000)),
+    _column("qualification", ("课程授予的资格", "qualification awarded"), parse=text_up_to(50)),
     _column(
-        "withdrawal_minutes",
-        count_between(0, FIELDS_BY_NAME["withdrawal_minutes"].maximum),
-        *("提前多少分钟停止取消报名", "minutes of notice to cancel"),
+        "share", ("结业所需到课百分比", "percentage needed to pass"), parse=count_between(1, 100)
     ),
-    *(_column(name, count_between(0, 120)) for name in ("minimum_age", "maximum_age")),
-    _column("qualifications", _texts(FIELDS_BY_NAME["qualifications"].maximum, 50)),
-    _column("team_ids", _texts(FIELDS_BY_NAME["team_ids"].maximum, 1000)),
-    _column("place_id", text_up_to(1000)),
-    _column("location", parse_yes_no, "允许定位签到", "check-in by location"),
-    _column("radius", count_between(20, 5000), "签到半径米数", "check-in radius in metres"),
-    _column("qualification", text_up_to(50), "课程授予的资格", "qualification awarded"),
-    _column("share", count_between(1, 100), "结业所需到课百分比", "percentage needed to pass"),
-    _column("months", count_between(1, 600), "资格有效月数", "months of validity"),
-    _column("questions", _parse_questions, "报名问题", "sign-up questions"),
-    _column("agreement", text_up_to(agreements.MAX_LENGTH), "服务协议", "service agreement"),
+    _column("months", ("资格有效月数", "months of validity"), parse=count_between(1, 600)),
+    _column("questions", ("报名问题", "sign-up questions"), parse=_parse_questions),
+    _column(
+        "agreement", ("服务协议", "service agreement"), parse=text_up_to(agreements.MAX_LENGTH)
+    ),
     _column(
         "emergency_contact",
-        None,
-        *("紧急联系人", "emergency contact"),
+        ("紧急联系人", "emergency contact"),
         choices={
             "off": ("不询问", "not asked"),
             "optional": ("选填", "optional"),
             "required": ("必填", "required"),
         },
     ),
-    _column("co_hosts", _texts(FIELDS_BY_NAME["co_hosts"].maximum, 50)),
+    *map(_declared_column, _TRAILING),
 )
 
 
@@ -202,8 +220,7 @@ class SettingCells:
         in_charge_id = charge_holder_id(activity)
         person = self._find_person(in_charge_id) if in_charge_id else None
         cells = {
-            **{name: stored.get(name) for name in _PLAIN},
-            **{name: _format_moment(stored[name], zone) for name in _MOMENTS},
+            **{name: _format_value(stored.get(name), zone) for name in _DECLARED},
             # These fill the columns location and radius, and qualification, share and months.
             **activity["check_in"],
             **(activity.get("course") or {}),
@@ -224,9 +241,7 @@ class SettingCells:
             for column in SETTING_COLUMNS
             if (value := common_value(rows, column.name)) is not None
         }
-        fields = {name: given[name] for name in _PLAIN if name in given}
-        for name in given.keys() & _MOMENTS:
-            fields[name] = given[name].replace(tzinfo=given[name].tzinfo or zone)
+        fields = {name: _with_zone(given[name], zone) for name in _DECLARED if name in given}
         if text := given.get("person_in_charge_id"):
             person = find_named(text, f"{_PREFIX}person_in_charge_id", self._directory)
             fields["person_in_charge_id"] = person["_id"]
@@ -253,5 +268,15 @@ class SettingCells:
         return fields
 
 
-def _format_moment(moment: datetime | None, zone: tzinfo) -> str | None:
-    return f"{moment.astimezone(zone):%Y-%m-%d %H:%M:%S}".removesuffix(":00") if moment else None
+def _format_value(value: Any, zone: tzinfo) -> Any:
+    """Write a moment as local time. The export formats all other values itself."""
+    if isinstance(value, datetime):
+        return f"{value.astimezone(zone):%Y-%m-%d %H:%M:%S}".removesuffix(":00")
+    return value
+
+
+def _with_zone(value: Any, zone: tzinfo) -> Any:
+    """Read a moment without an offset as local time. Other values stay as they are."""
+    if isinstance(value, datetime) and value.tzinfo is None:
+        return value.replace(tzinfo=zone)
+    return value

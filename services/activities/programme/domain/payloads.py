@@ -6,6 +6,8 @@ from typing import Any, Final
 
 from services.activities.programme.domain import courses, role_credits
 from services.activities.programme.domain.records import Activity
+from shared.contracts.activity_fields import DETAILS_IN_EVENTS
+from shared.fields import field_values
 from shared.parsing.personal_numbers import has_personal_number
 
 _ACTIVITY_FIELDS: Final = (
@@ -25,6 +27,7 @@ PUBLISHED_FIELDS: Final = frozenset(
         *("shifts", "starts_at", "held_in", "head_counts", "point", "check_in", "place_id"),
         *("belongs_to", "results", "summary", "course", "duty_id", "staffed_shift_ids"),
         "co_hosts",
+        *(field.name for field in DETAILS_IN_EVENTS),
     }
 )
 """The fields from which the payload is built. The store refuses to write them without an event."""
@@ -78,6 +81,7 @@ def activity_data(activity: Activity, **extra: Any) -> dict[str, Any]:
         "belongs_to": activity.get("belongs_to", []),
         "results": activity.get("results"),
         "course": courses.get_course_terms(activity),
+        **field_values(DETAILS_IN_EVENTS, activity),
         **extra,
     }
 

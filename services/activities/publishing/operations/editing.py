@@ -26,7 +26,7 @@ from services.activities.publishing.operations.drafts import (
 from services.activities.publishing.operations.organisation_closure import check_organisation_open
 from services.activities.sign_ups.domain import rules
 from services.activities.store import Store
-from shared.contracts.activity_fields import FIELDS_BY_NAME
+from shared.contracts.activity_fields import DETAIL_FIELDS, FIELDS_BY_NAME
 from shared.ids import new_id
 from shared.refusal import Changed
 from shared.security.auth import Identity
@@ -99,8 +99,10 @@ def validate_edit(old: Activity, message: ChangeActivity, context: Context) -> A
 def merge_edit(old: Activity, message: ChangeActivity, store: Store) -> Activity:
     """Return ``old`` with the edit applied, checking any records that it refers to."""
     fields = with_venue_details(message.fields, old, store)
-    if not fields.get("co_hosts") and "co_hosts" not in old:
-        fields.pop("co_hosts", None)  # an activity of an earlier release has not changed
+    # Leaving a field blank does not change an activity that predates the field.
+    for field in (FIELDS_BY_NAME["co_hosts"], *DETAIL_FIELDS):
+        if field.name not in old and fields.get(field.name) == field.blank:
+            fields.pop(field.name, None)
     if "point" in fields:
         fields["point"] = as_point(fields["point"])
     if fields.get("organisation_id", old["organisation_id"]) != old["organisation_id"]:

@@ -39,6 +39,7 @@ _LOCAL_TIME_FORMAT = "%Y-%m-%dT%H:%M"
 MAX_SHIFTS = 40
 MAX_ROLES = 12
 _MULTI_VALUE_FIELDS = ("team_ids", "belongs_to")
+_TYPED_LISTS = tuple(field.name for field in FIELDS if field.kind == "texts")
 # Submitted fields that steer the request, and are no values of the activity.
 _CONTROL_FIELDS = ("csrf", "command", "form", "do", "boxes", "revision")
 
@@ -431,8 +432,9 @@ def activity_form_values(activity: Mapping[str, Any], store: Store) -> dict[str,
         values["point"] = {"latitude": latitude, "longitude": longitude}
     values["team_ids"] = list(activity["team_ids"])
     values["belongs_to"] = list(activity.get("belongs_to", ()))
-    values["qualifications"] = join_list(activity["qualifications"], ", ")
-    values["co_hosts"] = join_list(activity.get("co_hosts", []), t("、", ", "))
+    for name in _TYPED_LISTS:
+        separator = ", " if name == "qualifications" else t("、", ", ")
+        values[name] = join_list(activity.get(name, []), separator)
     person = store.people.get(activity["person_in_charge_id"])
     values["in_charge"] = person["number"] if person else ""
     # ``gives`` is what a role earns. The default, service, is not stored but must be selected.
