@@ -1,8 +1,6 @@
 """Import activities from a spreadsheet: future ones as drafts, past ones as closed records.
 
 Importing a file again creates no duplicates; see domain/repeats.py.
-
-``external_id`` is the activity's number in the file.
 """
 
 from collections.abc import Sequence

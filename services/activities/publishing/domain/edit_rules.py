@@ -1,9 +1,4 @@
-"""Rules for editing a published activity.
-
-A *counter* has one role's stored capacity (``places``) and its accepted sign-ups (``taken``).
-``place_id`` is a counter's id here, and not a venue's. ``mode`` is the sign-up method: first come,
-or chosen by the organiser.
-"""
+"""Rules for editing a published activity."""
 
 from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta

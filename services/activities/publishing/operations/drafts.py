@@ -1,11 +1,6 @@
 """Create a draft activity, from scratch or as a copy, or delete it.
 
 Only organisers can see drafts, so nobody is notified.
-
-A *case* is a record that is replicated from the registers service: a plan item (TASK), a project or
-a venue (PLACE). An activity links to the first two in ``belongs_to``, and to its venue in
-``place_id``. A *shelter* is a venue whose location is secret. ``by.key`` is the caller's API key,
-if any, and has nothing to do with ``message.key``.
 """
 
 from collections.abc import Mapping

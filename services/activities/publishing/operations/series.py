@@ -3,8 +3,7 @@
 Each week is a draft or published copy. A course is extended instead, by repeating its first week's
 lessons in later weeks.
 
-An *exception* is a value that was edited in one week alone, which an edit of the series keeps.
-``consent`` is the effect on volunteers that the caller has accepted, and ANY_IMPACT accepts all.
+An edit of the series keeps any value that was edited in one week alone.
 """
 
 from collections.abc import Collection
