@@ -112,12 +112,12 @@ class ImportActivities(Importer):
         Only a planned activity may continue, under the same title, in another sheet or section.
         """
         number = row.values["external_id"]
-        place = (row.sheet, row.section)
+        section = (row.sheet, row.section)
         if number is None:
             return None
         if (row.values["past"] or row.answers.get(_PAST)) == ARCHIVE:
-            return place, get_year(row), number
-        return self._first_lists.setdefault((number, row.values["title"]), place), None, number
+            return section, get_year(row), number
+        return self._first_lists.setdefault((number, row.values["title"]), section), None, number
 
     def known_places(self, job: Document) -> KnownPlaces:
         self._scope = self._scope or _Scope(job, self._context)

@@ -95,22 +95,22 @@ def _parse_moment(text: str, _formats: Sequence[str] = ()) -> datetime:
 
 
 def _format_question(question: SignUpQuestion) -> str:
-    mark = _REQUIRED if question["required"] else _OPTIONAL
-    return f"{mark}：{format_list([question['text'], *question['options']])}"
+    prefix = _REQUIRED if question["required"] else _OPTIONAL
+    return f"{prefix}：{format_list([question['text'], *question['options']])}"
 
 
 def _parse_questions(text: str, _formats: Sequence[str] = ()) -> list[SignUpQuestion]:
     """Parse a line per question, such as "必答：衣服尺码、大、小" for one with two options."""
     rows: list[dict[str, object]] = []
     for line in text.split("\n"):
-        mark, _, rest = line.partition("：")
+        prefix, _, rest = line.partition("：")
         items = _texts(MAX_OPTIONS + 1, 100)(rest, ())
-        if mark not in (_REQUIRED, _OPTIONAL) or not items or len(rows) == MAX_QUESTIONS:
+        if prefix not in (_REQUIRED, _OPTIONAL) or not items or len(rows) == MAX_QUESTIONS:
             raise CellUnreadable(
                 zh=f"最多{MAX_QUESTIONS}行，如 必答：衣服尺码、大、小",
                 en=f"up to {MAX_QUESTIONS} lines such as 必答：Shirt size、large、small",
             )
-        wording = {"text": items[0], "options": items[1:], "required": mark == _REQUIRED}
+        wording = {"text": items[0], "options": items[1:], "required": prefix == _REQUIRED}
         rows.append(wording | {"question_id": None, "option_ids": []})
     # Against an empty form, every question and option gets a new id, derived from its text.
     return build_questions(rows, get_form({}))

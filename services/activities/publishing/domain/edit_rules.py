@@ -167,11 +167,11 @@ def _check_credit_types(old: Activity, new: Activity) -> None:
 def check_places(new: Activity, counters: Mapping[str, PlaceCounter]) -> None:
     """Check the new capacities against existing sign-ups. Raises ShiftInUse, PlacesTaken."""
     roles = _roles_by_counter(new)
-    for place_id, counter in counters.items():
-        if place_id not in roles and count_active_sign_ups(counter):
+    for key, counter in counters.items():
+        if key not in roles and count_active_sign_ups(counter):
             raise ShiftInUse(field="shifts")
-    for place_id, (field, role) in roles.items():
-        counter = counters.get(place_id, {"taken": 0, "places": 0})
+    for key, (field, role) in roles.items():
+        counter = counters.get(key, {"taken": 0, "places": 0})
         taken = counter["taken"]
         # A role that is already over capacity may keep its present number of places.
         if role["places"] < min(taken, counter["places"]):

@@ -54,10 +54,10 @@
     opening.onsuccess = function () { keepPicture(opening.result); };
   } catch (error) { /* without storage, the page asks for the file again */ }
   /* Selecting a venue fills in its address, coordinates and radius. */
-  var place = document.getElementById("f-place_id");
-  if (place) {
-    place.addEventListener("change", function () {
-      var chosen = place.options[place.selectedIndex];
+  var venue = document.getElementById("f-place_id");
+  if (venue) {
+    venue.addEventListener("change", function () {
+      var chosen = venue.options[venue.selectedIndex];
       [["address", "address"], ["latitude", "point.latitude"], ["longitude", "point.longitude"], ["radius", "check_in.radius"]].forEach(function (pair) {
         var value = chosen.getAttribute("data-" + pair[0]);
         if (value) { document.getElementById("f-" + pair[1]).value = value; }
