@@ -6,7 +6,6 @@ from typing import Any, cast
 from flask import request
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields
-from marshmallow.fields import Boolean
 from werkzeug.datastructures import FileStorage
 
 from services.activities.closing.operations.closing import (
@@ -78,6 +77,37 @@ from shared.web.revisions import etag, if_match
 from shared.web.schemas import Input, Instant
 
 
+class EffectsArgs(Schema):
+    """Query parameters for previewing the effects of an edit."""
+
+    series = fields.Boolean(
+        load_default=False, metadata={"description": "Include the later weeks."}
+    )
+
+
+class PictureForm(Input):
+    """An activity's picture."""
+
+    picture = File(required=True)
+
+
+class WeekAnswer(Schema):
+    """The outcome for one week: done, repeated (it already existed) or refused, with a ``reason``.
+
+    ``kept`` lists the fields whose week-specific values a series edit preserved.
+    """
+
+    starts_at = Instant(required=True)
+    status = fields.String(required=True)
+    activity_id = fields.String(required=True, allow_none=True)
+    reason = fields.String(required=True, allow_none=True)
+    kept = fields.List(fields.String())
+
+
+class WeeksAnswer(Schema):
+    items = fields.List(fields.Nested(WeekAnswer()), required=True)
+
+
 def activity_blueprint(context: Context) -> Blueprint:
     routes = Blueprint("activities", __name__, url_prefix="/api/v1/activities")
 
@@ -134,9 +164,7 @@ def activity_blueprint(context: Context) -> Blueprint:
         A list of shifts replaces the existing shifts. Requires If-Match.
         """
         message = ChangeActivity(activity_id, required_revision(), fields, current())
-        changed = change_activity(message, context=context)
-        body = programme_views.serialise_activity(changed, context.store)
-        return body, 200, etag(body)
+        return _activity_response(change_activity(message, context=context), context.store)
 
     @routes.post("/<string:activity_id>/effects")
     @allow("organiser")
@@ -161,12 +189,6 @@ def _hide_private_fields(activity: ActivityView) -> ActivityView:
         return activity
     public = {name: value for name, value in activity.items() if name not in PRIVATE_FIELD_NAMES}
     return cast(ActivityView, public)
-
-
-class EffectsArgs(Schema):
-    """Query parameters for previewing the effects of an edit."""
-
-    series = Boolean(load_default=False, metadata={"description": "Include the later weeks."})
 
 
 def transition_blueprint(context: Context) -> Blueprint:
@@ -253,12 +275,6 @@ def _activity_response(activity: Activity, store: Store) -> Any:
     return body, 200, etag(body)
 
 
-class PictureForm(Input):
-    """An activity's picture."""
-
-    picture = File(required=True)
-
-
 def picture_blueprint(context: Context) -> Blueprint:
     routes = Routes("activity_pictures", __name__, url_prefix="/api/v1/activities")
 
@@ -287,23 +303,6 @@ def picture_blueprint(context: Context) -> Blueprint:
         change_picture(ChangePicture(activity_id, b"", current()), context=context)
 
     return routes
-
-
-class WeekAnswer(Schema):
-    """The outcome for one week: done, repeated (it already existed) or refused, with a ``reason``.
-
-    ``kept`` lists the fields whose week-specific values a series edit preserved.
-    """
-
-    starts_at = Instant(required=True)
-    status = fields.String(required=True)
-    activity_id = fields.String(required=True, allow_none=True)
-    reason = fields.String(required=True, allow_none=True)
-    kept = fields.List(fields.String())
-
-
-class WeeksAnswer(Schema):
-    items = fields.List(fields.Nested(WeekAnswer()), required=True)
 
 
 def series_blueprint(context: Context) -> Blueprint:
