@@ -19,7 +19,7 @@ from services.activities.import_export.domain.rows import MAX_SHIFTS
 from services.activities.messages import domain as messages_domain
 from services.activities.offline_roll_call.operations.sync import MAX_TAPS
 from services.activities.programme.domain import weekly_series
-from services.activities.publishing.pages import form
+from services.activities.publishing.pages import shift_rows
 from services.activities.schedule import views as schedule_views
 from services.activities.schedule.operations import MAX_PEOPLE, MAX_SHEET_NAMES
 from services.activities.settings import ActivitySettings
@@ -70,7 +70,7 @@ LIMITS = {
     "[Photo](#photos)": (pictures.MEGABYTES, *set(pictures.MEGAPIXELS.values())),
     "WeChat download links": (downloads.LINK_MINUTES, downloads.MAX_FILES_PER_PERSON),
     "Errors per import": [MAX_PROBLEMS],
-    "Shifts per activity": [MAX_SHIFTS, form.MAX_SHIFTS, form.MAX_ROLES],
+    "Shifts per activity": [MAX_SHIFTS, shift_rows.MAX_SHIFTS, shift_rows.MAX_ROLES],
     "An earlier start in *Start now*": [MAX_HOURS_AGO],
     "Shift length": [OWN.longest_shift_hours],
     "Weekly repeats": [weekly_series.MAX_WEEKS],

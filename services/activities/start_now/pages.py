@@ -8,7 +8,7 @@ from marshmallow import ValidationError
 
 from services.activities.context import Context
 from services.activities.programme.domain.general_kind import name_general_kind, suggest_kind
-from services.activities.publishing.pages.form import organisation_options
+from services.activities.publishing.pages.options import organisation_options
 from services.activities.publishing.views import list_recent
 from services.activities.start_now.operations import MAX_HOURS_AGO
 from services.activities.start_now.schemas import StartNowInput

@@ -9,7 +9,7 @@ from services.activities.bulletins.operations import start_bulletin
 from services.activities.bulletins.schemas import NewBulletin
 from services.activities.bulletins.views import listing
 from services.activities.context import Context
-from services.activities.publishing.pages.form import organisation_options
+from services.activities.publishing.pages.options import organisation_options
 from shared.pages import Form, Pages, show, t
 from shared.pages.form_data import load_query
 from shared.time.dates import add_months

@@ -24,7 +24,7 @@ from services.activities.duties.pages.edit_form import (
 )
 from services.activities.impacts.pages import save_or_ask
 from services.activities.programme.domain.records import Activity
-from services.activities.publishing.pages.form import list_venues, organisation_options
+from services.activities.publishing.pages.options import list_venues, organisation_options
 from shared.impacts.domain import Consent
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json

@@ -12,7 +12,7 @@ from services.activities.past_activities.schemas import HeldInput
 from services.activities.past_activities.web import to_message
 from services.activities.programme.domain.general_kind import name_general_kind, suggest_kind
 from services.activities.programme.domain.records import Activity
-from services.activities.publishing.pages.form import organisation_options
+from services.activities.publishing.pages.options import organisation_options
 from services.activities.publishing.views import list_recent
 from shared.ids import command_id
 from shared.json_types import JsonDict

@@ -35,7 +35,7 @@ from services.activities.past_activities.pages import activity_form
 from services.activities.past_activities.pages.people_form import PeopleForm
 from services.activities.past_activities.pages.proposals import Proposals, apply_proposals
 from services.activities.programme.domain.records import Activity
-from services.activities.publishing.pages import form as form_pages
+from services.activities.publishing.pages import options as form_options
 from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.office.back_entry_links import PHOTOS_URL, RECORD_URL, TRAINING_URL
 from shared.pages import Pages, done, show, t
@@ -209,7 +209,7 @@ def _show_activity_form(
 ) -> Response:
     by = current()
     store = context.store
-    venues = form_pages.list_venues(by, "", store)
+    venues = form_options.list_venues(by, "", store)
     is_for_training = bool(request.args.get("training"))
     return show(
         "past_activities/form.html",
@@ -228,8 +228,8 @@ def _show_activity_form(
         is_from_start_now=is_from_start_now,
         asks_for_review=form.sent and not form.trouble and not form.errors,
         field_definitions=FIELDS_BY_NAME,
-        organisations=form_pages.organisation_options(by, store),
-        cases=form_pages.plan_and_project_options(by, form.list("belongs_to"), store),
+        organisations=form_options.organisation_options(by, store),
+        cases=form_options.plan_and_project_options(by, form.list("belongs_to"), store),
         venues=[(venue["_id"], venue["title"]) for venue in venues],
         kinds=store.organiser_queries.kinds(by.paths("organiser")),
     )

@@ -19,12 +19,10 @@ from services.activities.publishing.operations.editing import (
 from services.activities.publishing.operations.pictures import ChangePicture, change_picture
 from services.activities.publishing.operations.publication import PublishDraft, publish_draft
 from services.activities.publishing.operations.series import WeekOutcome, change_series
-from services.activities.publishing.pages import form
 from services.activities.publishing.pages.form import (
     ActivityEditForm,
     ActivityForm,
-    map_errors_to_rows,
-    renumber_rows,
+    activity_form_values,
 )
 from services.activities.publishing.pages.publish import (
     complete_fields,
@@ -32,6 +30,7 @@ from services.activities.publishing.pages.publish import (
     render_form,
 )
 from services.activities.publishing.pages.series import summarise_weeks
+from services.activities.publishing.pages.shift_rows import map_errors_to_rows, renumber_rows
 from shared.json_types import JsonDict
 from shared.office.back_entry_links import CORRECTION_URL
 from shared.pages import Pages, done
@@ -163,5 +162,5 @@ def _needs_confirmation(form: ActivityForm, change: ChangeActivity, context: Con
 def _initial_values(activity: Activity, context: Context) -> JsonDict:
     """Convert an activity to initial form values, omitting cancelled shifts."""
     active_shifts = [shift for shift in activity["shifts"] if shift["cancelled"] is None]
-    values = form.activity_form_values({**activity, "shifts": active_shifts}, context.store)
+    values = activity_form_values({**activity, "shifts": active_shifts}, context.store)
     return renumber_rows(flatten_record(values))

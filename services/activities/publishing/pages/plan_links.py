@@ -7,7 +7,7 @@ from flask import Response
 from services.activities.context import Context
 from services.activities.programme.views import get_managed_activity
 from services.activities.publishing.operations.plan_links import AssignActivity, assign_activity
-from services.activities.publishing.pages.form import case_options
+from services.activities.publishing.pages.options import case_options
 from services.activities.publishing.schemas import BelongsTo
 from services.activities.publishing.views import MAX_UNASSIGNED, list_unassigned
 from services.activities.replicas.domain import TASK

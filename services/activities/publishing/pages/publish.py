@@ -20,12 +20,12 @@ from services.activities.publishing.operations.drafts import (
     with_venue_details,
 )
 from services.activities.publishing.operations.publication import PublishDraft, publish_draft
-from services.activities.publishing.pages import form as form_pages
+from services.activities.publishing.pages import options as form_options
 from services.activities.publishing.pages.form import (
     ActivityForm,
-    default_shift,
-    map_errors_to_rows,
+    activity_form_values,
 )
+from services.activities.publishing.pages.shift_rows import default_shift, map_errors_to_rows
 from services.activities.publishing.views import list_recent
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain.roster_rows import UNMET_LABELS
@@ -172,7 +172,7 @@ def _initial_values(copied: Activity | None, context: Context) -> JsonDict:
     """Return the defaults for a new activity, or a copy's values moved to the next future week."""
     settings: ActivitySettings = context.settings
     if copied is None:
-        organisations = form_pages.organisation_options(current(), context.store)
+        organisations = form_options.organisation_options(current(), context.store)
         defaults = {
             "mode": "first_come",
             "withdrawal_minutes": settings.withdrawal_minutes,
@@ -198,7 +198,7 @@ def _initial_values(copied: Activity | None, context: Context) -> JsonDict:
         year, moved.get("belongs_to", ())
     )
     copy_fields = {"from": copied["_id"], "weeks": "0", "first_day": day, "shown_day": day}
-    return form_pages.activity_form_values(moved, context.store) | copy_fields
+    return activity_form_values(moved, context.store) | copy_fields
 
 
 def render_form(
@@ -222,12 +222,12 @@ def render_form(
         picture_id=(activity or copied or {}).get("picture_id"),
         copied=copied,
         latest=[(row, describe_start(row, day)) for row in latest],
-        organisations=form_pages.organisation_options(caller, store),
-        teams=form_pages.team_options(caller, form.list("team_ids"), store),
-        cases=form_pages.plan_and_project_options(caller, form.list("belongs_to"), store),
-        venues=form_pages.list_venues(caller, form.value("place_id"), store),
+        organisations=form_options.organisation_options(caller, store),
+        teams=form_options.team_options(caller, form.list("team_ids"), store),
+        cases=form_options.plan_and_project_options(caller, form.list("belongs_to"), store),
+        venues=form_options.list_venues(caller, form.value("place_id"), store),
         kinds=store.organiser_queries.kinds(caller.paths("organiser")),
-        deadlines=form_pages.deadline_options(form.value("withdrawal_minutes")),
+        deadlines=form_options.deadline_options(form.value("withdrawal_minutes")),
         gives=[(name, t(*labels)) for name, labels in CREDIT_TYPES.items()],
         unmet_labels=UNMET_LABELS,
         maps=[(system, t(*labels)) for system, labels in MAPS.items()],
