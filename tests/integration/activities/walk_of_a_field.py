@@ -74,6 +74,8 @@ def test_events_carry_the_fields_that_are_declared_so(service: ActivitiesService
 
 def test_move_out_carries_the_fields(service: ActivitiesService) -> None:
     service.publish_activity(**VALUES)
+    # An import cannot look up the samples' made-up volunteer numbers, so export no person.
+    service.store.activities.rows.update_many({}, {"$set": {"person_in_charge_id": "f" * 24}})
     grants = [("coordinator", PATHS[COUNTY])]
     url = f"/exports/activities?organisation_id={COUNTY}"
     archive = ZipFile(
@@ -84,9 +86,7 @@ def test_move_out_carries_the_fields(service: ActivitiesService) -> None:
     form = browser_for(service, ORGANISER, grants).get("/office/activities/import").forms[0]
     form["organisation_id"] = COUNTY
     form["file"] = Upload(name.rpartition("/")[2], archive.read(name))
-    review = form.submit().follow()
-    assert "/decide" in review, main_text(review)[:1500]
-    form_posting_to(review, "/decide").submit()
+    form_posting_to(form.submit().follow(), "/decide").submit()
     import_activities(context=service.context)
     assert _added_values(service.store.activities.rows.find_one()) == VALUES
 
