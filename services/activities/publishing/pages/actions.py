@@ -35,6 +35,14 @@ from shared.pages.words import minutes, when
 from shared.web import allow, current
 
 
+def pages(context: Context) -> Pages:
+    routes = Pages("organise", __name__, url_prefix="/organise")
+    _add_cancellation_routes(routes, context)
+    _add_management_routes(routes, context)
+    _add_picture_route(routes, context)
+    return routes
+
+
 def confirm_cancellation(
     title: str,
     activity: Activity,
@@ -60,9 +68,7 @@ def confirm_cancellation(
     return confirm(action, context)
 
 
-def pages(context: Context) -> Pages:
-    routes = Pages("organise", __name__, url_prefix="/organise")
-
+def _add_cancellation_routes(routes: Pages, context: Context) -> None:
     @routes.route("/<string:activity_id>/cancel", methods=["GET", "POST"])
     @allow("organiser")
     def cancel(activity_id: str) -> Response:
@@ -114,6 +120,8 @@ def pages(context: Context) -> Pages:
             "Change undone. Sign-ups will be restored and volunteers notified.",
         )
 
+
+def _add_management_routes(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/publish")
     @allow("organiser")
     def publish(activity_id: str) -> Any:
@@ -158,10 +166,10 @@ def pages(context: Context) -> Pages:
         url = f"/organise/{activity_id}"
         return done(url, "本活动现在由您负责。", "You are now the person in charge.")
 
+
+def _add_picture_route(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/picture/remove")
     @allow("organiser")
     def remove_picture(activity_id: str) -> Any:
         change_picture(ChangePicture(activity_id, b"", current()), context=context)
         return done(f"/organise/{activity_id}", "封面图片已删除。", "Picture removed.")
-
-    return routes
