@@ -10,6 +10,7 @@ from shared.spreadsheets.sheets import (
     MAX_ROWS,
     MAX_SHEETS,
     MAX_UNCOMPRESSED,
+    Annotation,
     Line,
     Merge,
     Sheet,
@@ -43,6 +44,7 @@ class Grid:
                 zh=f"超过 {MAX_SHEETS} 个工作表", en=f"it has more than {MAX_SHEETS:,} sheets"
             )
         self.hidden_rows: set[int] = set()
+        self.annotations: list[Annotation] = []
         self._hidden_columns = [False] * MAX_COLUMNS
         self._usage = usage
         self._rows: dict[int, list[str]] = {}
@@ -90,7 +92,13 @@ class Grid:
         if usage.characters > MAX_UNCOMPRESSED:
             raise too_large_uncompressed()
         hidden = frozenset(at for at in range(self._width) if self._hidden_columns[at])
-        return Sheet(name, lines, merged=merged, hidden_columns=hidden)
+        annotations = tuple(sorted(filter(self._has_content, self.annotations)))
+        return Sheet(name, lines, merged=merged, hidden_columns=hidden, annotations=annotations)
+
+    def _has_content(self, annotation: Annotation) -> bool:
+        """Check for a comment, or for text under a strike. An empty cell may have a struck font."""
+        cells = self._rows.get(annotation.row, [])
+        return bool(annotation.comment or any(cells[annotation.column : annotation.column + 1]))
 
     def _add_row(self, number: int) -> list[str]:
         if number < 1:

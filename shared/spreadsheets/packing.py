@@ -9,7 +9,7 @@ import zlib
 from collections.abc import Iterable, Iterator
 
 from shared.spreadsheets.number_formats import Money
-from shared.spreadsheets.sheets import Line, Merge, Sheet
+from shared.spreadsheets.sheets import Annotation, Line, Merge, Sheet
 
 _FASTEST_COMPRESSION = 1
 
@@ -32,6 +32,7 @@ class SheetPacker:
                 "merged": sheet.merged,
                 "hidden_columns": sorted(sheet.hidden_columns),
                 "is_export": sheet.is_export,
+                "annotations": sheet.annotations,
             }
             self._sheets.append(json.dumps(fields))
             yield sheet
@@ -60,4 +61,5 @@ def unpack_sheets(packed: bytes) -> Iterator[Sheet]:
         ]
         fields["merged"] = tuple(Merge(*merge) for merge in fields["merged"])
         fields["hidden_columns"] = frozenset(fields["hidden_columns"])
+        fields["annotations"] = tuple(Annotation(*item) for item in fields.get("annotations", ()))
         yield Sheet(**fields)

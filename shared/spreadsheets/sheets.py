@@ -60,6 +60,14 @@ class Merge(NamedTuple):
     right: int
 
 
+class Annotation(NamedTuple):
+    """A cell that has a ``comment`` or, if that is empty, whose text is partly struck through."""
+
+    row: int
+    column: int
+    comment: str = ""
+
+
 @dataclass(frozen=True, slots=True)
 class Sheet:
     """A sheet's non-empty lines. A hidden sheet has none; a CSV file is one unnamed sheet."""
@@ -70,6 +78,7 @@ class Sheet:
     merged: tuple[Merge, ...] = ()  # sorted, cut to the last line and column, and never overlapping
     hidden_columns: frozenset[int] = frozenset()
     is_export: bool = False  # see export_mark
+    annotations: tuple[Annotation, ...] = ()  # sorted
 
 
 def export_mark(sheet_name: str) -> str:

@@ -21,7 +21,14 @@ from docx.oxml.ns import qn
 from shared.parsing.cells import clean_cell
 from shared.spreadsheets.grid import Grid, Usage
 from shared.spreadsheets.package import Package
-from shared.spreadsheets.sheets import MAX_COLUMNS, ErrorFactory, Merge, Sheet, too_large
+from shared.spreadsheets.sheets import (
+    MAX_COLUMNS,
+    Annotation,
+    ErrorFactory,
+    Merge,
+    Sheet,
+    too_large,
+)
 from shared.spreadsheets.xml_reader import Attributes, XmlReader
 
 Element = Any  # python-docx's XML elements, whose base class in lxml has no type annotations
@@ -34,6 +41,9 @@ _ROW = qn("w:tr")
 _CELL = qn("w:tc")
 _TEXT = qn("w:t")
 _SYMBOL = qn("w:sym")
+_RUN = qn("w:r")
+# The formats of text that the page shows as struck through, or does not show.
+_STRIKES = [f"{qn('w:rPr')}/{qn(tag)}" for tag in ("w:strike", "w:dstrike", "w:vanish")]
 # Deleted text, formatting, and the second copy of a text box that is kept for older programs.
 _SKIPPED = {
     *map(qn, ("w:del", "w:moveFrom", "w:pPr", "w:rPr", "w:tcPr")),
@@ -63,6 +73,7 @@ class _Cell:
     top: int
     bottom: int
     span: range
+    is_struck: bool
 
 
 class _SizeCheck(XmlReader):
@@ -168,13 +179,26 @@ def _read_text(parent: Element, *, with_paragraphs: bool) -> str:
     return "".join(pieces)
 
 
+def _has_struck_text(parent: Element) -> bool:
+    return any(
+        strike.get(qn("w:val")) not in ("0", "false", "off")
+        for run in _find(parent, _RUN)
+        for path in _STRIKES
+        for strike in run.iterfind(path)
+        if _read_text(run, with_paragraphs=False).strip()
+    )
+
+
 def _put_paragraph(grid: Grid, paragraph: Element, last_row: int) -> int:
     """Add each line of a paragraph as a cell across the whole sheet. Return the last row used."""
+    is_struck = _has_struck_text(paragraph)
     for line in _read_text(paragraph, with_paragraphs=False).split("\n"):
         last_row += 1
         if text := clean_cell(line):
             grid.put(last_row, 0, text)
             grid.merge(Merge(last_row, 0, last_row, MAX_COLUMNS - 1))
+            if is_struck:
+                grid.annotations.append(Annotation(last_row, 0))
     return last_row
 
 
@@ -188,6 +212,8 @@ def _put_table(grid: Grid, table: Element, last_row: int) -> int:
         left = bisect_left(starts, cell.span.start)
         right = bisect_left(starts, cell.span.stop) - 1
         grid.put(top, left, clean_cell(cell.text))
+        if cell.is_struck:
+            grid.annotations.append(Annotation(top, left))
         if bottom > top or right > left:
             grid.merge(Merge(top, left, bottom, right))
     return last_row + max((cell.bottom for cell in cells), default=0)
@@ -209,7 +235,8 @@ def _list_cells(table: Element) -> list[_Cell]:
                 in_row[span] = above[span]
                 in_row[span].bottom = number
             else:
-                in_row[span] = _Cell(text, top=number, bottom=number, span=span)
+                is_struck = _has_struck_text(element)
+                in_row[span] = _Cell(text, number, bottom=number, span=span, is_struck=is_struck)
                 cells.append(in_row[span])
             start = span.stop
         above = in_row

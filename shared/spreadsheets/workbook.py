@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import islice
 
+from shared.spreadsheets.comments import read_comments
 from shared.spreadsheets.grid import Grid, Usage
 from shared.spreadsheets.number_formats import BUILT_IN_FORMATS, NumberFormats
 from shared.spreadsheets.package import Package
@@ -15,7 +16,12 @@ from shared.spreadsheets.sheets import (
     export_mark,
     max_lines,
 )
-from shared.spreadsheets.worksheet import SharedStrings, SheetReader, WorkbookContext
+from shared.spreadsheets.worksheet import (
+    SharedStrings,
+    SheetReader,
+    WorkbookContext,
+    is_switched_on,
+)
 from shared.spreadsheets.xml_reader import Attributes, XmlReader, is_true, local_name
 
 _ROW_END = re.compile(rb"</row>")
@@ -34,7 +40,15 @@ class _Index(XmlReader):
         self.codes = dict(BUILT_IN_FORMATS)
         self.format_ids: list[int] = []
         self.is_1904 = self.awaits_calculation = False
+        self._font_ids: list[str] = []  # by style
+        self._last_font = -1
+        self._struck_fonts: set[str] = set()
         self._section = ""
+
+    @property
+    def struck_styles(self) -> frozenset[str]:
+        styles = enumerate(self._font_ids)
+        return frozenset(str(style) for style, font in styles if font in self._struck_fonts)
 
     def start(self, tag: str, attributes: Attributes) -> None:
         self.depth += 1
@@ -52,7 +66,12 @@ class _Index(XmlReader):
                 self.awaits_calculation = is_true(attributes.get("fullCalcOnLoad"))
             case "numFmts", "numFmt" if attributes.get("formatCode"):
                 self.codes[int(attributes["numFmtId"])] = attributes["formatCode"]
+            case "fonts", "font":
+                self._last_font += 1
+            case "fonts", "strike" if is_switched_on(attributes):
+                self._struck_fonts.add(str(self._last_font))
             case "cellXfs", "xf":
+                self._font_ids.append(attributes.get("fontId", ""))
                 self.format_ids.append(int(attributes.get("numFmtId") or 0))
 
 
@@ -77,6 +96,7 @@ def read_workbook(data: bytes, max_rows: int) -> Iterator[Sheet]:
         codes,
         NumberFormats(is_1904=index.is_1904),
         index.awaits_calculation,
+        index.struck_styles,
     )
     usage = Usage(max_rows)
     properties = package.read("../docProps/custom.xml", required=False)
@@ -84,6 +104,7 @@ def read_workbook(data: bytes, max_rows: int) -> Iterator[Sheet]:
         grid = Grid(usage)
         if at in parts:
             SheetReader(grid, context).fill(parts.pop(at))
+            grid.annotations += read_comments(package, index.targets[sheet["id"]])
             is_export = f'"{export_mark(sheet["name"])}"'.encode() in properties
             yield replace(grid.to_sheet(sheet["name"]), is_export=is_export)
         else:

@@ -13,7 +13,7 @@ from shared.spreadsheets.columns import column_index
 from shared.spreadsheets.grid import Grid
 from shared.spreadsheets.number_formats import NumberFormats
 from shared.spreadsheets.plain_rows import PlainRows, find_plain_rows
-from shared.spreadsheets.sheets import Merge
+from shared.spreadsheets.sheets import Annotation, Merge
 from shared.spreadsheets.xml_reader import Attributes, XmlReader, is_true, local_name
 
 _MAX_KNOWN = 100_000
@@ -29,6 +29,7 @@ class SharedStrings(XmlReader):
     def __init__(self, part: bytes) -> None:
         super().__init__()
         self._steps = self.read_in_steps(part)
+        self.struck: set[int] = set()  # the indexes of texts with a run that is struck through
         self._strings: list[str] = []
         self._runs: list[str] = []
         self._is_phonetic = False
@@ -44,6 +45,8 @@ class SharedStrings(XmlReader):
         self.texts.clear()
         if tag.endswith("rPh"):
             self._is_phonetic = True
+        elif tag.endswith("strike") and is_switched_on(attributes):
+            self.struck.add(len(self._strings))
 
     def end(self, tag: str) -> None:
         self.depth -= 1
@@ -65,6 +68,7 @@ class WorkbookContext(NamedTuple):
     format_codes: list[str]  # by style
     formats: NumberFormats
     awaits_calculation: bool  # the workbook asks to be recalculated when it is opened
+    struck_styles: frozenset[str] = frozenset()
 
 
 class SheetReader(XmlReader):
@@ -82,6 +86,8 @@ class SheetReader(XmlReader):
         self._is_formula = self._is_phonetic = self._has_results = False
         self._zero_results: list[tuple[int, int]] = []
         self._known: dict[_CellKey, str] = {}  # holds each text once
+        self._struck: set[_CellKey] = set()
+        self._has_struck_run = False
 
     def fill(self, part: bytes) -> None:
         """Put the part's cells into the grid."""
@@ -102,11 +108,18 @@ class SheetReader(XmlReader):
             if value:
                 key = (kind or None, style, value)
                 put(int(number), column_index(letters), self._known.get(key) or self._learn(key))
+                if self._struck and key in self._struck:
+                    self._grid.annotations.append(Annotation(int(number), column_index(letters)))
 
     def _learn(self, key: _CellKey) -> str:
         if len(self._known) > _MAX_KNOWN:
             self._known.clear()
         self._known[key] = self._to_text(*key)
+        kind, style, value = key
+        context = self._context
+        has_struck_run = kind == "s" and self._known[key] and int(value) in context.strings.struck
+        if has_struck_run or style in context.struck_styles:
+            self._struck.add(key)
         return self._known[key]
 
     def start(self, tag: str, attributes: Attributes) -> None:
@@ -147,6 +160,8 @@ class SheetReader(XmlReader):
             self._column = -1
             if is_true(attributes.get("hidden")):
                 self._grid.hidden_rows.add(self._number)
+        elif tag == "strike" and is_switched_on(attributes):
+            self._has_struck_run = True
         elif tag == "col" and is_true(attributes.get("hidden")):
             self._grid.hide_columns(int(attributes["min"]) - 1, int(attributes["max"]) - 1)
         elif tag == "mergeCell" and (match := _RANGE.fullmatch(attributes.get("ref", ""))):
@@ -173,6 +188,9 @@ class SheetReader(XmlReader):
         if value:
             key = (kind, cell.get("s"), value)
             self._grid.put(self._number, self._column, self._known.get(key) or self._learn(key))
+            if self._has_struck_run or (self._struck and key in self._struck):
+                self._grid.annotations.append(Annotation(self._number, self._column))
+        self._has_struck_run = False
 
     def _note_formula(self, kind: str | None, value: str) -> None:
         if value == "0":
@@ -199,6 +217,11 @@ class SheetReader(XmlReader):
         except ValueError:
             return _clean(value)
         return context.formats.number_text(number, code)
+
+
+def is_switched_on(attributes: Attributes) -> bool:
+    """Read a font's property: <strike/> is on, and <strike val="0"/> is off."""
+    return is_true(attributes.get("val", "1"))
 
 
 def _clean(text: str) -> str:

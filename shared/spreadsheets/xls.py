@@ -14,6 +14,7 @@ from shared.spreadsheets.grid import Grid, Usage
 from shared.spreadsheets.number_formats import BUILT_IN_FORMATS, NumberFormats
 from shared.spreadsheets.sheets import (
     MAX_UNCOMPRESSED,
+    Annotation,
     ErrorFactory,
     Merge,
     Sheet,
@@ -64,6 +65,7 @@ def _to_sheets(book: xls_decoder.DecodedBook, usage: Usage) -> Iterator[Sheet]:
         for column in sheet["hidden_columns"]:
             grid.hide_columns(column, column)
         grid.hidden_rows.update(row + 1 for row in sheet["hidden_rows"])
+        grid.annotations += (Annotation(row + 1, column) for row, column in sheet["struck"])
         name = sheet["name"]
         yield Sheet(name, [], hidden=True) if sheet["hidden"] else grid.to_sheet(name)
 

@@ -32,6 +32,7 @@ class DecodedSheet(TypedDict):
     merged: list[tuple[int, int, int, int]]  # top, end row, left, end column
     hidden_rows: list[int]
     hidden_columns: list[int]
+    struck: list[tuple[int, int]]  # row and column
 
 
 class DecodedBook(TypedDict):
@@ -82,7 +83,13 @@ class _Collector:
         self._cells = []
         self._rows = set()
         decoded = DecodedSheet(
-            name=name, hidden=True, cells=self._cells, merged=[], hidden_rows=[], hidden_columns=[]
+            name=name,
+            hidden=True,
+            cells=self._cells,
+            merged=[],
+            hidden_rows=[],
+            hidden_columns=[],
+            struck=[],
         )
         if book._sheet_visibility[index] == 0:
             sheet = book.sheet_by_index(index)
@@ -90,8 +97,19 @@ class _Collector:
             decoded["merged"] = sheet.merged_cells
             decoded["hidden_rows"] = [at for at, row in sheet.rowinfo_map.items() if row.hidden]
             decoded["hidden_columns"] = [at for at, col in sheet.colinfo_map.items() if col.hidden]
+            decoded["struck"] = self._list_struck(book, sheet)
             book.unload_sheet(index)
         return decoded
+
+    def _list_struck(self, book: Any, sheet: Any) -> list[tuple[int, int]]:
+        """List the cells whose own font, or that of a run of their text, is struck through."""
+        fonts = {at for at, font in enumerate(book.font_list) if font.struck_out}
+        styles = {at for at, style in enumerate(book.xf_list) if style.font_index in fonts}
+        struck = [(row, column) for row, column, _, style in self._cells if style in styles]
+        for cell, runs in sheet.rich_text_runlist_map.items():
+            if any(font in fonts for _, font in runs):
+                struck.append(cell)
+        return struck
 
 
 def _decode(xlrd: Any, data: bytes, collector: _Collector, first_sheet: int) -> DecodedBook:
