@@ -12,6 +12,7 @@ from shared.parsing.cells import read_pasted
 from shared.refusal import TooLarge
 from shared.rotas import structure
 from shared.rotas import tokens as kinds
+from shared.rotas.annotations import apply_annotations, describe_hidden_sheets
 from shared.rotas.cells import Cell, Row, build_cell, build_rows, join_cells, split_lines
 from shared.rotas.chats import separate_senders
 from shared.rotas.dittos import repeat_dittos
@@ -92,6 +93,7 @@ def read_rota(
     ``known_names`` are those of the office's people. ``own_names`` are those of the duty, its venue
     and its office, which a title may repeat. Raises RotaTooLarge.
     """
+    hidden_sheets = describe_hidden_sheets(sheets)
     sheets = [sheet for sheet in sheets if sheet.lines]
     _check_size(sheets)
     names = KnownNames(known_names)
@@ -103,7 +105,7 @@ def read_rota(
         readings[sheet_name] = _read_sheet(_split_columns(sheet, names), prefix, names, finder)
         if sum(len(reading.turns) for reading in readings.values()) > MAX_TURNS:
             raise _too_large()
-    turns = _apply_sheet_names(readings, finder)
+    turns = [turn.with_unused(hidden_sheets) for turn in _apply_sheet_names(readings, finder)]
     # Resolving a stand-in or a 同上 (ditto) may search all the turns.
     references = sum(turn.replaces is not None or bool(DITTO.match(turn.name)) for turn in turns)
     if references * len(turns) > _MAX_REFERENCE_WORK:
@@ -226,12 +228,14 @@ def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFind
             governed_count += len(turn.unused)
             if len(turns) > MAX_TURNS or governed_count > _MAX_GOVERNED:
                 raise _too_large()
-    if len(lines.notes) * len(turns) > _MAX_REFERENCE_WORK:
+    comment_count = sum(bool(annotation.comment) for annotation in sheet.annotations)
+    if (len(lines.notes) + comment_count) * len(turns) > _MAX_REFERENCE_WORK:
         raise _too_large()
     note_texts = [text for note in lines.notes for text in apply_note(note, turns, finder)]
     reported = {text.where for text in note_texts}
     reported.update(text.where for turn in turns for text in turn.unused)
     reported.update(turn.where for turn in turns if turn.remark or turn.role == "unread")
+    turns = apply_annotations(sheet, prefix, turns)
     return RotaReading(turns, note_texts + _list_other_texts(rows, reported, finder))
 
 

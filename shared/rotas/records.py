@@ -84,6 +84,9 @@ def _within(day: Day | None, general: Slot) -> Day | None:
 Source = Literal["cell", "days", "heading", "title", "sheet", "note"]
 """A text's position. "days" is a cell that names days, and "sheet" a sheet's name."""
 
+STRUCK = "删除线"
+"""The unused text of all cells that are struck through, so that one question covers them."""
+
 
 class UnusedText(NamedTuple):
     """A text with ``words`` that the reader did not use, such as the 除外 of 周末除外."""

@@ -194,7 +194,10 @@ def _scan(text: str) -> Iterator[Token]:
 
 
 def _join_letters(tokens: Sequence[Token]) -> list[Token]:
-    """Join letters into words. One letter beside a name belongs to it: 王芳华 is not 王芳."""
+    """Join letters into words. One letter beside a name belongs to it: 王芳华 is not 王芳.
+
+    A known name of three characters takes no further one: 孙丽萍来 is 孙丽萍, who comes.
+    """
     words: list[Token] = []
     for token in tokens:
         if words and token.kind == words[-1].kind and token.kind in (WORD, " "):
@@ -205,7 +208,9 @@ def _join_letters(tokens: Sequence[Token]) -> list[Token]:
     for token in words:
         pair = [*joined[-1:], token]
         letters = [part for part in pair if part.kind == WORD and len(part.text) == 1]
-        if shape_of(pair) in ("Nw", "wN") and letters and re.match(f"[{HAN}·]", letters[0].text):
+        is_whole = pair[0].is_known and len(pair[0].text) == 3 and token.text != "·"
+        is_beside_name = shape_of(pair) in ("Nw", "wN") and not is_whole
+        if is_beside_name and letters and re.match(f"[{HAN}·]", letters[0].text):
             joined[-1] = Token(NAME, pair[0].text + pair[1].text)
         else:
             joined.append(token)

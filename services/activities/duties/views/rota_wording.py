@@ -10,7 +10,7 @@ from services.activities.duties.domain import rotas
 from services.activities.duties.domain.rota_days import BY_DATE, BY_WEEKDAY
 from services.activities.duties.domain.rotas import Issue
 from shared.pages import Bilingual, t
-from shared.rotas.records import UnusedText
+from shared.rotas.records import STRUCK, UnusedText
 
 _SOURCES = {
     "cell": Bilingual("表上", "the text"),
@@ -98,6 +98,11 @@ ANSWERS = {
 
 
 def describe_text(text: UnusedText) -> str:
+    if text.text == STRUCK:
+        return t(
+            "表上有文字被划掉（删除线），它影响以下排班吗？",
+            "Some text is struck through. Does that change these?",
+        )
     source = _SOURCES[text.source]
     if text.needs_days:
         return t(

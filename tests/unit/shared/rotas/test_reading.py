@@ -171,3 +171,19 @@ def test_a_start_and_an_end_in_two_cells_are_read_as_in_one(cells, shift):
     sheet = build_sheet(f"日期|时段|开始|结束|值班人\n11月2日|{cells}|王芳")
 
     assert describe(read_rota([sheet], PEOPLE).turns) == [f"王芳 2 {shift}"]
+
+
+def read_shifts(*rows):
+    lines = [Line(number, row.split("|")) for number, row in enumerate(rows, 1)]
+    turns = read_rota([Sheet("", lines)], ["郑红", "孙丽萍"]).turns
+    return [(turn.name, *turn.slot.shifts) for turn in turns]
+
+
+def test_a_name_is_found_before_one_more_character():
+    shifts = read_shifts("日期|上午|备注", "5月11日|郑红|郑红外出，上午孙丽萍来")
+    assert ("孙丽萍", "上午") in shifts
+
+
+def test_short_words_for_shifts_are_read():
+    assert read_shifts("4月7号郑红一整天") == [("郑红", "全天")]
+    assert read_shifts("日期|上|下", "7月1日|郑红|孙丽萍") == [("郑红", "上午"), ("孙丽萍", "下午")]
