@@ -13,7 +13,7 @@ from shared.imports.columns import has_text
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading, Layout, Reason
 from shared.imports.masking import mask_numbers
-from shared.imports.questions import Question
+from shared.imports.questions import Question, Words
 from shared.imports.reading.facets import is_settled_name
 from shared.imports.reading.lines import ABOVE_HEADER
 from shared.imports.reading.unused_text import (
@@ -56,13 +56,16 @@ class ExtractedTable:
     defaults: dict[str, Reason] = field(default_factory=dict)
     unused: dict[str, str] = field(default_factory=dict)
     unused_text: list[UnusedText] = field(default_factory=list)
+    annotations: list[Words] = field(default_factory=list)
+    """The strikes, comments and hidden columns, which are reported with the unused text."""
     packed_sheets: bytes = b""
     """The file's sheets before any edit, from which it can be extracted again quickly."""
     # Positions in ``left_out``, by sheet, row numbers, quoted text and reason.
     _noted: dict[tuple[str, str, str, Reason], int] = field(default_factory=dict)
 
     def describe_unused_text(self) -> list[Document]:
-        return [*report_unused_text(self.unused_text)] if self.quotes_cells else []
+        annotations = [{"zh": zh, "en": en} for zh, en in self.annotations]
+        return [*annotations, *report_unused_text(self.unused_text)] if self.quotes_cells else []
 
     def record_skipped(
         self,

@@ -16,12 +16,18 @@ from shared.imports.mapping import FieldMap
 from shared.imports.organisations import KnownPlaces
 from shared.imports.questions import FileAmbiguous, Option, Question
 from shared.imports.reading import column_units, meanings
+from shared.imports.reading.annotations import (
+    ask_about_annotations,
+    ask_about_hidden_sheets,
+    report_annotations,
+)
 from shared.imports.reading.defaults import review_defaults
 from shared.imports.reading.facets import list_facets
 from shared.imports.reading.filling import RowBuilder
 from shared.imports.reading.lines import HIDDEN_SHEET
 from shared.imports.reading.proposals import list_guesses, list_proposals
 from shared.imports.reading.remarks import find_remarks
+from shared.imports.reading.unread_remarks import ask_about_remarks
 from shared.imports.reading.unused_text import (
     ask_about_unused_text,
     find_unused_text,
@@ -90,6 +96,8 @@ def extract_table(
         # their proposals in the same round as their questions.
         read = [(item, _read_waiting(item, columns)) for item in wanted if awaits_columns(item)]
     _add_defaults_and_proposals(table, read, columns, places)
+    if on_page and read:
+        table.proposals += ask_about_hidden_sheets(sheets, layouts[0].choices)
     tables_per_sheet = Counter(layout.sheet for layout in layouts)
     for layout in layouts:
         layout.fields |= find_remarks(layout, columns)
@@ -129,10 +137,21 @@ def _add_defaults_and_proposals(
     if layouts and layouts[0].is_on_page:
         offers = (tick for layout in layouts for tick in offer_qualified_columns(layout, columns))
         guesses += {str(tick.on): tick for tick in offers}.values()
-        choices = layouts[0].choices
-        guesses += ask_about_unused_text(table.unused_text, choices, find_subject(columns))
+        guesses += ask_about_unused_text(
+            table.unused_text,
+            layouts[0].choices,
+            find_subject(columns),
+            has_several_tables=len(layouts) > 1,
+        )
     table.proposals = list_proposals(layouts, columns, guesses)
     table.proposals += list_facets(inferred, columns)
+    if layouts and layouts[0].is_on_page:
+        table.proposals += ask_about_remarks(inferred, columns, [*table.proposals])
+    # An export of ours may have been struck through or filtered since.
+    annotated = [(layout, rows) for layout, rows in read if rows]
+    table.annotations = report_annotations(annotated, columns)
+    if annotated and annotated[0][0].is_on_page:
+        table.proposals += ask_about_annotations(annotated, columns)
 
 
 def _read_waiting(layout: Layout, columns: Sequence[Column]) -> list[Row]:

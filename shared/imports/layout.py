@@ -20,6 +20,7 @@ from shared.imports.questions import Question, Tick
 from shared.refusal import Invalid
 from shared.spreadsheets import Line, Merge
 from shared.spreadsheets.columns import column_name
+from shared.spreadsheets.sheets import Annotation
 
 Reason = tuple[str, str]
 """The reason for skipping rows, in Chinese and English."""
@@ -76,6 +77,8 @@ class Layout:
     merges: Sequence[Merge]
     hidden_columns: frozenset[int]
     choices: Choices
+    annotations: Sequence[Annotation] = ()
+    """The comments and strikes in the table's lines, also those of a table beside it."""
     fields: dict[str, str] = field(default_factory=dict)
     """The field of each column that is used, by heading name."""
     units: dict[str, str] = field(default_factory=dict)
@@ -107,6 +110,8 @@ class Layout:
     """True if the ``fields`` of a mapping file decide the meanings, and not the headings."""
     is_on_page: bool = False
     """True if every proposal will be answered, so that a likely guess need not be a question."""
+    stores_remarks_unread: bool = False
+    """True if a column of remarks is asked about even if it has a field, as in a register."""
     title_place: str = ""
     """The id of the organisation that the title names, even if the uploader has not accepted it."""
     home: str = ""

@@ -51,7 +51,7 @@ def find_questioned_texts(
     """Return the texts that ``offer_mentioned_rows`` quotes, whether answered yet or not."""
     quotes = {quote for quote, _ in _find_rows_in_notes(layout, rows, columns)}
     texts = (*layout.titles, *_list_lone_notes(layout))
-    notes = {text for text in texts if any(f"“{text}”" in quote for quote in quotes)}
+    notes = {text for text in texts if any(f"“{mask_numbers(text)}”" in quote for quote in quotes)}
     return notes | _find_doubtful_sections(layout, columns) | _find_title_of_others(layout)
 
 

@@ -44,6 +44,12 @@ def find_remarks(layout: Layout, columns: Sequence[Column]) -> dict[str, str]:
     return {heading.name: field for heading in unused if _holds_remarks(layout, heading)}
 
 
+def heads_remarks(heading: Heading) -> bool:
+    """Check for a heading that only means "remarks", unlike 特长 (skills) or 项目说明."""
+    title = normalise_heading("".join(heading.parts[-1:]))
+    return bool(_PLAIN.fullmatch(title)) or title.startswith("备注")
+
+
 def join_remarks(parts: Sequence[Part], field: str) -> str:
     """Return a row's remarks, one to a line, after any informative heading: 空闲时间：周末."""
     lines = []

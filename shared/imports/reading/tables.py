@@ -64,6 +64,7 @@ def find_tables(
             merges=merges[bisect_left(tops, first) : bisect_right(tops, last)],
             hidden_columns=sheet.hidden_columns,
             choices=choices,
+            annotations=[item for item in sheet.annotations if first <= item.row <= last],
         )
         blocks = _blocks(parts, width) if known_headings is not None else []
         captions = {line.number for line in layout.above if _captions_each(line, blocks)}

@@ -114,9 +114,13 @@ def list_texts_by_key(layout: Layout) -> dict[str, str]:
 
 
 def ask_about_unused_text(
-    unused: Sequence[UnusedText], choices: Choices, subject: Subject
+    unused: Sequence[UnusedText], choices: Choices, subject: Subject, *, has_several_tables: bool
 ) -> Iterator[Tick]:
-    """Yield one checkbox for all the unsettled texts that have the same unused words."""
+    """Yield one checkbox for all the unsettled texts that have the same unused words.
+
+    The uploader must choose. Importing is suggested only for the harmless title or sheet name of a
+    file's only table, since she uploaded the file for that table.
+    """
     by_words: dict[tuple[bool, tuple[str, ...]], list[UnusedText]] = defaultdict(list)
     for text in unused:
         if text.is_governing and text.key not in choices.confirmed:
@@ -129,10 +133,18 @@ def ask_about_unused_text(
         if first.kind == SECTION_TITLE:
             leave_out = Choices(rows={row.reference: SKIP for text in texts for row in text.rows})
         zh, en = first.describe()
-        # No answer is suggested if the words are known to speak against rows.
-        is_open = judge_text(" ".join(first.words), subject) is not Verdict.HARMLESS
-        zh += "，相关各行按表中所写导入"
-        en += ". Its rows are imported as they stand"
+        names_file = first.kind in (SHEET_NAME, TITLE) and not has_several_tables
+        is_harmless = judge_text(" ".join(first.words), subject) is Verdict.HARMLESS
+        is_open = not (names_file and is_harmless)
+        part_zh, part_en = (
+            ("这一部分", "section") if first.kind == SECTION_TITLE else ("该表", "table")
+        )
+        if is_open:
+            zh += f"。导入则{part_zh}各行均按表中所写导入，不导入则全部跳过"
+            en += f". All rows of its {part_en} are either imported as they stand or left out"
+        else:
+            zh += "，该表各行仍按表中所写导入"
+            en += ". All rows of its table are imported as they stand"
         yield Tick(zh, en, keep, leave_out, is_open=is_open)
 
 

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from shared.imports.questions import Question
 from shared.imports.reading.facets import value_of
+from shared.imports.reading.unread_remarks import REMARKS_KEY
 from shared.imports.review.model import tick_subject
 from shared.imports.rows import Row
 
@@ -18,12 +19,12 @@ class DoubtedRow(NamedTuple):
 
 
 def find_doubted_rows(proposals: Sequence[Question], rows: Sequence[Row]) -> Iterator[DoubtedRow]:
-    """Yield the rows of each tick that is undecided, or that proposes to leave them out."""
+    """Yield the rows of each tick that is undecided, quotes a remark or would leave them out."""
     by_value: dict[str, dict[str, str]] = defaultdict(dict)
     by_reference: dict[str, list[str]] = defaultdict(list)
     for question in proposals:
         for number, tick in enumerate(question.ticks):
-            if tick.is_on and not tick.is_open:
+            if tick.is_on and not tick.is_open and question.key != REMARKS_KEY:
                 continue
             subject = tick_subject(question.key, number)
             for heading, values in tick.off.counted.items():

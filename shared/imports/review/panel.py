@@ -203,7 +203,11 @@ class CardWriter:
             title = t(
                 f"按“{card.column}”列，导入哪些行？", f"By “{card.column}”, which rows count?"
             )
-            note = t("未勾选的那些行不会导入。", "Rows with an unticked value are left out.")
+            note = t(
+                "未勾选的那些行不会导入。勾选的按表中所写导入，如需改动，请在表格中修改该行。",
+                "Rows with an unticked value are left out. The others are imported as written, "
+                "unless you correct them in the sheet.",
+            )
         else:
             title = _text(question)
             note = t("对的请勾选，不对的请取消。", "Tick what is right, and untick what is not.")

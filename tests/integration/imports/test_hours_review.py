@@ -213,7 +213,7 @@ def test_unused_values_precede_the_button_and_stay_out_of_the_job(hours, browser
     texts = ["随儿子住13900139000", "在家", "去杭州", "在女儿家带孩子"]
     rows = (f"\n李梅,13800000002,2019-03-0{n},2,{text}" for n, text in enumerate(texts, 1))
     table = "姓名,手机号,日期,时长,去向" + "".join(rows)
-    page = upload(browser, table)
+    page = accept_proposals(upload(browser, table))
     assert page.text.index("去向: 随儿子住*********00 (E2)") < page.text.index('id="decide"')
     hours.run_import(table, json.dumps({"counted": {"去向": {texts[3]: "skip"}}}), source="台账")
     stored = str([*hours.store.database["imports"].find()])

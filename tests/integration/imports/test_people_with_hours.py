@@ -37,7 +37,7 @@ def import_people(volunteers, browser, table, **fields):
         TOWN,
         Upload("2025年台账.csv", table.encode() if isinstance(table, str) else table),
     )
-    page = form.submit().follow()
+    page = accept_proposals(form.submit().follow())
     for name, value in fields.items():
         page.forms["decide"][name] = value
     started = confirm(page)

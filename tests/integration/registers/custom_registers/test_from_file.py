@@ -8,6 +8,7 @@ from services.registers.import_export.cases.jobs import run_imports
 from shared.ids import new_id
 from tests.integration.registers.custom_registers.conftest import problem
 from tests.integration.registers.custom_registers.from_file_helpers import form_with
+from tests.support.import_reviews import chips, press, question
 
 LOANS = """2025年妇女小额贷款台账,,,,,
 单位：元、人,,,,,
@@ -51,6 +52,17 @@ def test_the_page_leads_from_a_file_to_the_review_of_its_rows(county):
         "李桂兰 · 1.5万元 · 2025-04-18 · Lake",
     ]
     assert "已失效" in browser.get(page.request.url).text
+
+
+def test_a_remark_is_shown_before_its_row_counts(county):
+    form = form_with(county.browser("County", "zh").get("/desk/registers/custom/new"), "file")
+    table = "培训内容,经费（元）,备注\n家政,800,\n育婴,900,台风来了只好作罢\n"
+    form["file"] = Upload("培训台账.csv", table.encode())
+    review = form_with(form.submit().follow(), "title").submit()
+    run_imports(context=county.context)
+    page = review.follow()
+    assert question(page) == "育婴的备注是“台风来了只好作罢”，是否导入？"
+    assert chips(press(page, "不导入", "#questions")) == ["新增 1", "不导入 1"]
 
 
 def test_a_file_serves_its_uploader_once_and_a_retry_adds_nothing(county):

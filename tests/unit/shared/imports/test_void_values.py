@@ -1,4 +1,4 @@
-"""An unused column is a question only if it is a status or speaks against a row."""
+"""Remarks are always shown. Other unused columns are asked about if they speak against a row."""
 
 import pytest
 
@@ -21,6 +21,7 @@ from tests.unit.volunteers.earlier_hours.built_hours_helpers import csv
 
 LEFT_OUT = "left out"
 UNDECIDED = "undecided"
+SHOWN = "shown, and proposed to be kept"
 
 
 def outcome(importer, heading, value, usual=""):
@@ -31,14 +32,16 @@ def outcome(importer, heading, value, usual=""):
     ticks = [t for t in first_round(importer, table)[1] if t.on.counted and "李梅" in t.zh]
     if not ticks:
         return None
-    return UNDECIDED if ticks[0].is_open else LEFT_OUT * (not ticks[0].is_on)
+    if ticks[0].is_open:
+        return UNDECIDED
+    return SHOWN if ticks[0].is_on else LEFT_OUT
 
 
 @pytest.mark.parametrize(
     ("expected", "remarks"),
     [
-        (None, "周末有空 周三不行 无手机 随儿子住 已退休 丈夫去世 父母已故 未退出 退出现役"),
-        (None, "周三请假 2023年迁入 曾退出，现已归队 党员，会开车 外出务工 离异"),
+        (SHOWN, "周末有空 周三不行 无手机 随儿子住 已退休 丈夫去世 父母已故 未退出 退出现役"),
+        (SHOWN, "周三请假 2023年迁入 曾退出，现已归队 党员，会开车 外出务工 离异"),
         (LEFT_OUT, "已退出 作废 去世 迁出 2023年5月因病去世 热心，已搬走 与第2行重复 户口已迁出"),
         (LEFT_OUT, "今年不再参加了 已调离本镇 不要导入 录错了 Deceased"),
         (UNDECIDED, "想退出 联系不上 随女儿迁往杭州 暂停服务 待核实 身体不好，退了 本人不同意"),
@@ -52,7 +55,7 @@ def test_a_remark_about_a_person(expected, remarks):
 @pytest.mark.parametrize(
     ("expected", "remarks"),
     [
-        (None, "表现很好 已退出 已去世 自带工具 暑假"),
+        (SHOWN, "表现很好 已退出 已去世 自带工具 暑假"),
         (LEFT_OUT, "请假 没去 下雨取消 重复登记 不算 已驳回"),
         (UNDECIDED, "提前1小时离开 由金丽华代班 请假1次 迟到"),
     ],
@@ -91,9 +94,9 @@ def test_a_column_of_categories(heading, usual, value, expected):
 
 def test_the_question_names_her_and_not_the_harmless_remarks():
     table = "姓名,性别,备注|周阿妹,女,周末有空|杨丽,女,已退出|马兰,女,"
-    [question] = first_round(PEOPLE, table)[0].proposals
+    question, remarks = first_round(PEOPLE, table)[0].proposals
     assert (question.zh, len(question.ticks)) == ("杨丽的备注是“已退出”，是否导入？", 1)
-    saved, later = first_round(PEOPLE, table, question.options[0].choices)
+    saved, later = first_round(PEOPLE, table, question.options[0].choices | remarks.ticks[0].on)
     assert ([row.number for row in saved.rows], later) == ([2, 4], [])
 
 
@@ -122,7 +125,7 @@ def test_remarks_are_read_without_ever_refusing_a_row():
 
 
 ORDINARY_LISTS = (
-    "序号,姓名,联系电话,备注|1,王兰,13800138001,周末有空|2,李梅,,无手机",
+    "序号,姓名,联系电话,空闲时间,备注|1,王兰,13800138001,周末,|2,李梅,,,无",
     "姓名,性别,民族,政治面貌,学历,是否党员|王兰,女,汉,群众,初中,否|李梅,女,回,党员,大专,是",
     "姓名,服务队,职务|王兰,助老队,队长|李梅,助老队,|周红,助老队,",
     "姓名,性别|王兰（队长）,女|李梅,女",
