@@ -26,7 +26,7 @@ COPY deploy deploy
 COPY docs/examples docs/examples
 COPY docs/guide docs/guide
 COPY docs/pictures docs/pictures
-COPY .env.example ./
+COPY .env.example CHANGELOG.md ./
 COPY kindhours ./
 # COPY keeps the modes of the clone, which may have been made with a strict umask.
 RUN python -m compileall -q shared services deploy && .venv/bin/python -m deploy.compile_templates \
