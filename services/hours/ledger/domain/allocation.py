@@ -78,17 +78,17 @@ class Allocation(NamedTuple):
 
 def allocate(
     changes: Mapping[str, Stint | None],
-    credited: Stints,
+    standing: Stints,
     days: DailyLimits,
-    recount_ids: Collection[str] = (),
+    again: Collection[str] = (),
 ) -> Allocation:
     """Return the postings that apply ``changes`` (stints by attendance id; None removes one).
 
-    ``credited`` holds the stints already credited, ``days`` the daily limits, and ``recount_ids``
-    unchanged attendances to recount. ``credited`` must cover twice REACH around every change and
+    ``standing`` holds the stints already credited, ``days`` the daily limits, and ``again``
+    unchanged attendances to recount. ``standing`` must cover twice REACH around every change and
     recount, because a stint's minutes depend on the others within REACH of it.
     """
-    if not credited and len(changes) == 1:
+    if not standing and len(changes) == 1:
         [new] = changes.values()
         # The usual check-out stands alone, is long enough to count and is within the daily limit.
         # ``needed`` is 0 if the stint alone meets the shift's minimum attendance. ``may_pass`` asks
@@ -97,18 +97,18 @@ def allocate(
             return _allocate_single(new)
 
     # Count every stint as it will be after the changes.
-    after = {key: stint for key, stint in {**credited, **changes}.items() if stint is not None}
+    after = {key: stint for key, stint in {**standing, **changes}.items() if stint is not None}
     counts = count_all(after.values(), days)
 
     # A correction affects the stints near its old time as well as those near its new time.
     changed_stints = [
-        stint for key in changes for stint in (credited.get(key), changes[key]) if stint
+        stint for key in changes for stint in (standing.get(key), changes[key]) if stint
     ]
-    near = [*changed_stints, *(credited[key] for key in recount_ids if key in credited)]
+    near = [*changed_stints, *(standing[key] for key in again if key in standing)]
 
     postings = []
-    for key in {**credited, **changes}:
-        old = credited.get(key)
+    for key in {**standing, **changes}:
+        old = standing.get(key)
         new = after.get(key)
         if key in changes:
             if new or old:  # removing a stint that has no credit posts nothing
@@ -117,12 +117,10 @@ def allocate(
         elif new and counts[key] != new.count and _is_within_reach(new, near):
             # The stint is unchanged, but now counts differently. Beyond REACH, a difference may
             # only mean that the stint's own neighbours were not loaded.
-            postings.append(
-                Posting(key, new, counts[key], reversed=new, requested=key in recount_ids)
-            )
+            postings.append(Posting(key, new, counts[key], reversed=new, requested=key in again))
 
-    deltas = _count_attendance_changes(changed_stints, credited, after)
-    recounted = [after[key] for key in recount_ids if key in after]
+    deltas = _count_attendance_changes(changed_stints, standing, after)
+    recounted = [after[key] for key in again if key in after]
     long_days = _affected_long_days(postings, recounted, after, counts, days)
     return Allocation(postings, deltas, long_days)
 

@@ -80,15 +80,13 @@ class Histories:
         """Map each stored location that differs from its year's tree to the right one."""
         return find_outdated(self._database, self._histories.distinct("places"))
 
-    def move_batch(self, locations: Mapping[str, str], limit: int, session: ClientSession) -> int:
+    def move_batch(self, places: Mapping[str, str], limit: int, session: ClientSession) -> int:
         """Replace outdated locations in some histories, and return how many."""
-        query = {"places": {"$in": [*locations]}}
+        query = {"places": {"$in": [*places]}}
         tally = Tally()
         writes = []
         for row in self._histories.find(query, ["days"], limit=limit, session=session):
-            new = {
-                locations.get(location, location): days for location, days in row["days"].items()
-            }
+            new = {places.get(location, location): days for location, days in row["days"].items()}
             writes.append(_replace(row["_id"], row["days"], new, tally))
         self._save(writes, tally, session)
         return len(writes)

@@ -91,7 +91,7 @@ def test_volunteer_within_the_limit_has_no_long_day():
 
 def test_recount_after_an_approval_releases_the_held_minutes():
     current = credited(stint("08:00", "18:00"))
-    allocation = allocate({}, current, replace(LIMITS, approved={MAY_3: 600}), recount_ids=current)
+    allocation = allocate({}, current, replace(LIMITS, approved={MAY_3: 600}), again=current)
     [posting] = allocation.postings
     assert (posting.counted, posting.requested) == (Count(600), True)
     assert allocation.long_days[MAY_3].held == 0
@@ -99,7 +99,7 @@ def test_recount_after_an_approval_releases_the_held_minutes():
 
 def test_recount_without_a_change_reports_the_long_day_and_posts_nothing():
     current = credited(stint("08:00", "18:00"), stint("33:00", "34:00"))
-    allocation = allocate({}, current, LIMITS, recount_ids=current)
+    allocation = allocate({}, current, LIMITS, again=current)
     assert (allocation.postings, list(allocation.long_days)) == ([], [MAY_3])
 
 
