@@ -5,7 +5,7 @@ import unicodedata
 from collections.abc import Mapping, Sequence
 
 from services.hours.handovers.domain.contents import FIXED, ColumnChoice
-from services.hours.handovers.domain.formats import apply_format
+from services.hours.handovers.domain.formats import apply_format, format_partial_date
 from shared.spreadsheets.templates.guidance import ColumnGuidance
 from shared.spreadsheets.templates.values import Moment, Value, as_text
 
@@ -58,10 +58,23 @@ class Column:
             if value not in self._words:
                 self._words[value] = match_option(value, self.options) or value
             return self._words[value]
+        if partial := self._find_partial_date(values):
+            return format_partial_date(partial, self.format) or partial
         cell = apply_format(value, self.format)
         # A cell's own date format would override the chosen one, so the date is written as text.
         is_overridden = self.format and self.format.lower() != self.guidance.cell_format
         return as_text(cell) if isinstance(cell, Moment) and is_overridden else cell
+
+    def can_format(self, values: Mapping[str, Value]) -> bool:
+        """Check that a row's date has all that the format shows: 1968-05 has no day."""
+        partial = self._find_partial_date(values)
+        return not partial or format_partial_date(partial, self.format) is not None
+
+    def _find_partial_date(self, values: Mapping[str, Value]) -> str:
+        """Return a birth date of only a year or a month, if this column formats it, or ""."""
+        value = values.get(self.holds)
+        is_formatted = self.holds == "birth_date" and self.format
+        return value if is_formatted and isinstance(value, str) else ""
 
 
 def match_option(value: str, options: Sequence[str]) -> str | None:

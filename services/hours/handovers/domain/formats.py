@@ -124,6 +124,16 @@ def apply_format(value: Value, pattern: str) -> Value:
     return value.quantize(Decimal(pattern or "0.00"), ROUND_HALF_UP)
 
 
+def format_partial_date(iso: str, pattern: str) -> str | None:
+    """Write a year or a month in a format, or return None if the format needs more than is known.
+
+    >>> format_partial_date("1968-05", "yyyy.MM"), format_partial_date("1968-05", "yyyy.MM.dd")
+    ('1968.05', None)
+    """
+    numbers = dict(zip("yM", map(int, iso.split("-")), strict=False))
+    return _fill_pattern(pattern, numbers) if _list_fields(pattern) <= numbers.keys() else None
+
+
 def format_moment(moment: date | time, pattern: str) -> str:
     """Write a date or time. Seconds are 00, because service is counted in whole minutes."""
     numbers: dict[str, int] = {}

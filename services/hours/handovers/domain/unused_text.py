@@ -106,6 +106,8 @@ def _check_cells(
 ) -> Iterator[Breach]:
     if outside := [cell for cell in cells if not column.allows(as_text(cell))]:
         yield Breach("outside_list", describe_options(column.options), outside)
+    if not all(map(column.can_format, rows)):
+        yield Breach("outside_limit", column.format)
     limits = [(limit, describe_limit(limit)) for limit in column.guidance.validation.limits]
     if demands.max_length:
         length = Limit("textLength", "≤", Decimal(demands.max_length.value))

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Literal, NamedTuple
 
+from services.hours.certificates.domain.period import DateRange
 from services.hours.context import Context
 from services.hours.handovers.domain.contents import has_identity_column
 from services.hours.handovers.domain.refusals import HandoverDateInvalid
@@ -78,6 +79,15 @@ def describe_pending(
     """Return the contents that the next hand-over's file would have."""
     people = {key: pending.people[key] for key in list_people(pending.ready)}
     return describe_services(template, pending.ready, people, context.today, read_figures)
+
+
+def count_imported_minutes(template: Template, last: date, read_figures: FiguresReader) -> int:
+    """Count the imported minutes of a template's period, which no hand-over has.
+
+    Raises TableTooLong.
+    """
+    days = DateRange(date.fromisoformat(template["since"]), last)
+    return read_figures(template["organisation_id"], days, "person").table.total.imported_minutes
 
 
 def needs_ticket(template: Template, people: Iterable[Document], by: Identity) -> bool:

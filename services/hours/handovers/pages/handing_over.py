@@ -5,6 +5,7 @@ shared/pages/downloads.py answers before the view runs.
 """
 
 from collections.abc import Iterable
+from datetime import date
 from urllib.parse import parse_qsl, urlencode
 
 from flask import Response, make_response, redirect, request
@@ -19,6 +20,7 @@ from services.hours.handovers.operations.corrections import (
 )
 from services.hours.handovers.operations.pending import (
     Pending,
+    count_imported_minutes,
     describe_pending,
     needs_ticket,
     preview,
@@ -34,6 +36,7 @@ from services.hours.handovers.pages.urls import (
 )
 from services.hours.handovers.store import Handover, Template
 from services.hours.page_components.pages.office import OfficeContext, get_denial_message
+from services.hours.person_totals.domain.table import TableTooLong
 from shared.json_types import JsonDict
 from shared.pages import Form, Pages, Undo, done, show, t
 from shared.pages.form_data import load_query
@@ -187,6 +190,7 @@ def _render_template(template: Template, context: OfficeContext) -> Response:
         view["settled"] = describe_corrections(comparison.settled[-schemas.MAX_MARKED :], context)
         pending = preview(template, comparison, last, by=current(), context=context)
         view |= _describe_pending(template, pending, context)
+        view |= _describe_imported(template, last, context)
     except Invalid as error:
         view["obstacle"] = t(error.text("zh"), error.text("en"))
     return show(
@@ -227,6 +231,14 @@ def _describe_pending(template: Template, pending: Pending, context: OfficeConte
         "obstacle": get_denial_message(lambda: handing_over.check_size(template, pending.ready)),
         "button": through_release(button, people, href) if pending.needs_ticket else button,
     }
+
+
+def _describe_imported(template: Template, last: date, context: OfficeContext) -> JsonDict:
+    try:
+        minutes = count_imported_minutes(template, last, web.build_figures_reader(context))
+    except TableTooLong:
+        return {"is_imported_unknown": True}
+    return {"imported_minutes": minutes}
 
 
 def _name_staff(handovers: Iterable[Handover], context: OfficeContext) -> dict[str, str]:

@@ -2,7 +2,9 @@
 
 import pytest
 
+from services.hours.ledger.domain.imported import build_import
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
+from shared.ids import new_id
 from shared.spreadsheets import read_sheets
 from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER
 from tests.integration.hours.handovers.desk import Desk, read_file, serve
@@ -111,3 +113,23 @@ def test_a_month_that_cannot_be_filled_is_refused_and_not_logged(
 def test_a_villages_row_cannot_hold_a_persons_details(office_api):
     desk = Desk(office_api, "姓名,所在村,服务时长", row_unit="person")
     assert desk.change(row_unit="village").status_code == 422
+
+
+def test_the_page_of_new_hours_counts_the_imported_ones_that_it_leaves_out(office_site, service):
+    serve(service, "may 3")
+    browser = office_site.open()
+    form = browser.get("/office/reports/templates").forms["template-form"]
+    form["file"] = ("模板.csv", "姓名,服务时长\n".encode())
+    settings = submit(form, name="区妇联", organisation_id=TOWN).forms["columns-form"]
+    page = submit(settings, period="new", since="2026-01-01")
+    assert not page.html.select("#imported-hours")
+
+    decision = {"volunteer_id": VOLUNTEER, "organisation_id": TOWN, "organisation_path": PATH}
+    decision |= {"import_id": "", "submitted_by": "", "approved_by": ""}
+    for day, minutes in (("2025-12-30", 60), ("2026-03-05", 180), ("2026-04", 90)):
+        row = {"key": day, "date": day, "title": None, "source": "", "honorary": False}
+        journal = build_import(new_id(), decision, row | {"minutes": minutes}, service.clock())
+        service.database["journals"].insert_one(dict(journal))
+    service.store.counts.rebuild()
+    notice = browser.get(page.request.path).html.select_one("#imported-hours")
+    assert "Another 4.5 h of this period were imported" in notice.text

@@ -269,3 +269,19 @@ def test_a_filled_file_declares_itself_an_ordinary_workbook():
 def test_a_period_that_cannot_be_replaced_is_reported(text, is_kept):
     facts = FormFacts("青山镇妇联", "2026年12月", "2027年1月4日", "周敏", date(2026, 12, 1))
     assert bool(list_kept_periods([LabelRow(1, {0: text}, is_title=True)], facts)) == is_kept
+
+
+@pytest.mark.parametrize(
+    ("example", "born", "cell", "is_reported"),
+    [
+        ("1980.01", "1968-05", "1968.05", False),
+        ("1980.01", "1968", "1968", True),
+        ("1980.01.23", "1968-05", "1968-05", True),
+    ],
+)
+def test_a_partial_birth_date_is_formatted_or_reported(
+    monkeypatch, example, born, cell, is_reported
+):
+    monkeypatch.setitem(VALUES, "birth_date", born)
+    cells, unused = review(["姓名", f"出生年月（如{example}）"])
+    assert (cells, bool(unused)) == ([cell], is_reported)
