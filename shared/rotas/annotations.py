@@ -1,4 +1,4 @@
-"""Doubt the turns under a strike-through or a comment, and those beside a hidden sheet.
+"""Doubt the turns under a strike-through, a comment or a colour, or beside a hidden sheet.
 
 An annotated cell governs its own turns. If it has none, as a date has not, it governs the turns of
 its row. If the row has none either, it is a heading, and governs the turns below it. A comment
@@ -10,11 +10,12 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 
 from shared.parsing.personal_numbers import hide_personal_numbers
-from shared.rotas.records import STRUCK, Turn, UnusedText
+from shared.rotas.records import COLOURED, STRUCK, Turn, UnusedText
 from shared.spreadsheets.columns import column_index, column_name
 from shared.spreadsheets.sheets import Merge, Sheet
 
 _ADDRESS = re.compile(r"([A-Z]+)(\d+)$")
+_MAX_QUOTED = 200
 
 
 def apply_annotations(sheet: Sheet, prefix: str, turns: Sequence[Turn]) -> list[Turn]:
@@ -52,6 +53,42 @@ def apply_annotations(sheet: Sheet, prefix: str, turns: Sequence[Turn]) -> list[
         above = [text for text, first_row in by_column[column].items() if first_row < row]
         annotated.append(turn.with_unused([*by_cell[row, column], *by_row[row], *above]))
     return annotated
+
+
+def apply_colours(sheet: Sheet, turns: Sequence[Turn], notes: Sequence[UnusedText]) -> list[Turn]:
+    """Doubt the coloured turns of a sheet whose unused ``notes`` may give a colour a meaning.
+
+    Under 标黄的为已请假人员 (yellow means leave), the yellow turns share one text. A colour that
+    all turns have sets none apart.
+    """
+    colours = _list_colours(sheet, turns) if notes and sheet.coloured else []
+    if len(set(colours)) < 2:
+        return list(turns)
+    words = " · ".join(note.text for note in notes)[:_MAX_QUOTED]
+    texts: dict[str, UnusedText] = {}
+    doubted = []
+    for turn, colour in zip(turns, colours, strict=True):
+        text = UnusedText("cell", turn.where, f"{COLOURED}{turn.where}：{words}", words)
+        doubted.append(turn.with_unused([texts.setdefault(colour, text)]) if colour else turn)
+    return doubted
+
+
+def _list_colours(sheet: Sheet, turns: Sequence[Turn]) -> list[str]:
+    """Return the colour of each turn's cell or, for a mark, of the name in its row."""
+    cells = {line.number: line.cells for line in sheet.lines}
+    by_position = {(row, column): colour for row, column, colour in sheet.coloured}
+    by_text = {
+        (row, "".join(text.split())): colour
+        for row, column, colour in sheet.coloured
+        for text in cells.get(row, [])[column : column + 1]
+    }
+    colours = []
+    for turn in turns:
+        row, column = _locate(turn)
+        is_mark = turn.mark or turn.mark_words
+        of_name = by_text.get((row, turn.name), "") if is_mark else ""
+        colours.append(by_position.get((row, column), "") + of_name)
+    return colours
 
 
 def describe_hidden_sheets(sheets: Iterable[Sheet]) -> list[UnusedText]:

@@ -12,7 +12,7 @@ from shared.parsing.cells import read_pasted
 from shared.refusal import TooLarge
 from shared.rotas import structure
 from shared.rotas import tokens as kinds
-from shared.rotas.annotations import apply_annotations, describe_hidden_sheets
+from shared.rotas.annotations import apply_annotations, apply_colours, describe_hidden_sheets
 from shared.rotas.cells import Cell, Row, build_cell, build_rows, join_cells, split_lines
 from shared.rotas.chats import separate_senders
 from shared.rotas.dittos import repeat_dittos
@@ -236,7 +236,8 @@ def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFind
     reported.update(text.where for turn in turns for text in turn.unused)
     reported.update(turn.where for turn in turns if turn.remark or turn.role == "unread")
     turns = apply_annotations(sheet, prefix, turns)
-    return RotaReading(turns, note_texts + _list_other_texts(rows, reported, finder))
+    note_texts += _list_other_texts(rows, reported, finder)
+    return RotaReading(apply_colours(sheet, turns, note_texts), note_texts)
 
 
 def _list_other_texts(

@@ -11,6 +11,7 @@ from shared.spreadsheets.sheets import (
     MAX_SHEETS,
     MAX_UNCOMPRESSED,
     Annotation,
+    ColouredCell,
     Line,
     Merge,
     Sheet,
@@ -22,6 +23,8 @@ from shared.spreadsheets.sheets import (
     too_large_uncompressed,
 )
 
+_MAX_COLOURED = 20_000  # only a rota uses colours, and has no more cells than this
+
 
 @dataclass(slots=True)
 class Usage:
@@ -31,6 +34,7 @@ class Usage:
     sheets: int = 0
     cells: int = 0
     merges: int = 0
+    coloured: int = 0
     characters: int = 0  # 10,000 cells can share one long string, expanding 35 kB to 300 MB
 
 
@@ -45,6 +49,7 @@ class Grid:
             )
         self.hidden_rows: set[int] = set()
         self.annotations: list[Annotation] = []
+        self._coloured: list[ColouredCell] = []
         self._hidden_columns = [False] * MAX_COLUMNS
         self._usage = usage
         self._rows: dict[int, list[str]] = {}
@@ -62,6 +67,11 @@ class Grid:
         if column >= len(cells):
             cells += [""] * (self._width - len(cells))
         cells[column] = text
+
+    def set_colour(self, number: int, column: int, colour: str) -> None:
+        if self._usage.coloured < _MAX_COLOURED:
+            self._usage.coloured += 1
+            self._coloured.append(ColouredCell(number, column, colour))
 
     def merge(self, merge: Merge) -> None:
         self._usage.merges += 1
@@ -93,7 +103,14 @@ class Grid:
             raise too_large_uncompressed()
         hidden = frozenset(at for at in range(self._width) if self._hidden_columns[at])
         annotations = tuple(sorted(filter(self._has_content, self.annotations)))
-        return Sheet(name, lines, merged=merged, hidden_columns=hidden, annotations=annotations)
+        return Sheet(
+            name,
+            lines,
+            merged=merged,
+            hidden_columns=hidden,
+            annotations=annotations,
+            coloured=tuple(self._coloured),
+        )
 
     def _has_content(self, annotation: Annotation) -> bool:
         """Check for a comment, or for text under a strike. An empty cell may have a struck font."""

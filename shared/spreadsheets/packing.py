@@ -9,7 +9,7 @@ import zlib
 from collections.abc import Iterable, Iterator
 
 from shared.spreadsheets.number_formats import Money
-from shared.spreadsheets.sheets import Annotation, Line, Merge, Sheet
+from shared.spreadsheets.sheets import Annotation, ColouredCell, Line, Merge, Sheet
 
 _FASTEST_COMPRESSION = 1
 
@@ -33,6 +33,7 @@ class SheetPacker:
                 "hidden_columns": sorted(sheet.hidden_columns),
                 "is_export": sheet.is_export,
                 "annotations": sheet.annotations,
+                "coloured": sheet.coloured,
             }
             self._sheets.append(json.dumps(fields))
             yield sheet
@@ -62,4 +63,5 @@ def unpack_sheets(packed: bytes) -> Iterator[Sheet]:
         fields["merged"] = tuple(Merge(*merge) for merge in fields["merged"])
         fields["hidden_columns"] = frozenset(fields["hidden_columns"])
         fields["annotations"] = tuple(Annotation(*item) for item in fields.get("annotations", ()))
+        fields["coloured"] = tuple(ColouredCell(*item) for item in fields.get("coloured", ()))
         yield Sheet(**fields)

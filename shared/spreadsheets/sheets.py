@@ -68,6 +68,14 @@ class Annotation(NamedTuple):
     comment: str = ""
 
 
+class ColouredCell(NamedTuple):
+    """A cell with text that is not black on white. Cells that look alike have one ``colour``."""
+
+    row: int
+    column: int
+    colour: str
+
+
 @dataclass(frozen=True, slots=True)
 class Sheet:
     """A sheet's non-empty lines. A hidden sheet has none; a CSV file is one unnamed sheet."""
@@ -79,6 +87,7 @@ class Sheet:
     hidden_columns: frozenset[int] = frozenset()
     is_export: bool = False  # see export_mark
     annotations: tuple[Annotation, ...] = ()  # sorted
+    coloured: tuple[ColouredCell, ...] = ()  # only of an XLSX file, and only the first 20,000
 
 
 def export_mark(sheet_name: str) -> str:

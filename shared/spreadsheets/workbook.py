@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import islice
 
+from shared.spreadsheets.colours import name_fill_colour, name_font_colour
 from shared.spreadsheets.comments import read_comments
 from shared.spreadsheets.grid import Grid, Usage
 from shared.spreadsheets.number_formats import BUILT_IN_FORMATS, NumberFormats
@@ -43,6 +44,10 @@ class _Index(XmlReader):
         self._font_ids: list[str] = []  # by style
         self._last_font = -1
         self._struck_fonts: set[str] = set()
+        self._font_colours: dict[str, str] = {}
+        self._last_fill = -1
+        self._fill_colours: dict[str, str] = {}
+        self.style_colours: dict[str | None, str] = {}  # without the styles of black on white
         self._section = ""
 
     @property
@@ -66,11 +71,26 @@ class _Index(XmlReader):
                 self.awaits_calculation = is_true(attributes.get("fullCalcOnLoad"))
             case "numFmts", "numFmt" if attributes.get("formatCode"):
                 self.codes[int(attributes["numFmtId"])] = attributes["formatCode"]
+            case "fonts" | "fills" | "cellXfs", _:
+                self._read_style(name, attributes)
+
+    def _read_style(self, name: str, attributes: Attributes) -> None:
+        match self._section, name:
             case "fonts", "font":
                 self._last_font += 1
             case "fonts", "strike" if is_switched_on(attributes):
                 self._struck_fonts.add(str(self._last_font))
+            case "fonts", "color":
+                self._font_colours[str(self._last_font)] = name_font_colour(attributes)
+            case "fills", "fill":
+                self._last_fill += 1
+            case "fills", "fgColor":
+                self._fill_colours[str(self._last_fill)] = name_fill_colour(attributes)
             case "cellXfs", "xf":
+                fill = self._fill_colours.get(attributes.get("fillId", ""), "")
+                font = self._font_colours.get(attributes.get("fontId", ""), "")
+                if fill or font:
+                    self.style_colours[str(len(self.format_ids))] = f"{fill}/{font}"
                 self._font_ids.append(attributes.get("fontId", ""))
                 self.format_ids.append(int(attributes.get("numFmtId") or 0))
 
@@ -97,6 +117,7 @@ def read_workbook(data: bytes, max_rows: int) -> Iterator[Sheet]:
         NumberFormats(is_1904=index.is_1904),
         index.awaits_calculation,
         index.struck_styles,
+        index.style_colours,
     )
     usage = Usage(max_rows)
     properties = package.read("../docProps/custom.xml", required=False)

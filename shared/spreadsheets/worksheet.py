@@ -6,6 +6,7 @@ is a formula, "si" a shared string, "t" a run of text, and "rPh" a phonetic guid
 """
 
 import re
+from collections.abc import Mapping
 from typing import NamedTuple
 
 from shared.parsing.cells import UNCALCULATED, clean_cell
@@ -68,7 +69,8 @@ class WorkbookContext(NamedTuple):
     format_codes: list[str]  # by style
     formats: NumberFormats
     awaits_calculation: bool  # the workbook asks to be recalculated when it is opened
-    struck_styles: frozenset[str] = frozenset()
+    struck_styles: frozenset[str]
+    style_colours: Mapping[str | None, str]
 
 
 class SheetReader(XmlReader):
@@ -104,12 +106,15 @@ class SheetReader(XmlReader):
 
     def _put_plain_rows(self, rows: PlainRows) -> None:
         put = self._grid.put
+        colours = self._context.style_colours
         for letters, number, style, kind, value in rows.cells():
             if value:
                 key = (kind or None, style, value)
                 put(int(number), column_index(letters), self._known.get(key) or self._learn(key))
                 if self._struck and key in self._struck:
                     self._grid.annotations.append(Annotation(int(number), column_index(letters)))
+                if style in colours:
+                    self._grid.set_colour(int(number), column_index(letters), colours[style])
 
     def _learn(self, key: _CellKey) -> str:
         if len(self._known) > _MAX_KNOWN:
@@ -190,6 +195,8 @@ class SheetReader(XmlReader):
             self._grid.put(self._number, self._column, self._known.get(key) or self._learn(key))
             if self._has_struck_run or (self._struck and key in self._struck):
                 self._grid.annotations.append(Annotation(self._number, self._column))
+            if colour := self._context.style_colours.get(cell.get("s")):
+                self._grid.set_colour(self._number, self._column, colour)
         self._has_struck_run = False
 
     def _note_formula(self, kind: str | None, value: str) -> None:

@@ -24,7 +24,7 @@ from services.activities.duties.domain.rotas import (
     Unplaced,
     question_key,
 )
-from shared.rotas.records import STRUCK, RotaReading, Slot, Turn, UnusedText
+from shared.rotas.records import COLOURED, STRUCK, RotaReading, Slot, Turn, UnusedText
 
 _ALL_TEXTS_KEY = question_key("texts", "", "")
 # A missing signature or a 待定 (undecided) may turn out otherwise the next time.
@@ -48,8 +48,13 @@ def list_remembered_keys(reading: RotaReading) -> set[str]:
     remark_keys = {question_key("remark", remark, "") for remark in remarks}
     marked = (turn for turn in reading.turns if not _ABOUT_ONE_OCCASION.search(turn.mark))
     mark_keys = {question_key("mark", *describe_mark(turn)) for turn in marked if turn.mark}
-    text_keys = {text_key(text) for text in reading.unused if text.text != STRUCK}
+    text_keys = {text_key(text) for text in reading.unused if not _is_formatting(text)}
     return remark_keys | mark_keys | text_keys
+
+
+def _is_formatting(text: UnusedText) -> bool:
+    """Check for a strike or a colour, whose question is never joined or remembered."""
+    return text.text == STRUCK or text.text.startswith(COLOURED)
 
 
 def write_ticks(days: Iterable[date]) -> str:
@@ -128,7 +133,7 @@ def join_questions(rota: Rota, rows: Sequence[Unplaced]) -> list[Unplaced]:
         row.issue.key
         for row in rows
         if (text := row.issue.text)
-        and not (text.is_pressing or text.text == STRUCK or row.issue.is_skipped)
+        and not (text.is_pressing or _is_formatting(text) or row.issue.is_skipped)
     }
     if len(keys) < 2 or rota["answers"].get(_ALL_TEXTS_KEY) == EACH:
         return list(rows)

@@ -10,7 +10,7 @@ from services.activities.duties.domain import rotas
 from services.activities.duties.domain.rota_days import BY_DATE, BY_WEEKDAY
 from services.activities.duties.domain.rotas import Issue
 from shared.pages import Bilingual, t
-from shared.rotas.records import STRUCK, UnusedText
+from shared.rotas.records import COLOURED, STRUCK, UnusedText
 
 _SOURCES = {
     "cell": Bilingual("表上", "the text"),
@@ -102,6 +102,12 @@ def describe_text(text: UnusedText) -> str:
         return t(
             "表上有文字被划掉（删除线），它影响以下排班吗？",
             "Some text is struck through. Does that change these?",
+        )
+    if text.text.startswith(COLOURED):
+        return t(
+            f"{text.where}等单元格标有颜色，表上又写着“{text.words}”。它影响以下排班吗？",
+            f"Cells such as {text.where} are coloured, and the sheet says “{text.words}”. "
+            "Does that change these?",
         )
     source = _SOURCES[text.source]
     if text.needs_days:

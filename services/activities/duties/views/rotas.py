@@ -333,4 +333,6 @@ def _build_item(row: Unplaced) -> Item:
         names = list(WEEKDAYS.values())
         parts = ["–".join(days), *(t(*names[weekday]) for weekday in slot.weekdays)]
     parts += (*slot.shifts, turn.mark or turn.mark_words)
+    if turn.remark and row.issue.kind == "no_day":  # no question will quote it
+        parts.append(f"“{turn.remark}”")
     return Item(where, turn.name, " ".join(dict.fromkeys(filter(None, parts))))

@@ -463,3 +463,10 @@ def test_an_erasure_removes_her_name_from_unused_text(service):
     assert "沈桂芳" not in str(
         NameRedactor(["沈桂芳"], []).redact_report(INVENTORY.reports[0], stored)
     )
+
+
+def test_a_sentence_about_names_without_a_day_is_quoted(service):
+    duty = RotaOffice(service)
+    duty.paste("12月2日 沈桂芳\n12月4日 顾玉兰\n对了，沈桂芳和顾玉兰对调一下")
+    page = organiser_browser(service).get(duty.url)
+    assert "沈桂芳和顾玉兰对调一下" in main_text(page)

@@ -5,7 +5,7 @@ from dataclasses import fields
 from shared.spreadsheets import Line, Merge, Sheet
 from shared.spreadsheets.number_formats import Money
 from shared.spreadsheets.packing import SheetPacker, unpack_sheets
-from shared.spreadsheets.sheets import Annotation
+from shared.spreadsheets.sheets import Annotation, ColouredCell
 
 
 def pack(sheets):
@@ -17,7 +17,14 @@ def pack(sheets):
 def test_every_field_of_a_sheet_comes_back():
     lines = [Line(1, ["姓名\n\u2028", "", "20"]), Line(3, [Money("20")], hidden=True)]
     sheet = Sheet(
-        "一月", lines, True, (Merge(1, 0, 3, 0),), frozenset({2}), True, (Annotation(1, 0, "旧"),)
+        "一月",
+        lines,
+        True,
+        (Merge(1, 0, 3, 0),),
+        frozenset({2}),
+        True,
+        (Annotation(1, 0, "旧"),),
+        (ColouredCell(1, 0, "rgb FFFF00/"),),
     )
     assert all(getattr(sheet, field.name) for field in fields(Sheet)), "pack the new field"
 
