@@ -18,6 +18,7 @@ from shared.imports.reading.naming import name_row, name_some
 from shared.imports.rows import Row, RowLocation, format_ranges
 from shared.spreadsheets import Sheet
 
+COMMENTS_KEY = "comments"
 _MAX_LISTED = 100
 _MAX_QUOTED = 200
 _HIDDEN_SHEETS_KEY = "hidden sheets"
@@ -62,7 +63,7 @@ def ask_about_annotations(tables: Tables, columns: Sequence[Column]) -> Iterator
     if commented:
         zh = "以下各行有批注，勾选的按表中所写导入，其余不导入。"
         en = "These rows have comments. Ticked ones are imported as written, and others left out."
-        yield ask_with_ticks("comments", zh, en, commented[:_MAX_LISTED])
+        yield ask_with_ticks(COMMENTS_KEY, zh, en, commented[:_MAX_LISTED])
     if hidden:
         zh = "表中隐藏的内容也导入，对吗？"
         yield ask_with_ticks("hidden", zh, "Import these hidden parts too?", hidden)

@@ -11,14 +11,16 @@ from collections.abc import Iterator, Sequence
 from shared.imports.captions import SECTION_TITLE
 from shared.imports.choices import KEEP, SKIP, Choices, digest
 from shared.imports.columns import Column
-from shared.imports.layout import Layout
+from shared.imports.layout import Heading, Layout
 from shared.imports.masking import mask_numbers
 from shared.imports.questions import Tick
+from shared.imports.reading.lines import BY_CHOICE, list_note_lines
 from shared.imports.reading.naming import name_row, name_some
 from shared.imports.reading.other_people import ANOTHERS
 from shared.imports.reading.statements import read_caption
 from shared.imports.reading.void_values import Subject, Verdict, find_subject, judge_text
 from shared.imports.rows import Row
+from shared.spreadsheets import Line
 
 # The end of a signature or its date, which mentions no row: 填表人：王芳, 日期：2026-03-01.
 _SIGNED = re.compile(r"(?:[人字名]|日期|时间)[:：]\s*[\w./-]+")
@@ -50,9 +52,24 @@ def find_questioned_texts(
 ) -> set[str]:
     """Return the texts that ``offer_mentioned_rows`` quotes, whether answered yet or not."""
     quotes = {quote for quote, _ in _find_rows_in_notes(layout, rows, columns)}
+    # Leaving its rows out must not turn a text about them into one about the whole table.
+    left_out = [line for line in layout.below if layout.skipped.get(line.number) == BY_CHOICE]
+    if left_out:
+        for heading, searched in _list_searched_texts(layout, columns):
+            quotes.update(_find_mentions(set(map(heading.text_in, left_out)), searched).values())
     texts = (*layout.titles, *_list_lone_notes(layout))
     notes = {text for text in texts if any(f"“{mask_numbers(text)}”" in quote for quote in quotes)}
+    notes |= _find_emptied_sections(layout, left_out)
     return notes | _find_doubtful_sections(layout, columns) | _find_title_of_others(layout)
+
+
+def _find_emptied_sections(layout: Layout, left_out: Sequence[Line]) -> set[str]:
+    """Return the last section titles, which look like notes once their rows are left out."""
+    if not (left_out and layout.data):
+        return set()
+    numbers = range(layout.data[-1].number + 1, left_out[-1].number)
+    lines = (line for line in list_note_lines(layout) if line.number in numbers)
+    return {"".join(line.cells) for line in lines}
 
 
 def _find_title_of_others(layout: Layout) -> set[str]:
@@ -79,17 +96,22 @@ def _find_rows_in_notes(
     layout: Layout, rows: Sequence[Row], columns: Sequence[Column]
 ) -> Iterator[tuple[str, Row]]:
     """Yield (quote, row) where a note mentions a row's name or date, as in 注：王芳已退出."""
-    notes = _list_lone_notes(layout)
-    about_people = [text for text in (*layout.titles, *notes) if _may_matter(text, columns)]
-    for field, texts in (("name", about_people), ("date", notes)):
-        headings = layout.headings_of(field)
-        if not (texts and headings):
-            continue
-        heading = headings[0]
+    for heading, texts in _list_searched_texts(layout, columns):
         quotes = _find_mentions({row.cells[heading.name] for row in rows}, texts)
         for row in rows:
             if row.cells[heading.name] in quotes:
                 yield quotes[row.cells[heading.name]], row
+
+
+def _list_searched_texts(
+    layout: Layout, columns: Sequence[Column]
+) -> Iterator[tuple[Heading, list[str]]]:
+    """Yield the headings of names and of dates, each with the texts that may mention its cells."""
+    notes = _list_lone_notes(layout)
+    about_people = [text for text in (*layout.titles, *notes) if _may_matter(text, columns)]
+    for field, texts in (("name", about_people), ("date", notes)):
+        if texts and (headings := layout.headings_of(field)):
+            yield headings[0], texts
 
 
 def _list_lone_notes(layout: Layout) -> list[str]:

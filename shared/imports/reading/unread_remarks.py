@@ -6,7 +6,7 @@ their rows. The answers are stored and remembered like those of ``facets``. Only
 """
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 from shared.imports.choices import KEEP, SKIP, Choices
 from shared.imports.columns import Column, has_text
@@ -19,6 +19,7 @@ from shared.imports.reading.naming import name_row, name_some
 from shared.imports.reading.remarks import heads_remarks
 from shared.imports.reading.void_values import ColumnJudge, Subject, find_subject
 from shared.imports.rows import Row
+from shared.parsing.personal_numbers import has_personal_number
 
 REMARKS_KEY = "remarks"
 _MAX_LISTED = 100
@@ -30,9 +31,10 @@ def ask_about_remarks(
 ) -> Iterator[Question]:
     """Yield one question for the unanswered remarks that none of the ``asked`` ones has."""
     counted = Choices.combine(tick.on for question in asked for tick in question.ticks).counted
+    answered = tables[0][0].choices.counted
     ticks: list[Tick] = []
-    for name, rows_by_value in _collect_remarks(tables, columns).items():
-        settled = {**tables[0][0].choices.counted.get(name, {}), **counted.get(name, {})}
+    for name, rows_by_value in _collect_remarks(tables, columns, {*counted, *answered}).items():
+        settled = {**answered.get(name, {}), **counted.get(name, {})}
         values = [value for value in rows_by_value if not choice_for(settled, value)]
         for value in values[:_MAX_LISTED]:
             who_zh, who_en = name_some(rows_by_value[value], lambda row: name_row(row, columns))
@@ -53,8 +55,10 @@ def _keep_or_skip(name: str, values: Sequence[str]) -> tuple[Choices, Choices]:
     return keep, skip
 
 
-def _collect_remarks(tables: Tables, columns: Sequence[Column]) -> dict[str, dict[str, list[Row]]]:
-    """Return the rows of each remark, by heading."""
+def _collect_remarks(
+    tables: Tables, columns: Sequence[Column], filtering: Collection[str]
+) -> dict[str, dict[str, list[Row]]]:
+    """Return the rows of each remark, by heading. The ``filtering`` columns decide on rows."""
     subject = find_subject(columns)
     note_fields = [column.name for column in columns if column.is_remark]
     remarks: dict[str, dict[str, list[Row]]] = defaultdict(lambda: defaultdict(list))
@@ -62,7 +66,7 @@ def _collect_remarks(tables: Tables, columns: Sequence[Column]) -> dict[str, dic
         unused = layout.headings_of("", *note_fields)
         for heading in layout.headings:
             if heading in unused:
-                is_asked = _holds_free_text(layout, heading, subject)
+                is_asked = _holds_free_text(layout, heading, subject, filtering)
             else:
                 is_asked = layout.stores_remarks_unread and heads_remarks(heading)
             if is_asked and mask_ids(heading.name) == heading.name:
@@ -75,8 +79,14 @@ def _says_something(text: str) -> bool:
     return has_text(text) and text != "无"
 
 
-def _holds_free_text(layout: Layout, heading: Heading, subject: Subject) -> bool:
-    """Check for remarks by their heading, or else for sentences that stand in only a few rows."""
+def _holds_free_text(
+    layout: Layout, heading: Heading, subject: Subject, filtering: Collection[str]
+) -> bool:
+    """Check for remarks by their heading, or else for sentences that may be about their rows.
+
+    Such sentences stand in only a few rows, or in a column that another question is about, or have
+    a phone or ID number where most cells have none.
+    """
     if heading.name in layout.covered | layout.disputed or is_serial_heading(heading.name):
         return False
     judge = ColumnJudge.for_heading(heading.name, subject, ())
@@ -84,6 +94,10 @@ def _holds_free_text(layout: Layout, heading: Heading, subject: Subject) -> bool
     if heads_remarks(heading) or (is_prose and subject is Subject.SERVICE):
         return True
     texts = [text for text in layout.texts(heading) if has_text(text)]
-    has_sentence = any(sum(map(str.isalpha, text)) >= _MIN_SENTENCE for text in texts)
+    if not any(sum(map(str.isalpha, text)) >= _MIN_SENTENCE for text in texts):
+        return False
     is_occasional = subject is not Subject.MEMBER and 2 * len(texts) <= len(layout.data)
-    return has_sentence and (is_prose or is_occasional or not heading.parts)
+    if is_prose or is_occasional or not heading.parts or heading.name in filtering:
+        return True
+    with_numbers = sum(map(has_personal_number, texts))
+    return 0 < 2 * with_numbers <= len(layout.data)

@@ -22,7 +22,9 @@ from typing import Any, NamedTuple
 from shared.imports.columns import Column
 from shared.imports.display import word_rows
 from shared.imports.masking import mask_ids
+from shared.imports.reading.annotations import COMMENTS_KEY
 from shared.imports.reading.facets import label_value
+from shared.imports.reading.unread_remarks import REMARKS_KEY
 from shared.imports.reading.unused_text import KEY_PREFIX
 from shared.imports.review.cards import Card
 from shared.imports.review.model import Concern, tick_subject
@@ -64,6 +66,8 @@ class CardView(NamedTuple):
     shortcuts: Sequence[Answer] = ()
     typed: str = ""
     """The name of the field for a typed answer."""
+    has_advice: bool = True
+    """False for a text that nothing understood, so that no answer is shown as the better one."""
 
 
 class CardWriter:
@@ -143,6 +147,7 @@ class CardWriter:
             quoted=[_text(tick)],
             answers=answers,
             shortcuts=_offer_rest(card) if tick["is_open"] else (),
+            has_advice=card.question["key"] not in (REMARKS_KEY, COMMENTS_KEY),
         )
         if len(values := tick["off"].get("counted", {}).get(card.column, ())) == 1:
             return self._ask_about_value(card, next(iter(values)), view)

@@ -62,6 +62,7 @@ def test_a_remark_is_shown_before_its_row_counts(county):
     run_imports(context=county.context)
     page = review.follow()
     assert question(page) == "育婴的备注是“台风来了只好作罢”，是否导入？"
+    assert "建议" not in page.html.select_one("#questions").text
     assert chips(press(page, "不导入", "#questions")) == ["新增 1", "不导入 1"]
 
 

@@ -131,3 +131,52 @@ def test_a_strike_in_a_word_table_is_read():
     file = io.BytesIO()
     document.save(file)
     assert list_doubted("a.docx", file.getvalue()) == ["李梅"]
+
+
+@pytest.mark.parametrize("style", [{"bg_color": "yellow"}, {"font_color": "red"}])
+@pytest.mark.parametrize(
+    ("note", "coloured", "doubted"),
+    [
+        (["标色的另有安排"], [(2, 1)], ["李梅"]),
+        ([], [(2, 1)], []),
+        (["标色的另有安排"], [(1, 1), (1, 2), (2, 1), (2, 2)], []),
+    ],
+)
+def test_a_colour_in_a_rota_is_doubted_if_a_note_may_explain_it(style, note, coloured, doubted):
+    def colour(book, sheet):
+        black_on_white = book.add_format({"bg_color": "white", "font_color": "black"})
+        sheet.write(1, 1, ROTA[1][1], black_on_white)
+        for row, column in coloured:
+            sheet.write(row, column, ROTA[row][column], book.add_format(style))
+
+    assert list_doubted("a.xlsx", build([*ROTA, note], colour)) == doubted
+
+
+def test_a_coloured_name_governs_its_marks():
+    def colour(book, sheet):
+        sheet.write("A3", "李梅", book.add_format({"bg_color": "yellow"}))
+
+    rows = [["姓名", "6月1日", "6月2日"], ["王兰", "√", ""], ["李梅", "", "√"], ["标色的另有安排"]]
+    assert list_doubted("a.xlsx", build(rows, colour)) == ["李梅"]
+
+
+@pytest.mark.parametrize(
+    ("remark", "other"), [("换了号码，新号13800138009", "无误"), ("其实是她妹妹", "已故")]
+)
+def test_a_remark_under_an_unknown_heading_is_shown(remark, other):
+    data = build([["姓名", "核对情况"], ["王兰", "无误"], ["李梅", remark], ["周红", other]])
+    *earlier, last = review(data).proposals
+    assert any(tick.zh.startswith("李梅") for tick in last.ticks)
+    answers = [question.options[0].choices for question in earlier]
+    assert review(data, *answers).proposals == [last]
+    assert len(review(data, on_page=False).proposals) == len(earlier)
+
+
+@pytest.mark.parametrize(("row", "text"), [(2, "以下人员已退队"), (4, "注：李梅已退队")])
+def test_a_text_whose_rows_are_left_out_is_not_asked_about_again(row, text):
+    rows = [*LIST[:2], [], LIST[2]]
+    data = build(rows, lambda book, sheet: sheet.merge_range(row, 0, row, 1, text))
+    [question] = review(data).proposals
+    [tick] = question.ticks
+    table = review(data, tick.off)
+    assert (names(table), table.proposals) == (["王兰"], [])
