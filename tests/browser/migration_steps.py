@@ -73,6 +73,10 @@ def move_in(office_page, url, chromium):
         _confirm(office_page, "导入完成")
 
         _upload(office_page, "导入历史时长", HOURS, source="纸质台账")
+        wait_for_job(office_page, ".sheet")
+        for _ in HOURS:  # either sheet's name might have meant that it is void
+            _accept_proposals(office_page)
+            _press(office_page, office_page.locator(".answer:has(b:text-is('导入'))"))
         _confirm(office_page, "查看审核情况")
         second.clear_cookies()  # the new role applies at once after signing in
         review = office_page.get_by_role("link", name="查看审核情况").get_attribute("href")
