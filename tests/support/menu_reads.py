@@ -24,15 +24,10 @@ def count_menu_reads(app: Flask, browser: PageClient, database: Db, *more: str) 
         *more,
     ]
     return {
-        path: _count_reads(browser, path, database)
+        path: count_examined(database, partial(browser.get, path)).documents
         for path in paths
         if routes.test(path.partition("?")[0], "GET") and _is_served(browser, path)
     }
-
-
-def _count_reads(browser: PageClient, path: str, database: Db) -> int:
-    """Return the smaller of two counts: a cache that expires meanwhile adds a read to one."""
-    return min(count_examined(database, partial(browser.get, path)).documents for _ in range(2))
 
 
 def _is_served(browser: PageClient, path: str) -> bool:

@@ -111,9 +111,11 @@ class PersonTotals:
         query: Document = {"waiting": None, "due": {"$gt": now}, **LISTED}
         if selection.is_of_hosts:
             query["organisation_path"] = {"$in": list(selection.host_paths)}
+            index = "subtree"  # a cached plan with "due" would read every county's notices
         else:
             query |= selection.query("lines.")
-        batches = self._database[NOTICES].find(query, ["due", "lines.journal_id"])
+            index = "due"
+        batches = self._database[NOTICES].find(query, ["due", "lines.journal_id"], hint=index)
         ends = {line["journal_id"]: batch["due"] for batch in batches for line in batch["lines"]}
         if not ends:
             return

@@ -9,6 +9,7 @@ by default of 148 minutes on 3 May 2026. The progress route returns the ``rows``
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
+from functools import partial
 from io import BytesIO
 from zipfile import ZipFile
 from zoneinfo import ZoneInfo
@@ -21,6 +22,7 @@ from services.hours.store.format import STEPS
 from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, TOWN
 from tests.integration.hours.office_api import FILER
 from tests.integration.hours.office_site import ORGANISERS, OfficeSite, find_form, submit
+from tests.support.database_commands import count_examined
 from tests.support.menu_reads import count_menu_reads
 from tests.support.migrations import check_migration
 
@@ -142,6 +144,27 @@ def test_the_menu_reads_no_hours_of_another_county(office_site):
         reads.append(count_menu_reads(app, browser, store.database))
     assert "/office/reports" in reads[0]
     assert reads[0] == reads[1]
+
+
+def test_totals_read_no_notices_of_another_county_whatever_plan_is_cached(office_site):
+    store = office_site.service.context.store
+    path = store.copies.known_organisation(ELSEWHERE)["path"]
+    open_totals = partial(office_site.open(grants=[("coordinator", path)]).get, "/office/reports")
+    office_site.credit_attendance()
+    # MongoDB reuses the plan of an earlier query. These notices favour the index of all due dates.
+    notices = store.database["notices"]
+    notices.insert_many({"organisation_path": path} for _ in range(200))
+    for _ in range(3):
+        open_totals()
+    notices.delete_many({"organisation_path": path})
+    store.counts.catch_up()
+    before = count_examined(store.database, open_totals).documents
+
+    office_site.credit_attendance(day=31, name="later")
+    store.counts.catch_up()
+    open_totals()
+
+    assert count_examined(store.database, open_totals).documents == before
 
 
 def test_the_upgrade_counts_existing_hours_and_members(office_site, make_database):
