@@ -25,8 +25,7 @@ from services.activities.closing.pages import archive, ending, summary
 from services.activities.context import Context
 from services.activities.courses import api as courses_api
 from services.activities.courses import pages as courses_pages
-from services.activities.day.api import day as day_api
-from services.activities.day.api import pairs as pairs_api
+from services.activities.day import api as day_api
 from services.activities.day.pages import day, paste
 from services.activities.day.pages import pairs as pairs_pages
 from services.activities.duties.api import changes as duty_changes_api
@@ -164,7 +163,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         sign_ups.companion_blueprint(context),
         agreements_api.blueprint(context),
         stand_ins_api.blueprint(context),
-        pairs_api.blueprint(context),
+        day_api.pairs_blueprint(context),
     ]
 
 

@@ -26,9 +26,8 @@ from services.hours.handovers.pages import handing_over as handover_pages
 from services.hours.handovers.pages import months as handover_month_pages
 from services.hours.handovers.pages import review as handover_review_pages
 from services.hours.handovers.pages import setup as handover_setup_pages
-from services.hours.health.api import clock, status
-from services.hours.health.pages import clock as clock_pages
-from services.hours.health.pages import status as status_pages
+from services.hours.health import api as health_api
+from services.hours.health import pages as health_pages
 from services.hours.import_export import api as moving_api
 from services.hours.import_export import pages as moving_pages
 from services.hours.organisation_transfers import api as transfers_api
@@ -105,8 +104,8 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         time_credits_api.wallets_blueprint(context),
         extra_hours_api.blueprint(context),
         working_days_api.blueprint(context),
-        status.blueprint(context),
-        clock.blueprint(context),
+        health_api.blueprint(context),
+        health_api.clock_blueprint(context),
         time_credits_api.freezes_blueprint(context),
         anomalies_api.blueprint(context),
         *transfers_api.blueprints(context),
@@ -162,8 +161,8 @@ def page_blueprints(context: Context) -> list[Pages]:
         *moving_pages.blueprints(context),
         statements_pages.coordinator_pages(context),
         record_pages.pages(context),
-        *status_pages.routes(context.store),
-        clock_pages.routes(context),
+        *health_pages.routes(context.store),
+        health_pages.clock_routes(context),
         *_office_blueprints(
             OfficeContext(context.store, context.clock, context.settings, context.zone, context.url)
         ),

@@ -31,12 +31,11 @@ from services.registers.logbooks import api as logbooks_api
 from services.registers.logbooks.pages import registers as tables_pages
 from services.registers.monitoring import api as monitoring_api
 from services.registers.monitoring import pages as monitoring_pages
-from services.registers.notices_and_returns.api import routes as returns_api
+from services.registers.notices_and_returns import api as returns_api
 from services.registers.notices_and_returns.pages import papers, received, sent
 from services.registers.notices_and_returns.pages.plan_items import PlanItemPages
 from services.registers.overview import api as overview_api
-from services.registers.overview.pages import overview as overview_pages
-from services.registers.overview.pages.team import team_fragment
+from services.registers.overview import pages as overview_pages
 from services.registers.plans.api import document as plan_text_api
 from services.registers.plans.api import items as plans_api
 from services.registers.plans.pages import document as plan_pages
@@ -178,7 +177,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         incidents.pages(context),
         public_help.pages(context),
         public_help.link_fragment(context),
-        team_fragment(context),
+        overview_pages.team_fragment(context),
         PlanItemPages(context).blueprint(),
         *kinds,
         *(forms_pages.pages(path, kind, context) for path, kind in KINDS.items()),

@@ -64,9 +64,7 @@ from services.volunteers.staff_invitations import api as invitations_api
 from services.volunteers.staff_invitations import pages as invitations_pages
 from services.volunteers.store import Store
 from services.volunteers.teams import api as teams_api
-from services.volunteers.teams.pages.members import team_pages
-from services.volunteers.teams.pages.own import own_team_pages
-from services.volunteers.teams.pages.teams import team_list_pages
+from services.volunteers.teams.pages import own_team_pages, team_list_pages, team_pages
 from services.volunteers.today.views import list_tasks
 from shared.health.pages import pages as health_pages
 from shared.office import search_routes, sole_decision_pages, sole_decision_routes

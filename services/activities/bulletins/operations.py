@@ -30,7 +30,7 @@ from services.activities.context import Context
 from services.activities.news.domain import MAX_ABOUT, MAX_TEXT, MAX_TITLE
 from services.activities.news.operations import WriteNews, set_news_withdrawn, write_news
 from services.activities.programme.domain.records import Activity, required
-from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.operations import get_activity_in_scope
 from shared.ids import id_from
 from shared.refusal import Changed
 from shared.replicas.records import OrganisationReplica

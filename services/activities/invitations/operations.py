@@ -27,7 +27,7 @@ from services.activities.programme.domain import courses
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.payloads import format_timestamp
 from services.activities.programme.domain.records import Activity, Role, Shift, counter_id
-from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.operations import get_managed_activity_by_shift
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import eligibility
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES, AlreadySignedUp

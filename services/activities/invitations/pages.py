@@ -24,7 +24,7 @@ from services.activities.invitations.operations import (
 )
 from services.activities.invitations.schemas import InvitationsInput
 from services.activities.programme.domain.lifecycle import find_shift
-from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.operations import get_managed_activity_by_shift
 from shared.pages import Bilingual, Form, Pages, done, fragment, show, t
 from shared.web import allow, current
 

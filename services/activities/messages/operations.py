@@ -7,7 +7,7 @@ from datetime import timedelta
 from services.activities.context import Context
 from services.activities.messages import domain as messages_domain
 from services.activities.programme.domain.not_found import NoSuchActivity
-from services.activities.programme.operations.permissions import require_activity_manager
+from services.activities.programme.operations import require_activity_manager
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.store import Store
 from shared.context import request_id

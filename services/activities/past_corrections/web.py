@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from services.activities.closing.domain.hours import count_hours
-from services.activities.closing.views.hours import rules_as_attended
+from services.activities.closing.views import rules_as_attended
 from services.activities.context import Context
 from services.activities.past_corrections.domain.changes import Change
 from services.activities.past_corrections.operations.proposals import ProposedCorrection

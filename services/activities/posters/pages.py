@@ -5,7 +5,7 @@ from flask import Response
 from services.activities.context import Context
 from services.activities.posters.views.content import get_group_text, get_poster
 from services.activities.posters.web import image_response, print_response
-from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.programme.operations import can_manage_activity
 from shared.pages import Pages, show, t
 from shared.web import allow, current_or_none
 

@@ -18,7 +18,7 @@ from services.activities.programme.domain.records import (
     ShiftBase,
     ShiftView,
 )
-from services.activities.programme.operations.series import list_later_weeks
+from services.activities.programme.operations import list_later_weeks
 from services.activities.programme.views import (
     describe_held_dates,
     find_current_shift,

@@ -18,7 +18,7 @@ from services.activities.impacts.api import respond_with_preview
 from services.activities.programme import views as programme_views
 from services.activities.programme.api import created_response, required_revision
 from services.activities.programme.domain.records import Activity, ActivityView
-from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.operations import get_activity_in_scope
 from services.activities.programme.schemas import (
     ActivitiesAnswer,
     ActivitiesArgs,

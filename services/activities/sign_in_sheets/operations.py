@@ -27,7 +27,7 @@ from services.activities.offline_roll_call.domain.roster_tokens import (
 from services.activities.offline_roll_call.domain.taps import ClockReadings, SentTooLate, Tap
 from services.activities.offline_roll_call.operations.sync import Batch, sync_taps
 from services.activities.programme.domain.lifecycle import check_status, find_shift
-from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.operations import get_managed_activity_by_shift
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.roster_rows import VISIBLE_PHONE_DIGITS
 from services.activities.sign_ups.operations.roster_access import (

@@ -19,7 +19,7 @@ from flask import Response, request
 from services.activities.add_people.operations.lines import LineOutcome, PersonLine
 from services.activities.add_people.pages import PeopleList, build_rows, read_people
 from services.activities.context import Context
-from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.operations import get_managed_activity_by_shift
 from services.activities.sign_in_sheets.operations import (
     MAX_ROWS,
     RecordSignInSheet,

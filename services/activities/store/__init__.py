@@ -40,7 +40,7 @@ from services.activities.replicas.store.left_off_names import PublishedLeftOffNa
 from services.activities.replicas.store.organisations import Replicas
 from services.activities.replicas.store.people import People
 from services.activities.schedule.store import Schedule
-from services.activities.shared_texts.store.mentions import Mentions
+from services.activities.shared_texts.store import Mentions
 from services.activities.sign_ups.store import access_log, sign_ups
 from services.activities.sign_ups.store.access_log import AccessLog
 from services.activities.sign_ups.store.agreements import Agreements

@@ -17,8 +17,7 @@ from services.activities.context import Context
 from services.activities.impacts.operations import build_impact
 from services.activities.programme.domain import payloads
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.operations.permissions import get_activity_in_scope
-from services.activities.programme.operations.retries import retry_on_conflict
+from services.activities.programme.operations import get_activity_in_scope, retry_on_conflict
 from services.activities.programme.store.writer import Announcement
 from services.activities.sign_ups.domain.records import BACK_ENTRY
 from services.activities.sign_ups.domain.roster_rows import minutes_credited

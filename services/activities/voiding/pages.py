@@ -4,7 +4,7 @@ from flask import Response, request
 
 from services.activities.context import Context
 from services.activities.impacts.pages import summarise
-from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.operations import get_activity_in_scope
 from services.activities.programme.views import describe_start
 from services.activities.voiding.domain import CoordinatorNeeded
 from services.activities.voiding.operations import VoidActivity, measure_voiding, void_activity

@@ -6,11 +6,12 @@ from marshmallow import Schema, fields
 
 from services.hours.access.views import log_read
 from services.hours.certificate_printing.domain import SKIP_REASONS, PrintRequest
-from services.hours.certificate_printing.operations.issuing import draft_print, print_certificates
-from services.hours.certificate_printing.operations.prints import (
+from services.hours.certificate_printing.operations import (
     PrintSummary,
+    draft_print,
     get_print,
     load_people,
+    print_certificates,
     summarise_print,
 )
 from services.hours.certificate_printing.schemas import PrintBody

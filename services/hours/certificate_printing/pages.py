@@ -19,10 +19,11 @@ from services.hours.certificate_printing.domain import (
     PrintRequest,
     TooManyPeople,
 )
-from services.hours.certificate_printing.operations.issuing import draft_print, print_certificates
-from services.hours.certificate_printing.operations.prints import (
+from services.hours.certificate_printing.operations import (
+    draft_print,
     get_print,
     load_people,
+    print_certificates,
     summarise_print,
 )
 from services.hours.certificate_printing.schemas import PrintBody

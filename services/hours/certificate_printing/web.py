@@ -2,7 +2,7 @@
 
 from flask import Response
 
-from services.hours.certificate_printing.operations.prints import prepare_print
+from services.hours.certificate_printing.operations import prepare_print
 from services.hours.certificates.views.rendering import render_certificates
 from services.hours.certificates.web import read_documents
 from services.hours.context import Context

@@ -10,7 +10,7 @@ from services.hours.context import Context
 from services.hours.earlier_hours.api import ImportedEntry
 from services.hours.held_hours.operations import list_profile_ids, sum_unconfirmed_minutes
 from services.hours.ledger.api import Line
-from services.hours.ledger.views.balance import get_balance
+from services.hours.ledger.views import get_balance
 from services.hours.statements.views import StatementPage, read_statement
 from services.hours.statistics import api as statistics_api
 from services.hours.statistics.domain.periods import Period

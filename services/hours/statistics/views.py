@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 from services.hours.access.views import get_authorised_organisation
 from services.hours.context import Context
 from services.hours.ledger.domain.journals import imported_part
-from services.hours.ledger.views.balance import Month
+from services.hours.ledger.views import Month
 from services.hours.statistics.domain.counts import read_counts
 from services.hours.statistics.domain.periods import Period
 from services.hours.store import Store

@@ -5,8 +5,7 @@ from typing import TypeVar
 
 from pymongo.client_session import ClientSession
 
-from services.hours.access.store import access_log
-from services.hours.access.store.attempts import Attempts
+from services.hours.access import store as access_store
 from services.hours.anomalies.store import DetectorQueries, Findings, Traces
 from services.hours.certificate_printing import store as printing_store
 from services.hours.certificates.store import certificates
@@ -84,7 +83,7 @@ OUTBOXES = (
     time_credits_store.FREEZES,
     certificates.CERTIFICATES,
     printing_store.COLLECTION,
-    access_log.COLLECTION,
+    access_store.READS,
     health_store.COLLECTION,
     api_keys.COLLECTION,
     DATA_REPLIES,
@@ -140,8 +139,8 @@ class Store:
         self.held_attendances = Unidentified(database)
         self.left_off_names = LeftOffNames(database)
         self.identity_rule = PublishedIdentityRule(database)
-        self.attempts = Attempts(database)
-        self.reads = access_log.Reads(database)
+        self.attempts = access_store.Attempts(database)
+        self.reads = access_store.Reads(database)
         self.pending_tasks = PendingTasks(database)
         self.back_entries = Submissions(database, BACK_ENTRIES)
         self.batches = Batches(database)

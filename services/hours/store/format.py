@@ -6,7 +6,7 @@ See docs/develop/storage.md for how to add a migration.
 import os
 from zoneinfo import ZoneInfo
 
-from services.hours.access.store import access_log, attempts
+from services.hours.access import store as access_store
 from services.hours.anomalies import store as anomalies_store
 from services.hours.certificate_printing import store as printing_store
 from services.hours.certificates.store import certificates, keys
@@ -88,8 +88,8 @@ FORMAT = Format(
         counts.INDEXES,
         {
             batches.BATCHES: batches.INDEXES,
-            access_log.COLLECTION: access_log.INDEXES,
-            attempts.COLLECTION: attempts.INDEXES,
+            access_store.READS: access_store.READ_INDEXES,
+            access_store.ATTEMPTS: access_store.ATTEMPT_INDEXES,
             rules_store.COLLECTION: rules_store.INDEXES,
             journals.COLLECTION: journals.INDEXES,
             accounts.COLLECTION: accounts.INDEXES,

@@ -4,7 +4,7 @@ from flask_smorest import Blueprint
 
 from services.registers.context import Context
 from services.registers.overview.schemas import BY_HOME, VolunteeringArgs
-from services.registers.overview.views.overview import OverviewFigures
+from services.registers.overview.views import OverviewFigures
 from shared.json_types import JsonDict
 from shared.office.overview.measures import Overview
 from shared.office.overview.schemas import OverviewAnswer

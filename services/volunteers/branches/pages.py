@@ -7,7 +7,7 @@ from services.volunteers.branches.schemas import BranchFields
 from services.volunteers.branches.views import describe_branches
 from services.volunteers.context import Context
 from services.volunteers.people.pages.labels import COLOURS
-from services.volunteers.records.pages.labels import options
+from services.volunteers.records.pages import options
 from shared.json_types import JsonDict
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.area_labels import describe_areas

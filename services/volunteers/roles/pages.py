@@ -19,9 +19,9 @@ from services.volunteers.people.operations import (
 from services.volunteers.people.pages import labels
 from services.volunteers.people.pages.lookup import find_volunteer_id
 from services.volunteers.people.views import VolunteerSummary
+from services.volunteers.records import pages as records_pages
 from services.volunteers.records.domain.types import Role, Volunteer
-from services.volunteers.records.pages import labels as labels_pages
-from services.volunteers.records.pages.queries import parse_query
+from services.volunteers.records.pages import parse_query
 from services.volunteers.roles import views as roles_views
 from services.volunteers.roles.operations import RoleAssignment, grant_role, revoke_role
 from services.volunteers.roles.schemas import GrantInput, GrantsArgs
@@ -160,7 +160,7 @@ def pages(context: Context) -> Pages:
             back=("/office/grants", t("权限管理", "Roles and permissions")),
             form=form,
             candidates=candidates,
-            roles=labels_pages.options(labels.ROLES, grantable_roles(current())),
+            roles=records_pages.options(labels.ROLES, grantable_roles(current())),
             choice=picker.build_picker(context.store, form, current().paths("coordinator")),
         )
 

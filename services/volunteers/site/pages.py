@@ -13,7 +13,7 @@ from services.volunteers.accounts.pages.sign_in import (
 )
 from services.volunteers.context import Context
 from services.volunteers.people.pages import labels as labels_pages
-from services.volunteers.records.pages import labels
+from services.volunteers.records import pages as records_pages
 from services.volunteers.registration.pages.forms import StaffPage
 from services.volunteers.site.domain import AlreadySetUp, SetupLinkInvalid
 from services.volunteers.site.operations import OfficeSetup, change_site, check_link, set_up_office
@@ -106,8 +106,8 @@ def setup_pages(context: Context) -> Pages:
             needs_identity=False,
             settings=context.settings,
             areas=describe_areas(),
-            levels=labels.options(labels.LEVELS, _LEVELS),
-            sexes=labels.options(labels_pages.SEXES),
+            levels=records_pages.options(records_pages.LEVELS, _LEVELS),
+            sexes=records_pages.options(labels_pages.SEXES),
         )
 
     return routes
@@ -192,7 +192,7 @@ def settings_pages(context: Context) -> Pages:
             "style_guide.html",
             title=t("界面样式", "Style guide"),
             form=Form(),
-            colours=labels.options(labels_pages.COLOURS),
+            colours=records_pages.options(labels_pages.COLOURS),
         )
 
     @routes.route("/office/settings", methods=["GET", "POST"])
@@ -222,7 +222,7 @@ def settings_pages(context: Context) -> Pages:
             status=form.status,
             form=form,
             areas=describe_areas(),
-            colours=labels.options(labels_pages.COLOURS),
+            colours=records_pages.options(labels_pages.COLOURS),
         )
 
     return routes

@@ -13,7 +13,7 @@ from services.volunteers.accounts.pages.sign_in import (
 from services.volunteers.context import Context
 from services.volunteers.organisations.pages import picker
 from services.volunteers.people.pages import labels
-from services.volunteers.records.pages.labels import options
+from services.volunteers.records.pages import options
 from services.volunteers.registration.operations.staff import StaffDetails
 from services.volunteers.registration.pages.forms import StaffPage
 from services.volunteers.roles.pages import grantable_roles

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from services.activities.tour.operations.progress import Visit, tour_progress
+from services.activities.tour.operations import Visit, tour_progress
 from services.activities.tour.pages import steps
 from tests.integration.activities.harness import ActivitiesService
 

@@ -15,7 +15,7 @@ import pytest
 
 from services.hours.deadlines.views import list_deadlines
 from services.hours.ledger.domain.stints import build_stint
-from services.hours.ledger.views.balance import Month, monthly_hours
+from services.hours.ledger.views import Month, monthly_hours
 from services.hours.rules.domain.values import Rules
 from services.hours.statements.views import read_statement
 from services.hours.statistics.views import public_figures

@@ -10,7 +10,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from services.hours.access.store.attempts import Attempts
+from services.hours.access.store import Attempts
 from services.registers.rights_desk.store.throttles import Throttles as DeskThrottles
 from services.volunteers.accounts.store.throttles import Throttles, TooManyTries
 

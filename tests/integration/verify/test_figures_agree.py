@@ -26,7 +26,7 @@ from services.hours.corrections.operations.back_entries import approve_back_entr
 from services.hours.corrections.operations.submissions import attach_proof
 from services.hours.earlier_hours.operations import move_imported_hours
 from services.hours.ledger.operations.reversal import reverse_journal
-from services.hours.ledger.views.balance import get_balance
+from services.hours.ledger.views import get_balance
 from services.hours.ledger_audit.store.reconciliation import recount
 from services.hours.settings import HoursSettings
 from services.hours.statistics.domain.periods import Period as Months
@@ -42,7 +42,7 @@ from services.registers.case_catalogue.operations import follow_moves
 from services.registers.figures.domain.figures import Figure, Period, period_of
 from services.registers.figures.views.figures import FigureScope
 from services.registers.logbooks.cases.catalogue import REGISTERS
-from services.registers.overview.views.overview import OverviewFigures
+from services.registers.overview.views import OverviewFigures
 from services.registers.plans.views.progress import progress_of
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store as RegistersStore

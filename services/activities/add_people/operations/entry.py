@@ -9,7 +9,7 @@ from services.activities.add_people.operations.lines import LineOutcome, PersonL
 from services.activities.attendance.domain.roll_call import RollCallEntry
 from services.activities.attendance.operations.roll_call import Roll, call_roll
 from services.activities.context import Context
-from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.operations import get_managed_activity_by_shift
 from services.activities.sign_ups.domain.families import GuardianNotSignedUp
 from services.activities.sign_ups.domain.intervals import (
     check_not_own_attendance,

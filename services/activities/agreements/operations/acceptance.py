@@ -13,7 +13,7 @@ from services.activities.agreements.operations.requests import note_lapses, upda
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.records import Activity, required
-from services.activities.programme.operations.permissions import (
+from services.activities.programme.operations import (
     can_manage_activity,
     require_managed_activity,
 )

@@ -18,7 +18,7 @@ from services.activities.attendance.schemas import Digits, JoiningInput, Token
 from services.activities.attendance.web import join_with_ticket
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
-from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.operations import get_managed_activity_by_shift
 from services.activities.sign_ups.domain.arrivals import ArrivalState, arrival_state
 from services.activities.sign_ups.domain.eligibility import allows_joining
 from services.activities.sign_ups.domain.records import SignUp, WaitReason

@@ -12,7 +12,7 @@ from pymongo.client_session import ClientSession
 from services.activities.attendance.domain.corrections import EnteredAfterwards, revise_interval
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
-from services.activities.programme.operations.permissions import (
+from services.activities.programme.operations import (
     organiser_attribution,
     require_managed_activity,
 )

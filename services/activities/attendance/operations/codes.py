@@ -13,7 +13,7 @@ from services.activities.attendance.domain.scans import accepts_code
 from services.activities.attendance.operations.proofs import get_check_in_codes, get_check_in_rules
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import check_status, find_shift
-from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.operations import get_managed_activity_by_shift
 from services.activities.sign_ups.domain.records import SignUp
 from shared.ids import id_from
 from shared.security.auth import Identity

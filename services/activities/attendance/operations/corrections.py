@@ -18,7 +18,7 @@ from services.activities.attendance.domain.corrections import (
 from services.activities.attendance.domain.records import CheckOutView
 from services.activities.attendance.operations.check_out import serialise_interval
 from services.activities.context import Context
-from services.activities.programme.operations.permissions import require_activity_manager
+from services.activities.programme.operations import require_activity_manager
 from services.activities.sign_ups.domain.records import Interval
 from services.activities.sign_ups.operations.lifetime import check_within_lifetime
 from shared.contracts.envelope import Event

@@ -14,7 +14,7 @@ from services.activities.context import Context
 from services.activities.programme.domain.location import LocationNotAllowed, Point, check_distance
 from services.activities.programme.domain.not_found import NoSuchShift
 from services.activities.programme.domain.records import required
-from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.programme.operations import can_manage_activity
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain.intervals import OwnAttendance
 from shared.ids import id_from

@@ -33,7 +33,7 @@ from services.activities.attendance.operations.walk_ins import resolve_roll_call
 from services.activities.attendance.store.updates import CheckInUpdate, CheckOutUpdate
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
-from services.activities.programme.operations.permissions import (
+from services.activities.programme.operations import (
     get_managed_activity_by_shift,
 )
 from services.activities.sign_ups.domain.intervals import (

@@ -12,7 +12,7 @@ from services.activities.attendance.domain.roll_call import (
 )
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.operations.permissions import (
+from services.activities.programme.operations import (
     get_managed_activity_by_shift,
 )
 from services.activities.sign_ups.domain import rules

@@ -11,7 +11,7 @@ from flask import Response
 from services.activities.attendance.operations.arrivals import record_not_here, set_joining
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
-from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.operations import get_managed_activity_by_shift
 from services.activities.sign_ups.domain.arrivals import arrival_state
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.rules import NotLive

@@ -17,7 +17,7 @@ from services.activities.news import views as news_views
 from services.activities.programme.domain import courses, role_credits
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.domain.staffing import count_staffing
-from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.programme.operations import can_manage_activity
 from services.activities.programme.store.series import series_of
 from services.activities.programme.views import describe_location, get_visible_activity
 from services.activities.sign_ups import views as sign_ups_views

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from services.activities.bulletins.domain.facts import Volunteers
 from services.activities.bulletins.views.subjects import Subject
 from services.activities.context import Context
-from services.activities.shared_texts.store.people import MentionedPeople
+from services.activities.shared_texts.store import MentionedPeople
 
 
 class People(MentionedPeople):

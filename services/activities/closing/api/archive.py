@@ -7,6 +7,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 from werkzeug.datastructures import FileStorage
 
+from services.activities.closing import views as closing_views
 from services.activities.closing.operations.archive import (
     AddPhoto,
     SaveSummary,
@@ -17,7 +18,6 @@ from services.activities.closing.operations.archive import (
 )
 from services.activities.closing.operations.co_hosts import save_co_hosts
 from services.activities.closing.schemas import CoHostsInput, PhotoForm, ResultsInput, SummaryInput
-from services.activities.closing.views import archive as closing_views
 from services.activities.context import Context
 from services.activities.programme.api import optional_revision
 from services.activities.programme.domain.records import Activity

@@ -14,7 +14,7 @@ from services.activities.closing.operations.ending import (
     undo_ending,
 )
 from services.activities.closing.schemas import ResultsInput
-from services.activities.closing.views.hours import load_hours
+from services.activities.closing.views import load_hours
 from services.activities.context import Context
 from services.activities.programme.schemas import ActivityAnswer
 from services.activities.programme.views import serialise_activity

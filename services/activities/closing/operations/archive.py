@@ -17,8 +17,7 @@ from services.activities.closing.domain import archive as closing_domain
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.records import Activity, ActivityChanges
-from services.activities.programme.operations.permissions import require_managed_activity
-from services.activities.programme.operations.retries import retry_on_conflict
+from services.activities.programme.operations import require_managed_activity, retry_on_conflict
 from services.activities.programme.store.writer import Announcement
 from services.activities.store import Store
 from shared.contracts.activities import ActivityClosed

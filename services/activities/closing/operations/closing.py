@@ -14,8 +14,7 @@ from services.activities.courses.operations.results import record_course_results
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.lifecycle import is_over
 from services.activities.programme.domain.records import Activity, ActivityChanges
-from services.activities.programme.operations.permissions import get_activity_in_scope
-from services.activities.programme.operations.retries import retry_on_conflict
+from services.activities.programme.operations import get_activity_in_scope, retry_on_conflict
 from services.activities.programme.store.writer import Announcement
 from services.activities.store import Store
 from shared.contracts.activities import ActivityClosed

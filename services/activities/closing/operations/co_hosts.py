@@ -5,8 +5,7 @@ from collections.abc import Sequence
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.operations.permissions import get_activity_in_scope
-from services.activities.programme.operations.retries import retry_on_conflict
+from services.activities.programme.operations import get_activity_in_scope, retry_on_conflict
 from services.activities.programme.store.writer import Announcement
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry

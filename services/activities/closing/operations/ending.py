@@ -21,7 +21,7 @@ from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.not_found import NoSuchActivity
 from services.activities.programme.domain.records import Activity, ActivityChanges, Ending
-from services.activities.programme.operations.permissions import require_activity_manager
+from services.activities.programme.operations import require_activity_manager
 from services.activities.programme.store.writer import Announcement
 from services.activities.sign_ups.domain.intervals import (
     first_check_in_time,

@@ -4,6 +4,7 @@ from typing import Any
 
 from flask import Response, request
 
+from services.activities.closing import views as closing_views
 from services.activities.closing.operations.archive import (
     AddPhoto,
     add_photo,
@@ -13,7 +14,6 @@ from services.activities.closing.operations.archive import (
 from services.activities.closing.operations.closing import reopen_activity
 from services.activities.closing.pages import summary
 from services.activities.closing.schemas import PhotoForm
-from services.activities.closing.views import archive as closing_views
 from services.activities.context import Context
 from services.activities.messages.views import list_copied_messages
 from services.activities.programme.domain.lifecycle import is_archive_editable

@@ -19,12 +19,12 @@ from services.activities.closing.pages.ending_layout import (
     list_waiting,
     show_page,
 )
-from services.activities.closing.views.hours import Hours, Line, load_hours
+from services.activities.closing.views import Hours, Line, load_hours
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.courses import get_course_terms
 from services.activities.programme.domain.records import Activity, Shift
-from services.activities.programme.operations.permissions import is_in_charge
+from services.activities.programme.operations import is_in_charge
 from shared.office import listed_people
 from shared.pages import Bilingual, Form, t
 from shared.pages.words import minutes

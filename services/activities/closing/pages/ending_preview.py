@@ -27,7 +27,7 @@ from services.activities.closing.pages.late_roll_call import (
     is_started_at_once,
     is_ticked_on_entry,
 )
-from services.activities.closing.views.hours import load_hours
+from services.activities.closing.views import load_hours
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.courses import get_course_terms

@@ -11,7 +11,7 @@ from services.activities.context import Context
 from services.activities.day.operations.pairs import can_be_checked
 from services.activities.programme.domain.lifecycle import find_ending, find_shift
 from services.activities.programme.domain.records import Activity, Shift
-from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.operations import get_managed_activity_by_shift
 from services.activities.sign_ups.domain.arrivals import arrival_state
 from services.activities.sign_ups.domain.questions import REMARK_ID, answers_to
 from services.activities.sign_ups.domain.records import SignUp

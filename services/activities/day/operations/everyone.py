@@ -11,7 +11,7 @@ from services.activities.attendance.domain.roll_call import (
 from services.activities.attendance.operations.proofs import get_check_in_rules
 from services.activities.attendance.operations.roll_call import Roll, call_roll
 from services.activities.context import Context
-from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.operations import get_managed_activity_by_shift
 from services.activities.sign_ups.domain.intervals import OwnAttendance
 from shared.refusal import Conflict
 from shared.security.auth import Identity

@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 
 from services.activities.context import Context
 from services.activities.programme.domain.payloads import format_timestamp
-from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.operations import get_managed_activity_by_shift
 from services.activities.sign_ups.domain import rules
 from services.activities.sign_ups.domain.records import SignUp
 from shared.contracts.activities import PairCheckOpened

@@ -18,7 +18,7 @@ from services.activities.add_people.operations.lines import LineOutcome, PersonL
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Shift, counter_id
-from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.operations import get_managed_activity_by_shift
 from services.activities.sign_ups.domain.eligibility import check_not_ended, check_shift_active
 from shared.people.group_note_lines import Entry
 from shared.people.group_notes import read_group_note, replace_identity_numbers

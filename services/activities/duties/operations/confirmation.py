@@ -20,7 +20,7 @@ from services.activities.duties.operations.members import settle_members
 from services.activities.duties.operations.months import change_month
 from services.activities.duties.operations.notices import Notices
 from services.activities.programme.domain.records import required
-from services.activities.programme.operations.permissions import organiser_attribution
+from services.activities.programme.operations import organiser_attribution
 from services.activities.sign_ups.domain import rules
 from services.activities.sign_ups.domain.terminations import Termination
 from services.activities.sign_ups.operations import withdrawal

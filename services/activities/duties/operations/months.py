@@ -21,7 +21,7 @@ from services.activities.duties.domain.periods import settings_on
 from services.activities.duties.domain.records import Duty, NoSuchDuty, is_series
 from services.activities.duties.operations.days import ensure_month
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.programme.operations import can_manage_activity
 from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.whereabouts import log_look_up
 from shared.refusal import Conflict

@@ -33,7 +33,7 @@ from services.activities.duties.pages.editor import EditorArgs, build_editor
 from services.activities.duties.pages.left_out import describe_left_out
 from services.activities.duties.pages.month_view import build_view
 from services.activities.duties.web import list_rotas, swap
-from services.activities.programme.operations.permissions import require_managed_activity
+from services.activities.programme.operations import require_managed_activity
 from services.activities.sign_ups.operations.companions import set_children_along
 from services.activities.sign_ups.schemas import ChildrenAlongInput
 from shared.office.listed_people import ADULTS_URL

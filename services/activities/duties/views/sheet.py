@@ -12,7 +12,7 @@ from datetime import date, timedelta
 from services.activities.context import Context
 from services.activities.duties.domain.cells import Cell
 from services.activities.duties.domain.month import Month
-from services.activities.shared_texts.store.people import MentionedPeople
+from services.activities.shared_texts.store import MentionedPeople
 from shared.pages.words import t, weekday_name
 from shared.people.shared_names import may_be_named
 from shared.people.shared_text import Censor

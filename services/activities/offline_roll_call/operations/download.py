@@ -11,7 +11,7 @@ from services.activities.offline_roll_call.domain.roster_tokens import (
     sign_roster_token,
 )
 from services.activities.programme.domain.lifecycle import check_status, find_shift
-from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.operations import get_managed_activity_by_shift
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.roster_rows import VISIBLE_PHONE_DIGITS

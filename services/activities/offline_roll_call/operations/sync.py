@@ -35,7 +35,7 @@ from services.activities.offline_roll_call.operations.visits import (
     tap_command_id,
 )
 from services.activities.programme.domain.lifecycle import find_shift
-from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.operations import get_managed_activity_by_shift
 from shared.context import command_key
 from shared.ids import id_from
 from shared.refusal import Refusal

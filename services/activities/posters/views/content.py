@@ -9,7 +9,7 @@ from services.activities.browsing.views.dates import describe_dates, list_coming
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, Shift
 from services.activities.programme.views import describe_location, get_visible_activity
-from services.activities.shared_texts.store.people import clean_texts
+from services.activities.shared_texts.store import clean_texts
 from shared.language.english import agree
 from shared.pages.words import clock, day, end_time, t
 from shared.replicas.branches import branch_id_of

@@ -14,7 +14,7 @@ from services.activities.impacts.operations import Edit, measure_edits
 from services.activities.programme.domain import lifecycle, validation
 from services.activities.programme.domain.not_found import NoSuchShift
 from services.activities.programme.domain.records import Activity, ActivityChanges
-from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.operations import get_activity_in_scope
 from services.activities.programme.store.writer import Announcement
 from services.activities.voiding.operations import VoidActivity, void_activity
 from shared.contracts.activities import ActivityCancelled

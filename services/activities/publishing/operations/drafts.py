@@ -15,7 +15,7 @@ from services.activities.programme.domain import case_links, lifecycle, validati
 from services.activities.programme.domain.charge import inherited_charge
 from services.activities.programme.domain.not_found import NoSuchActivity
 from services.activities.programme.domain.records import Activity, GeoPoint
-from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.operations import get_activity_in_scope
 from services.activities.programme.store.search import title_search_keys
 from services.activities.publishing.operations.pictures import read_picture, store_picture
 from services.activities.replicas.domain import TASK

@@ -13,10 +13,10 @@ from typing import TypedDict
 
 from services.activities.context import Context
 from services.activities.courses.operations.lessons import learners_to_enrol
+from services.activities.programme import operations as programme_operations
 from services.activities.programme.domain import lifecycle, series_edits
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.operations import series
-from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.operations import get_activity_in_scope
 from services.activities.publishing.operations.editing import ChangeActivity, validate_edit
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
 from services.activities.settings import ActivitySettings
@@ -83,7 +83,7 @@ def preview_activity_edit(
     if is_retry(old):
         return Effects()
     weeks = [validate_edit(old, message, context)]
-    later_weeks = series.list_later_weeks(old, context.store) if whole_series else []
+    later_weeks = programme_operations.list_later_weeks(old, context.store) if whole_series else []
     for week in later_weeks:
         edit = series_edits.carry_over(message.fields, old, weeks[0], week, context.zone)
         change = ChangeActivity(week["_id"], week["revision"], edit.fields, message.by)

@@ -13,7 +13,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle, series_edits, validation
 from services.activities.programme.domain.records import Activity, ActivityChanges, select_fields
-from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.operations import get_activity_in_scope
 from services.activities.programme.store.search import title_search_keys
 from services.activities.programme.store.writer import Announcement
 from services.activities.publishing.domain import edit_rules

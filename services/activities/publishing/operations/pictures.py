@@ -10,8 +10,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.operations.permissions import get_activity_in_scope
-from services.activities.programme.operations.series import list_later_weeks
+from services.activities.programme.operations import get_activity_in_scope, list_later_weeks
 from services.activities.store import Store
 from shared.context import command_key
 from shared.ids import id_from

@@ -11,8 +11,7 @@ from typing import cast
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.records import Activity, ActivityChanges
-from services.activities.programme.operations.permissions import get_activity_in_scope
-from services.activities.programme.operations.retries import retry_on_conflict
+from services.activities.programme.operations import get_activity_in_scope, retry_on_conflict
 from services.activities.programme.store.writer import Announcement
 from services.activities.publishing.operations.drafts import check_references
 from services.activities.replicas.domain import TASK

@@ -13,7 +13,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle, validation
 from services.activities.programme.domain.records import Activity, ActivityChanges
-from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.operations import get_activity_in_scope
 from services.activities.programme.store.writer import Announcement
 from services.activities.publishing.domain import edit_rules
 from services.activities.publishing.operations.drafts import DraftActivity, draft_activity

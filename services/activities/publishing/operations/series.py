@@ -17,8 +17,7 @@ from services.activities.context import Context
 from services.activities.impacts.operations import measure_edits
 from services.activities.programme.domain import series_edits, validation, weekly_series
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.operations.permissions import get_activity_in_scope
-from services.activities.programme.operations.series import list_later_weeks
+from services.activities.programme.operations import get_activity_in_scope, list_later_weeks
 from services.activities.publishing.operations.cancellation import (
     CancelActivity,
     apply_cancellation,

@@ -11,7 +11,7 @@ from services.activities.impacts.pages import confirm
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.not_found import NoSuchActivity, NoSuchShift
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.operations import get_activity_in_scope
 from services.activities.programme.views import get_managed_activity
 from services.activities.publishing.operations.cancellation import (
     CancelActivity,

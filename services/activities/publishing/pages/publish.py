@@ -9,7 +9,7 @@ from flask import Response, request
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle, validation, weekly_series
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.operations.series import list_later_weeks
+from services.activities.programme.operations import list_later_weeks
 from services.activities.programme.schemas import NewActivity
 from services.activities.programme.views import describe_start, get_managed_activity
 from services.activities.publishing.operations.drafts import (

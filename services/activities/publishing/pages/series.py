@@ -8,8 +8,7 @@ from flask import Response, request
 from services.activities.context import Context
 from services.activities.programme.domain.courses import get_course_terms
 from services.activities.programme.domain.weekly_series import MAX_WEEKS
-from services.activities.programme.operations.permissions import get_activity_in_scope
-from services.activities.programme.operations.series import list_later_weeks
+from services.activities.programme.operations import get_activity_in_scope, list_later_weeks
 from services.activities.programme.pages import STATUS_BADGES
 from services.activities.programme.views import get_managed_activity
 from services.activities.publishing.operations.cancellation import CancelActivity

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from services.activities.agreements.operations.acceptance import flag_pending
 from services.activities.context import Context
-from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.programme.operations import can_manage_activity
 from services.activities.rosters.store import find_towns
 from services.activities.sign_ups.domain.roster_rows import (
     COLUMNS,

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from services.activities.context import Context
-from services.activities.programme.operations.permissions import (
+from services.activities.programme.operations import (
     can_manage_activity,
     require_managed_activity,
 )

@@ -20,7 +20,7 @@ from services.activities.invitations.pages import REASONS, REPLIES
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Activity, RoleView, ShiftView
 from services.activities.programme.domain.staffing import count_missing
-from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.operations import get_managed_activity_by_shift
 from services.activities.programme.views import shifts_with_counts
 from services.activities.schedule.domain import ScheduledShift, schedule_shift
 from services.activities.schedule.operations import ShiftPeople, read_shift_people

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from services.activities.context import Context
 from services.activities.programme.domain.not_found import NoSuchSignUp
-from services.activities.programme.operations.permissions import (
+from services.activities.programme.operations import (
     require_managed_activity,
 )
 from services.activities.sign_ups.domain.records import SignUp

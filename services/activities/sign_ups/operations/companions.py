@@ -4,7 +4,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.programme.domain.not_found import NoSuchSignUp
-from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.programme.operations import can_manage_activity
 from services.activities.sign_ups.domain import companions, rules
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.changes import Change

@@ -17,7 +17,7 @@ from services.activities.context import Context
 from services.activities.programme.domain import courses
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
-from services.activities.programme.operations.permissions import (
+from services.activities.programme.operations import (
     organiser_attribution,
 )
 from services.activities.sign_ups.domain import rules

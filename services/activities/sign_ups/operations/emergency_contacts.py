@@ -2,7 +2,7 @@
 
 from services.activities.context import Context
 from services.activities.programme.domain.charge import charge_holder_id
-from services.activities.programme.operations.permissions import require_managed_activity
+from services.activities.programme.operations import require_managed_activity
 from services.activities.sign_ups.domain.originals import list_contacts
 from services.activities.sign_ups.domain.questions import CONTACT_RETENTION
 from services.activities.sign_ups.domain.records import SignUp

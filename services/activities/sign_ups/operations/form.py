@@ -15,7 +15,7 @@ from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.not_found import NoSuchSignUp
 from services.activities.programme.domain.records import Activity, SignUpForm, SignUpQuestion
-from services.activities.programme.operations.permissions import (
+from services.activities.programme.operations import (
     can_manage_activity,
     require_managed_activity,
 )

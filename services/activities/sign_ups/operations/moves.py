@@ -19,7 +19,7 @@ from services.activities.programme.domain import records, role_credits
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.not_found import NoSuchShift
 from services.activities.programme.domain.records import Activity, Role, Shift
-from services.activities.programme.operations.permissions import (
+from services.activities.programme.operations import (
     organiser_attribution,
 )
 from services.activities.sign_ups.domain import eligibility, families, originals, rules

@@ -13,7 +13,7 @@ from datetime import datetime
 
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.programme.operations import can_manage_activity
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.roster_rows import VISIBLE_PHONE_DIGITS

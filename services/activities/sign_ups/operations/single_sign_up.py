@@ -10,7 +10,7 @@ from typing import Any
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Activity, Shift
-from services.activities.programme.operations.permissions import organiser_attribution
+from services.activities.programme.operations import organiser_attribution
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain import (
     arrivals,

@@ -12,7 +12,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.programme.domain.not_found import NoSuchSignUp
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.operations.permissions import (
+from services.activities.programme.operations import (
     can_manage_activity,
     require_activity_manager,
 )

@@ -22,7 +22,7 @@ from services.activities.programme.domain import records
 from services.activities.programme.domain.not_found import NoSuchActivity, NoSuchSignUp
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
-from services.activities.programme.operations.permissions import (
+from services.activities.programme.operations import (
     can_manage_activity,
     organiser_attribution,
 )

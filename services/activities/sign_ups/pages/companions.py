@@ -3,7 +3,7 @@
 from flask import Response
 
 from services.activities.context import Context
-from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.operations import get_managed_activity_by_shift
 from services.activities.sign_ups.operations.companions import set_children_along
 from services.activities.sign_ups.schemas import ChildrenAlongInput
 from shared.pages import Form, Pages, done

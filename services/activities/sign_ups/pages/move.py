@@ -6,7 +6,7 @@ from flask import Response
 
 from services.activities.context import Context
 from services.activities.programme.domain.not_found import NoSuchSignUp
-from services.activities.programme.operations.permissions import get_managed_activity_by_shift
+from services.activities.programme.operations import get_managed_activity_by_shift
 from services.activities.programme.views import serialise_activity
 from services.activities.sign_ups.domain.rules import ShiftFull
 from services.activities.sign_ups.operations.moves import MoveSignUp, move_sign_up

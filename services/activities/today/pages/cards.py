@@ -13,7 +13,7 @@ from flask import Response, render_template
 
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.programme.operations import can_manage_activity
 from services.activities.programme.views import shifts_with_counts
 from services.activities.schedule.domain import ScheduledShift, schedule_shift
 from services.activities.schedule.views import list_short_shifts

@@ -2,8 +2,7 @@
 
 from datetime import UTC, datetime
 
-from services.activities.tour.operations.progress import Visit
-from services.activities.tour.operations.steps import Script
+from services.activities.tour.operations import Script, Visit
 from shared.pages import Bilingual
 from shared.pages.example_texts import stored_phrase
 from shared.pages.tour import Tour

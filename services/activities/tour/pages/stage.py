@@ -10,7 +10,7 @@ from flask import Response, request
 from services.activities.attendance.operations.proofs import get_check_in_codes
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
-from services.activities.tour.operations.progress import (
+from services.activities.tour.operations import (
     Progress,
     Stage,
     recall_credit,

@@ -7,8 +7,13 @@ A button's request runs as the example account of its screen (shared/pages/tour_
 from flask import Response, make_response, redirect, request
 
 from services.activities.context import Context
-from services.activities.tour.operations.progress import propose_times, tour_progress
-from services.activities.tour.operations.steps import begin_visit, end_visit, take_step
+from services.activities.tour.operations import (
+    begin_visit,
+    end_visit,
+    propose_times,
+    take_step,
+    tour_progress,
+)
 from services.activities.tour.pages.script import build_script, build_visit, find_visit
 from shared.json_types import JsonDict
 from shared.pages import Pages, cookies, done, zone

@@ -8,7 +8,7 @@ from services.hours.context import Context
 from services.hours.corrections.schemas import ReverseBody
 from services.hours.ledger import api as ledger_api
 from services.hours.ledger.operations.reversal import reverse_journal
-from services.hours.ledger.views.entries import StatementEntry, serialise_entry
+from services.hours.ledger.views import StatementEntry, serialise_entry
 from shared.web import allow, current
 from shared.web.problems import language
 

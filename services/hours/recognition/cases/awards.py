@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from services.hours.context import Context
-from services.hours.ledger.views.balance import get_balance
+from services.hours.ledger.views import get_balance
 from services.hours.profile_merges.operations.moves import follow_merges
 from services.hours.recognition.cases.honours import HONOURS
 from services.hours.recognition.domain import AlreadyRevoked

@@ -5,7 +5,7 @@ from typing import Any
 from flask import Response, request
 
 from services.hours.context import Context
-from services.hours.ledger.views.balance import get_balance
+from services.hours.ledger.views import get_balance
 from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.rewards.domain import RESERVED
 from services.hours.rewards.operations.reservations import refund_reservation, reserve_offer

@@ -10,8 +10,7 @@ from services.hours.access.views import authorise_read
 from services.hours.certificates.views.listing import list_own_certificates
 from services.hours.context import Context
 from services.hours.held_hours.pages import list_hold_notices
-from services.hours.ledger.views.balance import Month, get_balance, monthly_hours
-from services.hours.ledger.views.entries import StatementEntry
+from services.hours.ledger.views import Month, StatementEntry, get_balance, monthly_hours
 from services.hours.recognition.cases import RECORDS
 from services.hours.recognition.cases.records import list_records
 from services.hours.statements.views import read_statement

@@ -17,8 +17,7 @@ from services.hours.access.views import authorise_read
 from services.hours.certificates.pages.office import OFFICE_HREF
 from services.hours.context import Context
 from services.hours.held_hours.pages import list_hold_notices
-from services.hours.ledger.views.balance import Month, get_balance, monthly_hours
-from services.hours.ledger.views.durations import restate_durations
+from services.hours.ledger.views import Month, get_balance, monthly_hours, restate_durations
 from services.hours.page_components.pages.display import (
     PAGE_SIZE,
     cursor,

@@ -3,7 +3,7 @@
 from flask import Response, request
 
 from services.hours.context import Context
-from services.hours.ledger.views.balance import get_balance
+from services.hours.ledger.views import get_balance
 from shared.contracts.hours import StarReached
 from shared.office.tour_events import list_published, read_subject
 from shared.pages import Pages, fragment

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from services.hours.context import Context
 from services.hours.ledger.domain.imported import imported_minutes
-from services.hours.ledger.views.balance import Month, get_balance, monthly_hours
+from services.hours.ledger.views import Month, get_balance, monthly_hours
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from shared.refusal import Invalid
 

@@ -15,8 +15,8 @@ from services.volunteers.directory.schemas import PAGING, DirectoryArgs
 from services.volunteers.directory.views import build_search, parse_search_term
 from services.volunteers.people.domain.search import EXPIRING_DAYS, Search
 from services.volunteers.people.pages import labels
-from services.volunteers.records.pages import labels as labels_pages
-from services.volunteers.records.pages.queries import AddressUnreadable
+from services.volunteers.records import pages as records_pages
+from services.volunteers.records.pages import AddressUnreadable
 from services.volunteers.store import Store
 from shared.contracts.volunteer_fields import DAY_PARTS, WEEKDAYS
 from shared.json_types import JsonDict
@@ -199,7 +199,7 @@ def _list_free_days(today: date, selected: str | None) -> dict[str, str]:
 
 def _list_options(store: Store, today: date) -> dict[str, dict[str, str]]:
     """Return each select field's labels by value. The current selection is always included."""
-    options = {name: dict(labels_pages.options(choices)) for name, choices in _CHOICES.items()}
+    options = {name: dict(records_pages.options(choices)) for name, choices in _CHOICES.items()}
     selected = active_filters()
     teams, _ = store.teams.list_page(
         current().paths("coordinator"),

@@ -18,8 +18,8 @@ from services.volunteers.organisations.operations import (
 from services.volunteers.organisations.pages import picker
 from services.volunteers.organisations.schemas import NewOrganisationInput
 from services.volunteers.organisations.views import OrganisationView
+from services.volunteers.records import pages as records_pages
 from services.volunteers.records.domain.types import Organisation
-from services.volunteers.records.pages import labels
 from services.volunteers.store import Store
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.example_texts import stored_phrase
@@ -92,7 +92,7 @@ def pages(context: Context) -> Pages:
                 for row in rows
             ],
             parent=None if query else next(editable, None),
-            levels=labels.LEVELS,
+            levels=records_pages.LEVELS,
         )
 
     @routes.get("/<string:organisation_id>")
@@ -112,7 +112,7 @@ def pages(context: Context) -> Pages:
             node=node,
             below=[TreeRow(child, child["name"], 0) for child in children],
             trail=organisations_views.list_ancestors(store, node),
-            levels=labels.LEVELS,
+            levels=records_pages.LEVELS,
             can_edit=current().reaches("administrator", node["path"]),
         )
 
@@ -234,7 +234,7 @@ def _add_create_routes(routes: Pages, context: Context) -> None:
             back=(f"/office/organisations/{organisation_id}", parent["name"]),
             form=form,
             parent=parent,
-            levels=labels.options(labels.LEVELS, allowed_levels),
+            levels=records_pages.options(records_pages.LEVELS, allowed_levels),
         )
 
     @routes.route("/<string:organisation_id>/list", methods=["GET", "POST"])

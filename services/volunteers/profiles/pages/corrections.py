@@ -26,8 +26,8 @@ from services.volunteers.profiles.schemas import (
     QualificationInput,
 )
 from services.volunteers.profiles.views import list_guardians
+from services.volunteers.records import pages as records_pages
 from services.volunteers.records.domain.types import Volunteer
-from services.volunteers.records.pages import labels
 from shared.contracts.volunteer_fields import FIELDS
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.sole_decisions.waivers import is_alone
@@ -79,9 +79,9 @@ def person_change_pages(context: Context) -> Pages:
             can_attest=volunteer_id != current().volunteer_id
             or is_alone(current(), person["organisation_path"], context),
             choice=picker.build_picker(context.store, form, current().paths("coordinator")),
-            sexes=labels.options(labels_pages.SEXES),
-            languages=labels.options(labels_pages.LANGUAGES),
-            relations=labels.options(labels_pages.RELATIONS),
+            sexes=records_pages.options(labels_pages.SEXES),
+            languages=records_pages.options(labels_pages.LANGUAGES),
+            relations=records_pages.options(labels_pages.RELATIONS),
         )
 
     @routes.route("/<string:volunteer_id>/document", methods=["GET", "POST"])
@@ -106,8 +106,8 @@ def person_change_pages(context: Context) -> Pages:
             form=form,
             person=person,
             missing=missing,
-            sexes=labels.options(labels_pages.SEXES),
-            kinds=labels.options(labels_pages.DOCUMENTS),
+            sexes=records_pages.options(labels_pages.SEXES),
+            kinds=records_pages.options(labels_pages.DOCUMENTS),
             current_document=labels_pages.document_label(person["identity_kind"]),
         )
 

@@ -21,8 +21,8 @@ from services.volunteers.people.pages.profile import profile_context
 from services.volunteers.people.views import Profile, has_closed_powers, serialise_profile
 from services.volunteers.profiles.operations.change import change_details
 from services.volunteers.profiles.schemas import OwnFields, StandingInput
+from services.volunteers.records import pages as records_pages
 from services.volunteers.records.domain.types import Volunteer
-from services.volunteers.records.pages import labels as labels_pages
 from shared.contracts.volunteer_fields import DAY_PARTS, FIELDS, WEEKDAYS
 from shared.json_types import JsonDict
 from shared.pages import EditForm, Form, Pages, done, fragment, show, t
@@ -157,7 +157,7 @@ def me_pages(context: Context) -> Pages:
             back=("/me", t("我的资料", "My profile")),
             form=form,
             profile_fields=FIELDS,
-            languages=labels_pages.options(labels.LANGUAGES),
+            languages=records_pages.options(labels.LANGUAGES),
         )
 
     @routes.route("/organisation", methods=["GET", "POST"])
@@ -255,7 +255,7 @@ def availability_pages(context: Context) -> Pages:
             status=form.status,
             back=(profile_url, person["name"]),
             form=form,
-            slots=labels_pages.options(labels.SLOTS),
+            slots=records_pages.options(labels.SLOTS),
             weekdays=list(WEEKDAYS.values()),
             day_parts=list(DAY_PARTS.values()),
         )

@@ -20,8 +20,8 @@ from services.volunteers.organisations.pages import picker
 from services.volunteers.organisations.views import OrganisationView
 from services.volunteers.people.domain import documents, volunteers
 from services.volunteers.people.pages import labels as labels_pages
+from services.volunteers.records import pages as records_pages
 from services.volunteers.records.domain.types import Volunteer
-from services.volunteers.records.pages import labels
 from services.volunteers.registration.operations.applicants import (
     build_own_registration,
     check_applicant,
@@ -259,8 +259,8 @@ def _render_page(
 def _select_options() -> dict[str, Any]:
     """Return the form's select options in the current language."""
     return {
-        "kinds": labels.options(labels_pages.DOCUMENTS),
-        "sexes": labels.options(labels_pages.SEXES, volunteers.SEXES),
-        "relations": labels.options(labels_pages.RELATIONS),
-        "languages": labels.options(labels_pages.LANGUAGES),
+        "kinds": records_pages.options(labels_pages.DOCUMENTS),
+        "sexes": records_pages.options(labels_pages.SEXES, volunteers.SEXES),
+        "relations": records_pages.options(labels_pages.RELATIONS),
+        "languages": records_pages.options(labels_pages.LANGUAGES),
     }

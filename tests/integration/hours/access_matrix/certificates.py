@@ -3,7 +3,7 @@
 from datetime import date
 
 from services.hours.certificate_printing.domain import PrintRequest
-from services.hours.certificate_printing.operations.issuing import print_certificates
+from services.hours.certificate_printing.operations import print_certificates
 from services.hours.certificates.domain.certificate import CertificateRequest
 from services.hours.certificates.operations.issuers import set_signatories
 from services.hours.certificates.operations.issuing import issue_certificates

@@ -6,7 +6,7 @@ Beside them, a batch checks once whether its cached rules are current.
 import pytest
 from pymongo import MongoClient
 
-from services.hours.ledger.views.balance import get_balance
+from services.hours.ledger.views import get_balance
 from services.hours.public_notices.operations import open_new_notices
 from shared.storage import cache_version
 from shared.storage.cached_collections import ServiceDatabase

@@ -1,21 +1,33 @@
-"""Read a volunteer's total hours, star rating and hours by month."""
+"""A volunteer's statement: total hours, star rating, hours by month, and each explained entry."""
 
+import re
 from collections import Counter
 from datetime import date, datetime, tzinfo
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypedDict
 
 from services.hours.context import Context
 from services.hours.ledger.domain.account_types import Account
+from services.hours.ledger.domain.explanations import explain
 from services.hours.ledger.domain.imported import imported_minutes
-from services.hours.ledger.domain.journals import imported_part
+from services.hours.ledger.domain.journal_types import Evidence, Journal
+from services.hours.ledger.domain.journals import imported_part, minutes_of
 from services.hours.ledger.store.totals import MonthTotal
 from services.hours.rules.domain.stars import current_star, has_custom_star_rules, star_for_minutes
 from services.hours.store import Store
+from shared.pages.words import minutes, t
 
 _MONTHS_A_YEAR = 12
 _EARLIEST = 1990
 _LATEST = 2200
 _NO_HOURS = MonthTotal(_id="", minutes=0, back_minutes=0)
+
+NOTICE = "notice"
+HELD = "held"
+FINAL = "final"
+
+_REASON = re.compile("：|: ")
+_DURATION = re.compile(r"(\d+) (?:分钟|minutes)|(\d+)(?= more )")
+_STAFF_NUMBERS = re.compile(r"由 \w+ 补录，\w+ 批准|back-entered by \w+, approved by \w+")
 
 
 def get_balance(volunteer_id: str, today: date, *, store: Store) -> dict[str, Any]:
@@ -128,3 +140,95 @@ def monthly_hours(
         }
         for month in months
     ]
+
+
+class NoticeState(NamedTuple):
+    """A credit's notice state. ``until`` is the notice's end; None until the notice is opened."""
+
+    state: str
+    until: datetime | None = None
+
+
+class StatementEntry(TypedDict):
+    """A journal as pages and API responses receive it."""
+
+    journal_id: str
+    volunteer_id: str
+    kind: str
+    attendance_id: str
+    activity_id: str
+    activity_title: str
+    activity_kind: str
+    organisation_id: str
+    shift_id: str
+    role: str
+    shift_start: datetime
+    shift_end: datetime
+    check_in_at: datetime
+    check_out_at: datetime
+    checked_in_by: str
+    checked_out_by: str
+    api_key: str | None
+    reason: str | None
+    at: datetime
+    minutes: int  # negative for a reversal
+    back_entry: Evidence | None
+    reverses: str | None
+    rules_version: str
+    state: str  # in the public notice
+    notice_until: datetime | None
+    explanation: str
+
+
+def serialise_entry(
+    journal: Journal, zone: tzinfo, language: str, progress: NoticeState | None = None
+) -> StatementEntry:
+    """Serialise a journal as a statement entry.
+
+    ``progress`` is its public notice state, if it has one.
+    """
+    state, until = progress or NoticeState(FINAL)
+    return {
+        "journal_id": journal["_id"],
+        "volunteer_id": journal["volunteer_id"],
+        "kind": journal["kind"],
+        "attendance_id": journal["attendance_id"],
+        "activity_id": journal["activity_id"],
+        "activity_title": journal["activity_title"],
+        "activity_kind": journal["activity_kind"],
+        "organisation_id": journal["organisation_id"],
+        "shift_id": journal["shift_id"],
+        "role": journal["role"],
+        "shift_start": journal["shift_start"],
+        "shift_end": journal["shift_end"],
+        "check_in_at": journal["check_in_at"],
+        "check_out_at": journal["check_out_at"],
+        "checked_in_by": journal["checked_in_by"],
+        "checked_out_by": journal["checked_out_by"],
+        "api_key": journal.get("api_key"),
+        "reason": journal["reason"],
+        "at": journal["at"],
+        "minutes": minutes_of(journal),
+        "back_entry": journal.get("evidence"),
+        "reverses": journal.get("reverses"),
+        "rules_version": journal["rules"]["version"],
+        "state": state,
+        "notice_until": until,
+        "explanation": explain(journal, zone, language),
+    }
+
+
+def restate_durations(explanation: str) -> str:
+    """Turn "计 480 分钟" into "计 8小时". A reason, which follows a colon, stays as written."""
+    # The entry's own page names the two people.
+    explanation = _STAFF_NUMBERS.sub(t("经批准补录", "back-entered with approval"), explanation)
+    colon = _REASON.search(explanation)
+    end = colon.start() if colon else len(explanation)
+    return _DURATION.sub(_restate, explanation[:end]) + explanation[end:]
+
+
+def _restate(match: re.Match[str]) -> str:
+    if match[2]:  # "20 more" would be unclear after "8 h"
+        return minutes(int(match[2]))
+    count = int(match[1])
+    return minutes(count) if count >= 60 else match[0]

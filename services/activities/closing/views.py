@@ -1,4 +1,4 @@
-"""Each person's times and hours, before an ending or after it.
+"""Each person's times and hours, before an ending or after it, and the activity's archive.
 
 Minutes that the ledger has credited are shown as stored; the others are calculated here.
 
@@ -10,18 +10,24 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
+from typing import Any
 
+from services.activities.closing.domain.archive import NoSuchPhoto
 from services.activities.closing.domain.attendance import Outcome, list_recorded_shift_ids
 from services.activities.closing.domain.hours import Adjustment, Counted, count_hours
 from services.activities.context import Context
 from services.activities.credited_minutes.views import hold_reasons
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
+from services.activities.programme.views import get_managed_activity
 from services.activities.sign_ups.domain.intervals import UNANSWERED, interval_minutes
 from services.activities.sign_ups.domain.records import Interval, SignUp, Unrecorded
 from services.activities.sign_ups.domain.witnesses import all_recorders
+from services.activities.store import Store
 from shared.hour_counting import DAY, CountingRules
 from shared.replicas.identity_rule import HoldReason
+from shared.security.auth import Identity
+from shared.storage.mongo import Document
 
 # Rules that count every attended minute. They apply while this service has no copy of the hour
 # rules (the ``book``). DAY is a day in minutes.
@@ -225,3 +231,35 @@ def _get_state(outcome: Outcome) -> str:
     if get_credit_type(row) != SERVICE:
         return "no_hours"
     return "credited" if _is_credited(outcome) else "due"
+
+
+def list_archive_photos(activity_id: str, identity: Identity, *, store: Store) -> list[Document]:
+    """List an activity's photos without image data. Raises NoSuchActivity, OutOfScope."""
+    return store.photos.list_for_activity(
+        get_managed_activity(activity_id, identity, store=store)["_id"]
+    )
+
+
+def get_archive_photo(
+    activity_id: str, photo_id: str, identity: Identity, *, store: Store
+) -> Document:
+    """Return a photo with its image data. Raises NoSuchActivity, OutOfScope, NoSuchPhoto."""
+    get_managed_activity(activity_id, identity, store=store)
+    row = store.photos.get(activity_id, photo_id)
+    if row is None:
+        raise NoSuchPhoto()
+    return row
+
+
+def load_archive(activity: Activity, *, store: Store, now: datetime) -> dict[str, Any]:
+    """Return the photos, summary and attendance totals (``numbers``).
+
+    The caller must check access first.
+    """
+    activity_id = activity["_id"]
+    return {
+        "photos": store.photos.list_for_activity(activity_id),
+        "numbers": store.organiser_queries.attendance_totals(activity_id, now),
+        "head_count": sum(session["count"] for session in activity.get("head_counts", ())),
+        "summary": activity.get("summary", ""),
+    }

@@ -1,4 +1,4 @@
-"""API routes for "everyone is here" and for adding a pasted list."""
+"""API routes for a shift's day: "everyone is here", adding a pasted list, and its pairs."""
 
 from typing import Any
 
@@ -7,6 +7,7 @@ from marshmallow import Schema, fields, validate, validates_schema
 
 from services.activities.add_people.api import EntryAnswer, serialise_outcome
 from services.activities.context import Context
+from services.activities.day.operations import pairs
 from services.activities.day.operations.everyone import Arrivals, check_in_everyone, undo_everyone
 from services.activities.day.operations.pasted_list import (
     MAX_PEOPLE,
@@ -156,3 +157,30 @@ def blueprint(context: Context) -> Blueprint:
 def _read_choice(choice: JsonDict) -> EntryDecision:
     who = next((name for name in (NEW, SKIP) if choice.get(name)), choice.get("volunteer_id", ""))
     return EntryDecision(who, choice.get("role_id"))
+
+
+class PairedPeople(Schema):
+    volunteer_ids = fields.List(fields.String(), required=True)
+
+
+def pairs_blueprint(context: Context) -> Blueprint:
+    routes = Blueprint("pairs", __name__, url_prefix="/api/v1/shifts")
+
+    @routes.get("/<string:shift_id>/pairs")
+    @allow("volunteer")
+    @routes.response(200, PairedPeople())
+    def list_paired(shift_id: str) -> JsonDict:
+        """List the people on a shift who may have both an account and a listed profile."""
+        return {"volunteer_ids": pairs.list_paired(shift_id, current(), context=context)}
+
+    @routes.post("/<string:shift_id>/pairs/<string:volunteer_id>/check")
+    @allow("volunteer")
+    @routes.response(204)
+    def open_check(shift_id: str, volunteer_id: str) -> None:
+        """Start checking a pair in person.
+
+        Give the answer within 15 minutes, with `PUT /volunteers/{volunteer_id}/pair-check`.
+        """
+        pairs.open_check(shift_id, volunteer_id, current(), context=context)
+
+    return routes

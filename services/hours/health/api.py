@@ -1,11 +1,18 @@
-"""API routes for the system status page: the health checks and the secrets confirmation."""
+"""API routes for the system status: the health checks, the secrets confirmation and the clock.
+
+See docs/operate/clock.md.
+"""
+
+from datetime import datetime
 
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.hours.context import Context
+from services.hours.health.operations import confirm_clock
+from services.hours.health.schemas import ClockConfirmation
 from services.hours.working_days.web import require_root_administrator
-from shared.health import stored_secrets
+from shared.health import clock, store, stored_secrets
 from shared.health.checks import BADGES, worst_first
 from shared.health.services import check_service
 from shared.health.store import SERVICE, Report, load_report
@@ -75,5 +82,41 @@ def blueprint(context: Context) -> Blueprint:
         by = require_root_administrator(context.store)
         stored_secrets.confirm(context.store.database, by.volunteer_id, context.clock())
         return stored_secrets.load(context.store.database)
+
+    return routes
+
+
+class ClockStatus(Schema):
+    """The server's time, and whether jobs are waiting because it jumped."""
+
+    time = Instant()
+    held = fields.Boolean()
+
+
+def clock_blueprint(context: Context) -> Blueprint:
+    """Build the routes under /api/v1/clock."""
+    routes = Blueprint("clock", __name__, url_prefix="/api/v1/clock", description="Server clock")
+    database = context.store.database
+
+    @routes.get("")
+    @allow("coordinator")
+    @routes.response(200, ClockStatus())
+    def get_clock() -> dict[str, object]:
+        """Show the server's time and whether jobs are on hold."""
+        checks = store.load(database, system_clock())
+        held = any(check.name == clock.NAME and check.status == "failing" for check in checks)
+        return {"time": context.clock(), "held": held}
+
+    @routes.post("/confirmations")
+    @allow("administrator")
+    @routes.arguments(ClockConfirmation())
+    @routes.response(204)
+    def post_clock_confirmation(body: dict[str, datetime]) -> None:
+        """Confirm that the server's time is right, so that held jobs resume.
+
+        `time` must be within 15 minutes of the server's.
+        """
+        by = require_root_administrator(context.store)
+        confirm_clock(body["time"], by.volunteer_id, now=context.clock(), database=database)
 
     return routes

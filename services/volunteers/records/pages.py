@@ -1,11 +1,31 @@
-"""Parse page query strings with the same schemas as the API."""
+"""Labels, form options and query strings that the pages of all features share."""
 
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from flask import request
 from marshmallow import Schema, ValidationError
 
+from shared.pages import Bilingual
 from shared.refusal import Invalid
+
+LEVELS = {
+    "city": Bilingual("市", "City"),
+    "county": Bilingual("区县", "County or district"),
+    "town": Bilingual("镇街", "Town or subdistrict"),
+    "village": Bilingual("村（社区）", "Village or community"),
+    "grid": Bilingual("网格", "Grid"),
+    "unit": Bilingual("单位", "Unit"),
+}
+
+
+def options(
+    labels: Mapping[str, Bilingual], keys: Iterable[str] | None = None
+) -> list[tuple[str, str]]:
+    """Return (value, label) options in the current language."""
+    if keys is None:
+        keys = labels.keys()
+    return [(key, str(labels[key])) for key in keys]
 
 
 class AddressUnreadable(Invalid):

@@ -1,4 +1,11 @@
-"""Permission checks: an activity is managed by its person in charge and by organisers in scope."""
+"""Steps that the commands on an activity share: check permission, retry, find its later weeks.
+
+An activity is managed by its person in charge and by organisers in scope.
+"""
+
+from collections.abc import Callable
+from functools import wraps
+from typing import ParamSpec, TypeVar
 
 from pymongo.client_session import ClientSession
 
@@ -6,7 +13,15 @@ from services.activities.programme.domain.charge import charge_holder_id
 from services.activities.programme.domain.not_found import NoSuchActivity, NoSuchShift
 from services.activities.programme.domain.records import Activity
 from services.activities.store import Store
+from shared.refusal import Changed
 from shared.security.auth import Identity, name_with_key
+from shared.storage.repeats import is_retry
+
+_MAX_RETRIES = 5
+P = ParamSpec("P")
+T = TypeVar("T")
+
+_EDITABLE_STATUSES = ("draft", "published")
 
 
 def is_in_charge(identity: Identity, activity: Activity) -> bool:
@@ -68,3 +83,35 @@ def get_activity_in_scope(
         raise NoSuchActivity()
     by.must_reach("organiser", activity["organisation_path"])
     return activity
+
+
+def retry_on_conflict(command: Callable[P, T]) -> Callable[P, T]:
+    """Decorate a command to be retried when it raises Changed.
+
+    For example, the worker may end an activity just as an organiser saves its results.
+    """
+
+    @wraps(command)
+    def wrapper(*args: P.args, **kwargs: P.kwargs) -> T:
+        for _ in range(_MAX_RETRIES):
+            try:
+                return command(*args, **kwargs)
+            except Changed:
+                continue
+        return command(*args, **kwargs)
+
+    return wrapper
+
+
+def list_later_weeks(activity: Activity, store: Store) -> list[Activity]:
+    """Return the series' later weeks that are editable or were already changed by this command.
+
+    A duty's day has none: its later days are edited through the duty.
+    """
+    if activity["starts_at"] is None or activity.get("duty_id"):
+        return []
+    weeks = store.series.list_activities(
+        store.series.find_series_id(activity), activity["starts_at"]
+    )
+    others = [week for week in weeks if week["_id"] != activity["_id"]]
+    return [week for week in others if week["status"] in _EDITABLE_STATUSES or is_retry(week)]

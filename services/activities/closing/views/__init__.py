@@ -1,1 +1,0 @@
-"""Read models for ending and closing an activity."""

@@ -1,1 +1,0 @@
-"""API routes for a shift's day."""

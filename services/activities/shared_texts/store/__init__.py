@@ -1,1 +1,0 @@
-"""Reads who may be mentioned in a shared text, and who may be named there."""

@@ -1,1 +1,0 @@
-"""The guided tour's steps, and how far a visitor has come."""

@@ -1,1 +1,0 @@
-"""Issue a print, and read it again."""

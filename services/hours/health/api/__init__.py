@@ -1,1 +1,0 @@
-"""API routes for the system status and its confirmations."""

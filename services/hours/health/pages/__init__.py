@@ -1,1 +1,0 @@
-"""Pages for the system status and its confirmations."""

@@ -1,1 +1,0 @@
-"""A volunteer's balance and ledger entries."""

@@ -1,1 +1,0 @@
-"""Read the figures of the overview."""

@@ -1,1 +1,0 @@
-"""Labels and query strings that the pages of all features share."""

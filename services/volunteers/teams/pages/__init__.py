@@ -1,1 +1,0 @@
-"""Pages for teams, their members and their leaders."""
