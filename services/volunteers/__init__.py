@@ -39,7 +39,7 @@ The office's daily work:
 
 - ``directory``: filtering volunteers, and exporting, messaging or inviting the result.
 - ``search``: the office's search for people, teams and organisations.
-- ``today``: this service's tasks on the Today page.
+- ``today``: this service's tasks on the Today page, and the checklist for an office's first day.
 
 Imports and exports:
 
@@ -51,7 +51,6 @@ Setting up the site:
 
 - ``site``: the first set-up, and the site's name, logo and texts.
 - ``branches``: a branch's own site settings and its share of SMS codes.
-- ``checklist``: the checklist for an office's first day.
 - ``secrets_file``: the download of the installation's encrypted secrets.
 
 The ``store`` package gives the features their database access. ``wsgi`` serves the ``routes``, and

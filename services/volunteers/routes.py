@@ -23,8 +23,6 @@ from services.volunteers.api_keys import api as api_keys_api
 from services.volunteers.api_keys import pages as api_keys_pages
 from services.volunteers.branches import api as branches_api
 from services.volunteers.branches import pages as branches_pages
-from services.volunteers.checklist import api as checklist_api
-from services.volunteers.checklist import pages as checklist_pages
 from services.volunteers.claims import api as claims_api
 from services.volunteers.claims.pages import claimant
 from services.volunteers.claims.pages import office as claims_pages
@@ -65,6 +63,8 @@ from services.volunteers.staff_invitations import pages as invitations_pages
 from services.volunteers.store import Store
 from services.volunteers.teams import api as teams_api
 from services.volunteers.teams.pages import own_team_pages, team_list_pages, team_pages
+from services.volunteers.today import api as checklist_api
+from services.volunteers.today import pages as checklist_pages
 from services.volunteers.today.views import list_tasks
 from shared.health.pages import pages as health_pages
 from shared.office import search_routes, sole_decision_pages, sole_decision_routes

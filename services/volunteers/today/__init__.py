@@ -1,1 +1,4 @@
-"""The volunteers service's share of Today: its tasks."""
+"""The volunteers service's share of Today: its tasks, and the first-day checklist.
+
+shared/office/checklist.py lists the checklist's steps.
+"""

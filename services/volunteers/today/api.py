@@ -3,8 +3,8 @@
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
-from services.volunteers.checklist.operations import change_checklist, read_checklist
 from services.volunteers.context import Context
+from services.volunteers.today.operations import change_checklist, read_checklist
 from shared.json_types import JsonDict
 from shared.office.checklist import STEPS, Checklist
 from shared.web import allow, current

@@ -2,8 +2,8 @@
 
 from flask import Response, request
 
-from services.volunteers.checklist.operations import change_checklist, read_checklist
 from services.volunteers.context import Context
+from services.volunteers.today.operations import change_checklist, read_checklist
 from shared.office.checklist import STEPS, URL, include_checklist
 from shared.pages import Pages, done, show, t
 from shared.pages.gathering import contribute
@@ -25,7 +25,7 @@ def pages(context: Context) -> Pages:
     def show_checklist() -> Response:
         current().must_reach("administrator", context.store.organisations.root()["path"])
         return show(
-            "checklist/page.html",
+            "today/checklist_page.html",
             title=t("初始设置", "Getting started"),
             checklist=include_checklist(on_today=False),
         )

@@ -1,1 +1,0 @@
-"""The state of the first-day checklist (shared/office/checklist.py), and this service's steps."""
