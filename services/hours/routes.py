@@ -8,7 +8,7 @@ from services.hours.anomalies import api as anomalies_api
 from services.hours.anomalies import pages as anomalies_pages
 from services.hours.certificate_printing import api as printing_api
 from services.hours.certificate_printing import pages as printing_pages
-from services.hours.certificates import api as certificates_api
+from services.hours.certificates.api import certificates as certificates_api
 from services.hours.certificates.pages import office as certificates_office
 from services.hours.certificates.pages import verification as certificates_verification
 from services.hours.certificates.pages import volunteer as certificates_volunteer
@@ -59,8 +59,8 @@ from services.hours.statements.pages import record as record_pages
 from services.hours.statements.pages import statement as statements_pages
 from services.hours.statements.pages import tour as tour_pages
 from services.hours.statistics import pages as statistics_pages
-from services.hours.time_credits import api as time_credits_api
 from services.hours.time_credits import pages as time_credits_pages
+from services.hours.time_credits.api import wallets as time_credits_api
 from services.hours.time_credits.cases import FREEZES
 from services.hours.today.pages import first_day, review
 from services.hours.today.pages.tasks import list_tasks, list_work

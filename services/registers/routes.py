@@ -15,7 +15,7 @@ from services.registers.case_forms import pages as forms_pages
 from services.registers.committee import api as committee_api
 from services.registers.committee.pages import roster
 from services.registers.context import Context
-from services.registers.custom_registers import api as custom_api
+from services.registers.custom_registers.api import registers as custom_api
 from services.registers.custom_registers.pages import definitions as custom_definitions
 from services.registers.custom_registers.pages import rows as custom_rows
 from services.registers.families import api as families_api

@@ -23,7 +23,7 @@ from services.volunteers.api_keys import api as api_keys_api
 from services.volunteers.api_keys import pages as api_keys_pages
 from services.volunteers.branches import api as branches_api
 from services.volunteers.branches import pages as branches_pages
-from services.volunteers.claims import api as claims_api
+from services.volunteers.claims.api import claimant as claims_api
 from services.volunteers.claims.pages import claimant
 from services.volunteers.claims.pages import office as claims_pages
 from services.volunteers.claims.pages import pairs as pairs_pages

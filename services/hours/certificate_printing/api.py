@@ -16,7 +16,11 @@ from services.hours.certificate_printing.operations import (
 )
 from services.hours.certificate_printing.schemas import PrintBody
 from services.hours.certificate_printing.web import pdf_response
-from services.hours.certificates.api import CertificatePreview, IdentityTicketBody, describe_drafts
+from services.hours.certificates.api.certificates import (
+    CertificatePreview,
+    IdentityTicketBody,
+    describe_drafts,
+)
 from services.hours.context import Context
 from shared.json_types import JsonDict
 from shared.web import allow, current, sends

@@ -35,19 +35,8 @@ def _build_blueprint(kind: CaseType, context: Context) -> Blueprint:
     name = kind.collection
     record_schema = schemas.response_schema(kind)
     routes = Blueprint(name, __name__, url_prefix=f"/api/v1/{name}", description=kind.title[1])
-    _add_read_routes(routes, kind, context, schemas.page_schema(record_schema))
-    case_routes = CaseRoutes(routes, kind, context, response=record_schema)
-    if kind is TRAININGS:
-        _add_training_route(routes, context, record_schema)
-    else:
-        case_routes.add_create()
-    case_routes.add_transitions()
-    return routes
+    page_schema = schemas.page_schema(record_schema)
 
-
-def _add_read_routes(
-    routes: Blueprint, kind: CaseType, context: Context, page_schema: Schema
-) -> None:
     @routes.get("/me")
     @allow("volunteer")
     @routes.arguments(CursorArgs(), location="query")
@@ -65,17 +54,22 @@ def _add_read_routes(
         """List a volunteer's records (the volunteer or their coordinators)."""
         return list_records(kind, args.pop("volunteer_id"), **args, by=current(), context=context)
 
+    case_routes = CaseRoutes(routes, kind, context, response=record_schema)
+    if kind is TRAININGS:
+        response_schema = Schema.from_dict(
+            {"items": fields.List(fields.Nested(record_schema))}, name="Trained"
+        )
 
-def _add_training_route(routes: Blueprint, context: Context, record_schema: Schema) -> None:
-    response_schema = Schema.from_dict(
-        {"items": fields.List(fields.Nested(record_schema))}, name="Trained"
-    )
+        @routes.post("")
+        @allow("organiser")
+        @routes.arguments(TrainingBody())
+        @routes.response(201, response_schema())
+        def post_training(body: dict[str, Any]) -> dict[str, Any]:
+            """Record a training session for all its participants."""
+            volunteer_ids = body.pop("volunteer_ids")
+            return {"items": record_training(body, volunteer_ids, by=current(), context=context)}
 
-    @routes.post("")
-    @allow("organiser")
-    @routes.arguments(TrainingBody())
-    @routes.response(201, response_schema())
-    def post_training(body: dict[str, Any]) -> dict[str, Any]:
-        """Record a training session for all its participants."""
-        volunteer_ids = body.pop("volunteer_ids")
-        return {"items": record_training(body, volunteer_ids, by=current(), context=context)}
+    else:
+        case_routes.add_create()
+    case_routes.add_transitions()
+    return routes

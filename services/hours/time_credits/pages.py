@@ -43,13 +43,7 @@ FindRecipient = Callable[[dict[str, Any]], Receiver]
 def pages(context: Context) -> Pages:
     """Build the wallet, team wallet, donation and transfer pages."""
     routes = Pages("purse", __name__, url_prefix=HREF)
-    _add_wallet_route(routes, context)
-    _add_team_route(routes, context)
-    _add_gift_routes(routes, context)
-    return routes
 
-
-def _add_wallet_route(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def show_my_wallet() -> Response:
@@ -67,8 +61,6 @@ def _add_wallet_route(routes: Pages, context: Context) -> None:
             first_href=HREF if cursor() else "",
         )
 
-
-def _add_team_route(routes: Pages, context: Context) -> None:
     @routes.route("/teams/<string:team_id>", methods=["GET", "POST"])
     @allow("volunteer")
     def show_team_wallet(team_id: str) -> Response:
@@ -103,45 +95,19 @@ def _add_team_route(routes: Pages, context: Context) -> None:
             next_href=next_page_url(f"{HREF}/teams/{team_id}", lines["next_cursor"]),
         )
 
-
-def _add_gift_routes(routes: Pages, context: Context) -> None:
     @routes.route("/donate", methods=["GET", "POST"])
     @allow("volunteer")
     def donate() -> Response:
         """Donate to the caller's organisation or one of their teams."""
-        by = current()
-        form = Form()
-
-        def give(body: dict[str, Any]) -> None:
-            donate_minutes(**body, by=by, context=context)
-
-        def find_recipient(body: dict[str, Any]) -> Receiver:
-            return receiver_of_donation(body["team_id"], by, store=context.store)
-
-        response = _confirm_or_send(form, DonationBody(), give, find_recipient, HREF)
-        return response or _render_form(
-            "donate", t("捐赠时间币", "Donate time credits"), form, context
-        )
+        return _donate(context)
 
     @routes.route("/transfer", methods=["GET", "POST"])
     @allow("volunteer")
     def transfer() -> Response:
         """Transfer time credits to another volunteer by volunteer number."""
-        by = current()
-        form = Form()
+        return _transfer(context)
 
-        def give(body: dict[str, Any]) -> None:
-            transfer_minutes(**body, by=by, context=context)
-
-        def find_recipient(body: dict[str, Any]) -> Receiver:
-            count_attempt(
-                RECIPIENT_LOOKUP_LIMIT, by.volunteer_id, store=context.store, at=context.clock()
-            )
-            return receiver_by_number(body["number"], by, store=context.store)
-
-        response = _confirm_or_send(form, TransferBody(), give, find_recipient, HREF)
-        title = t("转给另一位志愿者", "Transfer to another volunteer")
-        return response or _render_form("transfer", title, form, context)
+    return routes
 
 
 def _confirm_or_send(
@@ -200,3 +166,35 @@ def _render_form(kind: str, title: str, form: Form, context: Context) -> Respons
 
 def _statement(wallet: str, context: Context) -> dict[str, Any]:
     return wallet_statement(wallet, cursor(), PAGE_SIZE, context=context, language=language())
+
+
+def _donate(context: Context) -> Response:
+    by = current()
+    form = Form()
+
+    def give(body: dict[str, Any]) -> None:
+        donate_minutes(**body, by=by, context=context)
+
+    def find_recipient(body: dict[str, Any]) -> Receiver:
+        return receiver_of_donation(body["team_id"], by, store=context.store)
+
+    response = _confirm_or_send(form, DonationBody(), give, find_recipient, HREF)
+    return response or _render_form("donate", t("捐赠时间币", "Donate time credits"), form, context)
+
+
+def _transfer(context: Context) -> Response:
+    by = current()
+    form = Form()
+
+    def give(body: dict[str, Any]) -> None:
+        transfer_minutes(**body, by=by, context=context)
+
+    def find_recipient(body: dict[str, Any]) -> Receiver:
+        count_attempt(
+            RECIPIENT_LOOKUP_LIMIT, by.volunteer_id, store=context.store, at=context.clock()
+        )
+        return receiver_by_number(body["number"], by, store=context.store)
+
+    response = _confirm_or_send(form, TransferBody(), give, find_recipient, HREF)
+    title = t("转给另一位志愿者", "Transfer to another volunteer")
+    return response or _render_form("transfer", title, form, context)

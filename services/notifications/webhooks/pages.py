@@ -134,7 +134,23 @@ def pages(context: Context) -> Pages:
         )
 
     _add_commands(routes, context)
-    _add_resend_commands(routes, context)
+
+    @routes.post("/<string:endpoint_id>/resend-failed")
+    @allow("administrator")
+    def resend_failed(endpoint_id: str) -> Response:
+        manage.resend_failed(endpoint_id, by=current(), context=context)
+        return done(
+            f"{PAGE}/{endpoint_id}", "已安排重发，请稍后刷新查看结果。", "Queued to be sent again."
+        )
+
+    @routes.post("/<string:endpoint_id>/deliveries/<string:delivery_id>/resend")
+    @allow("administrator")
+    def resend(endpoint_id: str, delivery_id: str) -> Response:
+        manage.resend(endpoint_id, delivery_id, by=current(), context=context)
+        return done(
+            f"{PAGE}/{endpoint_id}", "已安排重发，请稍后刷新查看结果。", "Queued to be sent again."
+        )
+
     return routes
 
 
@@ -192,24 +208,6 @@ def _add_commands(routes: Pages, context: Context) -> None:
     def delete(endpoint_id: str) -> Response:
         manage.delete_endpoint(endpoint_id, by=current(), context=context)
         return done(PAGE, "接收地址已删除。", "The endpoint has been deleted.")
-
-
-def _add_resend_commands(routes: Pages, context: Context) -> None:
-    @routes.post("/<string:endpoint_id>/resend-failed")
-    @allow("administrator")
-    def resend_failed(endpoint_id: str) -> Response:
-        manage.resend_failed(endpoint_id, by=current(), context=context)
-        return done(
-            f"{PAGE}/{endpoint_id}", "已安排重发，请稍后刷新查看结果。", "Queued to be sent again."
-        )
-
-    @routes.post("/<string:endpoint_id>/deliveries/<string:delivery_id>/resend")
-    @allow("administrator")
-    def resend(endpoint_id: str, delivery_id: str) -> Response:
-        manage.resend(endpoint_id, delivery_id, by=current(), context=context)
-        return done(
-            f"{PAGE}/{endpoint_id}", "已安排重发，请稍后刷新查看结果。", "Queued to be sent again."
-        )
 
 
 def _show_secret(issued: manage.IssuedSecret, *, is_rotation: bool) -> Response:

@@ -90,10 +90,74 @@ class RefreshInput(Input):
     refresh_token = Secret(required=True)
 
 
+class ProfileChoiceInput(Input):
+    """A choice of profile, by either ``volunteer_id`` or ``id_ending``."""
+
+    choice_token = Secret(required=True)
+    volunteer_id = Text(max=40)
+    id_ending = TypedCode(max=20, metadata={"description": f"{ID_ENDING}."})
+    password = Secret(metadata={"description": FIRST_CODE})
+
+    @validates_schema
+    def _require_one(self, data: JsonDict, **_: Any) -> None:
+        if not data.get("volunteer_id") and not data.get("id_ending"):
+            raise ValidationError("Missing data for required field.", "volunteer_id")
+
+
+class OfferedProfileAnswer(Schema):
+    volunteer_id = fields.String(required=True, attribute="_id")
+    name = fields.String(required=True)
+
+
+class SmsSignInAnswer(Schema):
+    """Either the tokens of a limited session, or a choice for POST /sessions/choice."""
+
+    volunteer_id = fields.String()
+    access_token = fields.String()
+    expires_at = Instant()
+    refresh_token = fields.String()
+    choice_token = fields.String(metadata={"description": "Works once, within ten minutes."})
+    profiles = fields.List(fields.Nested(OfferedProfileAnswer()))
+    has_unnamed = fields.Boolean(
+        metadata={"description": "Whether there is a profile that only `id_ending` opens."}
+    )
+    needs_password = fields.Boolean(
+        metadata={"description": "Whether there is a profile that only its password opens."}
+    )
+
+
 def sessions_blueprint(context: Context) -> Blueprint:
     """Build the /sessions blueprint."""
     routes = Blueprint("sessions", __name__, url_prefix="/api/v1/sessions")
-    _add_sms_routes(routes, context)
+
+    @routes.post("/sms-code")
+    @allow("public", secret=True)
+    @routes.arguments(SmsCodeRequestInput())
+    @routes.response(204)
+    def request_sign_in_code(fields: JsonDict) -> None:
+        """Request a code by SMS. At most one a minute is sent.
+
+        The response does not reveal whether the number is registered.
+        """
+        request_sms_code(fields["phone"], address=client_network(), context=context)
+
+    @routes.put("/sms-code")
+    @allow("public", secret=True)
+    @routes.arguments(SmsCodeInput())
+    @routes.response(200, SmsSignInAnswer())
+    def enter_sign_in_code(fields: JsonDict) -> JsonDict:
+        """Sign in with the code. The session is limited: it opens no powers."""
+        return _sign_in_with_code(fields, context)
+
+    @routes.post("/choice")
+    @allow("public", secret=True)
+    @routes.arguments(ProfileChoiceInput())
+    @routes.response(201, SignedAnswer())
+    def choose_own_profile(fields: JsonDict) -> JsonDict:
+        """Open one of the profiles on a shared phone, or a dormant one."""
+        secret = fields.pop("choice_token")
+        client = Client(client_network(), device())
+        return asdict(choose_profile(secret, client, **fields, context=context)[0])
 
     @routes.post("")
     @allow("public", secret=True)
@@ -278,81 +342,18 @@ def wechat_blueprint(context: Context) -> Blueprint:
     return routes
 
 
-class ProfileChoiceInput(Input):
-    """A choice of profile, by either ``volunteer_id`` or ``id_ending``."""
-
-    choice_token = Secret(required=True)
-    volunteer_id = Text(max=40)
-    id_ending = TypedCode(max=20, metadata={"description": f"{ID_ENDING}."})
-    password = Secret(metadata={"description": FIRST_CODE})
-
-    @validates_schema
-    def _require_one(self, data: JsonDict, **_: Any) -> None:
-        if not data.get("volunteer_id") and not data.get("id_ending"):
-            raise ValidationError("Missing data for required field.", "volunteer_id")
-
-
-class OfferedProfileAnswer(Schema):
-    volunteer_id = fields.String(required=True, attribute="_id")
-    name = fields.String(required=True)
-
-
-class SmsSignInAnswer(Schema):
-    """Either the tokens of a limited session, or a choice for POST /sessions/choice."""
-
-    volunteer_id = fields.String()
-    access_token = fields.String()
-    expires_at = Instant()
-    refresh_token = fields.String()
-    choice_token = fields.String(metadata={"description": "Works once, within ten minutes."})
-    profiles = fields.List(fields.Nested(OfferedProfileAnswer()))
-    has_unnamed = fields.Boolean(
-        metadata={"description": "Whether there is a profile that only `id_ending` opens."}
-    )
-    needs_password = fields.Boolean(
-        metadata={"description": "Whether there is a profile that only its password opens."}
-    )
-
-
-def _add_sms_routes(routes: Blueprint, context: Context) -> None:
-    @routes.post("/sms-code")
-    @allow("public", secret=True)
-    @routes.arguments(SmsCodeRequestInput())
-    @routes.response(204)
-    def request_sign_in_code(fields: JsonDict) -> None:
-        """Request a code by SMS. At most one a minute is sent.
-
-        The response does not reveal whether the number is registered.
-        """
-        request_sms_code(fields["phone"], address=client_network(), context=context)
-
-    @routes.put("/sms-code")
-    @allow("public", secret=True)
-    @routes.arguments(SmsCodeInput())
-    @routes.response(200, SmsSignInAnswer())
-    def enter_sign_in_code(fields: JsonDict) -> JsonDict:
-        """Sign in with the code. The session is limited: it opens no powers."""
-        client = Client(client_network(), device())
-        phone = fields["phone"]
-        code = fields["code"]
-        password = fields.get("password")
-        result = sign_in_with_sms(phone, code, "/", client, password=password, context=context)
-        if not isinstance(result, ProfileChoice):
-            return asdict(result)
-        offer = get_offer(result.secret, context=context)
-        return {
-            "choice_token": result.secret,
-            "profiles": offer.people,
-            "has_unnamed": offer.has_unnamed,
-            "needs_password": offer.needs_password,
-        }
-
-    @routes.post("/choice")
-    @allow("public", secret=True)
-    @routes.arguments(ProfileChoiceInput())
-    @routes.response(201, SignedAnswer())
-    def choose_own_profile(fields: JsonDict) -> JsonDict:
-        """Open one of the profiles on a shared phone, or a dormant one."""
-        secret = fields.pop("choice_token")
-        client = Client(client_network(), device())
-        return asdict(choose_profile(secret, client, **fields, context=context)[0])
+def _sign_in_with_code(fields: JsonDict, context: Context) -> JsonDict:
+    client = Client(client_network(), device())
+    phone = fields["phone"]
+    code = fields["code"]
+    password = fields.get("password")
+    result = sign_in_with_sms(phone, code, "/", client, password=password, context=context)
+    if not isinstance(result, ProfileChoice):
+        return asdict(result)
+    offer = get_offer(result.secret, context=context)
+    return {
+        "choice_token": result.secret,
+        "profiles": offer.people,
+        "has_unnamed": offer.has_unnamed,
+        "needs_password": offer.needs_password,
+    }

@@ -29,87 +29,19 @@ from shared.web.revisions import lock_for_edit
 def pages(context: Context) -> Pages:
     """Build the blueprint for /me/data, /me/delete and their counterparts in the office."""
     routes = Pages("privacy", __name__)
-    _add_own_routes(routes, context)
-    _add_deletion_routes(routes, context)
-    _add_death_routes(routes, context)
-    return routes
+    store = context.store
 
-
-def _add_own_routes(routes: Pages, context: Context) -> None:
     @routes.route("/me/data", methods=["GET", "POST"])
     @allow("volunteer")
     def my_data() -> Response:
         """Request a copy of the caller's data, show its progress or send it as a file."""
-        form = Form()
-        actor = current()
-        if detour := _ask_for_fresh_code(context):
-            return detour
-        if form.sent and form.attempt(lambda: request_download(actor=actor, context=context)):
-            return done("/me/data", "已提交申请。", "Your copy has been requested.")
-        if (file_format := request.args.get("format")) in ("json", "xlsx"):
-            return _file(file_format, context)
-        return show(
-            "privacy/my_data.html",
-            title=t("我的个人信息", "My data"),
-            status=form.status,
-            back=("/me", t("我的资料", "My profile")),
-            form=form,
-            progress=privacy_views.progress(
-                context.store.data_requests.find(actor.volunteer_id, "download")
-            ),
-            steps=len(SERVICES),
-            retention_days=RETENTION.days,
-        )
+        return _serve_own_data(context)
 
     @routes.route("/me/delete", methods=["GET", "POST"])
     @allow("volunteer", secret=True)
     def delete_my_account() -> Response:
         """Explain what is erased and what stays, and delete the caller's account."""
-        form = Form()
-        actor = current()
-        if detour := _ask_for_fresh_code(context):
-            return detour
-
-        def submit() -> object:
-            return delete_own_account(**form.load(OwnErasureInput()), actor=actor, context=context)
-
-        if form.sent and form.attempt(submit):
-            zh = f"账号已注销，个人信息正在删除。日后查询请提供编号 {actor.number}。"
-            en = (
-                f"Your account is deleted and your data is being erased. Reference: {actor.number}."
-            )
-            return cookies.clear_session(done("/sign-in", zh, en))
-        return show(
-            "privacy/delete_my_account.html",
-            title=t("注销账号", "Delete my account"),
-            status=form.status,
-            back=("/me/data", t("我的个人信息", "My data")),
-            form=form,
-        )
-
-
-def _ask_for_fresh_code(context: Context) -> Response | None:
-    """Return a redirect to sign-in if the caller needs a new code. Raises PasswordSignInNeeded."""
-    try:
-        require_owner(current(), context)
-    except FreshCodeNeeded as refusal:
-        return done(f"/sign-in?by=sms&next={request.path}", refusal.zh, refusal.en, is_refusal=True)
-    return None
-
-
-def _file(file_format: str, context: Context) -> Response:
-    sections = own_sections(current(), context)
-    name = FileName("我的个人信息", f"my-data.{file_format}")
-    if file_format == "xlsx":
-        return serve_file(
-            privacy_views.to_workbook(sections, t("zh", "en"), context.zone), XLSX, name
-        )
-    content = json.dumps({"sections": sections}, ensure_ascii=False, indent=1)
-    return serve_file(content.encode(), "application/json", name)
-
-
-def _add_deletion_routes(routes: Pages, context: Context) -> None:
-    store = context.store
+        return _delete_own_account(context)
 
     @routes.route("/office/people/<string:volunteer_id>/delete", methods=["GET", "POST"])
     @allow("coordinator")
@@ -158,34 +90,11 @@ def _add_deletion_routes(routes: Pages, context: Context) -> None:
             url, "证件号码与该服务记录不一致。", "The ID number does not match this record."
         )
 
-
-def _add_death_routes(routes: Pages, context: Context) -> None:
     @routes.route("/office/people/<string:volunteer_id>/death", methods=["GET", "POST"])
     @allow("coordinator")
     def death(volunteer_id: str) -> Response:
         """Record a death or correct its date."""
-        lock_for_edit(volunteer_id)
-        person = view_volunteer(volunteer_id, actor=current(), context=context)
-        form = EditForm({"died_on": person.get("died_on")}, record=person)
-        profile_url = f"/office/people/{volunteer_id}"
-
-        def submit() -> object:
-            died_on = form.load(DeathInput())["died_on"]
-            return record_death(volunteer_id, died_on, actor=current(), context=context)
-
-        if form.sent and form.attempt(submit):
-            has_later_hours = privacy_views.minutes_after_death(form.result, context.store)
-            url = request.path if has_later_hours else profile_url
-            return done(url, "已登记，不再发送任何消息。", "Recorded. All messages have stopped.")
-        return show(
-            "privacy/death.html",
-            title=t("去世登记", "Record a death"),
-            status=form.status,
-            back=(profile_url, person["name"]),
-            form=form,
-            person=person,
-            later_minutes=privacy_views.minutes_after_death(person, context.store),
-        )
+        return _record_death(volunteer_id, context)
 
     @routes.post("/office/people/<string:volunteer_id>/death/undo")
     @allow("coordinator")
@@ -195,3 +104,95 @@ def _add_death_routes(routes: Pages, context: Context) -> None:
         return done(
             f"/office/people/{volunteer_id}", "去世登记已撤销。", "The record has been undone."
         )
+
+    return routes
+
+
+def _ask_for_fresh_code(context: Context) -> Response | None:
+    """Return a redirect to sign-in if the caller needs a new code. Raises PasswordSignInNeeded."""
+    try:
+        require_owner(current(), context)
+    except FreshCodeNeeded as refusal:
+        return done(f"/sign-in?by=sms&next={request.path}", refusal.zh, refusal.en, is_refusal=True)
+    return None
+
+
+def _file(file_format: str, context: Context) -> Response:
+    sections = own_sections(current(), context)
+    name = FileName("我的个人信息", f"my-data.{file_format}")
+    if file_format == "xlsx":
+        return serve_file(
+            privacy_views.to_workbook(sections, t("zh", "en"), context.zone), XLSX, name
+        )
+    content = json.dumps({"sections": sections}, ensure_ascii=False, indent=1)
+    return serve_file(content.encode(), "application/json", name)
+
+
+def _serve_own_data(context: Context) -> Response:
+    form = Form()
+    actor = current()
+    if detour := _ask_for_fresh_code(context):
+        return detour
+    if form.sent and form.attempt(lambda: request_download(actor=actor, context=context)):
+        return done("/me/data", "已提交申请。", "Your copy has been requested.")
+    if (file_format := request.args.get("format")) in ("json", "xlsx"):
+        return _file(file_format, context)
+    return show(
+        "privacy/my_data.html",
+        title=t("我的个人信息", "My data"),
+        status=form.status,
+        back=("/me", t("我的资料", "My profile")),
+        form=form,
+        progress=privacy_views.progress(
+            context.store.data_requests.find(actor.volunteer_id, "download")
+        ),
+        steps=len(SERVICES),
+        retention_days=RETENTION.days,
+    )
+
+
+def _delete_own_account(context: Context) -> Response:
+    form = Form()
+    actor = current()
+    if detour := _ask_for_fresh_code(context):
+        return detour
+
+    def submit() -> object:
+        return delete_own_account(**form.load(OwnErasureInput()), actor=actor, context=context)
+
+    if form.sent and form.attempt(submit):
+        zh = f"账号已注销，个人信息正在删除。日后查询请提供编号 {actor.number}。"
+        en = f"Your account is deleted and your data is being erased. Reference: {actor.number}."
+        return cookies.clear_session(done("/sign-in", zh, en))
+    return show(
+        "privacy/delete_my_account.html",
+        title=t("注销账号", "Delete my account"),
+        status=form.status,
+        back=("/me/data", t("我的个人信息", "My data")),
+        form=form,
+    )
+
+
+def _record_death(volunteer_id: str, context: Context) -> Response:
+    lock_for_edit(volunteer_id)
+    person = view_volunteer(volunteer_id, actor=current(), context=context)
+    form = EditForm({"died_on": person.get("died_on")}, record=person)
+    profile_url = f"/office/people/{volunteer_id}"
+
+    def submit() -> object:
+        died_on = form.load(DeathInput())["died_on"]
+        return record_death(volunteer_id, died_on, actor=current(), context=context)
+
+    if form.sent and form.attempt(submit):
+        has_later_hours = privacy_views.minutes_after_death(form.result, context.store)
+        url = request.path if has_later_hours else profile_url
+        return done(url, "已登记，不再发送任何消息。", "Recorded. All messages have stopped.")
+    return show(
+        "privacy/death.html",
+        title=t("去世登记", "Record a death"),
+        status=form.status,
+        back=(profile_url, person["name"]),
+        form=form,
+        person=person,
+        later_minutes=privacy_views.minutes_after_death(person, context.store),
+    )

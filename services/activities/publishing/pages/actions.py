@@ -37,9 +37,58 @@ from shared.web import allow, current
 
 def pages(context: Context) -> Pages:
     routes = Pages("organise", __name__, url_prefix="/organise")
-    _add_cancellation_routes(routes, context)
-    _add_management_routes(routes, context)
-    _add_picture_route(routes, context)
+
+    @routes.route("/<string:activity_id>/cancel", methods=["GET", "POST"])
+    @allow("organiser")
+    def cancel(activity_id: str) -> Response:
+        """Cancel the whole activity."""
+        return _cancel_activity(activity_id, context)
+
+    @routes.route("/shifts/<string:shift_id>/cancel", methods=["GET", "POST"])
+    @allow("organiser")
+    def cancel_one_shift(shift_id: str) -> Response:
+        return _cancel_shift(shift_id, context)
+
+    @routes.post("/<string:activity_id>/take-back")
+    @allow("organiser")
+    def undo_last_change(activity_id: str) -> Any:
+        form = Form()
+        message = UndoLastEdit(activity_id, current())
+        if not form.attempt(lambda: undo_last_edit(message, context=context)):
+            return applicants_pages.render_page(activity_id, form, context)
+        return done(
+            f"/organise/{activity_id}",
+            "已撤销，报名已恢复，报名者会收到通知。",
+            "Change undone. Sign-ups will be restored and volunteers notified.",
+        )
+
+    @routes.post("/<string:activity_id>/publish")
+    @allow("organiser")
+    def publish(activity_id: str) -> Any:
+        form = Form()
+        message = PublishActivity(activity_id, current())
+        if not form.attempt(lambda: publish_activity(message, context=context)):
+            return applicants_pages.render_page(activity_id, form, context)
+        url = f"/organise/{activity_id}"
+        return done(url, "已发布，可以报名了。", "Published. Volunteers can now sign up.")
+
+    @routes.post("/<string:activity_id>/discard")
+    @allow("organiser")
+    def delete_draft(activity_id: str) -> Any:
+        return _delete_draft(activity_id, context)
+
+    @routes.post("/<string:activity_id>/take-over")
+    @allow("organiser")
+    def take_over(activity_id: str) -> Any:
+        """Make the caller the activity's person in charge."""
+        return _take_over(activity_id, context)
+
+    @routes.post("/<string:activity_id>/picture/remove")
+    @allow("organiser")
+    def remove_picture(activity_id: str) -> Any:
+        change_picture(ChangePicture(activity_id, b"", current()), context=context)
+        return done(f"/organise/{activity_id}", "封面图片已删除。", "Picture removed.")
+
     return routes
 
 
@@ -68,108 +117,67 @@ def confirm_cancellation(
     return confirm(action, context)
 
 
-def _add_cancellation_routes(routes: Pages, context: Context) -> None:
-    @routes.route("/<string:activity_id>/cancel", methods=["GET", "POST"])
-    @allow("organiser")
-    def cancel(activity_id: str) -> Response:
-        """Cancel the whole activity."""
-        activity = get_activity_in_scope(activity_id, current(), context.store)
+def _cancel_activity(activity_id: str, context: Context) -> Response:
+    activity = get_activity_in_scope(activity_id, current(), context.store)
 
-        def run(reason: str, consent: Consent) -> Response:
-            message = CancelActivity(activity_id, reason, current(), consent)
-            cancel_activity(message, context=context)
-            return done(
-                f"/organise/{activity_id}",
-                "活动已取消，报名者会收到通知。",
-                "Activity cancelled. Everyone who signed up will be notified.",
-            )
-
-        title = t("取消活动", "Cancel the activity")
-        return confirm_cancellation(title, activity, run, context)
-
-    @routes.route("/shifts/<string:shift_id>/cancel", methods=["GET", "POST"])
-    @allow("organiser")
-    def cancel_one_shift(shift_id: str) -> Response:
-        activity = context.store.activities.get_by_shift(shift_id)
-        if activity is None:
-            raise NoSuchShift()
-        current().must_reach("organiser", activity["organisation_path"])
-
-        def run(reason: str, consent: Consent) -> Response:
-            cancel_shift(CancelShift(shift_id, reason, current(), consent), context=context)
-            return done(
-                f"/organise/{activity['_id']}",
-                "场次已取消，报名者会收到通知。",
-                "Shift cancelled. Everyone who signed up will be notified.",
-            )
-
-        start = when(find_shift(activity, shift_id)["start"])
-        title = t("取消本场", "Cancel this shift")
-        return confirm_cancellation(title, activity, run, context, subject=start)
-
-    @routes.post("/<string:activity_id>/take-back")
-    @allow("organiser")
-    def undo_last_change(activity_id: str) -> Any:
-        form = Form()
-        message = UndoLastEdit(activity_id, current())
-        if not form.attempt(lambda: undo_last_edit(message, context=context)):
-            return applicants_pages.render_page(activity_id, form, context)
+    def run(reason: str, consent: Consent) -> Response:
+        message = CancelActivity(activity_id, reason, current(), consent)
+        cancel_activity(message, context=context)
         return done(
             f"/organise/{activity_id}",
-            "已撤销，报名已恢复，报名者会收到通知。",
-            "Change undone. Sign-ups will be restored and volunteers notified.",
+            "活动已取消，报名者会收到通知。",
+            "Activity cancelled. Everyone who signed up will be notified.",
         )
 
+    title = t("取消活动", "Cancel the activity")
+    return confirm_cancellation(title, activity, run, context)
 
-def _add_management_routes(routes: Pages, context: Context) -> None:
-    @routes.post("/<string:activity_id>/publish")
-    @allow("organiser")
-    def publish(activity_id: str) -> Any:
-        form = Form()
-        message = PublishActivity(activity_id, current())
-        if not form.attempt(lambda: publish_activity(message, context=context)):
-            return applicants_pages.render_page(activity_id, form, context)
-        url = f"/organise/{activity_id}"
-        return done(url, "已发布，可以报名了。", "Published. Volunteers can now sign up.")
 
-    @routes.post("/<string:activity_id>/discard")
-    @allow("organiser")
-    def delete_draft(activity_id: str) -> Any:
-        form = Form()
-        message = DiscardDraft(activity_id, current())
+def _cancel_shift(shift_id: str, context: Context) -> Response:
+    activity = context.store.activities.get_by_shift(shift_id)
+    if activity is None:
+        raise NoSuchShift()
+    current().must_reach("organiser", activity["organisation_path"])
 
-        def submit() -> str:
-            try:
-                return discard_draft(message, store=context.store)
-            except NoSuchActivity:  # the button was pressed twice
-                return ""
-
-        if not form.attempt(submit):
-            return applicants_pages.render_page(activity_id, form, context)
+    def run(reason: str, consent: Consent) -> Response:
+        cancel_shift(CancelShift(shift_id, reason, current(), consent), context=context)
         return done(
-            "/organise",
-            f"草稿{form.result and f'“{form.result}”'}已删除。",
-            f"The draft {form.result and f'“{form.result}” '}has been deleted.",
+            f"/organise/{activity['_id']}",
+            "场次已取消，报名者会收到通知。",
+            "Shift cancelled. Everyone who signed up will be notified.",
         )
 
-    @routes.post("/<string:activity_id>/take-over")
-    @allow("organiser")
-    def take_over(activity_id: str) -> Any:
-        """Make the caller the activity's person in charge."""
-        form = Form()
-        caller = current()
-        revision = get_managed_activity(activity_id, caller, store=context.store)["revision"]
-        fields = {"person_in_charge_id": caller.volunteer_id}
-        message = ChangeActivity(activity_id, revision, fields, caller)
-        if not form.attempt(lambda: change_activity(message, context=context)):
-            return applicants_pages.render_page(activity_id, form, context)
-        url = f"/organise/{activity_id}"
-        return done(url, "本活动现在由您负责。", "You are now the person in charge.")
+    start = when(find_shift(activity, shift_id)["start"])
+    title = t("取消本场", "Cancel this shift")
+    return confirm_cancellation(title, activity, run, context, subject=start)
 
 
-def _add_picture_route(routes: Pages, context: Context) -> None:
-    @routes.post("/<string:activity_id>/picture/remove")
-    @allow("organiser")
-    def remove_picture(activity_id: str) -> Any:
-        change_picture(ChangePicture(activity_id, b"", current()), context=context)
-        return done(f"/organise/{activity_id}", "封面图片已删除。", "Picture removed.")
+def _delete_draft(activity_id: str, context: Context) -> Any:
+    form = Form()
+    message = DiscardDraft(activity_id, current())
+
+    def submit() -> str:
+        try:
+            return discard_draft(message, store=context.store)
+        except NoSuchActivity:  # the button was pressed twice
+            return ""
+
+    if not form.attempt(submit):
+        return applicants_pages.render_page(activity_id, form, context)
+    return done(
+        "/organise",
+        f"草稿{form.result and f'“{form.result}”'}已删除。",
+        f"The draft {form.result and f'“{form.result}” '}has been deleted.",
+    )
+
+
+def _take_over(activity_id: str, context: Context) -> Any:
+    form = Form()
+    caller = current()
+    revision = get_managed_activity(activity_id, caller, store=context.store)["revision"]
+    fields = {"person_in_charge_id": caller.volunteer_id}
+    message = ChangeActivity(activity_id, revision, fields, caller)
+    if not form.attempt(lambda: change_activity(message, context=context)):
+        return applicants_pages.render_page(activity_id, form, context)
+    url = f"/organise/{activity_id}"
+    return done(url, "本活动现在由您负责。", "You are now the person in charge.")

@@ -26,7 +26,6 @@ from services.hours.corrections.views.submissions import (
 from services.hours.corrections.web import as_download
 from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.page_components.pages.office import get_denial_message
-from services.hours.store import Store
 from shared.pages import Form, Pages, done, show, t
 from shared.pictures import MAX_BYTES
 from shared.storage.mongo import Document
@@ -39,32 +38,15 @@ _UPLOAD_PATHS = ("/new", "/proof")
 def pages(context: Context) -> Pages:
     """Build the request list, form and detail pages."""
     routes = Pages("corrections", __name__, url_prefix=HREF)
+    corrections = context.store.corrections
     allow_uploads(routes, _UPLOAD_PATHS)
-    _add_list_route(routes, context.store)
-    _add_request_route(routes, context)
-    _add_detail_routes(routes, context)
-    return routes
 
-
-def allow_uploads(routes: Pages, ends: tuple[str, ...]) -> None:
-    """Raise the request size limit for paths ending in one of ``ends``.
-
-    Uses a URL preprocessor so that the limit is set before anything reads the form.
-    """
-
-    @routes.url_value_preprocessor
-    def raise_size_limit(endpoint: str | None, values: dict[str, Any] | None) -> None:
-        if request.path.endswith(ends):
-            request.max_content_length = MAX_BYTES + 64 * 1024
-
-
-def _add_list_route(routes: Pages, store: Store) -> None:
     @routes.get("")
     @allow("volunteer")
     def list_my_requests() -> Response:
         """List the caller's requests, newest first."""
         page = list_own_submissions(
-            cursor(), PAGE_SIZE, by=current(), repository=store.corrections, store=store
+            cursor(), PAGE_SIZE, by=current(), repository=corrections, store=context.store
         )
         return show(
             "corrections/my_requests.html",
@@ -74,24 +56,6 @@ def _add_list_route(routes: Pages, store: Store) -> None:
             next_href=next_page_url(HREF, page["next_cursor"]),
         )
 
-
-def _add_request_route(routes: Pages, context: Context) -> None:
-    def submit(form: Form, subject: Document) -> Submission:
-        """Submit the request, validating the evidence first so that a bad file stores nothing."""
-        details = CorrectionInput(
-            **form.load(CorrectionBody(exclude=("journal_id", "shift_id"))), **subject
-        )
-        upload = get_upload()
-        if upload:
-            upload = prepare_proof(upload)
-        correction = file_correction(details, by=current(), context=context)
-        if upload:
-            corrections = context.store.corrections
-            attach_proof(
-                correction["_id"], upload, by=current(), repository=corrections, context=context
-            )
-        return correction
-
     @routes.route("/new", methods=["GET", "POST"])
     @allow("volunteer")
     def request_correction() -> Response:
@@ -100,7 +64,7 @@ def _add_request_route(routes: Pages, context: Context) -> None:
         original = get_correction_subject(*ids, by=current(), store=context.store)
         form = Form({name: original[name] for name in ("check_in_at", "check_out_at")})
         subject = {name: original[name] for name in ("journal_id", "shift_id")}
-        if form.sent and form.attempt(lambda: submit(form, subject)):
+        if form.sent and form.attempt(lambda: _submit(form, subject, context)):
             return done(
                 f"{HREF}/{form.result['_id']}",
                 "申请已提交，办理进度会通知您。",
@@ -116,17 +80,6 @@ def _add_request_route(routes: Pages, context: Context) -> None:
             obstacle=explain_obstacle(original["shift_id"], context),
         )
 
-
-def explain_obstacle(shift_id: str | None, context: Context) -> str | None:
-    """Return why the shift's hours cannot be added now, or None if they can."""
-    if not shift_id:
-        return None
-    return get_denial_message(lambda: must_accept_hours(shift_id, context=context))
-
-
-def _add_detail_routes(routes: Pages, context: Context) -> None:
-    corrections = context.store.corrections
-
     @routes.get("/<string:key>")
     @allow("volunteer")
     def show_request(key: str) -> Response:
@@ -140,12 +93,6 @@ def _add_detail_routes(routes: Pages, context: Context) -> None:
         return as_download(
             read_proof(key, by=current(), repository=corrections, store=context.store)
         )
-
-    _add_edit_routes(routes, context)
-
-
-def _add_edit_routes(routes: Pages, context: Context) -> None:
-    corrections = context.store.corrections
 
     @routes.post("/<string:key>/proof")
     @allow("volunteer")
@@ -170,6 +117,27 @@ def _add_edit_routes(routes: Pages, context: Context) -> None:
         ):
             return done(f"{HREF}/{key}", "申请已撤回。", "Your request was withdrawn.")
         return _render_correction(key, form, context)
+
+    return routes
+
+
+def allow_uploads(routes: Pages, ends: tuple[str, ...]) -> None:
+    """Raise the request size limit for paths ending in one of ``ends``.
+
+    Uses a URL preprocessor so that the limit is set before anything reads the form.
+    """
+
+    @routes.url_value_preprocessor
+    def raise_size_limit(endpoint: str | None, values: dict[str, Any] | None) -> None:
+        if request.path.endswith(ends):
+            request.max_content_length = MAX_BYTES + 64 * 1024
+
+
+def explain_obstacle(shift_id: str | None, context: Context) -> str | None:
+    """Return why the shift's hours cannot be added now, or None if they can."""
+    if not shift_id:
+        return None
+    return get_denial_message(lambda: must_accept_hours(shift_id, context=context))
 
 
 def get_upload() -> Upload | None:
@@ -199,3 +167,20 @@ def _render_correction(key: str, form: Form, context: Context) -> Response:
         can_read_proof=can_read_proof(correction, current(), store),
         mine=correction["filed_by"] == current().volunteer_id,
     )
+
+
+def _submit(form: Form, subject: Document, context: Context) -> Submission:
+    """Submit the request, validating the evidence first so that a bad file stores nothing."""
+    details = CorrectionInput(
+        **form.load(CorrectionBody(exclude=("journal_id", "shift_id"))), **subject
+    )
+    upload = get_upload()
+    if upload:
+        upload = prepare_proof(upload)
+    correction = file_correction(details, by=current(), context=context)
+    if upload:
+        corrections = context.store.corrections
+        attach_proof(
+            correction["_id"], upload, by=current(), repository=corrections, context=context
+        )
+    return correction

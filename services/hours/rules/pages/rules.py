@@ -158,7 +158,12 @@ def pages(context: OfficeContext) -> Pages:
             "Hours still require an ID first.",
         )
 
-    _add_review_routes(routes, context)
+    @routes.route("/rows/<string:key>", methods=["GET", "POST"])
+    @allow("coordinator")
+    def review_rule_change(key: str) -> Response:
+        """Show a rule change, and confirm or withdraw it."""
+        return _review_change(key, context)
+
     return routes
 
 
@@ -211,56 +216,6 @@ def _history(
     return {**page, "items": items}
 
 
-def _add_review_routes(routes: Pages, context: OfficeContext) -> None:
-    @routes.route("/rows/<string:key>", methods=["GET", "POST"])
-    @allow("coordinator")
-    def review_rule_change(key: str) -> Response:
-        """Show a rule change, and confirm or withdraw it."""
-        by = current()
-        row = read_rule_change(key, by=by, store=context.store)
-        forms = {name: Form(name=name) for name in ("confirm", "take_back")}
-        kwargs: dict[str, Any] = {"by": by, "context": context}
-        confirm = forms["confirm"]
-        withdraw = forms["take_back"]
-        if confirm.sent and confirm.attempt(lambda: confirm_rules(key, **kwargs)):
-            remaining = rules_to_confirm(by, 2, context=context)
-            return redirect_to_next(
-                remaining,
-                href,
-                f"{HREF}/waiting",
-                Bilingual("新规则已确认。", "Rule change confirmed."),
-            )
-        if withdraw.sent and withdraw.attempt(lambda: withdraw_rules(key, **kwargs)):
-            return done(f"{HREF}/rows/{key}", "规则变更已撤回。", "Rule change withdrawn.")
-        in_force = rules_in_force(row["organisation_id"], context.today, store=context.store)[
-            "items"
-        ]
-        # Today's values by rule key, to show beside the proposed ones.
-        now = {rule["key"]: rule["value"] for rule in in_force}
-        proposed = {name: value for name, value in row["values"].items() if value is not None}
-        example = None
-        if _is_open(row, context):
-            first = date.fromisoformat(row["from"])
-            example = load_example(row["organisation_id"], first, row["values"], context)
-        return show(
-            "rules/change.html",
-            title=t("规则变更详情", "Rule change"),
-            row=row,
-            period=describe_period(row),
-            **change_status(row, context.today)._asdict(),
-            forms=forms,
-            status=max(form.status for form in forms.values()),
-            words=RULES,
-            format_value=format_rule_value,
-            now=now,
-            effects={name: describe_effect(name, now | proposed) for name in proposed},
-            example=example,
-            denial_reason=_denial_reason(row, context),
-            open=_is_open(row, context),
-            back=(f"{HREF}?organisation_id={row['organisation_id']}", t("计时规则", "Hour rules")),
-        )
-
-
 def href(row: Any) -> str:
     """Return the URL of a rule change's page."""
     return f"{HREF}/rows/{row['_id']}"
@@ -276,3 +231,47 @@ def _denial_reason(row: Any, context: OfficeContext) -> str | None:
     if row["by"] == current().volunteer_id and not is_alone(current(), row["path"], context):
         return SamePersonTwice().text(language())
     return None if _is_open(row, context) else RuleInForce().text(language())
+
+
+def _review_change(key: str, context: OfficeContext) -> Response:
+    by = current()
+    row = read_rule_change(key, by=by, store=context.store)
+    forms = {name: Form(name=name) for name in ("confirm", "take_back")}
+    kwargs: dict[str, Any] = {"by": by, "context": context}
+    confirm = forms["confirm"]
+    withdraw = forms["take_back"]
+    if confirm.sent and confirm.attempt(lambda: confirm_rules(key, **kwargs)):
+        remaining = rules_to_confirm(by, 2, context=context)
+        return redirect_to_next(
+            remaining,
+            href,
+            f"{HREF}/waiting",
+            Bilingual("新规则已确认。", "Rule change confirmed."),
+        )
+    if withdraw.sent and withdraw.attempt(lambda: withdraw_rules(key, **kwargs)):
+        return done(f"{HREF}/rows/{key}", "规则变更已撤回。", "Rule change withdrawn.")
+    in_force = rules_in_force(row["organisation_id"], context.today, store=context.store)["items"]
+    # Today's values by rule key, to show beside the proposed ones.
+    now = {rule["key"]: rule["value"] for rule in in_force}
+    proposed = {name: value for name, value in row["values"].items() if value is not None}
+    example = None
+    if _is_open(row, context):
+        first = date.fromisoformat(row["from"])
+        example = load_example(row["organisation_id"], first, row["values"], context)
+    return show(
+        "rules/change.html",
+        title=t("规则变更详情", "Rule change"),
+        row=row,
+        period=describe_period(row),
+        **change_status(row, context.today)._asdict(),
+        forms=forms,
+        status=max(form.status for form in forms.values()),
+        words=RULES,
+        format_value=format_rule_value,
+        now=now,
+        effects={name: describe_effect(name, now | proposed) for name in proposed},
+        example=example,
+        denial_reason=_denial_reason(row, context),
+        open=_is_open(row, context),
+        back=(f"{HREF}?organisation_id={row['organisation_id']}", t("计时规则", "Hour rules")),
+    )

@@ -152,8 +152,24 @@ def pages(context: Context) -> Pages:
         change_organisation(organisation_id, {"status": "active"}, actor=current(), context=context)
         return _redirect_after_save(organisation_id)
 
-    _add_move_route(routes, context)
-    _add_create_routes(routes, context)
+    @routes.route("/<string:organisation_id>/move", methods=["GET", "POST"])
+    @allow("administrator")
+    def move(organisation_id: str) -> Response:
+        """Move an organisation and its subtree to another parent."""
+        return _move(organisation_id, context)
+
+    @routes.route("/<string:organisation_id>/add", methods=["GET", "POST"])
+    @allow("administrator")
+    def add(organisation_id: str) -> Response:
+        """Add one sub-organisation."""
+        return _add_one(organisation_id, context)
+
+    @routes.route("/<string:organisation_id>/list", methods=["GET", "POST"])
+    @allow("administrator")
+    def add_in_bulk(organisation_id: str) -> Response:
+        """Add sub-organisations from a typed or pasted list."""
+        return _add_list(organisation_id, context)
+
     return routes
 
 
@@ -164,38 +180,6 @@ def _tree_rows(store: Store, paths: Sequence[str]) -> list[OrganisationView]:
         store, [root["organisation_id"] for root in roots], limit=_MAX_TREE_ROWS + 1
     )
     return nodes if len(nodes) <= _MAX_TREE_ROWS else roots
-
-
-def _add_move_route(routes: Pages, context: Context) -> None:
-    store = context.store
-
-    @routes.route("/<string:organisation_id>/move", methods=["GET", "POST"])
-    @allow("administrator")
-    def move(organisation_id: str) -> Response:
-        """Move an organisation and its subtree to another parent."""
-        lock_for_edit(organisation_id)
-        node = get_managed_organisation(organisation_id, store)
-        form = EditForm({"organisation_id": node["parent_id"]}, record=node)
-
-        def submit() -> Organisation:
-            values = form.load(MovePage())
-            changes = {"parent_id": values.pop("organisation_id"), **values}
-            return change_organisation(organisation_id, changes, actor=current(), context=context)
-
-        if picker.submit_unless_search(form, submit):
-            return _redirect_after_save(organisation_id)
-        # The picker calls its field "organisation_id", but the operation's errors name "parent_id".
-        if errors := form.errors.pop("parent_id", None):
-            form.errors["organisation_id"] = errors
-        return show(
-            "organisations/organisation_move.html",
-            title=t("调整上级组织", "Change parent organisation"),
-            status=form.status,
-            back=(f"/office/organisations/{organisation_id}", node["name"]),
-            form=form,
-            node=node,
-            choice=picker.build_picker(store, form, current().paths("administrator")),
-        )
 
 
 def get_managed_organisation(organisation_id: str, store: Store) -> Organisation:
@@ -210,63 +194,81 @@ def _redirect_after_save(organisation_id: str) -> Response:
     return done(url, "组织已修改。", "The organisation has been updated.")
 
 
-def _add_create_routes(routes: Pages, context: Context) -> None:
-    @routes.route("/<string:organisation_id>/add", methods=["GET", "POST"])
-    @allow("administrator")
-    def add(organisation_id: str) -> Response:
-        """Add one sub-organisation."""
-        parent = get_managed_organisation(organisation_id, context.store)
-        allowed_levels = [level for level in LEVELS if _is_level_allowed(level, parent)]
-        form = Form({"level": allowed_levels[0] if allowed_levels else ""})
-
-        def submit() -> Organisation:
-            details = NewOrganisation(**form.load(NewOrganisationInput()))
-            return add_organisation(details, actor=current(), context=context)
-
-        if form.sent and form.attempt(submit):
-            return done(
-                f"/office/organisations/{organisation_id}", "已添加。", "Organisation added."
-            )
-        return show(
-            "organisations/organisation_new.html",
-            title=t("添加下级组织", "Add a sub-organisation"),
-            status=form.status,
-            back=(f"/office/organisations/{organisation_id}", parent["name"]),
-            form=form,
-            parent=parent,
-            levels=records_pages.options(records_pages.LEVELS, allowed_levels),
-        )
-
-    @routes.route("/<string:organisation_id>/list", methods=["GET", "POST"])
-    @allow("administrator")
-    def add_in_bulk(organisation_id: str) -> Response:
-        """Add sub-organisations from a typed or pasted list."""
-        parent = get_managed_organisation(organisation_id, context.store)
-        form = Form()
-
-        def submit() -> int:
-            text = form.load(ListPage())["rows"]
-            return add_outline(text, organisation_id, actor=current(), context=context)
-
-        if form.sent and form.attempt(submit):
-            return done(
-                "/office/organisations",
-                f"已添加 {form.result} 个组织。",
-                f"Organisations added: {form.result}.",
-            )
-        return show(
-            "organisations/organisation_list.html",
-            title=t("批量添加组织", "Add organisations in bulk"),
-            status=form.status,
-            back=(f"/office/organisations/{organisation_id}", parent["name"]),
-            form=form,
-            parent=parent,
-        )
-
-
 def _is_level_allowed(level: str, parent: Organisation) -> bool:
     try:
         check_placement(level, parent)
     except Refusal:
         return False
     return True
+
+
+def _move(organisation_id: str, context: Context) -> Response:
+    lock_for_edit(organisation_id)
+    node = get_managed_organisation(organisation_id, context.store)
+    form = EditForm({"organisation_id": node["parent_id"]}, record=node)
+
+    def submit() -> Organisation:
+        values = form.load(MovePage())
+        changes = {"parent_id": values.pop("organisation_id"), **values}
+        return change_organisation(organisation_id, changes, actor=current(), context=context)
+
+    if picker.submit_unless_search(form, submit):
+        return _redirect_after_save(organisation_id)
+    # The picker calls its field "organisation_id", but the operation's errors name "parent_id".
+    if errors := form.errors.pop("parent_id", None):
+        form.errors["organisation_id"] = errors
+    return show(
+        "organisations/organisation_move.html",
+        title=t("调整上级组织", "Change parent organisation"),
+        status=form.status,
+        back=(f"/office/organisations/{organisation_id}", node["name"]),
+        form=form,
+        node=node,
+        choice=picker.build_picker(context.store, form, current().paths("administrator")),
+    )
+
+
+def _add_one(organisation_id: str, context: Context) -> Response:
+    parent = get_managed_organisation(organisation_id, context.store)
+    allowed_levels = [level for level in LEVELS if _is_level_allowed(level, parent)]
+    form = Form({"level": allowed_levels[0] if allowed_levels else ""})
+
+    def submit() -> Organisation:
+        details = NewOrganisation(**form.load(NewOrganisationInput()))
+        return add_organisation(details, actor=current(), context=context)
+
+    if form.sent and form.attempt(submit):
+        return done(f"/office/organisations/{organisation_id}", "已添加。", "Organisation added.")
+    return show(
+        "organisations/organisation_new.html",
+        title=t("添加下级组织", "Add a sub-organisation"),
+        status=form.status,
+        back=(f"/office/organisations/{organisation_id}", parent["name"]),
+        form=form,
+        parent=parent,
+        levels=records_pages.options(records_pages.LEVELS, allowed_levels),
+    )
+
+
+def _add_list(organisation_id: str, context: Context) -> Response:
+    parent = get_managed_organisation(organisation_id, context.store)
+    form = Form()
+
+    def submit() -> int:
+        text = form.load(ListPage())["rows"]
+        return add_outline(text, organisation_id, actor=current(), context=context)
+
+    if form.sent and form.attempt(submit):
+        return done(
+            "/office/organisations",
+            f"已添加 {form.result} 个组织。",
+            f"Organisations added: {form.result}.",
+        )
+    return show(
+        "organisations/organisation_list.html",
+        title=t("批量添加组织", "Add organisations in bulk"),
+        status=form.status,
+        back=(f"/office/organisations/{organisation_id}", parent["name"]),
+        form=form,
+        parent=parent,
+    )

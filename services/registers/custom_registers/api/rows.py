@@ -1,4 +1,4 @@
-"""The routes at /api/v1/custom-registers, and those of a register's imports.
+"""API routes for a custom register's rows.
 
 The API nests a row's cells by column key, as in {"values": {"c1": "王芳", "c2": "12.5"}}. A stored
 row has c1 and c2 at its top level. Numbers, dates and ids are all stored and returned as strings,
@@ -14,31 +14,21 @@ from marshmallow import Schema
 from services.registers.context import Context
 from services.registers.custom_registers import schemas
 from services.registers.custom_registers.cases.definitions import (
-    DEFINITIONS,
     get_own_register,
-    get_register,
-    list_registers,
 )
-from services.registers.custom_registers.cases.from_file import define_register, hold_file
-from services.registers.custom_registers.cases.importing import open_importer
-from services.registers.custom_registers.cases.presets import list_presets
 from services.registers.custom_registers.cases.row_type import END_DAY
 from services.registers.custom_registers.cases.rows import RegisterRows, Selection, log_read
-from services.registers.custom_registers.domain.definitions import Register, shown_columns
+from services.registers.custom_registers.domain.definitions import shown_columns
 from services.registers.custom_registers.web import (
     REGISTER,
     export_response,
-    for_requested_register,
     open_rows,
-    take_register_from_url,
 )
-from shared.cases import CaseRepository, Record
-from shared.cases.routes import HISTORY_PAGE, allow_uploads, dump_history
+from shared.cases import Record
+from shared.cases.routes import HISTORY_PAGE, dump_history
 from shared.cases.schemas import create_schema, input_schema, page_schema
 from shared.cases.web import attachment_response
-from shared.imports import http, sheets
-from shared.imports.replicated import ImportDecision
-from shared.imports.web import raise_upload_limit
+from shared.imports import sheets
 from shared.json_types import JsonDict
 from shared.web import allow, current, sends
 from shared.web.revisions import Tagged, etag, if_match
@@ -48,126 +38,9 @@ _ROWS = f"{REGISTER}/rows"
 _ROW = f"{_ROWS}/<string:custom_row_id>"
 
 
-def blueprints(context: Context) -> list[Blueprint]:
-    routes = Blueprint("custom_registers", __name__, url_prefix="/api/v1/custom-registers")
-    routes.before_request(allow_uploads)
-    _add_definitions(routes, context)
-    _add_rows(routes, context)
-    for name, summary, body in (
-        ("end", "Stop counting a row of a stock from a day.", input_schema("row_end", [END_DAY])),
-        ("void", "Void a row, so that it counts in no period.", None),
-        ("reopen", "Restore a void or ended row.", None),
-        ("erase", "Erase values of a row, with their history.", schemas.CustomRowErasure()),
-    ):
-        _add_transition(routes, name, summary, body, context)
-    importer = for_requested_register(lambda key: open_importer(key, current(), context))
-    imports = http.blueprint(
-        importer,
-        lambda organisation_id: importer.check_scope(organisation_id, current()),
-        database=context.store.database,
-        clock=context.clock,
-        decision_schema=ImportDecision,
-        rule=f"custom-registers{REGISTER}",
-    )
-    take_register_from_url(imports)
-    return [routes, _build_uploads(context), imports]
+def add_row_routes(routes: Blueprint, context: Context) -> None:
+    """Declare the routes that read and write a register's rows."""
 
-
-def _build_uploads(context: Context) -> Blueprint:
-    routes = http.Routes(
-        "custom_registers_uploads", __name__, url_prefix="/api/v1/custom-registers"
-    )
-    routes.before_request(raise_upload_limit)
-
-    @routes.post("/uploads")
-    @allow("coordinator")
-    @routes.arguments(schemas.CustomRegisterUpload(), location="files", unknown=None)
-    @routes.response(201, schemas.CustomRegisterSuggestion())
-    def post_upload(args: JsonDict) -> JsonDict:
-        """Suggest a register's definition from a spreadsheet, which is kept for a day."""
-        file = args["file"].filename or "table", args["file"].read()
-        held = hold_file(file, args["organisation_id"], current(), context)
-        left_out = held.suggestion.left_out
-        return {
-            "definition": held.definition,
-            "row_count": held.suggestion.row_count,
-            "left_out": [{"heading": name, "zh": zh, "en": en} for name, (zh, en) in left_out],
-        }
-
-    return routes
-
-
-def _add_definitions(routes: Blueprint, context: Context) -> None:
-    cases = CaseRepository(DEFINITIONS, context)
-    response = schemas.CustomRegister()
-
-    def own(register_id: str) -> Register:
-        return get_own_register(register_id, current(), context)
-
-    @routes.get("")
-    @allow("organiser")
-    @routes.response(200, schemas.CustomRegisterList())
-    def get_registers() -> JsonDict:
-        """List the custom registers that you may open."""
-        return {"items": list_registers(current(), context)}
-
-    @routes.get("/presets")
-    @allow("coordinator")
-    @routes.response(200, schemas.CustomRegisterPresets())
-    def get_presets() -> JsonDict:
-        """List definitions to start from."""
-        return {"items": [*list_presets().values()]}
-
-    @routes.post("")
-    @allow("coordinator")
-    @routes.arguments(schemas.CustomRegisterRequest())
-    @routes.response(201, schemas.CreatedCustomRegister())
-    def post_register(body: JsonDict) -> Record:
-        """Define a register, and with it the indicators of its count and sums."""
-        return define_register(body, current(), context)
-
-    @routes.get(REGISTER)
-    @allow("organiser")
-    @routes.response(200, response)
-    def get_definition(custom_register_id: str) -> Tagged:
-        """Get a register's definition, with its ETag."""
-        register = get_register(custom_register_id, current(), context)
-        return register, etag(register)
-
-    @routes.put(REGISTER)
-    @allow("coordinator")
-    @routes.arguments(schemas.CustomRegisterSettings())
-    @routes.response(200, response)
-    @if_match(own)
-    def put_definition(body: JsonDict, custom_register_id: str) -> Tagged:
-        """Change a register's settings, and add, rename, hide or restore columns."""
-        register = cases.edit(own(custom_register_id)["_id"], body, by=current())
-        return register, etag(register)
-
-    @routes.post(f"{REGISTER}/retire")
-    @allow("coordinator")
-    @routes.response(200, response)
-    def retire_register(custom_register_id: str) -> Record:
-        """Make a register read-only. Existing targets and returns keep its figures."""
-        return cases.apply(own(custom_register_id)["_id"], "retire", by=current())
-
-    @routes.post(f"{REGISTER}/reopen")
-    @allow("coordinator")
-    @routes.response(200, response)
-    def reopen_register(custom_register_id: str) -> Record:
-        """Restore a retired register."""
-        return cases.apply(own(custom_register_id)["_id"], "reopen", by=current())
-
-    @routes.delete(f"{REGISTER}/columns/<string:column_key>")
-    @allow("coordinator")
-    @routes.response(200, response)
-    def delete_column(custom_register_id: str, column_key: str) -> Record:
-        """Delete a hidden column and its values for good."""
-        key = own(custom_register_id)["_id"]
-        return cases.apply(key, "delete_column", {"column": column_key}, by=current())
-
-
-def _add_rows(routes: Blueprint, context: Context) -> None:
     @routes.get(_ROWS)
     @allow("organiser")
     @routes.arguments(schemas.CustomRowArgs(), location="query")
@@ -254,6 +127,14 @@ def _add_rows(routes: Blueprint, context: Context) -> None:
         file = rows.attachment(custom_row_id, attachment_id, by=current())
         return attachment_response(file, attachment_id, confidential=False)
 
+    for name, summary, body in (
+        ("end", "Stop counting a row of a stock from a day.", input_schema("row_end", [END_DAY])),
+        ("void", "Void a row, so that it counts in no period.", None),
+        ("reopen", "Restore a void or ended row.", None),
+        ("erase", "Erase values of a row, with their history.", schemas.CustomRowErasure()),
+    ):
+        _add_transition(routes, name, summary, body, context)
+
 
 def _add_transition(
     routes: Blueprint, name: str, summary: str, schema: Schema | None, context: Context
@@ -269,7 +150,7 @@ def _add_transition(
     apply.__doc__ = summary
     view = routes.response(200, schemas.CustomRow())(apply)
     view = routes.arguments(schema)(view) if schema else view
-    # The response is the whole row, so it is ``secret`` like the writes in ``_add_rows``.
+    # The response is the whole row, so it is ``secret`` like the writes in ``add_row_routes``.
     routes.post(f"{_ROW}/{name}")(allow("organiser", secret=True)(view))
 
 

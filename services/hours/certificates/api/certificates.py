@@ -7,14 +7,14 @@ from flask import Response
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
+from services.hours.certificates.api.issuers import add_issuer_routes
 from services.hours.certificates.domain.certificate import Certificate, CertificateRequest
 from services.hours.certificates.domain.previews import fingerprint_drafts
 from services.hours.certificates.domain.printed import printed_content
-from services.hours.certificates.operations.issuers import set_signatories
 from services.hours.certificates.operations.issuing import issue_certificates, preview_certificates
 from services.hours.certificates.operations.revocation import revoke_certificate
 from services.hours.certificates.operations.verification import check_certificate
-from services.hours.certificates.schemas import CertificateBody, IssuerBody, RevokeBody
+from services.hours.certificates.schemas import CertificateBody, RevokeBody
 from services.hours.certificates.views.listing import list_own_certificates, summarise_certificate
 from services.hours.certificates.views.signatures import get_public_key
 from services.hours.certificates.web import certificate_pdf
@@ -23,7 +23,6 @@ from services.hours.earlier_hours.api import ImportedHours
 from shared.json_types import JsonDict
 from shared.web import allow, current, sends
 from shared.web.caller import client_network
-from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import CursorArgs, Input, Instant
 
 _SERVED = {
@@ -48,18 +47,6 @@ class CheckArgs(Input):
     """Verification parameters. ``c`` is the code printed on the certificate."""
 
     code = fields.String(required=True, data_key="c", validate=validate.Length(min=1, max=64))
-
-
-class IssuerAnswer(Schema):
-    """An organisation's saved signatories and contact details."""
-
-    organisation_id = fields.String(attribute="_id")
-    name = fields.String(allow_none=True)
-    responsible = fields.String()
-    handler = fields.String()
-    contact = fields.String()
-    by = fields.String()
-    at = Instant()
 
 
 class Signatories(Schema):
@@ -220,14 +207,7 @@ def blueprint(context: Context) -> Blueprint:
     routes = Blueprint(
         "certificates", __name__, url_prefix="/api/v1/certificates", description="Certificates"
     )
-    _add_holder_routes(routes, context)
-    _add_pdf_routes(routes, context)
-    _add_verification_routes(routes, context)
-    _add_office_routes(routes, context)
-    return routes
 
-
-def _add_holder_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("")
     @allow("volunteer")
     @routes.arguments(CertificateBody())
@@ -259,8 +239,6 @@ def _add_holder_routes(routes: Blueprint, context: Context) -> None:
         volunteer_id = current().volunteer_id
         return list_own_certificates(volunteer_id, args["cursor"], args["limit"], context=context)
 
-
-def _add_pdf_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("/<string:number>.pdf")
     @allow("volunteer")
     @sends(routes, "application/pdf")
@@ -276,8 +254,6 @@ def _add_pdf_routes(routes: Blueprint, context: Context) -> None:
         """Download your valid certificate with your ID number, which only this file has."""
         return certificate_pdf(number, body["identity_ticket"], context)
 
-
-def _add_verification_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("/<string:number>/check")
     @allow("public")
     @routes.arguments(CheckArgs(), location="query")
@@ -303,8 +279,6 @@ def _add_verification_routes(routes: Blueprint, context: Context) -> None:
             get_public_key(key_id, store=context.store)["pem"], mimetype="application/x-pem-file"
         )
 
-
-def _add_office_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("/<string:number>/revoke")
     @allow("coordinator")
     @routes.arguments(RevokeBody())
@@ -314,29 +288,5 @@ def _add_office_routes(routes: Blueprint, context: Context) -> None:
         revoked = revoke_certificate(number, body["reason"], by=current(), context=context)
         return {**summarise_certificate(revoked, context.url), "code": "", "check_url": ""}
 
-    def load_issuer(organisation_id: str) -> JsonDict:
-        organisation = context.store.copies.known_organisation(organisation_id)
-        current().must_reach("coordinator", organisation["path"])
-        issuer = context.store.certificates.issuers.nearest([organisation_id])
-        return issuer or {"_id": organisation_id}
-
-    @routes.get("/issuers/<string:organisation_id>")
-    @allow("coordinator")
-    @routes.response(200, IssuerAnswer())
-    def get_issuer(organisation_id: str) -> Tagged:
-        """Get an organisation's own signatories; only its id if it has named none."""
-        issuer = load_issuer(organisation_id)
-        return issuer, etag(issuer)
-
-    @routes.put("/issuers/<string:organisation_id>")
-    @allow("coordinator")
-    @routes.arguments(IssuerBody())
-    @routes.response(200, IssuerAnswer())
-    @if_match(load_issuer)
-    def put_issuer(body: JsonDict, organisation_id: str) -> Tagged:
-        """Set an organisation's signatories.
-
-        Sub-organisations without their own signatories inherit them.
-        """
-        issuer = set_signatories(organisation_id, body, by=current(), context=context)
-        return issuer, etag(issuer)
+    add_issuer_routes(routes, context)
+    return routes
