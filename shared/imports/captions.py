@@ -7,7 +7,16 @@ month 3. A date that only says when the list was made, as in 填报日期：2020
 import re
 import unicodedata
 
-from shared.parsing.date_forms import FULL_DATE, LONE_MONTH, LONE_YEAR, MONTH_RANGE, NUMERIC_MONTH
+from shared.parsing.date_forms import (
+    FULL_DATE,
+    LONE_DAY,
+    LONE_MONTH,
+    LONE_YEAR,
+    MONTH_AND_DAY,
+    MONTH_RANGE,
+    NUMERIC_MONTH,
+    SHORT_YEAR_RANGE,
+)
 from shared.parsing.date_words import MONTH, YEAR, write_numerals_as_digits
 
 SHEET_NAME = "(sheet name)"
@@ -40,10 +49,9 @@ _PERIOD_LABEL = re.compile(
 _YEAR = re.compile(rf"(?<![\d〇零一二三四五六七八九])({YEAR})(?![\d个人名户次元小级届班])")
 # The date of the list in brackets, which is ignored: (2020年1月统计).
 _FILING_DATE = re.compile(
-    r"\((?:\d{4}年)?\d\d?月(?:\d\d?日)?(?:统计|上?报|整理)\)|(?<=.)\(\d{4}年\d\d?月\d\d?日\)"
+    rf"\((?:{LONE_YEAR})?{MONTH}月(?:{LONE_DAY})?(?:统计|上?报|整理)\)"
+    rf"|(?<=.)\({LONE_YEAR}{MONTH_AND_DAY}[日号]\)"
 )
-# A range with one short year: 2018-19, 18-2019. A number up to 12 after the year may be a month.
-_YEAR_RANGE = re.compile(r"\d{4}年?[-–—~至到/](?:1[3-9]|[2-9]\d)(?![\d月])|\d\d[-–—~至到]\d{4}")
 # 3月 or 2019.03, but not 三月风, nor 2019.1, which a spreadsheet also makes of 2019.10.
 _MONTH = re.compile(rf"(?<!\d)({MONTH}) ?月(?![花风])|^{YEAR}[-/.](?!1$)({MONTH})$")
 _BARE_MONTH = re.compile(rf"\(?(?:(?:{LONE_YEAR})?{LONE_MONTH}|{NUMERIC_MONTH})\)?")
@@ -64,7 +72,7 @@ def stated_year(text: str) -> str | None:
     """Return the year in 2019年服务时长, but not in a filing date, a range or 截至2019年."""
     text = _period_text(text)
     years = set(_YEAR.findall(text))
-    return years.pop() if len(years) == 1 and not _YEAR_RANGE.search(text) else None
+    return years.pop() if len(years) == 1 and not re.search(SHORT_YEAR_RANGE, text) else None
 
 
 def stated_month(text: str) -> str | None:

@@ -54,6 +54,8 @@ _BEFORE_DURATION = re.compile(r"(?:起|开始)?[\s,;]*(?P<bracket>\()?\s*(?:共|
 _QUARTERS = {"半": 30, "1刻": 15, "3刻": 45}
 _NUMERAL = re.compile("[零一二两三四五六七八九十百]+")
 
+DIGITAL_CLOCK = r"\d\d?[:：]\d\d(?:[:：]\d\d)?"  # 9:30 or 09:30:00
+DOTTED_CLOCK = r"\d\d?\.\d\d"  # 9.30, which is a time only where the context says so
 _HOUR = r"(?:2[0-4]|[01]?\d|二?十[一二三四五六七八九]?|[零一二两三四五六七八九])"
 _MINUTE = r"(?:[0-5]\d(?![月日号])|[二三四五]?十[一二三四五六七八九]?|零[一二三四五六七八九])"
 _MARKED_CLOCK = (

@@ -13,6 +13,8 @@ YEAR = r"(?:19|20)\d\d"
 YEAR_IN_TEXT = re.compile(rf"(?<!\d){YEAR}(?!\d)")
 MONTH = r"(?:1[0-2]|0?[1-9])"
 DAY = r"(?:3[01]|[12]\d|0?[1-9])"
+WORDED_YEAR = r"[\d〇○零一二三四五六七八九]{4}"  # 2026 or 二〇二六
+WORDED_NUMBER = r"[\d一二两三四五六七八九十]{1,3}"  # a month or a day: 11 or 十一
 TO = r" ?(?:[-‐-―~〜至到]+|to) ?"
 """The word or sign between the two ends of a range."""
 

@@ -14,6 +14,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from shared.parsing.clock_times import DAY_PART
+from shared.parsing.date_forms import NUMERIC_DAY
 from shared.people.names import is_form_of_address
 from shared.rotas import tokens as kinds
 from shared.rotas.cells import Cell, Row, build_cell
@@ -33,7 +34,7 @@ _TIME_FIRST = re.compile(
 )
 # WeChat's own lines: a date between dashes, "recalled a message", "patted", "joined the chat".
 _NOTICE = re.compile(
-    r"[-—]{3,} *20\d\d-\d\d?-\d\d? *[-—]{3,}|.*(?:撤回了一条消息|拍了拍.*|加入了群聊)"
+    rf"[-—]{{3,}} *{NUMERIC_DAY} *[-—]{{3,}}|.*(?:撤回了一条消息|拍了拍.*|加入了群聊)"
 )
 _RULE = re.compile(r"(?:- ?){5,}")
 _SELF = re.compile("我(?![们镇村])")  # "I", but not "we", "our town" or "our village"

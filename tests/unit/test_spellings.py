@@ -1,5 +1,6 @@
 """One table of spellings runs through every importer and every form that takes typed text."""
 
+import re
 from datetime import UTC, date, datetime
 from decimal import Decimal
 from zoneinfo import ZoneInfo
@@ -9,13 +10,17 @@ import pytest
 from services.activities.import_export.domain.rows import activity_from_rows
 from services.activities.import_export.operations.columns import COLUMNS as ACTIVITY_COLUMNS
 from services.activities.past_activities.domain import read_heading
+from services.hours.handovers.domain.formats import find_example_format, format_moment
+from services.registers.committee.cases.sheets.interpret import DATE_IN_TEXT
 from services.registers.custom_registers.cases.reading.columns import parse_date_cell
 from services.registers.custom_registers.cases.reading.options import find_option
+from services.registers.venues.cases.sheet_columns import COLUMNS as VENUE_COLUMNS
 from services.volunteers.records.domain.formats import parse_date as parse_typed_birth_date
 from shared.imports.births import parse_birth
 from shared.imports.columns import parse_count, parse_hours, parse_yes_no
 from shared.parsing.amounts import amount_in
-from shared.parsing.numbers import MINUTES, number_in
+from shared.parsing.numbers import METRES, MINUTES, number_in
+from shared.parsing.periods import parse_span
 from shared.parsing.times_of_day import parse_time_of_day
 from shared.refusal import Invalid
 from shared.rotas.reading import read_rota
@@ -63,6 +68,10 @@ DATES = (
     ),
     *("2 Nov 2026", "November 2, 2026"),
 )
+PERIODS = {
+    "2026年": "2026", "2026.11": "2026-11", "2026年11月2号": "2026-11-02", "2026年3-5月": "2026-03",
+    "2026.3-2027.2": "2026-03", "2026-2027": "2026", "2026.11.2-11.5": "2026-11-02",
+}  # fmt: skip
 DURATIONS = {
     "2.5小时": 150, "2小时30分": 150, "两个半小时": 150, "150分钟": 150, "2h 30min": 150,
     "半小时": 30, "１小时２０分钟": 80,
@@ -169,6 +178,25 @@ def test_a_date_means_the_same_everywhere(text):
     assert (day.year or turn.slot.year, day.month, day.day) == (2026, 11, 2)
 
 
+@pytest.mark.parametrize("text", [text for text in DATES if not re.search("Nov|－", text)])
+def test_a_date_among_other_words_means_the_same(text):
+    heading = read_heading([f"{text} 敬老院包饺子"], today=date(2027, 11, 3))
+    assert (heading.day, heading.title) == (date(2026, 11, 2), "敬老院包饺子")
+
+
+@pytest.mark.parametrize(("text", "period"), PERIODS.items())
+def test_a_date_in_digits_is_found_whole(text, period):
+    assert parse_span(DATE_IN_TEXT.search(f"{text}接任")[0]).first == period
+    [opened] = [column for column in VENUE_COLUMNS if column.name == "since"]
+    assert opened.looks_like(text)
+
+
+@pytest.mark.parametrize("text", [*DATES[:6], "2026年11月", "202611", "2026/11/2 9:05", "09:05:00"])
+def test_a_template_example_gives_the_format_that_writes_it(text):
+    pattern, example = find_example_format(f"如{text}。")
+    assert format_moment(datetime(2026, 11, 2, 9, 5, tzinfo=UTC), pattern) == example == text
+
+
 @pytest.mark.parametrize(("text", "minutes"), DURATIONS.items())
 def test_a_duration_means_the_same_everywhere(text, minutes):
     start, end = import_activity(times="9:00", hours=text)
@@ -185,6 +213,12 @@ def test_a_duration_means_the_same_everywhere(text, minutes):
 @pytest.mark.parametrize(("text", "count"), COUNTS.items())
 def test_a_count_means_the_same_everywhere(text, count):
     assert parse_count(text) == amount_in(text, "人") == number_in(text) == Decimal(count)
+
+
+@pytest.mark.parametrize("text", ["１２００", "1,200米", "1200 m", "1.2公里", "1.2千米"])
+def test_a_distance_means_the_same_everywhere(text):
+    [radius] = [column for column in VENUE_COLUMNS if column.name == "radius"]
+    assert radius.value(text, ()) == number_in(text, METRES) == 1200
 
 
 @pytest.mark.parametrize(("text", "is_yes"), MARKS.items())

@@ -20,8 +20,9 @@ from dataclasses import dataclass
 from datetime import date, time
 
 from shared.parsing.cells import strip_list_marker
-from shared.parsing.clock_times import DAY_PART, TIMES_IN_TEXT, UNTIL
-from shared.parsing.date_forms import FULL_DATE
+from shared.parsing.clock_times import DAY_PART, DOTTED_CLOCK, TIMES_IN_TEXT, UNTIL
+from shared.parsing.date_forms import COMPACT_DAY, DOTTED_DAY, FULL_DATE, WORDED_DAY
+from shared.parsing.date_words import WORDED_NUMBER, WORDED_YEAR
 from shared.parsing.dates import parse_date
 from shared.parsing.numbers import head_count_in
 from shared.parsing.personal_numbers import has_personal_number
@@ -33,14 +34,13 @@ from shared.refusal import Invalid
 
 _TAG = re.compile(r"[#＃]\s*(?:接龙|接龍|group note)", re.IGNORECASE)
 _CLAUSE_END = re.compile(r"[\n\t，,。；;！!？?【】\[\]|]")
-_NUMBER = r"[\d一二三四五六七八九十两]{1,3}"
 
 # "12.28" is a date only if no other word is attached: not in 3.8妇女节 or 2.5小时.
-_SHORT_DATE = r"(?<![\d.:：-])\d\d?[./]\d\d?(?:[日号]|(?=[\s(（周星上中下早晚]|$))"
+_SHORT_DATE = rf"(?<![\d.:：-])(?:{DOTTED_DAY}|{COMPACT_DAY})(?:[日号]|(?=[\s(（周星上中下早晚]|$))"
 _DATE = re.compile(
-    rf"(?P<date>{FULL_DATE}[日号]?|{_NUMBER}月{_NUMBER}[日号]?|{_SHORT_DATE})"
+    rf"(?P<date>{FULL_DATE}[日号]?|(?:{WORDED_YEAR}年)?{WORDED_DAY}|{_SHORT_DATE})"
     rf"(?:\s*[(（]?[本这]?(?P<weekday>{WEEKDAY})[)）]?)?"
-    rf"(?P<further>(?:{UNTIL}|、)(?:{_NUMBER}月)?{_NUMBER}[日号])?"  # "12月28日至30日"
+    rf"(?P<further>(?:{UNTIL}|、)(?:{WORDED_NUMBER}月)?{WORDED_NUMBER}[日号])?"  # "12月28日至30日"
 )
 _RELATIVE_DAY = re.compile(
     rf"[本这上下每]?个?(?:{WEEKDAY}|周末)|[明后昨前][天晚]|明[日早]"
@@ -51,9 +51,8 @@ _RELATIVE_DAY = re.compile(
 _DEADLINE = re.compile("截[止至]|报名时间|前.{0,4}(?:报名|接龙)")
 
 _PERIOD = rf"(?:(?![早晚夜][^晨上间里]){DAY_PART})"  # 早餐 and 晚会 name no part of the day
-_DOTTED_CLOCK = r"\d\d?\.\d\d"
 _TIMES = re.compile(
-    rf"(?<![\d.])(?:{_PERIOD}\s*{_DOTTED_CLOCK}(?:{UNTIL}{_DOTTED_CLOCK})?"
+    rf"(?<![\d.])(?:{_PERIOD}\s*{DOTTED_CLOCK}(?:{UNTIL}{DOTTED_CLOCK})?"
     rf"|{TIMES_IN_TEXT}(?!半?(?:课堂|学校)))"  # 四点半课堂 is an after-school class
     r"(?:\s*(?:准时)?(?P<event>开始|集合|出发|签到|结束)(?!地))?",
     re.IGNORECASE,
@@ -127,6 +126,7 @@ def read_heading(lines: Iterable[str], today: date) -> Heading:
     text = _TAG.sub("", TEXT_EMOJI.sub("\n", "\n".join(map(strip_list_marker, lines))))
     if len(text) > _MAX_HEADING_LENGTH:
         return Heading("", None, True, [], "", None, text.split("\n"))
+    text = text.replace("二○", "二〇")  # in 二○二六年 the circle is a zero, and no emoji
     text = "".join("\n" if is_emoji(character) else character for character in text)
     clauses = _Clauses(_CLAUSE_END.split(text))
     # Each step removes what it read, so that the time 8.30 is no date, and a date no title.
@@ -220,7 +220,7 @@ def _read_day(match: re.Match[str], today: date) -> date | None:
     if match["further"]:
         return None
     text = match["date"] + (match["weekday"] or "")
-    has_year = re.match(r"\d{4}", text)
+    has_year = re.match(WORDED_YEAR, text)
     prefixes = [""] if has_year else [f"{today.year}年", f"{today.year - 1}年"]
     for prefix in prefixes:
         try:

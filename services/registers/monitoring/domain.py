@@ -7,11 +7,12 @@ that supplies the values, or "" if they are entered in ``yearly_values``.
 import re
 import unicodedata
 from collections.abc import Mapping
-from decimal import Decimal
 from typing import Any, TypedDict
 
 from services.registers.figures.domain.indicators import MAX_VALUE, ValueTooPrecise, plain_number
 from shared.fields import Words
+from shared.parsing.amounts import is_plain_number
+from shared.parsing.numbers import number_in
 from shared.refusal import Conflict, Invalid
 
 DIRECTIONS: dict[str, Words] = {
@@ -20,8 +21,6 @@ DIRECTIONS: dict[str, Words] = {
 }
 MAX_MONITORED = 200
 _DECIMAL_PLACES = 4
-# Commas must separate thousands: 1,200.5 is a number, but 12,5 is not.
-_NUMBER = re.compile(r"(?:[0-9]{1,13}|[1-9][0-9]{0,2}(?:,[0-9]{3}){1,4})(?:\.[0-9]{1,9})?")
 _NO_VALUE = re.compile("[-–—/]*")
 # A bound before or after an amount: ≥70 or 80%以上. The lookarounds leave a lone ≥ or 以上 in
 # place, so that it is refused instead of read as empty.
@@ -119,7 +118,8 @@ def read_value(text: str, unit: str, field: str) -> float | None:
         return None
     # After a number, the unit 1/10万 is written /10万.
     number = typed.removesuffix(re.sub("^1/", "/", suffix)).strip()
-    if not _NUMBER.fullmatch(number) or (value := Decimal(number.replace(",", ""))) > MAX_VALUE:
+    value = number_in(number) if is_plain_number(number) else None
+    if value is None or value > MAX_VALUE:
         raise NotAMonitoredValue(field=field, unit=unit)
     check_precision(float(value), field)
     return plain_number(value)

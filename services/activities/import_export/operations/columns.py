@@ -20,6 +20,7 @@ from shared.imports.organisations import ORGANISATION
 from shared.imports.units import PEOPLE, looks_like_duration
 from shared.imports.years import YEAR, Yearless
 from shared.parsing.date_forms import COMPACT_DAY, FULL_DATE, NUMERIC_MONTH, YEAR_LAST
+from shared.parsing.date_words import WORDED_YEAR
 from shared.parsing.dates import MIDNIGHT, fits_format
 from shared.parsing.numbers import HOURS, YUAN
 from shared.parsing.periods import DAY_PARTS, lacks_year, parse_span
@@ -29,8 +30,7 @@ from shared.parsing.times_of_day import is_single_time, parse_times
 _WITH_OFFSET = re.compile(r"(?:t\d\d:\d\d|t?\d\d:\d\d:\d\d(?:\.\d+)?)(?:z|[+-]\d\d:?\d\d)")
 # Text that begins with a date: "2024年", "2024-03-08", "8/3/2024", "2024.3" or "20240308".
 _DAY_FIRST = re.compile(
-    r"\d{2,4} ?年|[〇零一二三四五六七八九]{4}年"
-    f"|{FULL_DATE}|{YEAR_LAST}|{NUMERIC_MONTH}$|{COMPACT_DAY}$"
+    rf"(?:{WORDED_YEAR}|\d\d) ?年|{FULL_DATE}|{YEAR_LAST}|{NUMERIC_MONTH}$|{COMPACT_DAY}$"
 )
 
 

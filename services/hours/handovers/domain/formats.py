@@ -4,6 +4,9 @@ import re
 from datetime import date, datetime, time
 from decimal import ROUND_HALF_UP, Decimal
 
+from shared.parsing.clock_times import DIGITAL_CLOCK
+from shared.parsing.date_forms import COMPACT_DAY, COMPACT_MONTH, FULL_DATE, YEAR_AND_MONTH
+from shared.parsing.date_words import YEAR
 from shared.spreadsheets.templates.values import Moment, Value
 
 _DAYS = ("yyyy-MM-dd", "yyyy/MM/dd", "yyyy/M/d", "yyyy.MM.dd", "yyyyMMdd", "yyyy年M月d日")
@@ -26,7 +29,7 @@ FORMATS = {
 """The formats that the page offers for each content. A template may state another."""
 
 _FIELD = re.compile("yyyy|yy|MM?|dd?|HH?|mm?|ss")
-_SEPARATOR = "[-/.:年月日时分秒 T]"
+_SEPARATOR = "[-/.:年月日号时分秒 T]"
 _PATTERN = re.compile(rf"(?:(?:{_FIELD.pattern}){_SEPARATOR}{{0,2}}){{2,6}}")
 _PATTERN_IN_TEXT = re.compile(rf"(?<![a-z]){_PATTERN.pattern}(?![a-z])", re.I)
 _DECIMALS = re.compile(
@@ -36,9 +39,8 @@ _DECIMAL_COUNTS = {"一": "1", "二": "2", "两": "2"}
 _NAMED_FIELDS = re.compile(r"年([-/.])月\1日")
 # An example of a date, a time, or both: 2024/1/5, 20240105, 09:00, 2024-01-05 09:00:00.
 _EXAMPLE = re.compile(
-    r"(?<!\d)(?:(?P<year>(?:19|20)\d\d)(?:[-/.年](?P<month>\d\d?)(?:[-/.月](?P<day>\d\d?)日?|月)?"
-    r"|(?P<packed_month>[01]\d)(?P<packed_day>[0-3]\d)?))?"
-    r" ?(?:(?P<hour>\d\d?):(?P<minute>\d\d)(?::(?P<second>\d\d))?)?(?!\d)"
+    rf"(?<!\d)(?P<day>(?={YEAR}){FULL_DATE}[日号]?|{YEAR_AND_MONTH}|{COMPACT_DAY}|{COMPACT_MONTH})?"
+    rf" ?(?P<clock>{DIGITAL_CLOCK})?(?!\d)"
 )
 
 
@@ -73,24 +75,15 @@ def find_example_format(text: str) -> tuple[str, str] | None:
     match = next((match for match in _EXAMPLE.finditer(text) if match[0].strip()), None)
     if match is None:
         return None
-    parts = [part for part in (match["month"], match["day"]) if part]
-    has_zero = any(part.startswith("0") for part in parts)
-    is_short = any(len(part) == 1 for part in parts) or ("年" in match[0] and not has_zero)
-    fields = {
-        "year": "yyyy",
-        "month": "M" if is_short else "MM",
-        "day": "d" if is_short else "dd",
-        "packed_month": "MM",
-        "packed_day": "dd",
-        "hour": "H" * len(match["hour"] or ""),
-        "minute": "mm",
-        "second": "ss",
-    }
-    pattern = text[: match.end()]
-    for name, field in reversed(fields.items()):
-        if match[name]:
-            pattern = pattern[: match.start(name)] + field + pattern[match.end(name) :]
-    return pattern[match.start() :].strip(), match[0].strip()
+    day, clock = match.groups("")
+    numbers = re.findall(r"\d+", day)
+    has_zero = any(number.startswith("0") for number in numbers)
+    is_short = any(len(number) == 1 for number in numbers) or ("年" in day and not has_zero)
+    fields = ["yyyy", "M", "d"] if is_short else ["yyyy", "MM", "dd"]
+    fields = ["yyyyMMdd"[: len(day)]] if day.isdecimal() else fields[: len(numbers)]
+    fields += ["HH" if clock[:2].isdecimal() else "H", "mm", "ss"]
+    example = match[0].strip()
+    return re.sub(r"\d+", "{}", example).format(*fields), example
 
 
 def _list_fields(pattern: str) -> set[str]:

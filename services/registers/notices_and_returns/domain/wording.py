@@ -8,11 +8,14 @@ they are an issuer and a date, such as 县妇联 and 2026年3月1日.
 import re
 from typing import NamedTuple
 
+from shared.parsing.date_forms import WORDED_DAY
+from shared.parsing.date_words import WORDED_YEAR
+
 SEPARATOR = "\n\n———\n\n"
 """This stands between the words of an office that passes a notice on and those it received."""
 # It must end in a word for a body or people: 各村（社区）： matches, but 各项要求如下： does not.
 _ADDRESSEE = re.compile("各[^。：:]*(?:妇联|单位|[会组织室村区道镇位员席）)])[：:]")
-_DATE = re.compile(r"\d{4}年\d{1,2}月\d{1,2}日")
+_DATE = re.compile(f"{WORDED_YEAR}年{WORDED_DAY}")
 _ISSUER = re.compile("[^，。：:]{0,30}(?:妇联|联合会|办公室|委员会)")
 # Levels 1 and 2, in this order. A long numbered line, or a sentence, stays a paragraph.
 _HEADINGS = (

@@ -17,26 +17,26 @@ from services.registers.plans.domain.outline_text import (
     read_whole_number,
     with_digit_years,
 )
+from shared.parsing.date_words import MONTH, WORDED_NUMBER, YEAR, read_month_name
 
 _ENGLISH_MONTHS = (
     *("January", "February", "March", "April", "May", "June", "July", "August", "September"),
     *("October", "November", "December"),
 )
 _NAME = "|".join(f"{name}|{name[:3]}" for name in _ENGLISH_MONTHS)
-_MONTH = "1[0-2]|0?[1-9]|十[一二]?|[一二三四五六七八九元]"
-_DAY = "(?:[0-9]{1,2}|[一二三四五六七八九十]{1,3})"
+_MONTH = f"{MONTH}|十[一二]?|[一二三四五六七八九元]"
 # What may follow 月 and is ignored: 份, 5日, 5至8日, 上旬 or 底.
-_PART = rf"份?(?: ?{_DAY}(?: ?[-~至] ?{_DAY})? ?[日号]|[上中下]{{1,2}}旬|[初底末])?"
+_DAYS = f"{WORDED_NUMBER}(?: ?[-~至] ?{WORDED_NUMBER})? ?[日号]"
+_PART = rf"份?(?: ?{_DAYS}|[上中下]{{1,2}}旬|[初底末])?"
 _TO = " ?(?:[-~]{1,2}|至|到) ?"
-_YEAR = "(?:19|20)[0-9]{2}"
 _ORDINALS = ("first", "second", "third", "fourth")
 # A period does not begin inside a number or after 每: 13月 is not March.
 _PERIOD = re.compile(
     rf"(?<![0-9.一二三四五六七八九十每])(?P<by>\b(?:[Bb]y|[Bb]efore) (?:the end of )?)?"
-    rf"(?:(?P<year>{_YEAR}) ?年 ?)?(?:"
+    rf"(?:(?P<year>{YEAR}) ?年 ?)?(?:"
     # Months: 3月, 3至5月, 11月至次年2月.
     rf"(?:(?P<first>{_MONTH}) ?(?:月{_PART})?(?P<link>{_TO}|[、.])"
-    rf"(?:(?P<next>[次明翌来]年)|(?P<end_year>{_YEAR})年)?)?(?P<last>{_MONTH}) ?月{_PART}"
+    rf"(?:(?P<next>[次明翌来]年)|(?P<end_year>{YEAR})年)?)?(?P<last>{_MONTH}) ?月{_PART}"
     # Quarters: 第二季度, 一至三季度.
     rf"|第?(?:(?P<first_quarter>[1-4一二三四])(?:季度)?(?:{_TO}|、)第?)?(?P<quarter>[1-4一二三四])季度[末底]?"
     # Half a year, a whole year or its end: 上半年, 全年, 年底, but not 全年龄.
@@ -44,12 +44,12 @@ _PERIOD = re.compile(
     rf"|\b(?:[Aa]ll|[Tt]hroughout the) year\b)"
     rf"|(?P<year_end>(?:(?<=年)|(?<![0-9_xX])年)(?:[底末]|内(?!容)))"
     # English months and quarters: March to May 2026, Q2, second quarter.
-    rf"|\b(?:(?P<first_name>{_NAME})(?: ?[-~] ?| to ))?(?P<name>{_NAME})\b(?: (?P<in>{_YEAR}))?"
+    rf"|\b(?:(?P<first_name>{_NAME})(?: ?[-~] ?| to ))?(?P<name>{_NAME})\b(?: (?P<in>{YEAR}))?"
     rf"|\bQ(?P<q>[1-4])\b|\b(?i:(?P<nth>{'|'.join(_ORDINALS)}) quarter)\b"
     # A word that can make it a deadline or a start: 6月前, 6月起, but not 6月起草.
     rf")(?P<edge>前后|[以之]?前(?!往)|起(?!草)|开始|以后|以来)?"
 )
-_IN_DIGITS = rf"(?:({_YEAR})[-./])?(1[0-2]|0?[1-9])(?:[-./]([0-3]?[0-9]))?"
+_IN_DIGITS = rf"(?:({YEAR})[-./])?({MONTH})(?:[-./]([0-3]?[0-9]))?"
 # A date or a range in digits: 2026.10 or 4.15-5.20, but not 13.5.
 _DIGIT_PERIOD = re.compile(rf"{_IN_DIGITS}(?:{_TO}{_IN_DIGITS})?(前)?")
 # Words that put a period in the past, followed by the period's first character: 去年6月, 上年底 or
@@ -62,7 +62,7 @@ _LABELLED = re.compile(rf"(?:{_LABEL}) ?: ?$")
 _AROUND_PERIODS = re.compile(
     rf"{_LABEL}|第.阶段|主要|重点|工作|活动|安排|计划|任务|完成|[ :()【】\[\]、,。.和及于]"
 )
-_ANY_YEAR = rf"(?<![0-9〔\[])({_YEAR})(?: ?年?{_TO}({_YEAR}))?(?![0-9〕\]])"
+_ANY_YEAR = rf"(?<![0-9〔\[])({YEAR})(?: ?年?{_TO}({YEAR}))?(?![0-9〕\]])"
 # A year or a range, outside a document number: 2026年 or 2026-2030年, but not 〔2026〕5号.
 _TITLE_YEARS = re.compile(_ANY_YEAR)
 # Signs that a sentence looks back: 开展了, but not 为了 or 了解.
@@ -236,5 +236,4 @@ def _read_months(match: re.Match[str]) -> tuple[int | None, int]:
 
 @lru_cache(maxsize=128)
 def _read_month(name: str) -> int:
-    english = (at for at, month in enumerate(_ENGLISH_MONTHS, 1) if month.startswith(name))
-    return next(english, 0) or read_whole_number(name.replace("元", "一"))
+    return read_whole_number(name.replace("元", "一")) or read_month_name(name)

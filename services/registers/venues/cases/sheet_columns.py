@@ -7,8 +7,10 @@ from typing import Any
 
 from services.registers.venues import domain
 from services.registers.venues.cases.venues import STANDARD, VENUES
-from shared.imports.columns import Column, normalise_code, parse_count, parse_yes_no, text_up_to
+from shared.imports.columns import Column, parse_count, parse_yes_no, text_up_to
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
+from shared.parsing.date_forms import DATE_OR_SPAN
+from shared.parsing.numbers import METRES, number_in
 from shared.parsing.periods import parse_last_period
 
 FIELDS = {field.name: field for field in VENUES.fields}
@@ -45,10 +47,8 @@ def type_label_in(text: str) -> str | None:
 
 
 def _parse_radius(text: str, _formats: Sequence[str]) -> int:
-    text = normalise_code(text).casefold()
-    if kilometres := re.fullmatch(r"(\d+(?:\.\d{1,3})?) ?(?:公里|千米|km)", text):
-        return round(float(kilometres[1]) * 1000)
-    return parse_count(re.sub(" ?(?:米|m)$", "", text))
+    metres = number_in(text, METRES)
+    return parse_count(text if metres is None else f"{metres:f}")
 
 
 def _column(name: str, *also: str, **options: Any) -> Column:
@@ -94,7 +94,7 @@ COLUMNS = (
         same_for_all=True,
         example="2016-03-08",
         default=("从导入当天起计入现有数", "counted from the day of the import"),
-        looks_like=re.compile(r"(?:19|20)\d\d(?:[-/.年][-/.\d月日]*|\d{4})?").fullmatch,
+        looks_like=re.compile(DATE_OR_SPAN).fullmatch,
         also=(
             "建成时间",
             "成立时间",

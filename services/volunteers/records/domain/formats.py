@@ -8,6 +8,8 @@ import unicodedata
 from collections.abc import Callable
 from datetime import date
 
+from shared.parsing.date_forms import YEAR_AND_MONTH, list_numbers
+from shared.parsing.date_words import YEAR
 from shared.parsing.dates import read_date
 from shared.refusal import Invalid
 
@@ -20,8 +22,6 @@ _MAX_SUFFIXES = 12
 _HAN = ((0x3400, 0x4DBF), (0x4E00, 0x9FFF), (0x20000, 0x3FFFF))
 
 DIGITS = 12
-
-_PERIOD_PATTERN = re.compile(r"([0-9]{4})(?:年|[-/.年]([0-9]{1,2})月?)?")
 
 
 class NameUnreadable(Invalid):
@@ -148,11 +148,10 @@ class DayInFuture(Invalid):
 
 def parse_birth_date(text: str) -> str:
     """Parse a birth date as precise as it is given: "1970-05-03", "1970-05" or "1970"."""
-    match = _PERIOD_PATTERN.fullmatch(unicodedata.normalize("NFKC", text).strip())
-    if match is None:
-        return parse_date(text).isoformat()
-    first_day = parse_date(f"{match[1]}-{match[2] or 1}-1")
-    return f"{first_day:%Y-%m}" if match[2] else match[1]
+    period = unicodedata.normalize("NFKC", text).strip()
+    if re.fullmatch(f"{YEAR}年?|{YEAR_AND_MONTH}", period):
+        return "-".join(f"{number:02}" for number in list_numbers(period))
+    return parse_date(text).isoformat()
 
 
 def parse_date(text: str, *, field: str = "birth_date") -> date:

@@ -24,6 +24,8 @@ from shared.imports.organisations import VILLAGE_HEADINGS
 from shared.imports.place_names import level_of, name_key
 from shared.imports.questions import Question, ask_to_choose
 from shared.imports.reading.other_people import quote_column
+from shared.parsing.date_forms import DATE_OR_SPAN
+from shared.parsing.date_words import YEAR
 from shared.parsing.marks import TICKS
 from shared.refusal import Invalid
 
@@ -32,11 +34,12 @@ from shared.refusal import Invalid
 _ABOVE_TICKS = re.compile(
     rf"(?:妇联|执委会)?(?:现任|担任|当选)?(?:职务|任职|身份)?(?:情况)?(?:\(.*[{TICKS}勾].*\))?"
 )
+_YEAR = rf"(?=20){YEAR}[年./-]"  # starts a date of this century, unlike the bare number 2025
+DATE_IN_TEXT = re.compile(rf"(?={_YEAR}){DATE_OR_SPAN}")
 # A note that a member joined after the election: 增补 or 2025年3月接任, but not 2025年3月离任.
-_JOINED = re.compile("[增替递]补|补选|20\\d\\d[年./-].{0,8}(?:接[替任]|[新起]任|[任到][职任]|当选)")
+_JOINED = re.compile(rf"[增替递]补|补选|{_YEAR}.{{0,8}}(?:接[替任]|[新起]任|[任到][职任]|当选)")
 # Words in the heading of a date of taking office, as in 任职时间 or 当选日期.
 _TOOK_OFFICE = "任|当选|就职|[起开]始|[进加]入|(?i:since|elected|start)"
-DATE_IN_TEXT = re.compile(r"20\d\d[年./-][\d月日./-]*")
 
 
 class _TableNotes(NamedTuple):

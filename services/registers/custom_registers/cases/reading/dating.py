@@ -37,6 +37,7 @@ from shared.imports.new_year import ask_about_rows, find_crossing, find_only_yea
 from shared.imports.questions import Option, Question, Tick, answer
 from shared.imports.years import YEAR, propose_own_years
 from shared.parsing.date_forms import (
+    FULL_DATE,
     LONE_DAY,
     SHORT_YEAR_DATE,
     SHORTENED_DAY,
@@ -51,7 +52,7 @@ from shared.time.periods import first_day
 
 YEAR_HEADINGS = (YEAR.zh, *YEAR.also)
 # The day on which the table was filled in: 填表日期：2026年1月5日, but not 2026年台账.
-_FILING_DAY = re.compile(r"(?:日期|时间)[:：] *(\d{4}\D\d\d?\D\d\d?)")
+_FILING_DAY = re.compile(f"(?:日期|时间): *({FULL_DATE})")
 _SHORT_DAY = re.compile(SHORTENED_DAY)
 _SHORT_MONTH = re.compile(SHORTENED_MONTH)
 # A date whose year may stand first or last: 25.3.8, but not 2025.3.8.
@@ -151,7 +152,7 @@ def _settle_year(
     key = f"year of {layout.reference(layout.header[0].number)}"
     if year := stated_year(layout.answers.get(key, "")):
         layout.stated[YEAR.name] = [Statement("", year)]
-    captions = " ".join([layout.sheet_name, *layout.titles, *layout.notes])
+    captions = normalise_code(" ".join([layout.sheet_name, *layout.titles, *layout.notes]))
     filed = _FILING_DAY.search(captions)
     latest = min(filter(None, (filed and _read_day(filed[1]), today)))
     texts = (text for cells in columns.values() for text in cells.values())

@@ -55,6 +55,7 @@ from shared.imports.reading.defaults import list_free
 from shared.imports.reading.meanings import ColumnsMissing
 from shared.imports.reading.own_exports import HOURS_BY_PERSON, find_own_export
 from shared.imports.reading.proposals import propose_name
+from shared.parsing.clock_times import DIGITAL_CLOCK, UNTIL
 from shared.storage.names import normalise_name
 
 # A sheet name that says nothing. Matches "Sheet1", "工作表2"; not "2019".
@@ -85,7 +86,7 @@ _IN_TITLE = re.compile(
 # A word that only says that hours count. Matches "有效" (valid), "妇联认定" (approved); not "探访".
 _COUNTED = re.compile("计入|有效|.{0,4}[认核审]定")
 # Matches "2019-03-05 9:00-11:30"; not "2019-03-05 9:00".
-_TIME_RANGE = re.compile(r"\d[:：]\d\d ?[-–—~～至] ?\d\d?[:：]\d")
+_TIME_RANGE = re.compile(DIGITAL_CLOCK + UNTIL + DIGITAL_CLOCK)
 
 
 def interpret(layouts: Sequence[Layout]) -> None:
