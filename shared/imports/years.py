@@ -15,6 +15,7 @@ from shared.imports.rows import RowLocation
 from shared.parsing.date_forms import YEAR_FIRST, list_numbers, list_shortened_days
 from shared.parsing.dates import DayUnclear, fits_format
 from shared.parsing.periods import YearMissing, lacks_year, parse_last_period
+from shared.parsing.shortened_days import has_two_decimals, settle_days
 
 YEAR = Column(
     "year",
@@ -57,9 +58,25 @@ def read_with_year(row: ParsedRow, field: str, parse: Parse, this_year: int) -> 
         raise YearMissing(field=field).asking(*[_ask_for_year(this_year)] * (not row.sheet))
     if days := list_shortened_days(normalise_code(cell.text)):
         first, second = ("{}-{}-{}".format(year, *list_numbers(day)) for day in days)
-        raise DayUnclear(field=field, first=first, second=second)
+        raise DayUnclear(field=field, first=first, second=second).blame_lost_zero()
     with blaming(field):
         return parse(f"{year}年{cell.text}", ())
+
+
+def restore_lost_zeros(layouts: Sequence[Layout], fields: Sequence[str]) -> None:
+    """Write 8.1 as 8月1日 or 8月10日 where its column settles that, and say so on the review."""
+    for layout in layouts:
+        for heading in layout.headings_of(*fields):
+            texts = layout.texts(heading)
+            replaced = layout.choices.values.get(layout.fields[heading.name], {})
+            for index, day in settle_days(texts, shows_zeros=has_two_decimals(texts)).items():
+                if (text := texts[index]) not in replaced:
+                    month, _ = list_numbers(text)
+                    layout.data[index].cells[heading.position] = f"{month}月{day}日"
+                    layout.assumed[f"{text} as {day}"] = (
+                        f"{text} → {day}日",
+                        f"{text} → day {day}",
+                    )
 
 
 def forget_unneeded_years(

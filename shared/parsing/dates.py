@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from datetime import date, datetime
 from itertools import product
+from typing import Self
 
 from shared.parsing.date_forms import FULL_DATE, SERIAL, SHORT_YEAR_DATE, SHORTENED_MONTH, YEAR_LAST
 from shared.parsing.date_words import (
@@ -61,6 +62,14 @@ class DayUnclear(Invalid):
 
     zh = "这个日期可能是 {first}，也可能是 {second}，请写成 2026-03-01 的形式。"
     en = "This could be {first} or {second}. Use the format 2026-03-01."
+
+    def blame_lost_zero(self) -> Self:
+        """Add the reason why 8.1 or 2025.1 is unclear, and return this error."""
+        self.note = (
+            "表格软件会去掉数字末尾的0，如把 8.10 存成 8.1。",
+            " Spreadsheets drop a number's last zero, so 8.10 is stored as 8.1.",
+        )
+        return self
 
 
 def read_date(text: str, formats: Sequence[str] = ()) -> CellReading[date]:

@@ -117,7 +117,7 @@ def _parse_prefix(text: str, formats: Sequence[str]) -> tuple[str, str]:
     if len(months) == 1 < len(days):  # a month without a day comes back as all of its days
         return months.pop(), rest.removeprefix("份")
     if len(months) == 2 and len(days) > _MAX_READINGS:  # 2025.1 may have been typed as 2025.10
-        raise DayUnclear(first=min(months), second=max(months))
+        raise DayUnclear(first=min(months), second=max(months)).blame_lost_zero()
     return resolve_date(days).isoformat(), rest
 
 

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
+from shared.parsing.shortened_days import TwoDecimals
 from shared.rotas import tokens as kinds
 from shared.rotas.names import KnownNames
 from shared.rotas.tokens import Token, normalise, select, shape_of, tokenise
@@ -30,6 +31,7 @@ class Cell:
     tokens: list[Token]
     is_hidden: bool = False
     is_title: bool = False
+    shows_zero: bool = False  # its number format shows 8.1 as 8.10
 
     @property
     def shape(self) -> str:
@@ -66,6 +68,7 @@ class Row:
 def build_cell(where: str, text: str, names: KnownNames, *, is_hidden: bool = False) -> Cell:
     """Tokenise a text. A title has no names, although 文明实践站值班表 may begin like one."""
     cell = Cell(where, normalise(text), tokenise(text, names), is_hidden)
+    cell.shows_zero = isinstance(text, TwoDecimals)
     first_name = cell.shape.find(kinds.NAME)
     # A colon, date or weekday before the first name shows a list of people: "周一:王芳".
     is_listing = re.search("[:DW]", cell.shape[: max(first_name, 0)])

@@ -19,6 +19,7 @@ from shared.rotas.dittos import repeat_dittos
 from shared.rotas.groups import expand_groups
 from shared.rotas.header_rows import RowClassifier
 from shared.rotas.lines import LineReader
+from shared.rotas.lost_zeros import describe_unclear, doubt_day, settle_lost_zeros
 from shared.rotas.marks import Legend
 from shared.rotas.misreadings import clear_false_alarms
 from shared.rotas.names import KnownNames
@@ -216,15 +217,18 @@ def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFind
         " ".join(cell.text for cell in row.distinct) for row in rows if _may_be_legend(row)
     )
     tables = [structure.turn_if_names_are_across(table) for table in structure.split_tables(rows)]
+    unclear_days: list[Cell] = []
     for table in tables:
         RowClassifier(table).run()
+        unclear_days += settle_lost_zeros(table)
         complete_days(table)
+    doubts = describe_unclear(unclear_days)
     lines = LineReader(build_cell("", sheet.name, names), finder)
     turns: list[Turn] = []
     governed_count = 0
     for table in tables:
         for turn in TableReader(table, lines, legend, finder).read():
-            turns.append(_apply_legend(turn, legend))
+            turns.append(doubt_day(_apply_legend(turn, legend), doubts))
             governed_count += len(turn.unused)
             if len(turns) > MAX_TURNS or governed_count > _MAX_GOVERNED:
                 raise _too_large()

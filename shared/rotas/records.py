@@ -86,6 +86,8 @@ Source = Literal["cell", "days", "heading", "title", "sheet", "note"]
 
 STRUCK = "删除线"
 """The unused text of all cells that are struck through, so that one question covers them."""
+LOST_ZERO = "末尾的0"
+"""The unused ``words`` of a date such as 8.1, which a spreadsheet also makes of 8.10."""
 COLOURED = "颜色 "
 """The start of the unused text of all cells of one colour. Its ``words`` are the sheet's notes."""
 

@@ -5,12 +5,12 @@ The date tokens are changed in place: a day gets its month, or an ``offset`` in 
 title's month. Days that are in order neither across nor down are left alone.
 """
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise
 
 from shared.parsing.days_in_text import Day, continue_day
+from shared.parsing.shortened_days import is_shortened
 from shared.rotas import tokens as kinds
 from shared.rotas.cells import Row
 from shared.rotas.tokens import Token, select
@@ -66,7 +66,7 @@ def _restore_tens(tokens: Sequence[Token]) -> list[Day]:
     """
     days = [_first(token) for token in tokens]
     for at, token in enumerate(tokens):
-        if re.fullmatch(r"\d\d?\.[123]", token.text):
+        if is_shortened(token.text) and not token.is_settled:
             day = days[at]
             before = [other.day for other in days[:at][-1:] if other.month == day.month]
             after = [other.day for other in days[at + 1 : at + 2] if other.month == day.month]

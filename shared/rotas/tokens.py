@@ -127,6 +127,7 @@ class Token:
     text: str
     slot: Slot = field(default_factory=Slot)
     is_known: bool = False  # a name of one of the office's people
+    is_settled: bool = False  # a date such as 8.1 whose day is certain
 
 
 def shape_of(tokens: Sequence[Token]) -> str:

@@ -14,6 +14,8 @@ from decimal import Decimal
 from functools import partial
 from typing import NamedTuple
 
+from shared.parsing.shortened_days import TwoDecimals, is_shortened
+
 # Files name these formats only by number. From 27 to 36 and from 50 they are those of China.
 BUILT_IN_FORMATS = {
     number: code
@@ -177,7 +179,7 @@ def _number_renderer(tokens: list[_Token]) -> Renderer:
     body = body[-_MAX_PLACES:]
     prefix = _word(before)
     digits = partial(_digits, body, "".join(token.code for token in body))
-    return lambda value: prefix + digits(value) + unit
+    return (lambda value: prefix + digits(value) + unit) if prefix or unit else digits
 
 
 def _scale(body: list[_Token], after: list[_Token]) -> int:
@@ -194,6 +196,8 @@ def _digits(body: list[_Token], codes: str, value: float) -> str:
     text = _plain(value)
     if codes.endswith(".00") and re.fullmatch(r"(19|20)\d\d\.1", text):
         return f"{text}0"  # October, which would otherwise read as January
+    if codes.endswith(".00") and is_shortened(text):
+        return TwoDecimals(text)  # only a reader of dates has a use for the zero
     if not text.isdigit() or re.search(r"[.,/]|e[+-]", codes):
         return text
     text = text.zfill(codes.count("0"))

@@ -8,9 +8,11 @@ import json
 import zlib
 from collections.abc import Iterable, Iterator
 
+from shared.parsing.shortened_days import TwoDecimals
 from shared.spreadsheets.number_formats import Money
 from shared.spreadsheets.sheets import Annotation, ColouredCell, Line, Merge, Sheet
 
+_KINDS: dict[str, type[str]] = {"Money": Money, "TwoDecimals": TwoDecimals}
 _FASTEST_COMPRESSION = 1
 
 
@@ -18,8 +20,8 @@ class SheetPacker:
     """A packer of the sheets that pass through ``record``, as they are before anyone edits them."""
 
     def __init__(self) -> None:
-        # An amount of money equals the plain text of its number, so its key is a tuple.
-        self._indexes: dict[str | tuple[str], int] = {}
+        # A text of one of the _KINDS equals the plain text of its number, so its key is a tuple.
+        self._indexes: dict[str | tuple[str, str], int] = {}
         self._sheets: list[str] = []
 
     def record(self, sheets: Iterable[Sheet]) -> Iterator[Sheet]:
@@ -46,7 +48,9 @@ class SheetPacker:
     def _index(self, cells: list[str]) -> list[int]:
         indexes = self._indexes
         return [
-            indexes.setdefault((text,) if isinstance(text, Money) else text, len(indexes))
+            indexes.setdefault(
+                text if type(text) is str else (type(text).__name__, text), len(indexes)
+            )
             for text in cells
         ]
 
@@ -54,7 +58,9 @@ class SheetPacker:
 def unpack_sheets(packed: bytes) -> Iterator[Sheet]:
     """Yield new copies of the sheets that ``SheetPacker.pack`` returned."""
     documents = map(json.loads, zlib.decompress(packed).splitlines())
-    texts = [text if isinstance(text, str) else Money(text[0]) for text in next(documents)]
+    texts = [
+        text if isinstance(text, str) else _KINDS[text[0]](text[1]) for text in next(documents)
+    ]
     for fields in documents:
         fields["lines"] = [
             Line(number, [texts[index] for index in cells], hidden)

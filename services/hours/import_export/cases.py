@@ -49,7 +49,7 @@ from shared.imports.people import PeopleOfImport
 from shared.imports.questions import Question, answer
 from shared.imports.store.changes import ChangeLog
 from shared.imports.undo.reverser import Reverser
-from shared.imports.years import forget_unneeded_years, get_year, read_with_year
+from shared.imports.years import forget_unneeded_years, get_year, read_with_year, restore_lost_zeros
 from shared.parsing.periods import parse_last_period
 from shared.people.directory import Directory
 from shared.refusal import Invalid
@@ -82,6 +82,7 @@ class _RecordImporter(BaseImporter):
         self._subject = ""
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
+        restore_lost_zeros(layouts, ["date"])
         forget_unneeded_years(layouts, ["date"], may_stand_alone=True)
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry | None:

@@ -24,7 +24,7 @@ from services.activities.duties.domain.rotas import (
     Unplaced,
     question_key,
 )
-from shared.rotas.records import COLOURED, STRUCK, RotaReading, Slot, Turn, UnusedText
+from shared.rotas.records import COLOURED, LOST_ZERO, STRUCK, RotaReading, Slot, Turn, UnusedText
 
 _ALL_TEXTS_KEY = question_key("texts", "", "")
 # A missing signature or a 待定 (undecided) may turn out otherwise the next time.
@@ -53,8 +53,8 @@ def list_remembered_keys(reading: RotaReading) -> set[str]:
 
 
 def _is_formatting(text: UnusedText) -> bool:
-    """Check for a strike or a colour, whose question is never joined or remembered."""
-    return text.text == STRUCK or text.text.startswith(COLOURED)
+    """Check for a strike, a colour or a lost zero, whose question is never joined or remembered."""
+    return text.text == STRUCK or text.words == LOST_ZERO or text.text.startswith(COLOURED)
 
 
 def write_ticks(days: Iterable[date]) -> str:

@@ -10,7 +10,7 @@ from services.activities.duties.domain import rotas
 from services.activities.duties.domain.rota_days import BY_DATE, BY_WEEKDAY
 from services.activities.duties.domain.rotas import Issue
 from shared.pages import Bilingual, t
-from shared.rotas.records import COLOURED, STRUCK, UnusedText
+from shared.rotas.records import COLOURED, LOST_ZERO, STRUCK, UnusedText
 
 _SOURCES = {
     "cell": Bilingual("表上", "the text"),
@@ -108,6 +108,12 @@ def describe_text(text: UnusedText) -> str:
             f"{text.where}等单元格标有颜色，表上又写着“{text.words}”。它影响以下排班吗？",
             f"Cells such as {text.where} are coloured, and the sheet says “{text.words}”. "
             "Does that change these?",
+        )
+    if text.words == LOST_ZERO:
+        return t(
+            f"表格软件会把 {text.text}0 存成 {text.text}。以下日期对吗？不对请勾选正确的日期。",
+            f"Spreadsheets store {text.text}0 as {text.text}. If the day below is wrong, "
+            "tick the right one.",
         )
     source = _SOURCES[text.source]
     if text.needs_days:

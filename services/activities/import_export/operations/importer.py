@@ -46,7 +46,7 @@ from shared.imports.questions import ask_to_choose
 from shared.imports.reading.own_exports import ACTIVITY_REGISTER, find_own_export
 from shared.imports.store.changes import ChangeLog
 from shared.imports.undo.reverser import Reverser
-from shared.imports.years import forget_unneeded_years, get_year, read_with_year
+from shared.imports.years import forget_unneeded_years, get_year, read_with_year, restore_lost_zeros
 from shared.parsing.coordinates import to_wgs84
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
@@ -102,6 +102,7 @@ class ImportActivities(Importer):
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
         """Ignore a year in a sheet's name or title unless the table's dates lack their own."""
+        restore_lost_zeros(layouts, ["date", "end_date"])
         forget_unneeded_years(layouts, MOMENT_COLUMNS, may_stand_alone=False)
         for layout in layouts:
             layout.findings = find_own_export(layout)

@@ -356,6 +356,20 @@ def test_ticked_days_replace_those_that_an_unread_exception_inverts(service):
     assert upload(duty, *rows).html.select(".rota-question"), "an undo forgets its answers"
 
 
+def test_a_day_that_may_have_lost_its_zero_is_asked_about_only_on_the_page(service):
+    duty = RotaOffice(service)
+    rows = ("12月值班表", "日期|值班人", "12.2|沈桂芳", "12.28|顾玉兰")
+    pasted = duty.paste("\n".join(rows).replace("|", "\t"))
+    assert (pasted["questions"], pasted["drafted"]) == ([], 2)
+    duty.do("undo", pasted)
+
+    page = upload(duty, *rows)
+    assert "表格软件会把 12.20 存成 12.2" in main_text(page)
+    assert duty.seats() == ["28 顾玉兰 drafted"]
+    tick(page, 18).follow()
+    assert duty.seats() == ["18 沈桂芳 drafted", "28 顾玉兰 drafted"]
+
+
 def test_days_that_their_cell_contradicts_cannot_be_accepted_as_read(service):
     duty = RotaOffice(service)
     page = upload(duty, "12月值班表", "时间|值班人", "每周五（11日除外）|沈桂芳")

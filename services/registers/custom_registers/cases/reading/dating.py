@@ -47,6 +47,7 @@ from shared.parsing.date_forms import (
 from shared.parsing.date_words import YEAR_IN_TEXT
 from shared.parsing.dates import DayUnclear
 from shared.parsing.periods import lacks_year, parse_last_period, parse_whole_span
+from shared.parsing.shortened_days import has_lost_zeros, has_two_decimals
 from shared.refusal import Invalid
 from shared.time.periods import first_day
 
@@ -224,25 +225,21 @@ def _list_readings(text: str, today: date) -> list[str]:
     return []
 
 
-def _choose_by_spelling(text: str, readings: Sequence[str], spellings: str, years: str) -> str:
-    """Return the reading that the column's other cells prove, or "".
-
-    Beside 4.10 the column keeps its zeros, so 3.1 is the 1st. Beside only 4.05, it is the 10th.
+def _choose_by_spelling(
+    text: str, readings: Sequence[str], spellings: set[str], years: str, *, shows_zeros: bool
+) -> str:
+    """Return the reading that the column's texts, its ``spellings``, prove, or "".
 
     ``readings`` has the literal reading first, then the one with the zero restored or the year
-    last. ``spellings`` has the column's texts, one per line. ``years`` is text to search for a full
-    year.
+    last. ``years`` is text to search for a full year.
     """
     if len(readings) == 1:
         return readings[0]
     if _SHORT_YEAR.fullmatch(text):
         return readings[0] if readings[0][:4] in years else ""
-    start = r"^\d{4}\." if _SHORT_MONTH.fullmatch(text) else r"^\d\d?\."
-    single = "[2-9]" if _SHORT_MONTH.fullmatch(text) else "[4-9]"
-    if re.search(rf"{start}\d0$", spellings, re.M):
-        return readings[0]
-    is_padded = re.search(rf"{start}0\d$", spellings, re.M)
-    return readings[1] if is_padded and not re.search(f"{start}{single}$", spellings, re.M) else ""
+    of_months = bool(_SHORT_MONTH.fullmatch(text))
+    is_lost = has_lost_zeros(spellings, shows_zeros=shows_zeros, of_months=of_months)
+    return "" if is_lost is None else readings[is_lost]
 
 
 def _settle_shortened(layout: Layout, heading: Heading, cells: Cells, today: date) -> bool:
@@ -253,12 +250,13 @@ def _settle_shortened(layout: Layout, heading: Heading, cells: Cells, today: dat
     }
     if not readings:
         return False
-    spellings = "\n".join(set(cells.values()))
-    years = " ".join([layout.sheet_name, *layout.titles, spellings])
+    spellings = set(cells.values())
+    shows_zeros = has_two_decimals(layout.texts(heading))
+    years = " ".join([layout.sheet_name, *layout.titles, *spellings])
     certain = {
         text: reading
         for text, found in readings.items()
-        if (reading := _choose_by_spelling(text, found, spellings, years))
+        if (reading := _choose_by_spelling(text, found, spellings, years, shows_zeros=shows_zeros))
     }
     assume(layout, Choices(values={field: certain} if certain else {}))
     unclear = {n: readings[text] for n, text in cells.items() if text in readings.keys() - certain}
@@ -280,6 +278,8 @@ def _settle_shortened(layout: Layout, heading: Heading, cells: Cells, today: dat
     for number, found in unclear.items():
         first, second = ("-".join(n.zfill(2) for n in re.findall(r"\d+", day)) for day in found)
         error = DayUnclear(field=field, first=first, second=second)
+        if not _SHORT_YEAR.fullmatch(cells[number]):
+            error.blame_lost_zero()
         findings_of(layout).add_doubt(number, error, question)
     return True
 

@@ -43,9 +43,8 @@ from shared.imports.columns import Parse, has_text
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.new_year import ask_about_rows, find_crossing, find_only_year
-from shared.imports.questions import Option, Question, Tick, answer
+from shared.imports.questions import Option, Question, answer
 from shared.imports.years import propose_own_years
-from shared.parsing.date_forms import list_shortened_days
 from shared.parsing.date_words import YEAR_IN_TEXT
 from shared.parsing.durations import read_minutes
 from shared.parsing.partial_dates import UNKNOWN, When, split_when
@@ -294,20 +293,6 @@ def _holds_dates(layout: Layout, heading: Heading) -> bool:
     """Check for dates. 12.1 is one only if its heading says so."""
     is_said = re.search("日期|日子?$|哪天|date", heading.name, re.I)
     return _mostly(layout, heading, parse_when if is_said else _parse_plain_date)
-
-
-def offer_shortened_days(layout: Layout) -> None:
-    """Offer the day of 4.1, which is read as a month because a spreadsheet shows 4.10 alike."""
-    fields = {**layout.fields, **Choices.combine(t.on for t in layout.offers if t.is_on).headings}
-    dates = (item for item in layout.headings if fields.get(item.name) == "date")
-    texts = {text for heading in dates for text in layout.texts(heading)}
-    for text in sorted(texts.difference(layout.choices.values.get("date", ()))):
-        if days := list_shortened_days(text):
-            month, day = text.split(".")
-            on, off = (Choices(values={"date": {text: own}}) for own in (days[0], f"{month}月"))
-            zh = f"{text} → {days[0]}，不是{day}0日"
-            en = f"{text} → day {day}, not {day}0"
-            layout.offers.append(Tick(zh, en, on, off))
 
 
 def ask_about_new_year(layout: Layout) -> None:

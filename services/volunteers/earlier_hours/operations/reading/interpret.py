@@ -36,6 +36,9 @@ from services.volunteers.earlier_hours.operations.reading.records_export import 
     settle_records_export,
 )
 from services.volunteers.earlier_hours.operations.reading.rotas import settle_rota
+from services.volunteers.earlier_hours.operations.reading.shortened_dates import (
+    offer_shortened_days,
+)
 from services.volunteers.earlier_hours.operations.reading.side_by_side import settle_side_by_side
 from services.volunteers.earlier_hours.operations.reading.sources import SourceFinder
 from services.volunteers.earlier_hours.operations.reading.table import (
@@ -209,7 +212,7 @@ def _find_dates(layout: Layout, findings: TableInterpretation, *, is_alone: bool
         dating.ask_about_new_year(layout)
     dating.ask_about_blanks(layout)
     dating.offer_dates(layout, findings)
-    dating.offer_shortened_days(layout)  # also checks the column that was just offered
+    offer_shortened_days(layout)  # also checks the column that was just offered
 
 
 def _offer_activities(layout: Layout, findings: TableInterpretation) -> None:
