@@ -68,7 +68,7 @@ def settle_days(texts: Sequence[str], *, shows_zeros: bool = False) -> dict[int,
         settled = {index: 10 * day if is_lost else day for index, day in short_days.items()}
     for candidates in days_by_month.values():
         settled |= _settle_by_order(candidates)
-    return {index: day for index, day in settled.items() if index in short_days}
+    return {index: settled[index] for index in short_days if index in settled}
 
 
 def _settle_by_order(candidates: dict[int, list[int]]) -> dict[int, int]:
