@@ -42,14 +42,14 @@ def missing_queues(
     )
 
 
-def delete_queues(amqp_uri: str, patience: float = TIMEOUT_SECONDS) -> None:
+def delete_queues(amqp_uri: str) -> None:
     """Delete every handler's queue and its messages."""
 
     def delete(bus: Connection) -> None:
         for name in SUBSCRIPTIONS:
             bus.default_channel.queue_delete(name)
 
-    _with_connection(amqp_uri, patience, delete)
+    _with_connection(amqp_uri, TIMEOUT_SECONDS, delete)
 
 
 def _queue_exists(connection: Connection, queue: str) -> bool:

@@ -6,7 +6,6 @@ name of its queue. An event's type starts with its publisher, as in "hours.hours
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from datetime import datetime, timedelta
-from typing import Any
 
 from kombu import Connection
 
@@ -36,13 +35,12 @@ def refill(
     connection: Connection,
     handlers: Collection[str],
     database_of: Callable[[str], Db],
-    progress: Callable[[int], Any] = lambda _: None,
     since: datetime | None = None,
 ) -> int:
     """Replay the handlers' events, oldest first per publisher, and return the number sent.
 
-    ``since`` skips older events. ``database_of`` returns a service's database, and ``progress``
-    receives the running count. Handlers ignore duplicates, so an interrupted replay can be rerun.
+    ``since`` skips older events. ``database_of`` returns a service's database. Handlers ignore
+    duplicates, so an interrupted replay can be rerun.
     """
     subscribers: dict[str, list[str]] = {}
     for handler in handlers:
@@ -66,9 +64,7 @@ def refill(
                 if len(messages) >= _BATCH_SIZE:
                     publisher.publish(messages)
                     messages = []
-                    progress(sent)
             publisher.publish(messages)
-            progress(sent)
     return sent
 
 

@@ -132,12 +132,10 @@ def _erlang_environment(prefix: Path) -> dict[str, str]:
     }
 
 
-def can_connect(port: int, user: str, password: str, vhost: str = "/") -> bool:
+def can_connect(port: int, user: str, password: str) -> bool:
     """Check whether ``user`` can connect and open a channel."""
     try:
-        with amqp.Connection(
-            f"127.0.0.1:{port}", user, password, virtual_host=vhost, connect_timeout=5
-        ) as connection:
+        with amqp.Connection(f"127.0.0.1:{port}", user, password, connect_timeout=5) as connection:
             connection.connect()
             connection.channel()
     except (OSError, amqp.exceptions.AMQPError):

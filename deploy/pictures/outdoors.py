@@ -31,9 +31,9 @@ HEIGHT = 180
 FRONT = 1200, 420
 
 
-def _outside(hills: str = GREEN) -> str:
+def _outside() -> str:
     sky = block(0, 0, WIDTH, HEIGHT, SKY, 0) + disc(262, 38, 17, GOLD)
-    far = shape("M0 118Q70 66 150 108T320 92V180H0z", hills)
+    far = shape("M0 118Q70 66 150 108T320 92V180H0z", GREEN)
     return sky + far + shape("M0 140Q160 120 320 138V180H0z", LEAF)
 
 

@@ -72,11 +72,11 @@ def resize_photo(data: bytes, longest: int, field: str = "photo") -> tuple[bytes
     return buffer.getvalue(), flattened.size
 
 
-def resize_logo(data: bytes, field: str = "logo") -> bytes:
+def resize_logo(data: bytes) -> bytes:
     """Return a PNG of a few kilobytes, keeping transparency. Raises the same errors as photos."""
     from PIL import Image
 
-    quantised = _decode_image(data, _LOGO_SIDE, field).quantize(
+    quantised = _decode_image(data, _LOGO_SIDE, "logo").quantize(
         _LOGO_COLOURS, Image.Quantize.FASTOCTREE
     )
     buffer = io.BytesIO()

@@ -218,11 +218,11 @@ def ended_on(term: Record) -> str | None:
     return term["done"]["day"] if term["status"] == "done" else None
 
 
-def holds_office(member: Record, first: str, last: str = "") -> bool:
-    """Check whether the member was in office on a day, or on any day up to ``last``."""
-    if member["status"] == "void" or member["since"] > (last or first):
+def holds_office(member: Record, day: str) -> bool:
+    """Check whether the member was in office on a day."""
+    if member["status"] == "void" or member["since"] > day:
         return False
-    return not member["until"] or member["until"] > max(first, member["since"])
+    return not member["until"] or member["until"] > day
 
 
 def can_keep_in_touch(member: Record) -> bool:

@@ -82,9 +82,9 @@ def correction_page(row: SignUp, interval: Interval, form: Form) -> Response:
     )
 
 
-def attendance_form(interval: Interval, *, sent: bool | None = None) -> EditForm:
+def attendance_form(interval: Interval) -> EditForm:
     values = {name: interval[name] for name in (*_TIME_FIELDS, "void")}
-    return EditForm(values, record=interval, sent=sent)
+    return EditForm(values, record=interval)
 
 
 def _parse_correction(form: Form, interval: Interval) -> Correction:

@@ -22,7 +22,6 @@ from shared.storage.mongo import Db, Document
 from shared.time.clock import Clock, system_clock
 
 _SHIFT_INDEX = "roster_shift_id_status"
-_TIMEOUT_MS = 3000
 _ARRIVALS_TTL = timedelta(seconds=1)
 _OFFLINE_FIELDS = (
     "volunteer_id",

@@ -45,7 +45,6 @@ def read_roster_page(
     limit: int,
     identity: Identity,
     *,
-    counts: bool = True,
     context: Context,
 ) -> RosterPage:
     """Return one page of a roster.
@@ -67,7 +66,7 @@ def read_roster_page(
         items.append(item)
     by_status = None
     counted_all = None
-    if counts and not cursor:  # only the first page has totals
+    if not cursor:  # only the first page has totals
         by_status, counted_all = context.store.rosters.count_by_status(access.query)
     unmasked_phones = sum(map(access.whole_phone, rows))
     log_roster_access(criteria, access, identity, "page", len(rows), unmasked_phones, context)

@@ -1,12 +1,10 @@
 """Status labels and result messages for the organiser's pages."""
 
 from collections.abc import Mapping
-from typing import Any
 
 from services.activities.sign_ups.domain.roster_rows import FLAG_LABELS
 from shared.pages import Bilingual
 
-Row = Mapping[str, Any]
 SIGN_UPS: Mapping[str, Bilingual] = {
     "applied": Bilingual("待审核", "Pending"),
     "accepted": Bilingual("已通过", "Accepted"),

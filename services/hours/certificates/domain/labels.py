@@ -14,7 +14,6 @@ from datetime import datetime, tzinfo
 
 from services.hours.ledger.domain.times import to_epoch_minute, to_local_time
 
-LANGUAGES = ("zh", "en")
 _SEXES = {"female": {"zh": "女", "en": "female"}, "male": {"zh": "男", "en": "male"}}
 
 LABELS: dict[str, dict[str, str]] = {

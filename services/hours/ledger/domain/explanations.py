@@ -16,7 +16,6 @@ from services.hours.ledger.domain.times import to_epoch_minute, to_local_time
 from services.hours.ledger.domain.visits import is_visit
 from shared.language.stored_texts import localise
 
-LANGUAGES = ("zh", "en")
 _LATE_CHECK_OUT_MINUTES = 30  # minutes; a slightly late check-out needs no explanation
 _NOTES = {
     "void": {"zh": "此考勤已作废：{reason}", "en": "this attendance was voided: {reason}"},

@@ -18,6 +18,7 @@ from shared.spreadsheets.csv_text import decode_text
 from shared.spreadsheets.package import Package
 from shared.spreadsheets.sheets import MAX_BYTES, NotATable, TableTooLarge
 
+_FIELD = "file"  # the field that a refusal names
 MAX_FILE_BYTES = MAX_BYTES
 _MIN_TEXT_BESIDE_PICTURES = 50  # a scan may have a typed title or a scanner's watermark
 
@@ -77,60 +78,60 @@ _SIGNATURES = {
 _BINARY = re.compile("[\x00-\x06]")
 
 
-def read_file(data: bytes, field: str = "file") -> Outline:
-    """Read a .docx or .txt file, told apart by content. Raises PlanUnreadable, naming ``field``."""
+def read_file(data: bytes) -> Outline:
+    """Read a .docx or .txt file, told apart by content. Raises PlanUnreadable."""
     if len(data) > MAX_FILE_BYTES:
-        raise _refusal("large", field)
+        raise _refusal("large")
     # A .docx file is a ZIP archive. With a password, it is in the same container as a .doc file.
     if data.startswith(b"PK\x03\x04"):
-        return _read_word(data, field)
+        return _read_word(data)
     if data.startswith(b"\xd0\xcf") and "EncryptedPackage".encode("utf-16-le") in data:
-        raise _refusal("password", field)
+        raise _refusal("password")
     # Skip a UTF-8 byte order mark.
     beginning = data[:100].removeprefix(b"\xef\xbb\xbf").lstrip()
     for reason, signatures in _SIGNATURES.items():
         if beginning.startswith(signatures):
-            raise _refusal(reason, field)
+            raise _refusal(reason)
     if data[4:8] == b"ftyp":  # a phone's HEIC photo
-        raise _refusal("picture", field)
+        raise _refusal("picture")
     # This only avoids decoding a huge file. ``read_text`` applies the exact limit.
     if len(data) > 8 * MAX_CHARACTERS:
-        raise too_long(field)
+        raise too_long(_FIELD)
     try:
         text = decode_text(data, lambda zh, en: NotATable(name="", zh=zh, en=en))
     except NotATable:
-        raise _refusal("other" if b"\x00" in data else "encoding", field) from None
+        raise _refusal("other" if b"\x00" in data else "encoding") from None
     if _BINARY.search(text):
-        raise _refusal("other", field)
-    return read_text(text, field)
+        raise _refusal("other")
+    return read_text(text, _FIELD)
 
 
-def _refusal(reason: str, field: str) -> PlanUnreadable:
+def _refusal(reason: str) -> PlanUnreadable:
     zh, en = _REASONS[reason]
-    return PlanUnreadable(field=field, zh=zh, en=en)
+    return PlanUnreadable(field=_FIELD, zh=zh, en=en)
 
 
-def _read_word(data: bytes, field: str) -> Outline:
+def _read_word(data: bytes) -> Outline:
     try:
         package = Package(data, "word")
         if not any(path.startswith("word/") for path in package.paths):
             # content.xml marks an OpenDocument file.
-            raise _refusal("old" if "content.xml" in package.paths else "other", field)
-        document = WordDocument(package, field)
+            raise _refusal("old" if "content.xml" in package.paths else "other")
+        document = WordDocument(package, _FIELD)
         paragraphs = document.read_paragraphs()
         # Notes tell the user what was not read, such as pictures.
         notes = document.list_notes()
     except PlanUnreadable:
         raise
     except TableTooLarge:
-        raise _refusal("large", field) from None
+        raise _refusal("large") from None
     except Exception as error:  # damaged archives and XML raise errors of many kinds
-        raise _refusal("damaged", field) from error
+        raise _refusal("damaged") from error
     length = sum(len(paragraph.text.strip()) for paragraph in paragraphs)
     if length < _MIN_TEXT_BESIDE_PICTURES and not any(paragraph.rows for paragraph in paragraphs):
         # In Word's XML, altChunk is an embedded file, and blip and imagedata are pictures.
         if "altChunk" in document.tags:
-            raise _refusal("embedded", field)
+            raise _refusal("embedded")
         if document.tags & {"blip", "imagedata"}:
-            raise _refusal("picture", field)
-    return read_paragraphs(paragraphs, field)._replace(notes=notes)
+            raise _refusal("picture")
+    return read_paragraphs(paragraphs, _FIELD)._replace(notes=notes)

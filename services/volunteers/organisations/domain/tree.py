@@ -164,18 +164,16 @@ def parse_area_code(
     return padded
 
 
-def parse_residence_code(
-    text: str, is_known_district: Callable[[str], bool], *, field: str = "residence_code"
-) -> str:
+def parse_residence_code(text: str, is_known_district: Callable[[str], bool]) -> str:
     """Validate the code of a district, town or village of residence.
 
     Raises AreaMissing, CodeUnknown.
     """
     digits = _normalise_digits(text)
     if not digits:
-        raise AreaMissing(field=field)
+        raise AreaMissing(field="residence_code")
     if not _AREA.fullmatch(digits) or not is_known_district(digits[:6]):
-        raise CodeUnknown(field=field)
+        raise CodeUnknown(field="residence_code")
     return digits
 
 
