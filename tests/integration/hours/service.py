@@ -8,7 +8,6 @@ from typing import Any
 from services.hours.consumers import handlers
 from services.hours.context import Context
 from services.hours.ledger.domain.journals import volunteer_account
-from services.hours.ledger_audit.store.reconciliation import Recount, recount
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
 from shared.contracts import volunteers
@@ -20,6 +19,7 @@ from shared.messaging.outcomes import Done, Outcome
 from shared.storage.mongo import Db
 from shared.storage.outbox import unpack_events
 from tests.support.contexts import make_context
+from tests.support.recount import Recount, recount
 from tests.support.settable_clock import SettableClock
 from tests.unit.hours.attendances import attendance_event
 

@@ -27,7 +27,6 @@ from services.hours.corrections.operations.submissions import attach_proof
 from services.hours.earlier_hours.operations import move_imported_hours
 from services.hours.ledger.operations.reversal import reverse_journal
 from services.hours.ledger.views import get_balance
-from services.hours.ledger_audit.store.reconciliation import recount
 from services.hours.settings import HoursSettings
 from services.hours.statistics.domain.periods import Period as Months
 from services.hours.statistics.views import (
@@ -62,6 +61,7 @@ from tests.integration.verify.figures_agree_helpers import deliver
 from tests.support.contexts import make_context
 from tests.support.database_commands import count_examined
 from tests.support.migrations import check_migration
+from tests.support.recount import recount
 from tests.support.shared_apps import clear_database
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import HOUR, event

@@ -14,11 +14,11 @@ import pytest
 from click.testing import CliRunner, Result
 
 from deploy.cli import main
-from services.hours.ledger_audit.store.reconciliation import recount
 from shared.storage import leases
 from shared.storage.mongo import Document
 from tests.integration.verify.dataset import ORGANISATION, PEOPLE, Dataset
 from tests.integration.verify.ledgers import LI, Tampering, change, remove
+from tests.support.recount import recount
 
 Run = Callable[..., Result]
 ISSUED = f"issued:{ORGANISATION}:2026-11"

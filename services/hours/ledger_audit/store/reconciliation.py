@@ -9,7 +9,7 @@ journal collections also store blocks, which the queries leave out.
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import asdict, dataclass, field, fields
+from dataclasses import asdict, dataclass, fields
 from heapq import merge
 from itertools import groupby
 from operator import itemgetter
@@ -29,7 +29,6 @@ from shared.storage.mongo import Db, Document
 
 Numbers = dict[str, int]
 
-_MAX_REPORTED = 100
 _BATCH_SIZE = 5_000
 # ";" follows ":" in ASCII, so this matches the ids that start with "volunteer:".
 _VOLUNTEER_ID_RANGE = {"$gte": "volunteer:", "$lt": "volunteer;"}
@@ -87,26 +86,6 @@ class Sums:
 
 
 ACCOUNT_FIELDS = tuple(sum_field.name for sum_field in fields(Sums))
-
-
-@dataclass(frozen=True, slots=True)
-class Recount:
-    """The result of a reconciliation.
-
-    ``unbalanced`` lists journals whose lines do not sum to 0, and ``wrong`` accounts that differ
-    from their journals; at most 100 each.
-    """
-
-    journals: int
-    accounts: int
-    ledger_minutes: int
-    """The sum of all accounts, which should be 0."""
-    unbalanced: list[str] = field(default_factory=list)
-    wrong: list[Difference] = field(default_factory=list)
-
-    @property
-    def exact(self) -> bool:
-        return not self.ledger_minutes and not self.unbalanced and not self.wrong
 
 
 class Reconciler:
@@ -187,19 +166,6 @@ class Reconciler:
         self.journals += len(own_journals)
         self._on_progress(len(own_journals))
         return own
-
-
-def recount(database: Db) -> Recount:
-    """Read every journal and every account; a million journals take about a minute."""
-    reconciler = Reconciler(database)
-    wrong = list(reconciler.differences())
-    return Recount(
-        reconciler.journals,
-        reconciler.accounts,
-        reconciler.minutes,
-        reconciler.unbalanced[:_MAX_REPORTED],
-        wrong[:_MAX_REPORTED],
-    )
 
 
 def _attended_sessions(own_journals: Iterable[Journal]) -> set[tuple[tuple[str, ...], str, int]]:

@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 
-from services.hours.ledger_audit.store.reconciliation import recount
 from tests.integration.hours.service import HoursService
+from tests.support.recount import recount
 from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, attendance
 
 
