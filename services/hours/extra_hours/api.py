@@ -1,13 +1,12 @@
 """API routes to list and decide extra hours (hours over the daily limit)."""
 
-from datetime import date
 from typing import Any
 
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 
 from services.hours.context import Context
-from services.hours.extra_hours.domain import NoSuchLongDay
+from services.hours.extra_hours.domain import parse_long_day
 from services.hours.extra_hours.operations import Decision, decide_long_day
 from services.hours.extra_hours.schemas import LongDayBody
 from services.hours.extra_hours.views import list_pending_approvals, list_volunteer_long_days
@@ -101,18 +100,10 @@ def blueprint(context: Context) -> Blueprint:
         approve = body["decision"] == "approve"
         return decide_long_day(
             volunteer_id,
-            _parse_day(day),
+            parse_long_day(day),
             Decision(approve, body["reason"], body["minutes_up_to"]),
             by=current(),
             context=context,
         )
 
     return routes
-
-
-def _parse_day(text: str) -> date:
-    """Parse an ISO date. Raises NoSuchLongDay if it is invalid."""
-    try:
-        return date.fromisoformat(text)
-    except ValueError:
-        raise NoSuchLongDay from None

@@ -1,4 +1,6 @@
-"""Domain errors for approving extra hours."""
+"""The refusals of approving extra hours, and the date that identifies a long day."""
+
+from datetime import date
 
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
@@ -23,3 +25,11 @@ class ApprovalOutOfRange(Invalid):
 class OwnRecord(Forbidden):
     zh = "这次考勤由您本人登记，请由另一位妇联干部处理。"
     en = "You recorded this attendance. Ask another coordinator to review it."
+
+
+def parse_long_day(text: str) -> date:
+    """Parse an ISO date. Raises NoSuchLongDay if it is invalid."""
+    try:
+        return date.fromisoformat(text)
+    except ValueError:
+        raise NoSuchLongDay from None

@@ -8,7 +8,7 @@ from typing import Any
 
 from flask import Response, request
 
-from services.hours.extra_hours.domain import NoSuchLongDay
+from services.hours.extra_hours.domain import parse_long_day
 from services.hours.extra_hours.operations import (
     Decision,
     authorise_decision,
@@ -100,7 +100,7 @@ def office_pages(context: OfficeContext) -> Pages:
     def review_day(volunteer_id: str, day: str) -> Response:
         """Show a day's extra hours, and approve or reject them."""
         by = current()
-        service_day = _parse_day(day)
+        service_day = parse_long_day(day)
         row = read_long_day(volunteer_id, service_day, by=by, context=context)
         form = Form({"decision": "approve"})
         if form.sent and form.attempt(lambda: _decide(form, volunteer_id, service_day, context)):
@@ -153,11 +153,3 @@ def _denial_reason(row: Any, context: OfficeContext) -> str | None:
         must_not_have_approved(row, current(), context)
 
     return get_denial_message(check)
-
-
-def _parse_day(text: str) -> date:
-    """Parse an ISO date. Raises NoSuchLongDay if it is invalid."""
-    try:
-        return date.fromisoformat(text)
-    except ValueError:
-        raise NoSuchLongDay from None

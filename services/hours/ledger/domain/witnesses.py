@@ -11,6 +11,8 @@ approval, whoever submitted them: back-entries, imported hours and balances, and
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
+from services.hours.ledger.domain.merges import origin_of
+
 Record = Mapping[str, Any]
 """A journal, or the data of an ``attendance_recorded`` event."""
 
@@ -70,7 +72,7 @@ def is_own_witness(record: Record, people: People) -> bool:
     """Return whether the volunteer recorded a part of her attendance."""
     if record["void"]:
         return False
-    origin_id = _origin_id(record)
+    origin_id = origin_of(record)
     own_ids = {origin_id}
     # The attendance can report a merge before the volunteers service does.
     if record["volunteer_id"] not in people.get(origin_id, {}).get("merge_targets", ()):
@@ -85,8 +87,4 @@ def is_own_witness(record: Record, people: People) -> bool:
 def involved_ids(record: Record) -> set[str]:
     """Return the ids of the people whose replicas ``is_own_witness`` needs."""
     witnesses = witness_ids(record)
-    return witnesses | {_origin_id(record), record["volunteer_id"]} if witnesses else set()
-
-
-def _origin_id(record: Record) -> str:
-    return str(record.get("merged_from") or record["volunteer_id"])
+    return witnesses | {origin_of(record), record["volunteer_id"]} if witnesses else set()
