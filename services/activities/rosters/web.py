@@ -4,14 +4,12 @@ from flask import Response
 
 from services.activities.context import Context
 from services.activities.rosters.operations.series_rota import export_rota
+from shared.imports.sheets import CSV, XLSX
 from shared.web import current
 from shared.web.files import FileName, serve_file
 from shared.web.problems import language
 
-CONTENT_TYPES = {
-    "csv": "text/csv; charset=utf-8",
-    "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-}
+CONTENT_TYPES = {"csv": CSV, "xlsx": XLSX}
 
 
 def download_response(

@@ -24,6 +24,7 @@ from services.hours.handovers.operations.templates import Upload
 from services.hours.handovers.store import Template, TemplateSettings
 from services.hours.person_totals.views.choice import choose_table
 from services.hours.person_totals.views.tables import Profiles, read_tables
+from shared.imports.sheets import XLSX
 from shared.json_types import JsonDict
 from shared.security.identity_tickets import read_ticket
 from shared.spreadsheets.columns import column_name
@@ -32,11 +33,7 @@ from shared.storage.mongo import Document
 from shared.web import current
 from shared.web.files import FileName, serve_file
 
-MEDIA_TYPES = {
-    "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-    "csv": "text/csv",
-    "zip": "application/zip",
-}
+MEDIA_TYPES = {"xlsx": XLSX, "csv": "text/csv", "zip": "application/zip"}
 
 
 class ColumnRow(TypedDict):

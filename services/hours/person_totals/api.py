@@ -22,7 +22,8 @@ from services.hours.person_totals.views import labels
 from services.hours.person_totals.views.choice import choose_table
 from services.hours.person_totals.views.papers import build_papers
 from services.hours.person_totals.views.tables import Tables, log_rows, read_tables
-from services.hours.person_totals.views.workbook import XLSX, file_name, write_workbook
+from services.hours.person_totals.views.workbook import file_name, write_workbook
+from shared.imports.sheets import XLSX
 from shared.json_types import JsonDict
 from shared.people.shared_names import ANONYMOUS_NAME
 from shared.web import allow, current, sends

@@ -13,13 +13,13 @@ from services.hours.reports.schemas import ExportArgs
 from services.hours.reports.views import Export, as_csv, as_xlsx
 from services.hours.statistics.api import Sums
 from services.hours.statistics.views import annual_statistics
+from shared.imports.sheets import XLSX
 from shared.web import allow, current, sends
 from shared.web.files import FileName, serve_file
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, QueryNumber
 
-_XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-_TYPES = {"csv": ("zip", "application/zip", as_csv), "xlsx": ("xlsx", _XLSX, as_xlsx)}
+_TYPES = {"csv": ("zip", "application/zip", as_csv), "xlsx": ("xlsx", XLSX, as_xlsx)}
 
 
 class YearArgs(Input):

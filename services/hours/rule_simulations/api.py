@@ -15,16 +15,14 @@ from services.hours.rule_simulations.views import (
     list_simulations,
     read_simulation,
 )
+from shared.imports.sheets import CSV, XLSX
 from shared.storage.mongo import Document
 from shared.web import allow, current, sends
 from shared.web.files import FileName, serve_file
 from shared.web.problems import language
 from shared.web.schemas import CursorArgs, Id, Input, Instant
 
-_TYPES = {
-    "csv": "text/csv; charset=utf-8",
-    "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-}
+_TYPES = {"csv": CSV, "xlsx": XLSX}
 
 
 class TrialBody(Input):

@@ -8,6 +8,7 @@ from flask import Response
 from marshmallow import fields
 
 from services.hours.context import Context
+from shared.imports.sheets import CSV, XLSX
 from shared.pages import Bilingual, done
 from shared.refusal import Refusal
 from shared.security.auth import Identity
@@ -18,11 +19,7 @@ from shared.web.schemas import CursorArgs, Id
 _NEXT = Bilingual("请处理下一条。", "The next item is shown below.")
 _NONE_LEFT = Bilingual("暂无其他待办。", "There is nothing else to review.")
 
-_TYPES = {
-    "csv": "text/csv; charset=utf-8",
-    "zip": "application/zip",
-    "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-}
+_TYPES = {"csv": CSV, "zip": "application/zip", "xlsx": XLSX}
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,7 +14,8 @@ from services.hours.person_totals.pages.filters import UNITS, Filters, load_filt
 from services.hours.person_totals.views import labels
 from services.hours.person_totals.views.papers import Paper, build_papers
 from services.hours.person_totals.views.tables import Tables, log_rows
-from services.hours.person_totals.views.workbook import XLSX, file_name, write_workbook
+from services.hours.person_totals.views.workbook import file_name, write_workbook
+from shared.imports.sheets import XLSX
 from shared.office.hours_table_links import PAPER_URL, RETURNS_URL, TOTALS_URL
 from shared.office.listed_people import ADULTS_URL
 from shared.pages import Pages, carried_files, show, t

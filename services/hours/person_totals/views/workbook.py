@@ -24,7 +24,6 @@ from shared.web.files import FileName
 if TYPE_CHECKING:
     from xlsxwriter import Workbook
 
-XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 _A4 = 9  # Excel's paper code
 _PAGE_WIDTH = 86  # widths are in characters
 _NUMBER_WIDTH = 8

@@ -6,15 +6,13 @@ from flask import Response
 
 from shared.documents.tables import Table
 from shared.documents.word import DOCX_TYPE, OfficialDocument
+from shared.imports.sheets import XLSX
 from shared.parsing.text import clean_text
 from shared.web.files import FileName, serve_file
 
 _MAX_PRINTED_TITLE = 120  # Excel allows 255 characters in a page header, and "&" takes two
 
-MIME_TYPES = {
-    "docx": DOCX_TYPE,
-    "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-}
+MIME_TYPES = {"docx": DOCX_TYPE, "xlsx": XLSX}
 
 
 def sheet_as_xlsx(*tables: Table) -> bytes:
