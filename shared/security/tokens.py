@@ -7,22 +7,20 @@ anyone out (docs/operate/daily.md).
 Every token has ``iss``, ``exp``, ``iat`` (read back as ``Identity.since``), ``sub`` (the
 volunteer's id), ``num`` (the volunteer number), ``lang`` and ``grants`` (pairs of a role and the
 organisation subtree in which it applies). The other claims are left out when false, zero or empty,
-and as noted. *Powers* are permissions to see or change other people's data.
+and as noted.
 
 provisional  Staff issued the code that set the password, or entered the phone number used to sign
              in, and no second person has confirmed the owner: no powers, only some commands.
 limited      Signed in without a password, as by SMS code: no powers, no changes to the account.
 proof        The evidence of identity, "phone" or "staff". Left out for "password", the only proof
              that allows powers.
-gen          The account's *generation*, a number that is raised to revoke its long-lived links and
-             codes (generations.py).
+gen          The account's generation (generations.py).
 sid          The session's id.
 children     The ids of the children linked to this guardian.
 name         The name for the page header.
 branch       The part of the organisation tree, such as a county, whose site the person sees. It
              grants no access. Left out if there are grants, since their paths then decide.
-baseline     Present only under the *security baseline*, an optional set of stricter rules for staff
-             sessions. It lists three values:
+baseline     Present only under the security baseline. It lists three values:
              rank         "volunteer", "staff" or "administrator", which selects the rules;
              active_at    the last recorded action in Unix seconds, or 0 without an idle limit;
              restriction  "second_factor" if powers are withheld until one is set up, or None.

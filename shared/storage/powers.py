@@ -1,8 +1,7 @@
 """The declaration of a service's powers, and the query for their holders.
 
-A *power* is any permission to see or change another person's data, such as a role or leading a
-team. Each service lists its kinds in ``store/inventory.py``, and tests/architecture/test_powers.py
-finds undeclared ones.
+Each service lists its kinds in ``store/inventory.py``, and tests/architecture/test_powers.py finds
+undeclared ones.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping

@@ -1,8 +1,7 @@
 """Work out what a change of activities means for the people signed up for them.
 
-An *effect* is the result for one sign-up: cancelled, changed or restored. A *seat* is that result
-reduced to person, shift, day and lost minutes. The *impact* is all seats with the people's names,
-which staff see before they confirm. Cancelling a shift of three people gives three seats.
+An *effect* is the result for one sign-up: cancelled, changed or restored. It is reduced to a seat
+of the impact (shared/impacts/domain.py): person, shift, day and lost minutes.
 """
 
 from collections.abc import Iterable, Sequence

@@ -1,11 +1,4 @@
-"""Records, secrets and rules of kiosks: tablets at a venue on which volunteers check in and out.
-
-There are three secrets:
-
-- the *pairing code*, which staff type into the tablet once;
-- the *token*, which the tablet gets in return and sends with each request;
-- a *kiosk code*, which belongs to one volunteer, who types or scans it.
-"""
+"""Records, secrets and rules of kiosks."""
 
 import hashlib
 import hmac

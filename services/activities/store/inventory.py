@@ -1,15 +1,9 @@
 """Declare how each collection of the activities service refers to people and organisations.
 
-Shared code reads this *inventory* to download or erase a person's data, merge duplicate profiles
+Shared code reads this inventory to download or erase a person's data, merge duplicate profiles
 and move organisations. For example, the entry for ``duty_entries`` gives its titles in a download,
 and says that erasure deletes a person's entries and a merge moves them to the remaining profile.
-shared/storage/inventory.py describes every option. In short:
-
-- ``personal``: documents about a person; downloads leave out the ``derived`` ones
-- ``office``: other records that name staff or hold free text; ``exempt``: never read by erasure
-- ``powers``: fields whose person (the *holder*) may see or change other people's data
-- ``located``: how documents follow when their organisation moves; ``unlocated`` ones name none
-- ``moved_out``, ``left_behind``: whether the export for moving to another system includes them
+shared/storage/inventory.py describes every option.
 """
 
 from collections.abc import Sequence

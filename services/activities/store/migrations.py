@@ -1,11 +1,11 @@
 """The migrations to formats 6 and 8, which mostly repair the sign-ups of merged profiles.
 
 When two profiles of one person are merged, their sign-ups for a shift become one document. It
-belongs to the remaining profile, the *holder*, and shows the better of the two places, such as
-accepted rather than waitlisted. An *origin* is the profile that a place came from.
+belongs to the remaining profile, the holder, and shows the better of the two places, such as
+accepted rather than waitlisted.
 
 Before format 6, ``displaced`` holds only the places that are not shown, by origin. From format 6,
-``originals`` lists every profile's place and form responses (a *part* each), so that undoing the
+``originals`` lists every profile's place and form responses (a part each), so that undoing the
 merge can return them. See sign_ups/domain/originals.py.
 """
 

@@ -3,13 +3,7 @@
 Shared code reads this inventory to download or erase a person's data, merge duplicate profiles
 and move organisations. For example, the entry for ``honours`` gives its titles in a download, and
 says that erasure retains a person's honours and a merge moves them to the remaining profile.
-shared/storage/inventory.py describes every option. In short:
-
-- ``personal``: documents about a person; downloads leave out the ``derived`` ones
-- ``office``: other records that name staff or hold free text; ``exempt``: never read by erasure
-- ``not_powers``: fields that name a person without giving her access to other people's data
-- ``located``: how documents follow when their organisation moves; ``unlocated`` ones name none
-- ``moved_out``, ``left_behind``: whether the export for moving to another system includes them
+shared/storage/inventory.py describes every option.
 """
 
 from collections.abc import Sequence

@@ -1,14 +1,7 @@
 """The collections of the notifications service, by the people and organisations they name.
 
 Shared code reads this declaration to download or erase a person's data, merge duplicate profiles
-and move organisations. Each collection is classified in three ways:
-
-- By person: ``personal`` documents are about someone. Erasure deletes them or leaves them
-  pseudonymous. A download omits ``hidden`` fields and ``derived`` collections. ``office`` records
-  only name staff or hold free text, and erasure never reads ``exempt`` ones.
-- By organisation: ``located`` documents name one, which is looked up in the current tree ("lookup")
-  or only records the past ("stay"). ``unlocated`` ones name none.
-- By export: ``left_behind`` collections are not part of the export in docs/guide/moving.md.
+and move organisations. shared/storage/inventory.py describes every option.
 """
 
 from services.notifications.messages.store import OWN_MATTERS

@@ -1,15 +1,7 @@
 """The collections of the volunteers service, by the people and organisations they name.
 
 Data downloads, erasure, profile merges and organisation moves work from this inventory.
-shared/storage/inventory.py describes every option. In short:
-
-- ``personal``: documents about a person. The entry for "sessions", for example, gives its title in
-  a download, deletes the documents on erasure, hides their secrets from the download, and leaves
-  them with the duplicate in a merge. Downloads leave out the ``derived`` collections.
-- ``office`` records only mention people, and erasure never reads the ``exempt`` ones.
-- ``powers``: fields that let the person whom they name see or change other people's data.
-- ``located``: how documents follow their organisation when it moves in the tree.
-- ``moved_out``, ``left_behind``: whether the export to another installation includes them.
+shared/storage/inventory.py describes every option.
 """
 
 from shared.storage.inventory import Inventory, Personal, Report, derived, located

@@ -1,7 +1,7 @@
 """Record what each profile brought to a sign-up of merged profiles, so that an undo can return it.
 
 An *original* is one profile's place (status, role, family) and responses when the sign-ups were
-combined; ``origin`` names that profile. The row belongs to the *holder* and shows the best place
+combined; ``origin`` names that profile. The row belongs to the holder and shows the best place
 with everyone's responses. Later differences between the row and its originals are attributed when
 it is separated:
 

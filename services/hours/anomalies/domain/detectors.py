@@ -3,8 +3,6 @@
 Each detector takes ``lines``, the credited attendances, and ``limits``, the thresholds. Recording
 attendance afterwards is how most offices work, so no detector counts that as a sign.
 
-Each detector takes lines (``CreditRow``) and yields anomalies.
-
 In ``build_anomaly(kind, about, lines, **facts)``, the kind and the ``about`` tuple form the stored
 finding's id. Changing either raises findings again that were already dismissed. ``facts`` fill in
 the kind's message in explanations.py.

@@ -3,7 +3,7 @@
 An import job first validates the whole file, then creates the families in batches. Between the two
 steps its data is stored encrypted. No message may quote a cell, as messages are stored in clear.
 
-Only an organisation's own (*local*) coordinators may learn which families it lists. A repeated
+Only an organisation's own coordinators may learn which families it lists. A repeated
 upload is therefore recognised by ``FIRST_VALUES``: a keyed hash of the uploader and the values that
 she first entered. Releases 0.3 and 0.4 read some sheets differently, so their readings are tried
 too. ``row.findings`` is the text of the table's titles and headings.

@@ -1,7 +1,6 @@
 """Copy the credited hours and course passes that the directory shows and filters by.
 
-A *credit* is the minutes that the hours service currently counts for one attendance or imported
-row. A profile's ``service`` holds their total and the last date.
+A profile's ``service`` holds the total of its credits and the last date.
 """
 
 from collections.abc import Sequence
