@@ -21,7 +21,6 @@ from services.activities.add_people.pages import PeopleList, build_rows, read_pe
 from services.activities.context import Context
 from services.activities.programme.operations import get_managed_activity_by_shift
 from services.activities.sign_in_sheets.operations import (
-    MAX_ROWS,
     RecordSignInSheet,
     SheetLine,
     print_sheet,
@@ -141,7 +140,6 @@ def pages(context: Context) -> Pages:
             ignored=pasted.ignored,
             is_preview=is_preview,
             is_saved=succeeded and not is_preview,
-            max_rows=MAX_ROWS,
         )
 
     return routes

@@ -36,7 +36,6 @@ class DateRangeSearch:
     def __init__(self, people: Collection[Document], filters: Search, period: Period) -> None:
         self._people = people
         self._filters = filters
-        self._period = period
         self._other_filters = replace(
             filters, period=None, min_minutes=0, max_minutes=None, cursor=None
         )
