@@ -17,11 +17,14 @@ from itertools import pairwise
 
 from shared.imports.place_names import name_key
 from shared.parsing.amounts import amount_in, is_money, is_plain_number, split_multiplier
+from shared.parsing.durations import exact_minutes, read_minutes
 from shared.parsing.numbers import HOURS, MINUTES, YUAN, number_in
 from shared.spreadsheets.number_formats import Money
 
 PEOPLE = "人"
 """The unit of a column that counts people or things."""
+TIMES = "×"
+"""The start of a unit that is a length of time, as ×4小时 is for a column of half-days."""
 
 _DURATIONS = "个?小时|分钟|hours?|hrs?|minutes?|mins?"
 _CONVERTIBLE = (
@@ -43,8 +46,9 @@ _ENDING = re.compile(
 )
 # Minutes elsewhere in a heading: "minutes credited", 分钟数(实际), but not 15分钟生活圈.
 _MINUTES_INSIDE = re.compile(r"(?<![\d十五几每])(?<!\d )(?:分钟数?|\b(?:minutes|mins)\b)", re.I)
-# Blocks of time that are recognised but never converted: 半小时 (half-hours), 45分钟, 天数 (days).
-_SPANS = r"半个?小时|\d+分钟|天数"
+_HALF_DAYS = "半天数|个半天"
+# Blocks of time that only the uploader can convert: 半小时 (half-hours), 45分钟, 天数 (days).
+_SPANS = rf"半个?小时|\d+分钟|{_HALF_DAYS}|天数"
 # Up to three short unknown words before a known unit, such as 匹 in 单位:匹、元.
 _UNKNOWN_UNITS = r"(?:[^\W\d]{1,2}、){0,3}"
 # A unit in a title or note: after a label (单位:万元、人), in a rule (按分钟计), or in brackets.
@@ -53,7 +57,8 @@ _STATEMENT = re.compile(
     r"(?:单位均?[:为是]?|units?:)\(?"
     rf"((?:{_UNKNOWN_UNITS}(?:{_SPANS}|{_ANY_UNIT}|年|个?月)(?:[、,/;]|(?!\w))){{1,12}})"
     rf"|(?:[以按]|均为(?=(?:分钟|小时)数))(?P<rule>{_UNIT})(?:计|为单位|填|数)"
-    rf"|\(({_DURATIONS}|(?:人民币)?[千万亿]?元|天|[学课]时|{_MEASURES})\)|in(minutes|hours)\b"
+    rf"|\(({_DURATIONS}|(?:人民币)?[千万亿]?元|天|[学课]时|{_HALF_DAYS}|{_MEASURES})\)"
+    r"|in(minutes|hours)\b"
 )
 _SPACE_AFTER_UNIT = re.compile(rf"(?<=[:、 ])(?![千万个] )({_ANY_UNIT}) +(?=\w)")
 # The subject of a rule for some amounts only: 不足1小时 (less than an hour), 补贴 (allowances).
@@ -153,7 +158,8 @@ def _clauses(text: str) -> str:
 
 def size_of(unit: str, native: str) -> Decimal | None:
     """Return how many of the ``native`` unit make one ``unit``, or None if that is not known."""
-    if re.fullmatch(_SPANS, unit) or (unit in ("千", "万") and native in (HOURS, MINUTES)):
+    is_span = unit.startswith(TIMES) or re.fullmatch(_SPANS, unit)
+    if is_span or (unit in ("千", "万") and native in (HOURS, MINUTES)):
         return None
     multiplier, base = split_multiplier(native)
     if multiplier > 1:
@@ -164,9 +170,20 @@ def size_of(unit: str, native: str) -> Decimal | None:
 
 
 def with_unit(text: str, unit: str) -> str:
-    """Append the unit to a plain number. A cell that has its own unit keeps it."""
+    """Append the unit to a plain number. A cell that has its own unit keeps it.
+
+    >>> with_unit("90", "分钟"), with_unit("2小时", "分钟"), with_unit("1.5", "×4小时")
+    ('90分钟', '2小时', '360.0分钟')
+    """
     number = unicodedata.normalize("NFKC", text).strip()
-    return number + _spelling(unit) if is_plain_number(number) else text
+    if not is_plain_number(number):
+        return text
+    if unit.startswith(TIMES):
+        count = exact_minutes(number, MINUTES)
+        length = read_minutes(unit.removeprefix(TIMES))
+        if count is not None and length:
+            return f"{count * length:f}{MINUTES}"
+    return number + _spelling(unit)
 
 
 def _spelling(unit: str) -> str:

@@ -229,7 +229,7 @@ def _is_in_own_group(layout: Layout, heading: Heading, column: Column) -> bool:
 def _check_unit(layout: Layout, heading: Heading, column: Column) -> Tick | None:
     """Propose a unit that a title or a note states, if it changes the amounts."""
     unit = layout.units.get(heading.name)
-    if not unit or size_of(unit, column.unit) == 1 or not (line := layout.sample(heading)):
+    if not unit or size_of(unit, column.unit) in (1, None) or not (line := layout.sample(heading)):
         return None
     key = f"{heading.label} ({unit})"
     choices = layout.choices

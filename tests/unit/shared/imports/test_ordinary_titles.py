@@ -47,14 +47,8 @@ NOTES = (
     "说明：服务时长以小时为单位。",
     "第1页，共3页",
 )
-# Each has a word that no rule can tell from a word such as 候补 (reserve).
-ASKED_ABOUT = {
-    "桥头村春风志愿服务队队员名册",
-    "青禾村人居环境整治志愿服务记录表",
-    "2025年春节走访慰问活动志愿者签到表",
-    "关于报送2025年第三季度志愿服务时长的统计表",
-    "打印版",
-}
+# No rule can tell the team's name from a word such as 候补 (reserve).
+ASKED_ABOUT = {"桥头村春风志愿服务队队员名册"}
 
 
 def list_doubted_words(text, kind):

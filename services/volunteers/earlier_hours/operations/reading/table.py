@@ -24,7 +24,9 @@ DURATION_FIELDS = ("recognised", "hours", "minutes", "total", "credit", "honorar
 SPAN_FIELDS = ("start", "end", "times")
 SAMPLE_SIZE = 200
 # Matches "每次2小时" (2 hours each); not "每次不超过2小时" (at most 2 hours each).
-_NOTED_LENGTH = re.compile(rf"[每一][次场班天][^\d，。；不最超]{{0,6}}?({DURATION_IN_TEXT})")
+_NOTED_LENGTH = re.compile(
+    rf"[每一](个?半天|[次场班天])[^\d，。；不最超]{{0,6}}?({DURATION_IN_TEXT})"
+)
 _OFFERED = {
     "name": ("时长记给此人", "gets the hours"),
     "date": ("服务日期", "Date"),
@@ -98,7 +100,11 @@ def offer_title(layout: Layout, text: str, field: str, value: str, *, is_on: boo
 
 def noted_lengths(layout: Layout) -> list[str]:
     """List the lengths of one service that titles and notes state, as texts such as "2小时"."""
-    texts = _NOTED_LENGTH.findall("；".join([*layout.titles, *layout.notes]))
+    lengths = _NOTED_LENGTH.findall("；".join([*layout.titles, *layout.notes]))
+    # The length of a day is not that of a half-day (半天), nor the reverse.
+    has_half_days = any("半天" in heading.label for heading in layout.headings)
+    other_spans = ("天",) if has_half_days else ("半天", "个半天")
+    texts = [text for span, text in lengths if span not in other_spans]
     return [text for text in dict.fromkeys(texts) if read_minutes(text)]
 
 
