@@ -57,7 +57,7 @@ class ExtractedTable:
     unused: dict[str, str] = field(default_factory=dict)
     unused_text: list[UnusedText] = field(default_factory=list)
     annotations: list[Words] = field(default_factory=list)
-    """The strikes, comments and hidden columns, which are reported with the unused text."""
+    """The strikes, comments, colours and hidden columns, reported with the unused text."""
     packed_sheets: bytes = b""
     """The file's sheets before any edit, from which it can be extracted again quickly."""
     # Positions in ``left_out``, by sheet, row numbers, quoted text and reason.

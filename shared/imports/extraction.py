@@ -19,6 +19,7 @@ from shared.imports.reading import column_units, meanings
 from shared.imports.reading.annotations import (
     ask_about_annotations,
     ask_about_hidden_sheets,
+    find_annotated_rows,
     report_annotations,
 )
 from shared.imports.reading.defaults import review_defaults
@@ -148,10 +149,11 @@ def _add_defaults_and_proposals(
     if layouts and layouts[0].is_on_page:
         table.proposals += ask_about_remarks(inferred, columns, [*table.proposals])
     # An export of ours may have been struck through or filtered since.
-    annotated = [(layout, rows) for layout, rows in read if rows]
-    table.annotations = report_annotations(annotated, columns)
-    if annotated and annotated[0][0].is_on_page:
-        table.proposals += ask_about_annotations(annotated, columns)
+    filled = [(layout, rows) for layout, rows in read if rows]
+    annotated = find_annotated_rows(filled, columns, table.unused_text)
+    table.annotations = report_annotations(filled, annotated)
+    if filled and filled[0][0].is_on_page:
+        table.proposals += ask_about_annotations(filled, annotated)
 
 
 def _read_waiting(layout: Layout, columns: Sequence[Column]) -> list[Row]:

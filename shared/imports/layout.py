@@ -20,7 +20,7 @@ from shared.imports.questions import Question, Tick
 from shared.refusal import Invalid
 from shared.spreadsheets import Line, Merge
 from shared.spreadsheets.columns import column_name
-from shared.spreadsheets.sheets import Annotation
+from shared.spreadsheets.sheets import Annotation, ColouredCell
 
 Reason = tuple[str, str]
 """The reason for skipping rows, in Chinese and English."""
@@ -79,6 +79,8 @@ class Layout:
     choices: Choices
     annotations: Sequence[Annotation] = ()
     """The comments and strikes in the table's lines, also those of a table beside it."""
+    coloured: Sequence[ColouredCell] = ()
+    floating_texts: Sequence[str] = ()
     fields: dict[str, str] = field(default_factory=dict)
     """The field of each column that is used, by heading name."""
     units: dict[str, str] = field(default_factory=dict)

@@ -241,7 +241,16 @@ def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFind
     reported.update(turn.where for turn in turns if turn.remark or turn.role == "unread")
     turns = apply_annotations(sheet, prefix, turns)
     note_texts += _list_other_texts(rows, reported, finder)
-    return RotaReading(apply_colours(sheet, turns, note_texts), note_texts)
+    floating = _list_floating_texts(sheet, names, finder)
+    turns = [turn.with_unused(floating) for turn in turns]
+    return RotaReading(apply_colours(sheet, turns, note_texts + floating), note_texts)
+
+
+def _list_floating_texts(sheet: Sheet, names: KnownNames, finder: UnusedFinder) -> list[UnusedText]:
+    """Return the unused words of text boxes and page headers, which govern like a title."""
+    cells = (build_cell(sheet.name, text, names) for text in sheet.floating_texts)
+    texts = (text for cell in cells for text in finder.find(cell, "title"))
+    return [text._replace(is_pressing=False) for text in texts]
 
 
 def _list_other_texts(

@@ -1,9 +1,12 @@
 """Collect the cells of any workbook format into sheets, within the size limits."""
 
+import re
 import time
 from bisect import bisect_left, bisect_right
+from collections import defaultdict
 from dataclasses import dataclass
 
+from shared.parsing.cells import clean_cell
 from shared.spreadsheets.sheets import (
     MAX_COLUMNS,
     MAX_MERGES,
@@ -23,7 +26,13 @@ from shared.spreadsheets.sheets import (
     too_large_uncompressed,
 )
 
-_MAX_COLOURED = 20_000  # only a rota uses colours, and has no more cells than this
+_MAX_COLOURED = 100_000
+_MAX_OF_ONE_COLOUR = 20_000
+_MAX_FLOATING_TEXTS = 50
+_MAX_TEXT = 200
+# Excel starts a threaded comment with a notice for older versions, which ends in this link.
+_THREAD_NOTICE_END = "linkid=870924"
+_PAGE_NUMBER = re.compile(r"[第共][ \d]*页|\bpage\b[ \d]*(?:of\b[ \d]*)?", re.I)
 
 
 @dataclass(slots=True)
@@ -49,7 +58,8 @@ class Grid:
             )
         self.hidden_rows: set[int] = set()
         self.annotations: list[Annotation] = []
-        self._coloured: list[ColouredCell] = []
+        self._coloured: dict[str, list[ColouredCell]] = defaultdict(list)
+        self._floating_texts: dict[str, None] = {}
         self._hidden_columns = [False] * MAX_COLUMNS
         self._usage = usage
         self._rows: dict[int, list[str]] = {}
@@ -69,9 +79,21 @@ class Grid:
         cells[column] = text
 
     def set_colour(self, number: int, column: int, colour: str) -> None:
-        if self._usage.coloured < _MAX_COLOURED:
+        """Record a cell's colour. One that 20,000 cells have is decoration, and is dropped."""
+        cells = self._coloured[colour]
+        if len(cells) < _MAX_OF_ONE_COLOUR and self._usage.coloured < _MAX_COLOURED:
             self._usage.coloured += 1
-            self._coloured.append(ColouredCell(number, column, colour))
+            cells.append(ColouredCell(number, column, colour))
+
+    def add_comment(self, number: int, column: int, text: str) -> None:
+        if comment := _shorten(text.rpartition(_THREAD_NOTICE_END)[2]):
+            self.annotations.append(Annotation(number, column, comment))
+
+    def add_floating_text(self, text: str) -> None:
+        """Record a text that stands in no cell, unless it is only a page number."""
+        words = _shorten(_PAGE_NUMBER.sub(" ", text))
+        if any(map(str.isalpha, words)) and len(self._floating_texts) < _MAX_FLOATING_TEXTS:
+            self._floating_texts[words] = None
 
     def merge(self, merge: Merge) -> None:
         self._usage.merges += 1
@@ -102,14 +124,16 @@ class Grid:
         if usage.characters > MAX_UNCOMPRESSED:
             raise too_large_uncompressed()
         hidden = frozenset(at for at in range(self._width) if self._hidden_columns[at])
-        annotations = tuple(sorted(filter(self._has_content, self.annotations)))
+        annotations = tuple(sorted(filter(self._has_content, set(self.annotations))))
+        by_colour = [cells for cells in self._coloured.values() if len(cells) < _MAX_OF_ONE_COLOUR]
         return Sheet(
             name,
             lines,
             merged=merged,
             hidden_columns=hidden,
             annotations=annotations,
-            coloured=tuple(self._coloured),
+            coloured=tuple(sorted(cell for cells in by_colour for cell in cells)),
+            floating_texts=tuple(self._floating_texts),
         )
 
     def _has_content(self, annotation: Annotation) -> bool:
@@ -140,3 +164,7 @@ class Grid:
                 taken_until[left : right + 1] = [bottom] * (right + 1 - left)
                 merged.append(Merge(top, left, bottom, right))
         return tuple(merged)
+
+
+def _shorten(text: str) -> str:
+    return " ".join(clean_cell(text).split())[:_MAX_TEXT]

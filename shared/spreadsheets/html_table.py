@@ -9,7 +9,14 @@ import re
 
 from shared.parsing.cells import clean_cell
 from shared.spreadsheets.grid import Grid, Usage
-from shared.spreadsheets.sheets import MAX_COLUMNS, ErrorFactory, Merge, Sheet, check_area
+from shared.spreadsheets.sheets import (
+    MAX_COLUMNS,
+    Annotation,
+    ErrorFactory,
+    Merge,
+    Sheet,
+    check_area,
+)
 
 # Comments, scripts and declarations are skipped whole. Group 2 is any other tag's name, with the
 # slash of an end tag, and group 3 its attributes.
@@ -38,6 +45,8 @@ def read_html(text: str, make_error: ErrorFactory, max_rows: int) -> list[Sheet]
             page.read_tag(tag, match[3])
         elif tag in _LINE_BREAKS:
             page.pieces.append("\n")
+        if tag in ("s", "strike", "del") or "line-through" in (match[3] or ""):
+            page.strike_cell()
     if page.open_tables or page.has_table_in_row or not page.has_cells:
         raise make_error(
             "这是网页，其中没有完整的简单表格，请打开后另存为 .xlsx",
@@ -75,6 +84,11 @@ class _Page:
             if tag != "/tr":
                 self.open_tables = max(self.open_tables + (1 if tag == "table" else -1), 0)
                 self._spanned_until = [0] * MAX_COLUMNS
+
+    def strike_cell(self) -> None:
+        """Record a strike in the open cell or, if the row has none yet, in its first cell."""
+        if self._is_in_row:
+            self.grid.annotations.append(Annotation(self._number, self._cell or 0))
 
     def _store_text(self) -> None:
         column = self._cell

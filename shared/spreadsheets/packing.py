@@ -36,6 +36,7 @@ class SheetPacker:
                 "is_export": sheet.is_export,
                 "annotations": sheet.annotations,
                 "coloured": sheet.coloured,
+                "floating_texts": sheet.floating_texts,
             }
             self._sheets.append(json.dumps(fields))
             yield sheet
@@ -70,4 +71,5 @@ def unpack_sheets(packed: bytes) -> Iterator[Sheet]:
         fields["hidden_columns"] = frozenset(fields["hidden_columns"])
         fields["annotations"] = tuple(Annotation(*item) for item in fields.get("annotations", ()))
         fields["coloured"] = tuple(ColouredCell(*item) for item in fields.get("coloured", ()))
+        fields["floating_texts"] = tuple(fields.get("floating_texts", ()))
         yield Sheet(**fields)

@@ -87,7 +87,8 @@ class Sheet:
     hidden_columns: frozenset[int] = frozenset()
     is_export: bool = False  # see export_mark
     annotations: tuple[Annotation, ...] = ()  # sorted
-    coloured: tuple[ColouredCell, ...] = ()  # only of an XLSX file, and only the first 20,000
+    coloured: tuple[ColouredCell, ...] = ()  # sorted; see Grid.set_colour
+    floating_texts: tuple[str, ...] = ()  # in no cell: text boxes, page headers and footers
 
 
 def export_mark(sheet_name: str) -> str:

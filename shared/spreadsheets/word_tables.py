@@ -1,8 +1,8 @@
 """Read the tables of a Word file (.docx) as one sheet, as if the document were pasted into Excel.
 
 Each paragraph outside a table becomes a line of its own, so importers find a table's title and
-notes as they do in a workbook. Tracked changes are read as accepted. Page headers, footers and
-comments are not read.
+notes as they do in a workbook. Tracked changes are read as accepted, and the text that one deleted
+becomes a comment on its cell.
 
 In Word's XML, ``p`` is a paragraph, ``r`` a run of its text, and ``tbl``, ``tr`` and ``tc`` a
 table, row and cell.
@@ -10,7 +10,7 @@ table, row and cell.
 
 import time
 from bisect import bisect_left
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 from xml.parsers.expat import ExpatError
@@ -19,6 +19,7 @@ from docx.oxml import parse_xml
 from docx.oxml.ns import qn
 
 from shared.parsing.cells import clean_cell
+from shared.spreadsheets.colours import name_look
 from shared.spreadsheets.grid import Grid, Usage
 from shared.spreadsheets.package import Package
 from shared.spreadsheets.sheets import (
@@ -29,6 +30,7 @@ from shared.spreadsheets.sheets import (
     Sheet,
     too_large,
 )
+from shared.spreadsheets.side_texts import add_word_margins, read_word_comments
 from shared.spreadsheets.xml_reader import Attributes, XmlReader
 
 Element = Any  # python-docx's XML elements, whose base class in lxml has no type annotations
@@ -63,6 +65,8 @@ _SYMBOLS = {
     "Symbol": {"D6": "√", "B4": "×"},
 }
 _UNKNOWN_SYMBOL = "[符号]"
+_DELETED = "[修订中删除]"
+_ROW_DELETION = f"{qn('w:trPr')}/{qn('w:del')}"
 
 
 @dataclass(slots=True)
@@ -73,7 +77,7 @@ class _Cell:
     top: int
     bottom: int
     span: range
-    is_struck: bool
+    element: Element
 
 
 class _SizeCheck(XmlReader):
@@ -109,12 +113,14 @@ def read_word(package: Package, make_error: ErrorFactory, max_rows: int) -> list
             "a Word table has another table inside it; copy the table to import into Excel",
         )
     grid = Grid(Usage(max_rows))
+    add_word_margins(grid, package)
+    comments = read_word_comments(package)
     last_row = 0
     for block in blocks:
         if block.tag == _TABLE:
-            last_row = _put_table(grid, block, last_row)
+            last_row = _put_table(grid, block, last_row, comments)
         else:
-            last_row = _put_paragraph(grid, block, last_row)
+            last_row = _put_paragraph(grid, block, last_row, comments)
     return [grid.to_sheet("")]
 
 
@@ -189,20 +195,50 @@ def _has_struck_text(parent: Element) -> bool:
     )
 
 
-def _put_paragraph(grid: Grid, paragraph: Element, last_row: int) -> int:
+def _read_deleted_text(element: Element) -> str:
+    deletions = (
+        "".join(text.text or "" for text in deletion.iter(qn("w:delText")))
+        for deletion in element.iter(qn("w:del"))
+    )
+    return " ".join(filter(None, deletions))
+
+
+def _name_colour(cell: Element) -> str:
+    """Name a cell's shading and highlighting, and the colours of its text."""
+    fills = [shading.get(qn("w:fill"), "") for shading in cell.iter(qn("w:shd"))]
+    fills += (highlight.get(qn("w:val"), "") for highlight in cell.iter(qn("w:highlight")))
+    fonts = [colour.get(qn("w:val"), "") for colour in cell.iter(qn("w:color"))]
+    names = {name_look({"rgb": fill}, {}) for fill in fills}
+    names |= {name_look({}, {"rgb": font}) for font in fonts}
+    return "".join(sorted(names))
+
+
+def _annotate(
+    grid: Grid, element: Element, number: int, column: int, comments: Mapping[str, str]
+) -> None:
+    """Record the strike, the comments and the tracked deletions of a cell or a paragraph."""
+    if _has_struck_text(element):
+        grid.annotations.append(Annotation(number, column))
+    for reference in element.iter(qn("w:commentReference")):
+        grid.add_comment(number, column, comments.get(reference.get(qn("w:id")), ""))
+    if deleted := _read_deleted_text(element).strip():
+        grid.add_comment(number, column, f"{_DELETED} {deleted}")
+
+
+def _put_paragraph(
+    grid: Grid, paragraph: Element, last_row: int, comments: Mapping[str, str]
+) -> int:
     """Add each line of a paragraph as a cell across the whole sheet. Return the last row used."""
-    is_struck = _has_struck_text(paragraph)
+    _annotate(grid, paragraph, last_row + 1, 0, comments)
     for line in _read_text(paragraph, with_paragraphs=False).split("\n"):
         last_row += 1
         if text := clean_cell(line):
             grid.put(last_row, 0, text)
             grid.merge(Merge(last_row, 0, last_row, MAX_COLUMNS - 1))
-            if is_struck:
-                grid.annotations.append(Annotation(last_row, 0))
     return last_row
 
 
-def _put_table(grid: Grid, table: Element, last_row: int) -> int:
+def _put_table(grid: Grid, table: Element, last_row: int, comments: Mapping[str, str]) -> int:
     """Add a table below ``last_row``, and return the last row used."""
     cells = _list_cells(table)
     starts = _list_column_starts(table, cells)
@@ -212,8 +248,9 @@ def _put_table(grid: Grid, table: Element, last_row: int) -> int:
         left = bisect_left(starts, cell.span.start)
         right = bisect_left(starts, cell.span.stop) - 1
         grid.put(top, left, clean_cell(cell.text))
-        if cell.is_struck:
-            grid.annotations.append(Annotation(top, left))
+        _annotate(grid, cell.element, top, left, comments)
+        if cell.text and (colour := _name_colour(cell.element)):
+            grid.set_colour(top, left, colour)
         if bottom > top or right > left:
             grid.merge(Merge(top, left, bottom, right))
     return last_row + max((cell.bottom for cell in cells), default=0)
@@ -225,6 +262,9 @@ def _list_cells(table: Element) -> list[_Cell]:
     above: dict[range, _Cell] = {}
     for number, row in enumerate(_find(table, _ROW), 1):
         time.sleep(0)  # yield to a worker's other green threads
+        if row.find(_ROW_DELETION) is not None:  # one cell, so that its text is quoted whole
+            cells.append(_Cell("", number, bottom=number, span=range(1), element=row))
+            continue
         in_row = {}
         start = max(row.grid_before, 0)
         for element in _find(row, _CELL):
@@ -235,8 +275,7 @@ def _list_cells(table: Element) -> list[_Cell]:
                 in_row[span] = above[span]
                 in_row[span].bottom = number
             else:
-                is_struck = _has_struck_text(element)
-                in_row[span] = _Cell(text, number, bottom=number, span=span, is_struck=is_struck)
+                in_row[span] = _Cell(text, number, bottom=number, span=span, element=element)
                 cells.append(in_row[span])
             start = span.stop
         above = in_row

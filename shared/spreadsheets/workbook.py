@@ -5,8 +5,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import islice
 
-from shared.spreadsheets.colours import name_fill_colour, name_font_colour
-from shared.spreadsheets.comments import read_comments
+from shared.spreadsheets.colours import name_look
 from shared.spreadsheets.grid import Grid, Usage
 from shared.spreadsheets.number_formats import BUILT_IN_FORMATS, NumberFormats
 from shared.spreadsheets.package import Package
@@ -17,6 +16,7 @@ from shared.spreadsheets.sheets import (
     export_mark,
     max_lines,
 )
+from shared.spreadsheets.side_texts import add_worksheet_texts
 from shared.spreadsheets.worksheet import (
     SharedStrings,
     SheetReader,
@@ -44,9 +44,9 @@ class _Index(XmlReader):
         self._font_ids: list[str] = []  # by style
         self._last_font = -1
         self._struck_fonts: set[str] = set()
-        self._font_colours: dict[str, str] = {}
+        self._font_colours: dict[str, Attributes] = {}
         self._last_fill = -1
-        self._fill_colours: dict[str, str] = {}
+        self._fill_colours: dict[str, Attributes] = {}
         self.style_colours: dict[str | None, str] = {}  # without the styles of black on white
         self._section = ""
 
@@ -81,16 +81,16 @@ class _Index(XmlReader):
             case "fonts", "strike" if is_switched_on(attributes):
                 self._struck_fonts.add(str(self._last_font))
             case "fonts", "color":
-                self._font_colours[str(self._last_font)] = name_font_colour(attributes)
+                self._font_colours[str(self._last_font)] = attributes
             case "fills", "fill":
                 self._last_fill += 1
             case "fills", "fgColor":
-                self._fill_colours[str(self._last_fill)] = name_fill_colour(attributes)
+                self._fill_colours[str(self._last_fill)] = attributes
             case "cellXfs", "xf":
-                fill = self._fill_colours.get(attributes.get("fillId", ""), "")
-                font = self._font_colours.get(attributes.get("fontId", ""), "")
-                if fill or font:
-                    self.style_colours[str(len(self.format_ids))] = f"{fill}/{font}"
+                fill = self._fill_colours.get(attributes.get("fillId", ""), {})
+                font = self._font_colours.get(attributes.get("fontId", ""), {})
+                if colour := name_look(fill, font):
+                    self.style_colours[str(len(self.format_ids))] = colour
                 self._font_ids.append(attributes.get("fontId", ""))
                 self.format_ids.append(int(attributes.get("numFmtId") or 0))
 
@@ -125,7 +125,7 @@ def read_workbook(data: bytes, max_rows: int) -> Iterator[Sheet]:
         grid = Grid(usage)
         if at in parts:
             SheetReader(grid, context).fill(parts.pop(at))
-            grid.annotations += read_comments(package, index.targets[sheet["id"]])
+            add_worksheet_texts(grid, package, index.targets[sheet["id"]])
             is_export = f'"{export_mark(sheet["name"])}"'.encode() in properties
             yield replace(grid.to_sheet(sheet["name"]), is_export=is_export)
         else:

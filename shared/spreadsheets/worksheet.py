@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from shared.parsing.cells import UNCALCULATED, clean_cell
+from shared.spreadsheets.colours import name_font_colour
 from shared.spreadsheets.columns import column_index
 from shared.spreadsheets.grid import Grid
 from shared.spreadsheets.number_formats import NumberFormats
@@ -20,8 +21,27 @@ from shared.spreadsheets.xml_reader import Attributes, XmlReader, is_true, local
 _MAX_KNOWN = 100_000
 _ESCAPE = re.compile(r"_x([0-9A-Fa-f]{4})_")
 _RANGE = re.compile(r"([A-Z]{1,3})(\d{1,7}):([A-Z]{1,3})(\d{1,7})")
+_PAGE_MARGIN = re.compile("(?:odd|even|first)(?:Header|Footer)")
+# A code in a page header: a font, a size, a colour, or a letter such as &C (centre) and &P (page).
+_MARGIN_CODE = re.compile(r'&(?:"[^"]*"|\d+|K[0-9A-Fa-f+-]{6}|[A-Z])')
 
 _CellKey = tuple[str | None, str | None, str]  # type, style and value
+
+
+class _Look(NamedTuple):
+    """The strike and the colour of a cell, or of any run of its text."""
+
+    is_struck: bool = False
+    colour: str = ""
+
+    def with_property(self, tag: str, attributes: Attributes) -> "_Look":
+        """Add a run's <strike/> or <color/>."""
+        if tag.endswith("strike"):
+            return self._replace(is_struck=self.is_struck or is_switched_on(attributes))
+        return self._replace(colour=self.colour or name_font_colour(attributes))
+
+
+_PLAIN = _Look()
 
 
 class SharedStrings(XmlReader):
@@ -30,7 +50,7 @@ class SharedStrings(XmlReader):
     def __init__(self, part: bytes) -> None:
         super().__init__()
         self._steps = self.read_in_steps(part)
-        self.struck: set[int] = set()  # the indexes of texts with a run that is struck through
+        self.looks: dict[int, _Look] = {}  # by index, of the texts that have formatted runs
         self._strings: list[str] = []
         self._runs: list[str] = []
         self._is_phonetic = False
@@ -46,8 +66,9 @@ class SharedStrings(XmlReader):
         self.texts.clear()
         if tag.endswith("rPh"):
             self._is_phonetic = True
-        elif tag.endswith("strike") and is_switched_on(attributes):
-            self.struck.add(len(self._strings))
+        elif tag.endswith(("strike", "color")):
+            index = len(self._strings)
+            self.looks[index] = self.looks.get(index, _PLAIN).with_property(tag, attributes)
 
     def end(self, tag: str) -> None:
         self.depth -= 1
@@ -88,8 +109,8 @@ class SheetReader(XmlReader):
         self._is_formula = self._is_phonetic = self._has_results = False
         self._zero_results: list[tuple[int, int]] = []
         self._known: dict[_CellKey, str] = {}  # holds each text once
-        self._struck: set[_CellKey] = set()
-        self._has_struck_run = False
+        self._looks: dict[_CellKey, _Look] = {}  # of those that are not plain
+        self._inline_look = _PLAIN
 
     def fill(self, part: bytes) -> None:
         """Put the part's cells into the grid."""
@@ -106,25 +127,32 @@ class SheetReader(XmlReader):
 
     def _put_plain_rows(self, rows: PlainRows) -> None:
         put = self._grid.put
-        colours = self._context.style_colours
         for letters, number, style, kind, value in rows.cells():
             if value:
                 key = (kind or None, style, value)
                 put(int(number), column_index(letters), self._known.get(key) or self._learn(key))
-                if self._struck and key in self._struck:
-                    self._grid.annotations.append(Annotation(int(number), column_index(letters)))
-                if style in colours:
-                    self._grid.set_colour(int(number), column_index(letters), colours[style])
+                if self._looks and key in self._looks:
+                    self._record_look(int(number), column_index(letters), self._looks[key])
+
+    def _record_look(self, number: int, column: int, look: _Look) -> None:
+        if look.is_struck:
+            self._grid.annotations.append(Annotation(number, column))
+        if look.colour:
+            self._grid.set_colour(number, column, look.colour)
 
     def _learn(self, key: _CellKey) -> str:
         if len(self._known) > _MAX_KNOWN:
             self._known.clear()
+            self._looks.clear()
         self._known[key] = self._to_text(*key)
         kind, style, value = key
         context = self._context
-        has_struck_run = kind == "s" and self._known[key] and int(value) in context.strings.struck
-        if has_struck_run or style in context.struck_styles:
-            self._struck.add(key)
+        is_shared = kind == "s" and self._known[key]
+        runs = context.strings.looks.get(int(value), _PLAIN) if is_shared else _PLAIN
+        is_struck = runs.is_struck or style in context.struck_styles
+        colour = context.style_colours.get(style, "") + runs.colour
+        if is_struck or colour:
+            self._looks[key] = _Look(is_struck, colour)
         return self._known[key]
 
     def start(self, tag: str, attributes: Attributes) -> None:
@@ -135,6 +163,7 @@ class SheetReader(XmlReader):
             self._cell = attributes
             self._value = ""
             self._is_formula = False
+            self._inline_look = _PLAIN
         elif tag == "v" or tag == "t":
             self.texts.clear()
         elif tag == "f":
@@ -158,6 +187,8 @@ class SheetReader(XmlReader):
             self.texts.clear()
         elif tag == "rPh":
             self._is_phonetic = False
+        elif self.depth == 2 and _PAGE_MARGIN.fullmatch(tag):
+            self._grid.add_floating_text(_MARGIN_CODE.sub(" ", "".join(self.texts)))
 
     def _read_structure(self, tag: str, attributes: Attributes) -> None:
         if tag == "row":
@@ -165,8 +196,10 @@ class SheetReader(XmlReader):
             self._column = -1
             if is_true(attributes.get("hidden")):
                 self._grid.hidden_rows.add(self._number)
-        elif tag == "strike" and is_switched_on(attributes):
-            self._has_struck_run = True
+        elif tag in ("strike", "color"):
+            self._inline_look = self._inline_look.with_property(tag, attributes)
+        elif _PAGE_MARGIN.fullmatch(tag):
+            self.texts.clear()
         elif tag == "col" and is_true(attributes.get("hidden")):
             self._grid.hide_columns(int(attributes["min"]) - 1, int(attributes["max"]) - 1)
         elif tag == "mergeCell" and (match := _RANGE.fullmatch(attributes.get("ref", ""))):
@@ -193,11 +226,10 @@ class SheetReader(XmlReader):
         if value:
             key = (kind, cell.get("s"), value)
             self._grid.put(self._number, self._column, self._known.get(key) or self._learn(key))
-            if self._has_struck_run or (self._struck and key in self._struck):
-                self._grid.annotations.append(Annotation(self._number, self._column))
-            if colour := self._context.style_colours.get(cell.get("s")):
-                self._grid.set_colour(self._number, self._column, colour)
-        self._has_struck_run = False
+            if self._looks and key in self._looks:
+                self._record_look(self._number, self._column, self._looks[key])
+            if self._inline_look is not _PLAIN:
+                self._record_look(self._number, self._column, self._inline_look)
 
     def _note_formula(self, kind: str | None, value: str) -> None:
         if value == "0":

@@ -10,6 +10,7 @@ from functools import cache
 
 from shared.parsing.cells import clean_cell
 from shared.spreadsheets import xls_decoder
+from shared.spreadsheets.colours import name_look
 from shared.spreadsheets.grid import Grid, Usage
 from shared.spreadsheets.number_formats import BUILT_IN_FORMATS, NumberFormats
 from shared.spreadsheets.sheets import (
@@ -49,6 +50,10 @@ def _to_sheets(book: xls_decoder.DecodedBook, usage: Usage) -> Iterator[Sheet]:
         style: code or BUILT_IN_FORMATS.get(number, "")
         for style, (number, code) in enumerate(book["formats"])
     }
+    colours = {
+        style: name_look(fill={"indexed": str(fill)}, font={"indexed": str(font)})
+        for style, (fill, font) in enumerate(book["colours"])
+    }
 
     @cache
     def to_text(value: str | float, style: int) -> str:
@@ -60,12 +65,18 @@ def _to_sheets(book: xls_decoder.DecodedBook, usage: Usage) -> Iterator[Sheet]:
         grid = Grid(usage)
         for row, column, value, style in sheet["cells"]:
             grid.put(row + 1, column, to_text(value, style))
+            if colour := colours.get(style):
+                grid.set_colour(row + 1, column, colour)
         for top, end_row, left, end_column in sheet["merged"]:
             grid.merge(Merge(top + 1, left, end_row, end_column - 1))
         for column in sheet["hidden_columns"]:
             grid.hide_columns(column, column)
         grid.hidden_rows.update(row + 1 for row in sheet["hidden_rows"])
         grid.annotations += (Annotation(row + 1, column) for row, column in sheet["struck"])
+        for row, column, text in sheet["comments"]:
+            grid.add_comment(row + 1, column, text)
+        for text in sheet["text_boxes"]:
+            grid.add_floating_text(text)
         name = sheet["name"]
         yield Sheet(name, [], hidden=True) if sheet["hidden"] else grid.to_sheet(name)
 

@@ -21,6 +21,8 @@ EXIT_ENCRYPTED = 4
 EXIT_TOO_LONG = 5
 EXIT_TOO_LARGE = 6
 _BIFF8 = 80  # Excel 97 and later; earlier versions do not store text as Unicode
+_NO_FILL = 64
+_CONTINUE = 0x3C  # the record that holds the text of a comment or a text box
 
 
 class DecodedSheet(TypedDict):
@@ -33,13 +35,44 @@ class DecodedSheet(TypedDict):
     hidden_rows: list[int]
     hidden_columns: list[int]
     struck: list[tuple[int, int]]  # row and column
+    comments: list[tuple[int, int, str]]  # row, column, text
+    text_boxes: list[str]
 
 
 class DecodedBook(TypedDict):
     is_1904: bool
     formats: list[tuple[int, str | None]]  # by style: the format's number, and its own code
+    colours: list[tuple[int, int]]  # by style: the palette indexes of its fill and its font
     sheets: list[DecodedSheet]
     sheet_count: int
+
+
+class _TextCollector:
+    """A replacement for xlrd's reading of comments, which refuses a file over any oddity in them.
+
+    A sheet lists each drawn object and then its text. A later record ties a comment's object to its
+    cell, so the objects that remain are text boxes.
+    """
+
+    def __init__(self, book: Any) -> None:
+        self.comments: list[tuple[int, int, str]] = []
+        self.texts_by_object: dict[bytes, str] = {}
+        self._book = book
+        self._object_id = b""
+
+    def read_object(self, record: bytes) -> None:
+        self._object_id = record[6:8]
+
+    def read_text(self, _record: bytes) -> None:
+        _, _, data = self._book.get_record_parts_conditional(_CONTINUE)
+        if data:
+            encoding = "utf_16_le" if data[0] else "latin_1"
+            self.texts_by_object[self._object_id] = data[1:].decode(encoding, "ignore")
+
+    def read_comment(self, record: bytes, _texts: object) -> None:
+        row = int.from_bytes(record[0:2], "little")
+        column = int.from_bytes(record[2:4], "little")
+        self.comments.append((row, column, self.texts_by_object.pop(record[6:8], "")))
 
 
 class _Collector:
@@ -90,9 +123,17 @@ class _Collector:
             hidden_rows=[],
             hidden_columns=[],
             struck=[],
+            comments=[],
+            text_boxes=[],
         )
         if book._sheet_visibility[index] == 0:
+            texts = _TextCollector(book)
+            self._xlrd.sheet.Sheet.handle_obj = texts.read_object
+            self._xlrd.sheet.Sheet.handle_txo = texts.read_text
+            self._xlrd.sheet.Sheet.handle_note = texts.read_comment
             sheet = book.sheet_by_index(index)
+            decoded["comments"] = texts.comments
+            decoded["text_boxes"] = list(texts.texts_by_object.values())
             decoded["hidden"] = False
             decoded["merged"] = sheet.merged_cells
             decoded["hidden_rows"] = [at for at, row in sheet.rowinfo_map.items() if row.hidden]
@@ -114,9 +155,9 @@ class _Collector:
 
 def _decode(xlrd: Any, data: bytes, collector: _Collector, first_sheet: int) -> DecodedBook:
     xlrd.sheet.Sheet.put_cell_ragged = collector.put
-    # Names, links, drawings and comments are not needed, so their records are not parsed.
+    # Names, links and drawings are not needed, so their records are not parsed.
     xlrd.book.Book.handle_name = lambda *_: None
-    for record in ("hlink", "quicktip", "obj", "msodrawingetc", "txo", "note"):
+    for record in ("hlink", "quicktip", "msodrawingetc"):
         setattr(xlrd.sheet.Sheet, f"handle_{record}", lambda *_: None)
     book = xlrd.open_workbook(
         file_contents=data,
@@ -130,12 +171,22 @@ def _decode(xlrd: Any, data: bytes, collector: _Collector, first_sheet: int) -> 
     if book.biff_version < _BIFF8:
         sys.exit(EXIT_DAMAGED)
     own_codes = {entry.format_key: entry.format_str for entry in book.format_list}
+    font_colours = {at: font.colour_index for at, font in enumerate(book.font_list)}
+    colours = [
+        (_find_fill(style.background), font_colours.get(style.font_index, 0))
+        for style in book.xf_list
+    ]
     return {
+        "colours": colours,
         "is_1904": bool(book.datemode),
         "formats": [(style.format_key, own_codes.get(style.format_key)) for style in book.xf_list],
         "sheets": collector.read_sheets(book, first_sheet),
         "sheet_count": book.nsheets,
     }
+
+
+def _find_fill(background: Any) -> int:
+    return int(background.pattern_colour_index) if background.fill_pattern else _NO_FILL
 
 
 def _confine() -> None:

@@ -3,7 +3,7 @@
 from shared.parsing.cells import UNCALCULATED, clean_cell
 from shared.spreadsheets.grid import Grid, Usage
 from shared.spreadsheets.number_formats import NumberFormats
-from shared.spreadsheets.sheets import Merge, Sheet
+from shared.spreadsheets.sheets import Annotation, Merge, Sheet
 from shared.spreadsheets.xml_reader import Attributes, XmlReader, is_true, local_name
 
 _NAMED_FORMATS = {"Percent": "0%", "Fixed": "0.00", "Standard": "0.00"}
@@ -28,6 +28,7 @@ class _Reader(XmlReader):
         self._formats = NumberFormats()
         self._codes: dict[str, str] = {}
         self._style = self._kind = self._value = ""
+        self._struck_styles: set[str] = set()
         self._is_comment = False
 
     def start(self, tag: str, attributes: Attributes) -> None:
@@ -38,11 +39,18 @@ class _Reader(XmlReader):
                 self._cell = values
                 self._kind = ""
                 self._value = ""
+                self._comment = ""
+                self._is_struck = values.get("StyleID") in self._struck_styles
+            case "S" if not self._is_comment:  # a run of text that is struck through
+                self._is_struck = True
+            case "Font" if is_true(values.get("StrikeThrough")):
+                self._struck_styles.add(self._style)
             case "Data" if not self._is_comment:
                 self._kind = values.get("Type", "String")
                 self.texts.clear()
             case "Comment":
                 self._is_comment = True
+                self.texts.clear()
             case "Visible":
                 self.texts.clear()
             case "Style":
@@ -62,6 +70,7 @@ class _Reader(XmlReader):
                 self.texts.clear()
             case "Comment":
                 self._is_comment = False
+                self._comment = "".join(self.texts)
             case "Cell":
                 self._end_cell()
             case "Visible":
@@ -98,6 +107,10 @@ class _Reader(XmlReader):
         down = _count(cell, "MergeDown")
         self._column = left + across + 1
         self._grid.put(number, left, self._to_text(self._codes.get(cell.get("StyleID", ""), "")))
+        if self._comment:
+            self._grid.add_comment(number, left, self._comment)
+        if self._is_struck:
+            self._grid.annotations.append(Annotation(number, left))
         if across or down:
             self._grid.merge(Merge(number, left, number + down, left + across))
 

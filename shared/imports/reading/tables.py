@@ -10,10 +10,13 @@ differ from row numbers. ``Parts`` are one column's header texts, from the top.
 """
 
 import re
-from bisect import bisect_left, bisect_right
+import sys
+from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence, Set
 from dataclasses import replace
 from itertools import pairwise
+from operator import itemgetter
+from typing import TypeVar
 
 from shared.imports.choices import HEADER, Choices
 from shared.imports.headings import normalise_heading
@@ -23,6 +26,9 @@ from shared.imports.reading.line_texts import is_form_line, is_signature, is_tot
 from shared.parsing.date_words import YEAR_IN_TEXT
 from shared.spreadsheets import Line, Sheet
 from shared.spreadsheets.columns import column_name
+from shared.spreadsheets.sheets import Annotation, ColouredCell, Merge
+
+_Located = TypeVar("_Located", Annotation, ColouredCell, Merge)
 
 
 def find_tables(
@@ -44,7 +50,6 @@ def find_tables(
     if known_headings is not None and not chosen:
         tables += _later_tables(lines, finder, tables[0][1], known_headings)
     merges = sorted(sheet.merged)
-    tops = [merge.top for merge in merges]
     ends = [*(start for start, _ in tables[1:]), len(lines)]
     for (start, header), end in zip(tables, ends, strict=True):
         parts = finder.parts(header)
@@ -53,6 +58,10 @@ def find_tables(
             width = max(len(line.cells) for line in lines[start:end])
         first = lines[start].number
         last = lines[end - 1].number
+        # A comment may stand in an empty row, which then belongs to the table above it.
+        numbers = range(
+            first if start else 0, lines[end].number if end < len(lines) else sys.maxsize
+        )
         layout = Layout(
             sheet_name=sheet.name,
             sheet=name,
@@ -61,14 +70,23 @@ def find_tables(
             header=lines[header.first : header.last + 1],
             below=lines[header.last + 1 : end],
             headings=finder.headings(parts, range(width)),
-            merges=merges[bisect_left(tops, first) : bisect_right(tops, last)],
+            merges=_select_rows(merges, range(first, last + 1)),
             hidden_columns=sheet.hidden_columns,
             choices=choices,
-            annotations=[item for item in sheet.annotations if first <= item.row <= last],
+            annotations=_select_rows(sheet.annotations, numbers),
+            coloured=_select_rows(sheet.coloured, numbers),
+            floating_texts=sheet.floating_texts,
         )
         blocks = _blocks(parts, width) if known_headings is not None else []
         captions = {line.number for line in layout.above if _captions_each(line, blocks)}
         yield from [_narrow(layout, finder, parts, block, captions) for block in blocks] or [layout]
+
+
+def _select_rows(items: Sequence[_Located], numbers: range) -> Sequence[_Located]:
+    """Return those of the sorted items that start in these rows."""
+    start = bisect_left(items, numbers.start, key=itemgetter(0))
+    end = bisect_left(items, numbers.stop, key=itemgetter(0))
+    return items[start:end]
 
 
 def _chosen_tables(lines: Sequence[Line], name: str, choices: Choices) -> list[tuple[int, Header]]:

@@ -1,10 +1,10 @@
 """Find the text around a table that reading did not use, and have the uploader settle it.
 
-A sheet's name, a title, a section title and a note about the rows each govern rows. If such a text
-has words that nothing used, the rows are doubtful: a sheet named 原表（作废） (former table, void)
-must not be imported unseen, although no rule here understands those words. The review page asks
-whether to import the rows, and the answer is remembered for the same text in later files. The API
-and the command are only told.
+A sheet's name, a title, a text box, a section title and a note about the rows each govern rows. If
+such a text has words that nothing used, the rows are doubtful: a sheet named 原表（作废） (former
+table, void) must not be imported unseen, although no rule here understands those words. The review
+page asks whether to import the rows, and the answer is remembered for the same text in later files.
+The API and the command are only told.
 
 Other text, such as a signature or a slogan, governs nothing and is only listed.
 """
@@ -24,6 +24,7 @@ from shared.imports.masking import mask_numbers
 from shared.imports.organisations import KnownPlaces
 from shared.imports.place_names import name_key
 from shared.imports.questions import Tick, Words
+from shared.imports.reading.colours import NAMES_COLOUR, list_coloured_rows
 from shared.imports.reading.defaults import list_free
 from shared.imports.reading.facets import Tables
 from shared.imports.reading.lines import list_note_lines
@@ -38,7 +39,11 @@ from shared.refusal import Invalid
 KEY_PREFIX = "unused text "
 """The start of an answer's key in the ``confirmed`` of a mapping. Its value is KEEP or SKIP."""
 _NOTE = "(note)"
-_KIND_LABELS = CAPTIONS | {_NOTE: ("备注", "Note")}
+_FLOATING = "(floating)"
+_KIND_LABELS = CAPTIONS | {
+    _NOTE: ("备注", "Note"),
+    _FLOATING: ("文本框或页眉页脚", "Text box or page margin"),
+}
 _MAX_QUOTED = 80
 _MAX_READ = 500
 _MAX_LISTED = 100
@@ -70,10 +75,20 @@ class UnusedText(NamedTuple):
     is_governing: bool
     rows: Sequence[Row] = ()
     """The rows under a section title. Any other kind of text governs its whole table."""
+    is_legend: bool = False
+    """True for a note about colours, which the question about the coloured rows quotes."""
 
     @property
     def key(self) -> str:
         return _key_of(self.kind, self.text)
+
+    @property
+    def is_note(self) -> bool:
+        """Whether it has unused words, and neither names the rows nor is a slogan."""
+        names_rows = self.kind in (SHEET_NAME, SECTION_TITLE) or (
+            self.kind == TITLE and _LIST_NAME.search(self.text)
+        )
+        return bool(self.words) and not (names_rows or _SLOGAN.fullmatch(self.text))
 
     def describe(self) -> Words:
         kind_zh, kind_en = _KIND_LABELS[self.kind]
@@ -123,7 +138,7 @@ def ask_about_unused_text(
     """
     by_words: dict[tuple[bool, tuple[str, ...]], list[UnusedText]] = defaultdict(list)
     for text in unused:
-        if text.is_governing and text.key not in choices.confirmed:
+        if text.is_governing and not text.is_legend and text.key not in choices.confirmed:
             by_words[text.kind == SECTION_TITLE, text.words].append(text)
     for texts in by_words.values():
         first = texts[0]
@@ -186,11 +201,14 @@ def _find_in_table(
         if text in questioned or not (words or own_part != text):
             continue
         is_read = kind == TITLE and any(c.stated_in and c.stated_in(text) for c in columns)
+        names_colour = NAMES_COLOUR.search(own_part)
         is_about_rows = _ABOUT_ROWS.search(own_part) or judge_text(own_part, subject)
-        is_governing = bool(words and (is_caption or is_read or is_about_rows))
+        may_be_legend = names_colour and kind != SHEET_NAME
+        is_legend = bool(may_be_legend and list_coloured_rows(layout, is_colour_named=True))
+        is_governing = bool(words and (is_caption or is_read or is_about_rows or names_colour))
         governed = _list_section_rows(rows, text) if kind == SECTION_TITLE else ()
         if governed or kind != SECTION_TITLE:
-            yield UnusedText(kind, text, words, is_governing, governed)
+            yield UnusedText(kind, text, words, is_governing, governed, is_legend)
 
 
 def _list_texts(layout: Layout) -> Iterator[tuple[str, str, bool]]:
@@ -201,6 +219,8 @@ def _list_texts(layout: Layout) -> Iterator[tuple[str, str, bool]]:
         for text in texts:
             is_bare = len(texts) == 1 and not (_SLOGAN.fullmatch(text) or re.search("[:：]", text))
             yield TITLE, text, is_bare or bool(_LIST_NAME.search(_FORM_ENTRY.sub("", text)))
+    for text in layout.floating_texts:
+        yield _FLOATING, text, not _SLOGAN.fullmatch(text)
     for text in [*dict.fromkeys(layout.sections.values())][:_MAX_LISTED]:
         yield SECTION_TITLE, text, True
     for text in _list_notes(layout):
@@ -249,7 +269,7 @@ def _can_parse(column: Column, text: str) -> bool:
 
 def _key_of(kind: str, text: str) -> str:
     """Identify a text. A title's date changes with each file, but a note's is part of its rule."""
-    return KEY_PREFIX + digest(kind, text if kind == _NOTE else DATE.sub("", text))
+    return KEY_PREFIX + digest(kind, text if kind in (_NOTE, _FLOATING) else DATE.sub("", text))
 
 
 def _quote(text: str) -> str:

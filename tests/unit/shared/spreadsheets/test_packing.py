@@ -25,6 +25,7 @@ def test_every_field_of_a_sheet_comes_back():
         True,
         (Annotation(1, 0, "旧"),),
         (ColouredCell(1, 0, "rgb FFFF00/"),),
+        ("作废",),
     )
     assert all(getattr(sheet, field.name) for field in fields(Sheet)), "pack the new field"
 

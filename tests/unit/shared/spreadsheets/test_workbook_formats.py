@@ -122,8 +122,7 @@ def xml_register() -> bytes:
     <Styles><Style ss:ID="m"><NumberFormat ss:Format="yyyy-mm"/></Style></Styles>
     <Worksheet ss:Name="2019年"><Table><Column ss:Index="2" ss:Hidden="1"/>
     <Row><Cell ss:MergeAcross="2"><Data ss:Type="String">时长<B>登记</B></Data></Cell></Row>
-    <Row><Cell ss:MergeDown="1"><Data ss:Type="String">王芳</Data>
-    <Comment><Data>队长</Data></Comment></Cell>
+    <Row><Cell ss:MergeDown="1"><Data ss:Type="String">王芳</Data></Cell>
     <Cell ss:StyleID="m"><Data ss:Type="DateTime">2019-03-01T00:00:00.000</Data></Cell>
     <Cell><Data ss:Type="Number">9</Data></Cell></Row>
     <Row ss:Hidden="1"><Cell ss:Index="2"><Data ss:Type="Boolean">1</Data></Cell>
