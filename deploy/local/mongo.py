@@ -120,16 +120,18 @@ def without_journal_waits(mongo_uri: str) -> Iterator[None]:
         _set_durable(client, durable=False)
         yield
         _set_durable(client, durable=True)
-        # Journaling one write journals all before it. `fsync` would also rewrite 1,000 files.
-        client.admin.command(
-            "appendOplogNote", data={"msg": "durable again"}, writeConcern={"w": 1, "j": True}
-        )
 
 
 def _set_durable(client: MongoClient[Any], *, durable: bool) -> None:
     config = client.admin.command("replSetGetConfig")["config"]
     config |= {"version": config["version"] + 1, "writeConcernMajorityJournalDefault": durable}
     client.admin.command("replSetReconfig", config)
+    # The change drops the committed snapshot, so reads wait or fail until the next write. On an
+    # idle server that takes up to 20 seconds. Journaling this write also journals all before it,
+    # whereas `fsync` would rewrite 1,000 files.
+    client.admin.command(
+        "appendOplogNote", data={"durable": durable}, writeConcern={"w": "majority", "j": True}
+    )
 
 
 def redact_earlier_logs(log: Path) -> None:
