@@ -8,6 +8,8 @@ import os
 import ssl
 import time
 from collections.abc import Callable, Iterable
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from typing import TypeVar
 
 import amqp
@@ -18,6 +20,7 @@ from shared.messaging import topology
 from shared.messaging.connection import connection_to
 
 TIMEOUT_SECONDS = 120
+_CONNECTIONS = 4  # a new queue mostly waits for the disk, so several are declared at once
 Result = TypeVar("Result")
 
 
@@ -27,7 +30,17 @@ def declare(amqp_uri: str, patience: float = TIMEOUT_SECONDS) -> list[str]:
     Raises OSError if the broker is unreachable for ``patience`` seconds or a certificate is
     rejected.
     """
-    return _with_connection(amqp_uri, patience, topology.declare)
+    names = list(SUBSCRIPTIONS)
+    # Wait for the broker here, where Ctrl-C can interrupt.
+    _with_connection(amqp_uri, patience, partial(topology.declare, handlers=()))
+
+    def declare_share(number: int) -> list[str]:
+        work = partial(topology.declare, handlers=names[number::_CONNECTIONS])
+        return _with_connection(amqp_uri, patience, work)
+
+    with ThreadPoolExecutor(_CONNECTIONS) as pool:
+        list(pool.map(declare_share, range(_CONNECTIONS)))
+    return names
 
 
 def missing_queues(

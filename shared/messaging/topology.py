@@ -4,6 +4,7 @@ Each handler has a quorum queue with its name and a ``.dead`` quorum queue. A fu
 messages, which stay in the outbox, so nothing is lost.
 """
 
+from collections.abc import Iterable
 from typing import Any
 
 from kombu import Connection, Exchange, Queue, binding
@@ -63,19 +64,20 @@ def _work_arguments(handler: str) -> dict[str, Any]:
     }
 
 
-def declare(connection: Connection) -> list[str]:
-    """Declare all exchanges, queues and bindings, and return the handler names. Idempotent.
+def declare(connection: Connection, handlers: Iterable[str] = SUBSCRIPTIONS) -> list[str]:
+    """Declare all exchanges, and the handlers' queues and bindings. Return the handler names.
 
-    Raises amqp.PreconditionFailed if a queue already exists with different arguments.
+    Idempotent. Raises amqp.PreconditionFailed if a queue already exists with different arguments.
     """
+    names = list(handlers)
     channel: StdChannel = connection.channel()
     try:
         for service in SERVICES:
             exchange(service)(channel).declare()
             dead_exchange(service)(channel).declare()
-        for handler in SUBSCRIPTIONS:
+        for handler in names:
             dead_queue_of(handler)(channel).declare()
             queue_of(handler)(channel).declare()
     finally:
         channel.close()
-    return list(SUBSCRIPTIONS)
+    return names
