@@ -15,7 +15,7 @@ from deploy.county.clock import Timeline
 from deploy.county.users import User
 from deploy.county.waiting import wait_for
 from deploy.example import county, programme
-from deploy.example.early_history import early_activities
+from deploy.example.early_history import early_activities, list_intake_names
 from deploy.example.population import register_residents
 from deploy.example.programme import ActivityScript
 from deploy.example.state import ExampleCounty
@@ -57,13 +57,14 @@ class Rota:
 
 
 def hold_intakes(example: ExampleCounty, on_progress: Callable[[datetime], None]) -> None:
-    """Register the newcomers of the early history, and hold each activity that is an intake."""
-    for month in early_activities(example.today.date()):
+    """Hold each activity that is an intake. A year's newcomers register before its first."""
+    today = example.today.date()
+    for month in early_activities(today):
         if not month.is_intake:
             continue
         script = month.script
         example.clock.move_to(example.at(script.day - 1, script.hour))
-        register_residents(example, month.names)
+        register_residents(example, list_intake_names(today, example.at(script.day).year))
         activity = _publish(example, script)
         [shift] = activity["shifts"]
         _fill(example, [Crew(script, shift, month.names)])

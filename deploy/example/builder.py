@@ -112,7 +112,8 @@ class ExampleBuilder:
 def _open_office(example: ExampleCounty) -> None:
     """Create the organisations, their first volunteers and venues, and the early years' plans."""
     population.found_county(example)
-    founders = early_history.early_activities(example.today.date())[0].names
+    today = example.today.date()
+    founders = early_history.list_intake_names(today, early_history.first_day(today).year)
     with example.in_background(partial(population.register_residents, example, founders)):
         create_venues(example)
         planning.create_early_items(example)

@@ -69,6 +69,16 @@ def early_activities(today: date) -> list[EarlyActivity]:
     return activities
 
 
+def list_intake_names(today: date, year: int) -> set[str]:
+    """Return everybody who signs up for an intake of this year."""
+    return {
+        name
+        for activity in early_activities(today)
+        if activity.is_intake and (today + timedelta(days=activity.script.day)).year == year
+        for name in activity.names
+    }
+
+
 def _activity_days(today: date) -> list[date]:
     """Return each month's first Sunday after the 1st, up to the start of the programme."""
     days = list[date]()
