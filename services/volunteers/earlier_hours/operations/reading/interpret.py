@@ -40,7 +40,7 @@ from services.volunteers.earlier_hours.operations.reading.shortened_dates import
     offer_shortened_days,
 )
 from services.volunteers.earlier_hours.operations.reading.side_by_side import settle_side_by_side
-from services.volunteers.earlier_hours.operations.reading.sources import SourceFinder
+from services.volunteers.earlier_hours.operations.reading.sources import settle_source
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
     Meanings,
@@ -196,7 +196,7 @@ def _find_hours(layout: Layout, findings: TableInterpretation, *, is_alone: bool
     if _has_times_in_dates(layout):
         layout.stated["times"] = [Statement("", "")]  # so that no column of hours is required
     elif layout.data and not layout.questions and needs_hours(layout, findings.bank):
-        SourceFinder(layout, findings, grid.meanings).run()
+        settle_source(layout, findings, grid.meanings)
 
     # 6. Only now is it known whether a time bank lists service or just balances.
     if findings.bank:
