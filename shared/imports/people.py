@@ -18,7 +18,6 @@ from shared.imports.namesakes import (
 from shared.imports.organisations import VILLAGE_HEADINGS
 from shared.imports.parsing import is_masked
 from shared.imports.place_names import place_in_title
-from shared.imports.reading.name_lists import LIST_HEADINGS
 from shared.parsing.identity_numbers import redact
 from shared.people.details import PersonDetails, parse_person
 from shared.people.directory import Directory
@@ -26,6 +25,7 @@ from shared.people.matching import PersonNotFound, PersonUnclear
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 
+LIST_HEADINGS = ("参加人员", "参与人员", "志愿者名单", "服务人员")
 _NAMESAKES = (
     "有同名志愿者时，用这一列区分是哪一位。",
     "Used to tell apart volunteers with the same name.",

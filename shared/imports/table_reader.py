@@ -24,7 +24,7 @@ from shared.imports.reading.filling import RowBuilder
 from shared.imports.reading.forms import refuse_form
 from shared.imports.reading.lines import BY_CHOICE, LineSorter
 from shared.imports.reading.masked_numbers import leave_out_masked_numbers
-from shared.imports.reading.name_lists import split_rows
+from shared.imports.reading.name_rows import split_rows
 from shared.imports.reading.other_people import ask_about_other_people
 from shared.imports.reading.proposals import propose_name
 from shared.imports.reading.remarks import find_remarks

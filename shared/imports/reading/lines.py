@@ -25,7 +25,7 @@ from shared.imports.reading.line_texts import (
     is_signature,
     is_total,
 )
-from shared.imports.reading.name_lists import names_nobody
+from shared.imports.reading.name_cells import names_nobody
 from shared.parsing.date_forms import FULL_DATE, MONTH_AND_DAY
 from shared.people.names import is_full_name
 from shared.spreadsheets import Line

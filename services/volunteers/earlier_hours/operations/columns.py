@@ -21,8 +21,7 @@ from services.volunteers.earlier_hours.operations.time_cells import (
 )
 from services.volunteers.registration.operations.columns import COLUMNS as PEOPLE_COLUMNS
 from shared.imports.columns import Column, Parse, text_up_to
-from shared.imports.people import PERSON_COLUMNS, PLACE_COLUMNS
-from shared.imports.reading.name_lists import LIST_HEADINGS
+from shared.imports.people import LIST_HEADINGS, PERSON_COLUMNS, PLACE_COLUMNS
 from shared.imports.years import YEAR
 from shared.parsing.numbers import HOURS, MINUTES
 

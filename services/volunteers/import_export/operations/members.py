@@ -25,7 +25,8 @@ from shared.imports.importer import ParsedRow
 from shared.imports.jobs import is_strict
 from shared.imports.phone_notes import own_phone
 from shared.imports.questions import Question, answer
-from shared.imports.reading.name_lists import NotAName, names_nobody
+from shared.imports.reading.name_cells import names_nobody
+from shared.imports.reading.name_rows import NotAName
 from shared.parsing.identity_numbers import redact
 from shared.people.details import PersonDetails, parse_person
 from shared.people.directory import Directory

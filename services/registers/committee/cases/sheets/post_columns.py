@@ -21,7 +21,7 @@ from shared.imports.columns import Column, has_text, text_up_to
 from shared.imports.layout import Heading, Layout
 from shared.imports.place_names import name_key
 from shared.imports.reading.lines import sort_again
-from shared.imports.reading.name_lists import split_names, split_phone
+from shared.imports.reading.name_cells import split_names, split_phone
 from shared.imports.rows import Row, Share
 from shared.parsing.cells import split_list
 from shared.people.names import is_full_name

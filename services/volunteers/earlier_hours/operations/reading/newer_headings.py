@@ -14,7 +14,8 @@ from services.volunteers.earlier_hours.operations.reading.naming import has_pers
 from services.volunteers.earlier_hours.operations.reading.table import DURATION_FIELDS
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Heading, Layout
-from shared.imports.reading.name_lists import LIST_HEADINGS, split_names
+from shared.imports.people import LIST_HEADINGS
+from shared.imports.reading.name_cells import split_names
 
 _MAX_TITLE_LENGTH = 200
 

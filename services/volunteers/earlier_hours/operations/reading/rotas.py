@@ -18,7 +18,7 @@ from shared.imports.choices import SKIP, Choices
 from shared.imports.columns import has_text
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question
-from shared.imports.reading.name_lists import split_names, split_phone
+from shared.imports.reading.name_cells import split_names, split_phone
 from shared.people.names import is_full_name
 from shared.refusal import Invalid
 from shared.rotas import tokens as kinds
