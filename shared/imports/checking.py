@@ -117,7 +117,7 @@ def _count_skipped_by_choice(table: ExtractedTable) -> int:
     for layout in table.layouts:
         if not layout.problem:
             count += sum(reason == BY_CHOICE for reason in layout.skipped.values())
-        count += len(layout.uncounted)
+        count += len(layout.filtered_rows)
     return count
 
 

@@ -131,7 +131,7 @@ def _add_defaults_and_proposals(
     for layout, rows in inferred:
         defaults = dict(review_defaults(layout, rows, columns, places))
         table.defaults = defaults | table.defaults  # an earlier table's example stays
-        table.defaults |= layout.assumed
+        table.defaults |= layout.assumptions
     layouts = [layout for layout, _ in inferred]
     guesses = list_guesses(layouts, columns)
     table.unused_text = find_unused_text(inferred, columns, places)

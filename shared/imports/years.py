@@ -73,7 +73,7 @@ def restore_lost_zeros(layouts: Sequence[Layout], fields: Sequence[str]) -> None
                 if (text := texts[index]) not in replaced:
                     month, _ = list_numbers(text)
                     layout.data[index].cells[heading.position] = f"{month}月{day}日"
-                    layout.assumed[f"{text} as {day}"] = (
+                    layout.assumptions[f"{text} as {day}"] = (
                         f"{text} → {day}日",
                         f"{text} → day {day}",
                     )

@@ -41,7 +41,7 @@ def read_addresses(layout: Layout, columns: Sequence[Column], places: KnownPlace
             layout.choices = Choices(values=values) | layout.choices
             layout.assign(heading, column.name)
             layout.blanks[heading.name] = EMPTY
-            layout.covered.update((heading.name, column.name))
+            layout.needs_no_proposal.update((heading.name, column.name))
             zh = (
                 f"按“{heading.label}”中的村（社区）确定{column.zh}，没写村名的归入所选组织。"
                 "门牌号等不保存。"
@@ -51,14 +51,19 @@ def read_addresses(layout: Layout, columns: Sequence[Column], places: KnownPlace
                 "Rows without one go to the selected "
                 "organisation. The rest of an address is not stored."
             )
-            layout.assumed[column.name] = zh, en
+            layout.assumptions[column.name] = zh, en
             return
 
 
 def _is_placed(layout: Layout, field: str) -> bool:
     """Check whether a column, title, constant or proposal already gives the organisation."""
-    given = {*layout.stated, *layout.section_fields, *layout.choices.constants, *layout.covered}
-    return bool(field in given or layout.headings_of(field) or layout.title_place)
+    given = {
+        *layout.stated,
+        *layout.section_fields,
+        *layout.choices.constants,
+        *layout.needs_no_proposal,
+    }
+    return bool(field in given or layout.headings_of(field) or layout.title_organisation_id)
 
 
 def _is_home(layout: Layout, heading: Heading) -> bool:

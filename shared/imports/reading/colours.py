@@ -26,7 +26,9 @@ NAMES_COLOUR = re.compile(
 def find_legends(layout: Layout) -> list[str]:
     """List the texts that name a colour, anywhere but in the records' own columns."""
     texts = [layout.sheet_name, *layout.titles, *layout.notes, *layout.floating_texts]
-    texts += (text for line in layout.data if line.number in layout.doubtful for text in line.cells)
+    texts += (
+        text for line in layout.data if line.number in layout.possible_titles for text in line.cells
+    )
     for heading in layout.headings:
         texts += heading.parts or layout.texts(heading)
     return [text for text in dict.fromkeys(texts) if NAMES_COLOUR.search(text)]

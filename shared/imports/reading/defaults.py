@@ -33,21 +33,22 @@ _MAX_MENTIONED = 40
 
 
 def propose_home(layout: Layout, places: KnownPlaces) -> None:
-    """Propose the organisation that a title names, and set ``home`` once it is accepted.
-
-    ``home`` is the id of the organisation for rows that name none. ``title_place`` is the one that
-    the title names, even before it is accepted. The root is the organisation selected at upload.
-    """
-    caption = " ".join([*layout.open_titles, layout.sheet_name])
+    """Propose the organisation that a title names, in place of the one selected at upload."""
+    titles = [] if TITLE in layout.choices.headings else layout.titles
+    caption = " ".join([*titles, layout.sheet_name])
     stated = (item.text for name in _PLACES for item in layout.stated.get(name, ()))
     is_placed = any(map(layout.sample, layout.headings_of(*_PLACES)))
-    is_placed |= not {TITLE, *_PLACES}.isdisjoint((*layout.covered, *layout.choices.constants))
+    is_placed |= not {TITLE, *_PLACES}.isdisjoint(
+        (*layout.needs_no_proposal, *layout.choices.constants)
+    )
     if is_placed or any(map(places.matches, stated)) or not (named := places.named_in(caption)):
         return
     root = places.find(None)
     labels = {root["_id"]: root["name"]} | {n["_id"]: places.label(n["path"]) for n in named}
     if layout.answers.get(key := f"place of {digest(caption)}") in labels:
-        layout.home = "" if layout.answers[key] == root["_id"] else layout.answers[key]
+        layout.accepted_organisation_id = (
+            "" if layout.answers[key] == root["_id"] else layout.answers[key]
+        )
     elif named[1:]:
         zh = f"“{caption[:40]}”导入哪个组织？"
         en = f"Which organisation is “{caption[:40]}” for?"
@@ -65,7 +66,7 @@ def propose_home(layout: Layout, places: KnownPlaces) -> None:
             f"Import into {labels[named_id]}, as the title says, rather than into {labels[root_id]}"
         )
         layout.offers.append(Tick(zh, en, on, off, layout.is_on_page))
-    layout.title_place = layout.home if named[1:] else named[0]["_id"]
+    layout.title_organisation_id = layout.accepted_organisation_id if named[1:] else named[0]["_id"]
 
 
 def review_defaults(
@@ -81,14 +82,16 @@ def review_defaults(
         layout.offers += _settle_other_places(layout, rows, columns, places)
     for column in columns:
         name = column.name
-        is_decided = name in layout.covered or name in layout.choices.constants
+        is_decided = name in layout.needs_no_proposal or name in layout.choices.constants
         if is_decided or not (column.default or column.looks_like):
             continue
         row = _find_row_without(layout, column, rows)
         if row is None:
             continue
         is_place = name in _PLACES
-        is_stated = name in {*layout.stated, *layout.section_fields} or (is_place and layout.home)
+        is_stated = name in {*layout.stated, *layout.section_fields} or (
+            is_place and layout.accepted_organisation_id
+        )
         default = ("按标题", "as in the title") if is_stated else column.default
         if not default:
             continue
@@ -139,7 +142,7 @@ def _settle_other_places(
     groups: dict[tuple[str, str], tuple[str, list[Row]]] = {}
     for row in rows:
         caption = row.stated.get("organisation", "")
-        homes = find(caption or layout.title_place)
+        homes = find(caption or layout.title_organisation_id)
         if len(homes) != 1:
             continue
         for heading in headings:
@@ -207,7 +210,7 @@ def _find_value(texts: Sequence[str], suits: Callable[[str], object]) -> Iterato
 
 def list_free(layout: Layout) -> list[Heading]:
     """List the unused columns that no choice, proposal or likely answer is about."""
-    taken = {*layout.choices.headings, *layout.covered, *layout.disputed}
+    taken = {*layout.choices.headings, *layout.needs_no_proposal, *layout.headings_in_question}
     taken |= {n for q in layout.proposals for option in q.options for n in option.choices.headings}
     free = (h for h in layout.headings_of("") if h.name not in taken)
     return [h for h in free if mask_ids(h.name) == h.name and not is_serial_heading(h.name)]

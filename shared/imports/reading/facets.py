@@ -18,7 +18,7 @@ from typing import NamedTuple
 from shared.imports.choices import KEEP, SKIP, Choices, digest
 from shared.imports.columns import Column, has_text
 from shared.imports.headings import is_serial_heading
-from shared.imports.layout import Heading, Layout
+from shared.imports.layout import FilteredRow, Heading, Layout
 from shared.imports.masking import mask_ids, mask_numbers
 from shared.imports.questions import Option, Question, Tick, Words, ask_with_ticks
 from shared.imports.reading.naming import name_row, name_some
@@ -71,7 +71,7 @@ def keep_counted(rows: Iterable[Row], layout: Layout) -> Iterator[Row]:
         if name := next((n for n, value in values if choice_for(filters[n], value) == SKIP), ""):
             label = mask_ids(name)
             layout.skipped[row.number] = f"按“{label}”列不导入", f"left out by column “{label}”"
-            layout.uncounted.append((name, value_of(row.cells[name]), row.cells))
+            layout.filtered_rows.append(FilteredRow(name, value_of(row.cells[name]), row.cells))
         else:
             yield row
 
@@ -106,7 +106,7 @@ def list_facets(tables: Tables, columns: Sequence[Column]) -> Iterator[Question]
 def is_settled_name(layout: Layout, heading: Heading) -> bool:
     """Check for a column of names that has a proposal of its own, such as substitutes."""
     texts = filter(has_text, map(heading.text_in, layout.data))
-    return heading.name in layout.covered and all(map(is_full_name, texts))
+    return heading.name in layout.needs_no_proposal and all(map(is_full_name, texts))
 
 
 def label_value(value: str) -> tuple[str, str]:
@@ -120,7 +120,7 @@ def _unused_columns(tables: Tables, columns: Sequence[Column]) -> dict[str, list
     unused: dict[str, list[Row]] = defaultdict(list)
     for layout, rows in tables:
         offered = {name for tick in layout.offers if tick.is_on for name in tick.on.headings}
-        offered |= layout.disputed
+        offered |= layout.headings_in_question
         for heading in (
             item for item in layout.headings_of("", *remarks) if item.name not in offered
         ):

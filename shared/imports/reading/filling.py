@@ -117,7 +117,7 @@ class RowBuilder:
         """
         layout = self._layout
         stated = {name: statements[0].text for name, statements in layout.stated.items()}
-        stated |= {HOME: layout.home} if layout.home else {}
+        stated |= {HOME: layout.accepted_organisation_id} if layout.accepted_organisation_id else {}
         for name in layout.section_fields:
             is_chosen = layout.choices.headings.get(SECTION_TITLE) == name
             texts = (read_caption(self._columns[name], t, is_chosen) for t in sections.values())
@@ -144,7 +144,7 @@ class RowBuilder:
             self._repeat_cells_on_left(row)
         if self._identity and previous:
             self._continue_person(row, previous)
-        if line.number in layout.doubtful:
+        if line.number in layout.possible_titles:
             row.doubt(MayBeTitle().asking(_ask_about_line(row)), ())
         elif line.number in layout.possible_totals:
             row.doubt(MayBeTotal().asking(_ask_about_total(row)), ())

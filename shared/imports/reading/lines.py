@@ -3,8 +3,8 @@
 A doubtful line counts as a record, so that it is imported or refused, and never dropped.
 
 The results go into the ``Layout``: ``data`` has the records, ``skipped`` a reason by line number,
-and ``sections`` the section titles. Lines in ``doubtful`` or ``possible_totals`` stay in ``data``,
-and are refused until the uploader says what they are.
+and ``sections`` the section titles. Lines in ``possible_titles`` or ``possible_totals`` stay in
+``data``, and are refused until the uploader says what they are.
 """
 
 import re
@@ -73,7 +73,7 @@ def sort_again(layout: Layout, columns: Sequence[Column]) -> None:
     layout.data = []
     layout.skipped = {}
     layout.sections = {}
-    layout.doubtful = set()
+    layout.possible_titles = set()
     LineSorter(layout, columns).run()
 
 
@@ -195,7 +195,7 @@ class LineSorter:
         if not is_prose or label.isdecimal() or line.number in self._merged_upward:
             return False
         if first in self._names and line.number in self._merged_across and not is_full_name(label):
-            self._layout.doubtful.add(line.number)
+            self._layout.possible_titles.add(line.number)
         return first not in self._required and second in self._names and names_nobody(text)
 
     def _is_total_row(self, line: Line, filled: dict[int, str]) -> bool:
@@ -269,7 +269,7 @@ class LineSorter:
         if self._width > 1 and any(read(without_numbering(text)) for read in self._readers):
             if position not in self._required:
                 return _SECTION if position not in self._used or position == 0 else None
-            self._layout.doubtful.add(line.number)
+            self._layout.possible_titles.add(line.number)
         return NOTE_ROW if is_form_line([text]) else None
 
     def _is_full_record(self, line: Line, filled: dict[int, str]) -> bool:
@@ -298,10 +298,10 @@ class LineSorter:
             is_closed = has_full_records and end is not None and line.number > end
             if layout.data and (is_closed or self._is_closing(line)):
                 layout.skipped[line.number] = _BELOW
-                layout.doubtful.discard(line.number)
+                layout.possible_titles.discard(line.number)
                 continue
             if has_full_records and self._follows_gap(line) and not layout.sections:
-                layout.doubtful.add(line.number)
+                layout.possible_titles.add(line.number)
             layout.data.append(line)
         # A section title with no record under it heads nothing.
         last = layout.data[-1].number if layout.data else 0

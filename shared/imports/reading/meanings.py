@@ -132,8 +132,10 @@ def _choose_column(
             del layout.fields[heading.name]
     if len(remaining) == 1:
         return
-    if column.name == "phone" and layout.awaits_person:
-        layout.covered.add(column.name)  # which phone it is depends on whom the row is about
+    if column.name == "phone" and layout.is_person_in_question:
+        layout.needs_no_proposal.add(
+            column.name
+        )  # which phone it is depends on whom the row is about
     else:
         layout.ask(_ask_for_column(column, _likeliest_first(layout, column, remaining)))
 

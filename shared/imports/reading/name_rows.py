@@ -226,7 +226,7 @@ class _NameColumn:
         if self._saves_remarks:
             zh += "（职务等记入备注）"
             en += " (a role goes into the note)"
-        self._layout.assumed[_TRIMMING_KEY] = zh, en
+        self._layout.assumptions[_TRIMMING_KEY] = zh, en
 
 
 def _ask_to_split(names: Sequence[str]) -> Question:

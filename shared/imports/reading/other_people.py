@@ -95,9 +95,10 @@ def ask_about_other_people(layout: Layout, columns: Sequence[Column]) -> None:
         for name in blocks
         if name != own and layout.fields.get(name.name) in (None, column.name, "guardian_name")
     ]
-    # A column that ``identifies`` is used to look up a person, as in an import of hours. If an
-    # earlier rule has marked it as ``covered``, that rule has already chosen among the names.
-    is_decided = layout.is_chosen(own) or (column.identifies and own.name in layout.covered)
+    # An import that only looks people up, such as that of hours, may have chosen a column already.
+    is_decided = layout.is_chosen(own) or (
+        column.identifies and own.name in layout.needs_no_proposal
+    )
 
     rivals, preferred = _find_rivals(layout, column, own, others)
     if preferred == [own]:
@@ -177,7 +178,7 @@ def _hold_back_details(layout: Layout, block: Sequence[Heading]) -> None:
     for heading in block:
         if _starts_with(_DETAIL, heading):
             layout.assign(heading, "")
-            layout.covered.add(heading.name)
+            layout.needs_no_proposal.add(heading.name)
 
 
 def _drop_details_in_group(layout: Layout, own: Heading, name: Heading) -> None:
@@ -193,7 +194,7 @@ def _drop_details_in_group(layout: Layout, own: Heading, name: Heading) -> None:
         is_confirmed = layout.choices.confirmed.get(f"{name.name} / {heading.name}") == field
         if is_detail and field and not is_confirmed and heading.position > name.position:
             layout.assign(heading, "")
-            layout.covered.add(heading.name)
+            layout.needs_no_proposal.add(heading.name)
 
 
 def _whole(heading: Heading) -> str:
@@ -346,7 +347,7 @@ def _assign_details(
             layout.assign(heading, "guardian_phone")
         else:
             layout.assign(heading, "")
-        layout.covered.add(heading.name)
+        layout.needs_no_proposal.add(heading.name)
         if answer:
             continue
         label = f"“{heading.label}” ({heading.letter})"

@@ -136,8 +136,8 @@ def find_name_columns(layout: Layout, column: Column) -> list[Heading]:
 
 
 def offer_column(layout: Layout, heading: Heading, column: Column, text: str) -> Tick:
-    """Build the tick that gives a column a field, quoting ``text``. Mark the column ``covered``."""
-    layout.covered.add(heading.name)
+    """Build the tick that gives a column a field, quoting ``text``. No other is proposed."""
+    layout.needs_no_proposal.add(heading.name)
     on = Choices({heading.name: column.name})
     off = Choices({heading.name: ""})
     return Tick(*_word_cell(layout, heading, column, text), on, off)
@@ -149,7 +149,7 @@ def _offer_unused(layout: Layout, column: Column) -> Iterator[Tick]:
         return
     values, words = _KINDS[column.name]
     is_free = True  # no column is ticked for this field yet
-    unused = [] if layout.awaits_person else layout.headings_of("")
+    unused = [] if layout.is_person_in_question else layout.headings_of("")
     own_phones = [h for h in unused if says_own(h) and _PHONE.search(h.label)]
     if column.name == "phone" and own_phones:
         unused = own_phones  # even if 本人电话 is empty or declined, no other number is hers
@@ -157,7 +157,9 @@ def _offer_unused(layout: Layout, column: Column) -> Iterator[Tick]:
         name = heading.name
         texts = _sample(layout, heading)
         fitting = [text for text in texts if re.match(values, re.sub(r"[\s-]", "", text))]
-        is_settled = layout.is_chosen(heading) or name in layout.covered or mask_ids(name) != name
+        is_settled = (
+            layout.is_chosen(heading) or name in layout.needs_no_proposal or mask_ids(name) != name
+        )
         if 2 * len(fitting) > len(texts) and not (is_settled or name in layout.choices.counted):
             is_own = is_own_detail(layout, heading)
             if not (is_free or is_own):
@@ -189,13 +191,17 @@ def _check_column(layout: Layout, heading: Heading, column: Column) -> Tick | No
     name = heading.name
     confirmed = layout.choices.confirmed
     texts = _sample(layout, heading)
-    if not texts or name in layout.disputed or not layout.covered.isdisjoint((name, column.name)):
+    if (
+        not texts
+        or name in layout.headings_in_question
+        or not layout.needs_no_proposal.isdisjoint((name, column.name))
+    ):
         return None
     is_named = (
         layout.is_chosen(heading)
         or confirmed.get(heading.label) == column.name
-        or (is_declared(heading, column) and name not in layout.uncertain)
-        or (_is_in_own_group(layout, heading, column) and name not in layout.uncertain)
+        or (is_declared(heading, column) and name not in layout.needs_proposal)
+        or (_is_in_own_group(layout, heading, column) and name not in layout.needs_proposal)
     )
     unfit = [text for text in texts if not column.fits(text)] if column.fits else []
     is_unusual = 2 * len(unfit) >= len(texts) and confirmed.get(UNUSUAL + name) != column.name
@@ -255,7 +261,7 @@ def _word_cell(layout: Layout, heading: Heading, column: Column, text: str) -> t
     if unit and with_unit(text, unit) != text:
         zh += f" {text} {unit}"
         en += f": {text} {dict(unit_options(column.unit)).get(unit, unit)}"
-    if own := layout.readings.get(heading.name):
+    if own := layout.column_wordings.get(heading.name):
         zh = own[0].replace("{}", zh, 1)
         en = own[1].replace("{}", en, 1)
     address = layout.address(number, heading.position)
@@ -293,7 +299,7 @@ def _check_caption(layouts: Sequence[Layout], caption: str, column: Column) -> T
 
 def _statements(layout: Layout, caption: str, column: Column) -> Iterator[tuple[str, str]]:
     """Yield each text of a caption with the value that is taken from it."""
-    if column.name in layout.covered or column.is_hint:
+    if column.name in layout.needs_no_proposal or column.is_hint:
         return
     texts = layout.captions[caption]
     read = {text: value for text in texts if (value := read_caption(column, text, False))}

@@ -39,7 +39,9 @@ def propose_statements(layout: Layout, columns: Sequence[Column]) -> None:
         stating_titles = [text for text in titles if read_caption(column, text, False)]
         is_confirmed_period = {months.get(text) for text in stating_titles} == {_PERIOD}
         if is_confirmed_period and TITLE in captions:
-            layout.covered.add(column.name)  # the user has answered, so propose nothing more
+            layout.needs_no_proposal.add(
+                column.name
+            )  # the user has answered, so propose nothing more
         if SECTION_TITLE in captions and any(
             read_caption(column, text, is_chosen) for text in layout.sections.values()
         ):

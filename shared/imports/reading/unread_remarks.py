@@ -68,7 +68,7 @@ def _collect_remarks(
             if heading in unused:
                 is_asked = _holds_free_text(layout, heading, subject, filtering)
             else:
-                is_asked = layout.stores_remarks_unread and heads_remarks(heading)
+                is_asked = layout.asks_about_stored_remarks and heads_remarks(heading)
             if is_asked and mask_ids(heading.name) == heading.name:
                 for row in (row for row in rows if _says_something(row.cells[heading.name])):
                     remarks[heading.name][value_of(row.cells[heading.name])].append(row)
@@ -87,7 +87,9 @@ def _holds_free_text(
     Such sentences stand in only a few rows, or in a column that another question is about, or have
     a phone or ID number where most cells have none.
     """
-    if heading.name in layout.covered | layout.disputed or is_serial_heading(heading.name):
+    if heading.name in layout.needs_no_proposal | layout.headings_in_question or is_serial_heading(
+        heading.name
+    ):
         return False
     judge = ColumnJudge.for_heading(heading.name, subject, ())
     is_prose = judge.is_prose and not judge.is_status

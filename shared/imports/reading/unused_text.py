@@ -166,7 +166,7 @@ def ask_about_unused_text(
 def offer_qualified_columns(layout: Layout, columns: Sequence[Column]) -> Iterator[Tick]:
     """Offer an unused column whose heading is a field's but for unknown words: 特长（自填）."""
     provided = {*layout.fields.values(), *layout.stated, *layout.choices.constants}
-    missing = [c for c in columns if c.listed and c.name not in provided | layout.covered]
+    missing = [c for c in columns if c.listed and c.name not in provided | layout.needs_no_proposal]
     for heading in list_free(layout):
         line = layout.sample(heading)
         if line is None or says_anothers(layout, heading):

@@ -22,7 +22,7 @@ def list_filters(
     Rows that are left out count too, so that they can be brought back.
     """
     records: list[Mapping[str, str]] = [row.cells for row in table.rows if not row.share.position]
-    records += (cells for layout in table.layouts for _, _, cells in layout.uncounted)
+    records += (row.cells for layout in table.layouts for row in layout.filtered_rows)
     remarks = [column.name for column in columns if column.is_remark]
     unused = (item.name for layout in table.layouts for item in layout.headings_of("", *remarks))
     filters = {}

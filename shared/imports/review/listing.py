@@ -150,7 +150,7 @@ def _describe_filter(table: ExtractedTable, name: str, values: Mapping[str, str]
     left_out = {
         value
         for layout in table.layouts
-        for heading, value, _ in layout.uncounted
+        for heading, value, _ in layout.filtered_rows
         if heading == name
     }
     labels = [label_value(value) for value in sorted(left_out)]

@@ -154,7 +154,9 @@ class OrganisationImporter(OfficeImporter):
             # A *doubtful* row may be a title or a note. It is not, directly below the header or a
             # data row.
             follows = {layout.header[-1].number, *kept}
-            layout.doubtful = {number for number in layout.doubtful if number - 1 not in follows}
+            layout.possible_titles = {
+                number for number in layout.possible_titles if number - 1 not in follows
+            }
 
     def group_of(self, row: ParsedRow) -> None:
         """Collect the rows, since a parent may follow its children. Each row stands alone."""

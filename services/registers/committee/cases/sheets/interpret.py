@@ -74,7 +74,7 @@ def interpret(layouts: Sequence[Layout]) -> None:
         )
         _assign_ticks(layout)
         _ask_about_unused(layout, chairs)
-        layout.covered.add(TITLE)  # see CommitteeImporter._find_office
+        layout.needs_no_proposal.add(TITLE)  # see CommitteeImporter._find_office
 
 
 def ticked_post(heading: Heading) -> str:

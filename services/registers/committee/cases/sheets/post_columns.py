@@ -78,10 +78,10 @@ def read_post_columns(layout: Layout, columns: Sequence[Column]) -> int:
     ]
     for post in posts:
         layout.fields[post.names.name] = "name" if post.names == first else _HOLDER.name
-        layout.covered.add(post.names.name)
+        layout.needs_no_proposal.add(post.names.name)
         for heading in post.details.values():
             layout.fields[heading.name] = _DETAIL.name
-            layout.covered.add(heading.name)
+            layout.needs_no_proposal.add(heading.name)
     layout.stated.pop("post", None)
     layout.section_fields.discard("post")
     layout.split_row = partial(_split_row, posts, first)

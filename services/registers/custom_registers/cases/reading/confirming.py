@@ -49,7 +49,7 @@ def propose_match(
     # own name. Nor is one offered while a question or a second heading contests it.
     is_named = layout.is_chosen(heading) or is_declared(heading, column)
     is_named |= layout.choices.confirmed.get(heading.label) == column.name
-    is_contested = name in layout.disputed or len(layout.headings_of(column.name)) > 1
+    is_contested = name in layout.headings_in_question or len(layout.headings_of(column.name)) > 1
     example = next((text for _, text in filled_cells(layout, heading)), "")
     if is_named or is_contested or not example:
         return

@@ -127,7 +127,7 @@ def _explain_ranges(layout: Layout, heading: Heading, cells: Cells) -> None:
     for text in filter(_RANGE.search, dict.fromkeys(cells.values())):
         with suppress(Invalid):
             if parse_whole_span(f"{_LEAP_YEAR}年{text}" if lacks_year(text) else text).last:
-                layout.assumed[f"ranges in {heading.name}"] = (
+                layout.assumptions[f"ranges in {heading.name}"] = (
                     f"“{heading.label}”写了起止日期的（如 {text[:30]}）→ 取开始日期",
                     f"A range in “{heading.label}” (as in {text[:30]}) → its start",
                 )

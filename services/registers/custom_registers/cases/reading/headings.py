@@ -107,7 +107,7 @@ class HeadingMatcher:
         self._derive_owner()
         for column in shown_columns(self._register, "organisation"):
             if column["name"] in OWNER_COLUMN.also and self._layout.headings_of(column["key"]):
-                self._layout.covered.add(OWNER_COLUMN.name)
+                self._layout.needs_no_proposal.add(OWNER_COLUMN.name)
 
     def assign_title(self) -> None:
         """Propose the likeliest column of text as the rows' names, if no heading says so."""
@@ -230,8 +230,8 @@ class HeadingMatcher:
         places = (item for item in list_places(self._register) if layout.headings_of(item["key"]))
         if column := next(places, None):
             findings_of(layout).village_key = column["key"]
-            layout.covered.add(OWNER_COLUMN.name)
-            layout.assumed["place"] = (
+            layout.needs_no_proposal.add(OWNER_COLUMN.name)
+            layout.assumptions["place"] = (
                 f"所属组织 → 按“{column['name']}”；没有对应组织的，归上级或所选组织",
                 f"Belongs to → by “{column['name']}”, or else the town or the selected one",
             )

@@ -120,7 +120,7 @@ def propose_from_needs(layout: Layout, *, of_children: bool) -> None:
         layout.offers += (tick for key, tick in ticks.items() if key not in layout.answers)
         layout.section_fields.add("types")  # so that only the families left without one are asked
         # Without section titles there is nothing else to confirm, so suppress that proposal.
-        layout.covered.update(["types"] * (not layout.sections))
+        layout.needs_no_proposal.update(["types"] * (not layout.sections))
 
 
 def accepted_types(needs: str, answers: Mapping[str, str]) -> Iterator[str]:

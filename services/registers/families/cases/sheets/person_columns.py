@@ -134,7 +134,7 @@ class PersonColumns:
                     yield heading, chosen
             elif meaning and heading in of_helpers:
                 layout.assign(heading, "")
-                layout.covered.add(heading.name)
+                layout.needs_no_proposal.add(heading.name)
             elif meaning and self._accept_meaning(heading, field, meaning):
                 yield heading, meaning
 
@@ -149,7 +149,7 @@ class PersonColumns:
             texts = [text for text in layout.texts(heading) if has_text(text) and text != "无"]
             return self._holds_names(texts)
         if meaning.owner and len(heading.parts) == 1:
-            layout.covered.add(heading.name)  # 父亲电话 leaves nothing to infer
+            layout.needs_no_proposal.add(heading.name)  # 父亲电话 leaves nothing to infer
         return True
 
     @staticmethod
@@ -268,7 +268,7 @@ class PersonColumns:
         if detail in _PRIVATE_DETAILS:
             return self._judge_by_ages(heading, detail, name_column)
         if heading.position == name_column.position + 1 or detail == "phone":
-            self._layout.uncertain.add(heading.name)
+            self._layout.needs_proposal.add(heading.name)
         return ""
 
     def _count_columns(self, detail: str, owners: set[str]) -> int:
@@ -315,7 +315,7 @@ class PersonColumns:
             return person
         varies = detail != "age" and self._differs_for_one_name(heading, name)
         if is_carer and (is_young or varies):
-            layout.uncertain.add(heading.name)
+            layout.needs_proposal.add(heading.name)
         else:
             self._ask_whose(heading, detail, name)
         return ""
@@ -378,7 +378,7 @@ class PersonColumns:
 
     def _assign_to_relative(self, heading: Heading, person: str, detail: str) -> None:
         self._layout.assign(heading, RELATIVE_PREFIX + detail)
-        self._layout.readings[heading.name] = f"属于{person}", f"belongs to {person}"
+        self._layout.column_wordings[heading.name] = f"属于{person}", f"belongs to {person}"
         self._tag_with_person(heading, person)
 
     def _tag_with_person(self, heading: Heading, person: str) -> None:

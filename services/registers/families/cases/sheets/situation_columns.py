@@ -36,7 +36,7 @@ def assign_situation_columns(layout: Layout) -> None:
         ticks = [*map(_is_yes_or_no, filter(has_text, set(layout.texts(heading))))]
         if any(ticks) and (all(ticks) or not has_types):
             layout.assign(heading, "type_tick")
-            layout.readings[heading.name] = FAMILY_TYPES[ticked_type(heading) or "other"]
+            layout.column_wordings[heading.name] = FAMILY_TYPES[ticked_type(heading) or "other"]
     # ``label`` is set if the file has several sheets, or tables side by side.
     is_stated = has_types or layout.label or "types" in layout.section_fields
     if is_stated:

@@ -228,9 +228,12 @@ def _assume_year(layout: Layout, texts: Sequence[str], year: int) -> None:
     dates = Counter(filter(has_text, texts))
     lacking = sum(count for text, count in dates.items() if not split_when(text)[0].year)
     if 2 * lacking < dates.total() and not layout.headings_of("year"):
-        layout.covered.add("year")
+        layout.needs_no_proposal.add("year")
         zh = f"没写年份的日期 → {year}年，与其他行相同"
-        layout.assumed[f"year {year}"] = zh, f"Dates without a year → {year}, as in the other rows"
+        layout.assumptions[f"year {year}"] = (
+            zh,
+            f"Dates without a year → {year}, as in the other rows",
+        )
 
 
 def _is_day_of_service(layout: Layout, statement: Statement, *, is_alone: bool) -> bool:

@@ -225,7 +225,9 @@ def _offer_activities(layout: Layout, findings: TableInterpretation) -> None:
             findings.slots[name] = slot._replace(title="")  # these say only that the hours count
         elif (title := slot.title) not in ("", name):
             # The proposal replaces {} with its usual description of the column.
-            layout.readings.setdefault(name, (f"{{}}，活动名称“{title}”", f"{{}}, named “{title}”"))
+            layout.column_wordings.setdefault(
+                name, (f"{{}}，活动名称“{title}”", f"{{}}, named “{title}”")
+            )
 
 
 def _offer_title(layout: Layout) -> None:

@@ -167,7 +167,7 @@ def offer_substitutes(layout: Layout) -> None:
         lines = [line for line in layout.data if has_text(other.text_in(line))]
         if not holds(layout, other, is_full_name):
             continue
-        layout.covered.add(other.name)
+        layout.needs_no_proposal.add(other.name)
         # Multiplying by a bool gives the substitute for the name cell, and "" for the others.
         edits = {
             layout.address(line.number, item.position): other.text_in(line) * (item in named)
@@ -201,8 +201,8 @@ def offer_companions(layout: Layout) -> None:
     if not all(participants) or layout.merges_in(name_column):
         return  # a blank or merged cell would inherit the people added above it
     for other in others:
-        if other.name not in layout.covered:
-            layout.covered.add(other.name)
+        if other.name not in layout.needs_no_proposal:
+            layout.needs_no_proposal.add(other.name)
             _offer_to_add_names(layout, other, name_column, participants)
 
 
@@ -282,7 +282,7 @@ def _is_rival(layout: Layout, heading: Heading, used: Heading) -> bool:
     if not _PERSON.search(heading.label) or layout.is_chosen(heading):
         return False
     is_unused = layout.fields.get(heading.name) != "name"
-    if is_unused and (heading.name in layout.covered or _CLERK.fullmatch(heading.label)):
+    if is_unused and (heading.name in layout.needs_no_proposal or _CLERK.fullmatch(heading.label)):
         return False
     if not holds(layout, heading, _NAMES.fullmatch):
         return False

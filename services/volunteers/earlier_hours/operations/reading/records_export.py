@@ -1,7 +1,8 @@
 """Read the sheet of services in Kindhours' own export of records, in either language.
 
 It states each duration twice: as hours, and as minutes checked in plus minutes entered afterwards.
-Adding those two columns to ``layout.covered`` keeps the import from proposing them as more hours.
+Adding those two columns to ``layout.needs_no_proposal`` keeps the import from proposing them as
+more hours.
 """
 
 from collections.abc import Sequence
@@ -25,7 +26,7 @@ def settle_records_export(layouts: Sequence[Layout]) -> None:
         if _has_headings(layout, [_ENGLISH_MINUTES]):
             _add_unit(layout)
         if restates_minutes(layout):
-            layout.covered |= {*_CHINESE_MINUTES, *_ENGLISH_MINUTES}
+            layout.needs_no_proposal |= {*_CHINESE_MINUTES, *_ENGLISH_MINUTES}
 
 
 def restates_minutes(layout: Layout) -> bool:

@@ -78,7 +78,7 @@ def _name_among_several(layout: Layout) -> str:
 
 def _ask_instead(columns: HourColumns, formulas: Sequence[Formula]) -> None:
     columns.layout.ask(ask_for_formula(columns, formulas))
-    columns.layout.covered.update(heading.name for heading in columns.current_formula)
+    columns.layout.needs_no_proposal.update(heading.name for heading in columns.current_formula)
 
 
 def _propose_or_report(columns: HourColumns, findings: TableInterpretation) -> None:
@@ -92,7 +92,10 @@ def _propose_or_report(columns: HourColumns, findings: TableInterpretation) -> N
         if field == "service_counts":
             [length] = noted_lengths(layout)
             layout.stated["service_length"] = [Statement("", length)]
-            layout.readings[heading.name] = f"次数，每次{length}", f"services of {length} each"
+            layout.column_wordings[heading.name] = (
+                f"次数，每次{length}",
+                f"services of {length} each",
+            )
         layout.assign(heading, field)
     pair_times(layout, findings, columns.meanings)
 

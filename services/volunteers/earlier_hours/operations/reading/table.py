@@ -70,14 +70,15 @@ def unchosen(layout: Layout) -> list[Heading]:
 def tick_column(layout: Layout, heading: Heading, field: str, *, is_on: bool = True) -> Tick:
     """Build a checkbox that gives a column a meaning, as in "Visited on 6 May → Date".
 
-    ``is_on`` is the guessed answer. The column is also added to ``layout.covered``, so that later
-    steps propose nothing else for it. The caller must put the checkbox in the offers or a question.
+    ``is_on`` is the guessed answer. The column is also added to ``layout.needs_no_proposal``, so
+    that later steps propose nothing else for it. The caller must put the checkbox in the offers or
+    a question.
     """
     text = f"{heading.label} {''.join(filled(layout, heading)[:1])[:20]}"
     (zh, en) = _OFFERED[field]
     on = choose([heading], field)
     off = choose([heading], "")
-    layout.covered.add(heading.name)
+    layout.needs_no_proposal.add(heading.name)
     return Tick(f"{text} → {zh}", f"{text} → {en}", on, off, is_on)
 
 

@@ -39,7 +39,7 @@ def confirm_against_unused_columns(columns: HourColumns, findings: TableInterpre
     layout = columns.layout
     meanings = columns.meanings
     current = columns.current_formula
-    unused = [item for item in unchosen(layout) if item.name not in layout.covered]
+    unused = [item for item in unchosen(layout) if item.name not in layout.needs_no_proposal]
     unused_hours = [
         item for item in unused if item in columns.numbers and meanings[item].may_be_hours
     ]

@@ -55,7 +55,7 @@ class FigureColumns:
 
     def assign(self, heading: Heading, field: str) -> None:
         self._layout.assign(heading, field)
-        self._layout.covered.add(heading.name)
+        self._layout.needs_no_proposal.add(heading.name)
         self.meanings.pop(heading, None)
         if field in FIELDS:
             # A figure in a cell that is merged over several rows counts once, and not in each row.

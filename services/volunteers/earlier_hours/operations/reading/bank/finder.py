@@ -140,7 +140,7 @@ class BankFinder:
                 layout.assign(heading, "title")
                 self._findings.has_new_titles = True
                 if heading.name != "说明":  # which may hold remarks about people
-                    layout.covered.add(heading.name)
+                    layout.needs_no_proposal.add(heading.name)
                 return
 
     def _wallet_is_in_points(self, passbook: Passbook | None) -> bool:
@@ -187,7 +187,7 @@ class BankFinder:
                 self._findings.notes.append(
                     Note("points_left_out", layout.header[-1].number, names)
                 )
-                layout.covered.update(item.name for item in in_points)
+                layout.needs_no_proposal.update(item.name for item in in_points)
                 return False
             if not (self._is_alone or layout.is_on_page):
                 self._findings.bank = None

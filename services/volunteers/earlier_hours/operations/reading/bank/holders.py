@@ -27,4 +27,4 @@ def name_holders(layouts: Sequence[Layout]) -> None:
             holders = (item for item in unchosen(layout) if _HOLDER.fullmatch(item.name))
             for heading in [item for item in holders if not holds_figures(layout, item)][:1]:
                 layout.assign(heading, "name")
-                layout.covered.add(heading.name)
+                layout.needs_no_proposal.add(heading.name)

@@ -81,7 +81,9 @@ class GridFinder:
         settle_marks(layout, served, self._evidence.marked)
         repeat_weekly_ticks(layout, self._findings, served)
         self._offer_absences()
-        layout.covered |= {item.name for item in served if self._needs_no_confirmation(item)}
+        layout.needs_no_proposal |= {
+            item.name for item in served if self._needs_no_confirmation(item)
+        }
 
     def _assign_amounts(self, candidates: Sequence[Heading]) -> list[Heading]:
         """Assign the columns of hours and their subtotals. Return the former, in order."""
@@ -126,7 +128,7 @@ class GridFinder:
             if is_approved and SELF_REPORTED.search(self_reported.label):
                 self._layout.assign(approved, "recognised")
                 if not self._layout.is_chosen(approved):
-                    self._layout.covered.add(self_reported.name)
+                    self._layout.needs_no_proposal.add(self_reported.name)
 
     def _offer_absences(self) -> None:
         """Offer to read a word such as 假 as no hours. Otherwise its row is refused."""
