@@ -13,7 +13,7 @@ from shared.imports.layout import Heading, Layout
 from shared.imports.organisations import KnownPlaces
 from shared.imports.place_names import village_of
 from shared.imports.reading.defaults import list_free
-from shared.imports.reading.other_people import is_own_detail
+from shared.imports.reading.person_headings import is_own_detail
 
 # The heading of a home address, also as a survey's question: 现住址, 住在哪个村.
 _HOME = re.compile(

@@ -14,7 +14,7 @@ from shared.imports.headings import HeadingIndex, is_serial_heading
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question
 from shared.imports.reading.name_cells import split_phone
-from shared.imports.reading.other_people import says_anothers
+from shared.imports.reading.person_headings import says_anothers
 from shared.imports.reading.statements import ask_about_month, choose_statement, drop_declined
 from shared.imports.surveys import WENJUANXING_CHANNEL, WENJUANXING_HEADING, AnswersAreNumbers
 from shared.people.names import is_full_name

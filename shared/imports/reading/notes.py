@@ -16,7 +16,7 @@ from shared.imports.masking import mask_numbers
 from shared.imports.questions import Tick
 from shared.imports.reading.lines import BY_CHOICE, list_note_lines
 from shared.imports.reading.naming import name_row, name_some
-from shared.imports.reading.other_people import ANOTHERS
+from shared.imports.reading.person_headings import ANOTHERS
 from shared.imports.reading.statements import read_caption
 from shared.imports.reading.void_values import Subject, Verdict, find_subject, judge_text
 from shared.imports.rows import Row

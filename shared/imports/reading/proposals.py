@@ -21,7 +21,7 @@ from shared.imports.phone_notes import propose_noted_phones
 from shared.imports.questions import Option, Question, Tick, ask_with_ticks
 from shared.imports.reading.column_units import units_in_heading
 from shared.imports.reading.name_cells import bare_name
-from shared.imports.reading.other_people import ANOTHERS, is_own_detail, says_own
+from shared.imports.reading.person_headings import ANOTHERS, is_own_detail, says_own
 from shared.imports.reading.statements import read_caption
 from shared.imports.units import size_of, unit_options, with_unit
 from shared.people.names import is_full_name

@@ -30,7 +30,7 @@ from shared.imports.reading.facets import Tables
 from shared.imports.reading.lines import list_note_lines
 from shared.imports.reading.notes import find_questioned_texts
 from shared.imports.reading.ordinary_words import DATE, find_unknown_words
-from shared.imports.reading.other_people import says_anothers
+from shared.imports.reading.person_headings import says_anothers
 from shared.imports.reading.proposals import offer_column
 from shared.imports.reading.void_values import Subject, Verdict, find_subject, judge_text
 from shared.imports.rows import Row

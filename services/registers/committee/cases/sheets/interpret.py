@@ -23,7 +23,7 @@ from shared.imports.layout import Heading, Layout
 from shared.imports.organisations import VILLAGE_HEADINGS
 from shared.imports.place_names import level_of, name_key
 from shared.imports.questions import Question, ask_to_choose
-from shared.imports.reading.other_people import quote_column
+from shared.imports.reading.person_headings import quote_column
 from shared.parsing.date_forms import DATE_OR_SPAN
 from shared.parsing.date_words import YEAR
 from shared.parsing.marks import TICKS

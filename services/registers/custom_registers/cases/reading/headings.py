@@ -43,7 +43,7 @@ from shared.imports.layout import Heading, Layout
 from shared.imports.masking import mask_ids
 from shared.imports.place_names import level_of, name_key
 from shared.imports.questions import Option, Question, Tick
-from shared.imports.reading.other_people import quote_column
+from shared.imports.reading.person_headings import quote_column
 from shared.imports.years import YEAR
 from shared.parsing.date_forms import HALF_YEAR, LONE_MONTH, QUARTER
 from shared.people.names import is_full_name

@@ -20,7 +20,7 @@ from shared.imports.columns import has_text
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Layout
 from shared.imports.questions import Tick
-from shared.imports.reading.other_people import quote_column
+from shared.imports.reading.person_headings import quote_column
 from shared.storage.mongo import Document
 
 # The fields of name columns: the row's own person (the first two) and the head of household.

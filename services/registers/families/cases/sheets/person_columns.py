@@ -38,7 +38,8 @@ from shared.imports.choices import Choices
 from shared.imports.columns import has_text
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question, ask_to_choose
-from shared.imports.reading.other_people import ask_who, quote_column
+from shared.imports.reading.other_people import ask_who
+from shared.imports.reading.person_headings import quote_column
 from shared.refusal import Invalid
 
 # A heading about the person who looks after a child: 照料人 or 跟谁生活, but not 监护情况.

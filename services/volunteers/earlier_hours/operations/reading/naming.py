@@ -21,7 +21,8 @@ from shared.imports.columns import has_text, normalise_code
 from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.questions import Tick
 from shared.imports.reading.name_cells import split_names
-from shared.imports.reading.other_people import ANOTHERS, ask_who, quote_column
+from shared.imports.reading.other_people import ask_who
+from shared.imports.reading.person_headings import ANOTHERS, quote_column
 from shared.imports.reading.proposals import find_name_columns
 from shared.people.names import is_full_name
 
