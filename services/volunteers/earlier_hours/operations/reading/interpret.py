@@ -17,7 +17,12 @@ from services.volunteers.earlier_hours.operations.cells import parse_figure
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.date_cells import BALANCE
 from services.volunteers.earlier_hours.operations.headings import TIME_WORD
-from services.volunteers.earlier_hours.operations.reading import balances, dating, naming, summaries
+from services.volunteers.earlier_hours.operations.reading import (
+    balances,
+    missing_dates,
+    naming,
+    summaries,
+)
 from services.volunteers.earlier_hours.operations.reading.adjustments import offer_adjustments
 from services.volunteers.earlier_hours.operations.reading.bank.accounts import open_accounts
 from services.volunteers.earlier_hours.operations.reading.bank.finder import BankFinder
@@ -26,6 +31,9 @@ from services.volunteers.earlier_hours.operations.reading.bank.served_hours impo
     needs_hours,
     settle_service,
 )
+from services.volunteers.earlier_hours.operations.reading.blank_dates import ask_about_blanks
+from services.volunteers.earlier_hours.operations.reading.caption_dates import settle_captions
+from services.volunteers.earlier_hours.operations.reading.date_columns import assign_date_columns
 from services.volunteers.earlier_hours.operations.reading.durations import settle_durations
 from services.volunteers.earlier_hours.operations.reading.findings import TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.grid.finder import GridFinder
@@ -131,7 +139,7 @@ def _prepare_nameless(layout: Layout, *, is_alone: bool) -> None:
     """Report that a table names nobody, and ask about its hours in the same round of questions."""
     if layout.choices.constants.keys() & {"name", "number"}:
         # The user has named one person for all rows, so no column is missing.
-        dating.assign_date_columns(layout, TableInterpretation())
+        assign_date_columns(layout, TableInterpretation())
         return
     _interpret_table(layout, TableInterpretation(), is_alone=is_alone)
     error = layout.problem or ColumnsMissing(field="file", zh="姓名", en="Name")
@@ -182,7 +190,7 @@ def _find_hours(layout: Layout, findings: TableInterpretation, *, is_alone: bool
 
     # 2. Assign a time bank's figures and the dates, so that step 3 cannot take them for hours.
     BankFinder(layout, findings, is_alone=is_alone).run()
-    dating.assign_date_columns(layout, findings)
+    assign_date_columns(layout, findings)
 
     # 3. Look for a column per month or activity, unless step 2 found a passbook's amounts.
     grid = GridFinder(layout, findings)
@@ -206,12 +214,12 @@ def _find_hours(layout: Layout, findings: TableInterpretation, *, is_alone: bool
 
 def _find_dates(layout: Layout, findings: TableInterpretation, *, is_alone: bool) -> None:
     """Decide which captions and columns date the hours, and ask for what is missing."""
-    dating.settle_captions(layout, findings, is_alone=is_alone)
+    settle_captions(layout, findings, is_alone=is_alone)
     if not (layout.questions or layout.problem):
-        dating.settle_year(layout, findings)  # needs to know whether a caption's year was kept
-        dating.ask_about_new_year(layout)
-    dating.ask_about_blanks(layout)
-    dating.offer_dates(layout, findings)
+        missing_dates.settle_year(layout, findings)  # only if no caption's year was kept
+        missing_dates.ask_about_new_year(layout)
+    ask_about_blanks(layout)
+    missing_dates.offer_dates(layout, findings)
     offer_shortened_days(layout)  # also checks the column that was just offered
 
 
