@@ -1,13 +1,7 @@
-"""Complete a table's dates from its title and from each other, and ask where that is not enough.
+"""Complete the dates of a register's table with their year, and ask where that is in doubt.
 
-``settle_dates`` deals with three kinds of doubt:
-
-- 3月5日 has no year. The title or the other cells may state one.
-- 3.1 may be 1 March, or 10 March after the spreadsheet dropped the zero of 3.10.
-- 1月5日 below 12月20日 may be in the following year.
-
-YEAR is a helper field that completes dates without a year. Unticking a checkbox on the review
-page stores ASK, which brings up the full question.
+3月5日 takes its year from the title or from the other cells. 1月5日 below 12月20日 may be in the
+following year. The year is passed to the rows in the helper field YEAR.
 """
 
 import re
@@ -16,10 +10,14 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import date
 
+from services.registers.custom_registers.cases.reading.ambiguous_dates import (
+    LEAP_YEAR,
+    Cells,
+    read_day,
+    settle_ambiguous_dates,
+)
 from services.registers.custom_registers.cases.reading.columns import (
     ENDED_COLUMN,
-    UnclearDate,
-    parse_date_cell,
 )
 from services.registers.custom_registers.cases.reading.confirming import ASK
 from services.registers.custom_registers.cases.reading.findings import (
@@ -39,34 +37,18 @@ from shared.imports.years import YEAR, propose_own_years
 from shared.parsing.date_forms import (
     FULL_DATE,
     LONE_DAY,
-    SHORT_YEAR_DATE,
     SHORTENED_DAY,
-    SHORTENED_MONTH,
-    list_shortened_days,
 )
 from shared.parsing.date_words import YEAR_IN_TEXT
-from shared.parsing.dates import DayUnclear
-from shared.parsing.periods import lacks_year, parse_last_period, parse_whole_span
-from shared.parsing.shortened_days import has_lost_zeros, has_two_decimals
+from shared.parsing.periods import lacks_year, parse_whole_span
 from shared.refusal import Invalid
-from shared.time.periods import first_day
 
 YEAR_HEADINGS = (YEAR.zh, *YEAR.also)
 # The day on which the table was filled in: 填表日期：2026年1月5日, but not 2026年台账.
 _FILING_DAY = re.compile(f"(?:日期|时间): *({FULL_DATE})")
-_SHORT_DAY = re.compile(SHORTENED_DAY)
-_SHORT_MONTH = re.compile(SHORTENED_MONTH)
-# A date whose year may stand first or last: 25.3.8, but not 2025.3.8.
-_SHORT_YEAR = re.compile(rf"(?=\d\d){SHORT_YEAR_DATE}")
 # A sign of a range of dates: 3月5日至8日 or 3.5-3.8, but not 2026-03-05.
 _RANGE = re.compile(r"[~〜至到‐-―]|[./年月日号].*-|-.*-.*-")
-# A stand-in year for comparing dates that have none. It must allow 29 February.
-_LEAP_YEAR = 2000
 _YEARS_OFFERED = 3
-_MAX_EXAMPLES = 3
-
-Cells = Mapping[int, str]
-"""The texts of a column by row number."""
 
 
 def join_date_parts(layout: Layout, fields: Sequence[str] = ()) -> None:
@@ -112,7 +94,7 @@ def settle_dates(layout: Layout, fields: Sequence[str], period_field: str, today
     for heading, cells in columns.items():
         if layout.fields[heading.name] != ENDED_COLUMN.name:
             _explain_ranges(layout, heading, cells)
-        if not _settle_shortened(layout, heading, cells, today):
+        if not settle_ambiguous_dates(layout, heading, cells, today):
             _ask_about_new_year(layout, heading, _read_cells(layout, heading), today)
     if not yearless:
         propose_own_years(layout, layout.headings_of(period_field) if period_field else ())
@@ -126,7 +108,7 @@ def _explain_ranges(layout: Layout, heading: Heading, cells: Cells) -> None:
     """Say among the review's defaults that a range of dates is read as its start."""
     for text in filter(_RANGE.search, dict.fromkeys(cells.values())):
         with suppress(Invalid):
-            if parse_whole_span(f"{_LEAP_YEAR}年{text}" if lacks_year(text) else text).last:
+            if parse_whole_span(f"{LEAP_YEAR}年{text}" if lacks_year(text) else text).last:
                 layout.assumptions[f"ranges in {heading.name}"] = (
                     f"“{heading.label}”写了起止日期的（如 {text[:30]}）→ 取开始日期",
                     f"A range in “{heading.label}” (as in {text[:30]}) → its start",
@@ -153,32 +135,45 @@ def _settle_year(
     key = f"year of {layout.reference(layout.header[0].number)}"
     if year := stated_year(layout.answers.get(key, "")):
         layout.stated[YEAR.name] = [Statement("", year)]
-    captions = normalise_code(" ".join([layout.sheet_name, *layout.titles, *layout.notes]))
-    filed = _FILING_DAY.search(captions)
-    latest = min(filter(None, (filed and _read_day(filed[1]), today)))
     texts = (text for cells in columns.values() for text in cells.values())
-    # Offer the years written in the cells, then those named in captions, then recent ones.
     written = Counter(match[0] for text in texts if (match := YEAR_IN_TEXT.match(text)))
+    captions = normalise_code(" ".join([layout.sheet_name, *layout.titles, *layout.notes]))
     named = YEAR_IN_TEXT.findall(_FILING_DAY.sub("", captions))
-    recent = map(str, range(latest.year, latest.year - _YEARS_OFFERED, -1))
-    years = dict.fromkeys([*(year for year, _ in written.most_common(3)), *named[:3], *recent])
-    # Years that would put a date in the future go last: in January, 3月5日 means last year.
-    last = max(filter(None, map(_read_day, set(yearless))), default=date(_LEAP_YEAR, 1, 1))
-    ranked = sorted(years, key=lambda year: f"{year}-{last:%m-%d}" > str(latest))
-    options = [answer(key, year, f"{year}年", year) for year in ranked]
-    is_stated = YEAR.name in {*layout.stated, *layout.section_fields, *layout.fields.values()}
-    is_open = not (is_stated or key in layout.answers or YEAR.name in layout.choices.constants)
-    # If the table mentions only the likeliest year, apply it and ask just for a tick.
-    if layout.is_on_page and is_open and {*written, *named} == {ranked[0]}:
-        layout.stated[YEAR.name] = [Statement("", ranked[0])]
-        zh = f"没有年份的日期 → {ranked[0]}年 · 如 {yearless[0][:20]}"
-        en = f"Dates without a year → {ranked[0]} · such as {yearless[0][:20]}"
+    mentioned = [*(year for year, _ in written.most_common(3)), *named[:3]]
+    years = _rank_years(mentioned, yearless, latest=_find_filing_day(captions, today))
+    options = [answer(key, year, f"{year}年", year) for year in years]
+
+    given = {*layout.stated, *layout.section_fields, *layout.fields.values()}
+    is_open = YEAR.name not in {*given, *layout.choices.constants} and key not in layout.answers
+    mentions_only_likeliest = {*written, *named} == {years[0]}
+    if layout.is_on_page and is_open and mentions_only_likeliest:
+        layout.stated[YEAR.name] = [Statement("", years[0])]
+        zh = f"没有年份的日期 → {years[0]}年 · 如 {yearless[0][:20]}"
+        en = f"Dates without a year → {years[0]} · such as {yearless[0][:20]}"
+        # Unticking this brings up the full question.
         layout.offers.append(Tick(zh, en, options[0].choices, Choices(answers={key: ASK})))
     if len(written) > 1 and (above := _take_years_from_above(layout, columns)):
         options.insert(0, Option("与上方最近的日期同年", "That of the date above", above))
     zh = f"“{yearless[0][:20]}”等日期没有写年份。是哪一年？"
     en = f"Dates such as “{yearless[0][:20]}” have no year. Which year is it?"
     findings_of(layout).year_question = Question(key, zh, en, options, ("answers", key))
+
+
+def _find_filing_day(captions: str, today: date) -> date:
+    match = _FILING_DAY.search(captions)
+    day = read_day(match[1]) if match else None
+    return min(day, today) if day else today
+
+
+def _rank_years(mentioned: Sequence[str], yearless: Sequence[str], latest: date) -> list[str]:
+    """List the mentioned years and then recent ones. Those that pass the ``latest`` day go last.
+
+    In January, 3月5日 therefore means last year.
+    """
+    recent = [str(latest.year - age) for age in range(_YEARS_OFFERED)]
+    last = max(filter(None, map(read_day, set(yearless))), default=date(LEAP_YEAR, 1, 1))
+    years = dict.fromkeys([*mentioned, *recent])
+    return sorted(years, key=lambda year: f"{year}-{last:%m-%d}" > str(latest))
 
 
 def _take_years_from_above(layout: Layout, columns: Mapping[Heading, Cells]) -> Choices | None:
@@ -190,134 +185,10 @@ def _take_years_from_above(layout: Layout, columns: Mapping[Heading, Cells]) -> 
             if match := YEAR_IN_TEXT.match(text):
                 year = match[0]
             elif lacks_year(text):
-                if not year or _SHORT_DAY.fullmatch(text):
+                if not year or re.fullmatch(SHORTENED_DAY, text):
                     return None
                 edits[layout.address(number, heading.position)] = f"{year}年{text}"
     return Choices(cells=edits)
-
-
-def _read_day(text: str) -> date | None:
-    """Return the first day that a text means. One without a year is placed in a leap year."""
-    with suppress(Invalid):
-        return first_day(parse_last_period(f"{_LEAP_YEAR}年{text}" if lacks_year(text) else text))
-    return None
-
-
-def _list_readings(text: str, today: date) -> list[str]:
-    """List what a cell may mean if a spreadsheet dropped its last zero, or its year is short.
-
-    >>> _list_readings("3.1", date(2026, 6, 1))
-    ['3月1日', '3月10日']
-    >>> _list_readings("3.8", date(2026, 6, 1))
-    []
-    """
-    if days := list_shortened_days(text):
-        return [day for day in days if _read_day(day)]
-    if _SHORT_MONTH.fullmatch(text):
-        year = text[:4]
-        has_october = f"{year}-10" <= f"{today:%Y-%m}" or int(year) > today.year
-        return [f"{year}年1月", f"{year}年10月"] if has_october else [f"{year}年1月"]
-    with suppress(Invalid):
-        if _SHORT_YEAR.fullmatch(text) and isinstance(parse_date_cell(text), UnclearDate):
-            first, month, last = re.findall(r"\d+", text)
-            days = [f"20{first}年{month}月{last}日", f"20{last}年{month}月{first}日"]
-            return [day for day in days if _read_day(day)]
-    return []
-
-
-def _choose_by_spelling(
-    text: str, readings: Sequence[str], spellings: set[str], years: str, *, shows_zeros: bool
-) -> str:
-    """Return the reading that the column's texts, its ``spellings``, prove, or "".
-
-    ``readings`` has the literal reading first, then the one with the zero restored or the year
-    last. ``years`` is text to search for a full year.
-    """
-    if len(readings) == 1:
-        return readings[0]
-    if _SHORT_YEAR.fullmatch(text):
-        return readings[0] if readings[0][:4] in years else ""
-    of_months = bool(_SHORT_MONTH.fullmatch(text))
-    is_lost = has_lost_zeros(spellings, shows_zeros=shows_zeros, of_months=of_months)
-    return "" if is_lost is None else readings[is_lost]
-
-
-def _settle_shortened(layout: Layout, heading: Heading, cells: Cells, today: date) -> bool:
-    """Read cells such as 3.1 and 2025.1 where that is certain. Return whether any is asked."""
-    field = layout.fields[heading.name]
-    readings = {
-        text: found for text in set(cells.values()) if (found := _list_readings(text, today))
-    }
-    if not readings:
-        return False
-    spellings = set(cells.values())
-    shows_zeros = has_two_decimals(layout.texts(heading))
-    years = " ".join([layout.sheet_name, *layout.titles, *spellings])
-    certain = {
-        text: reading
-        for text, found in readings.items()
-        if (reading := _choose_by_spelling(text, found, spellings, years, shows_zeros=shows_zeros))
-    }
-    assume(layout, Choices(values={field: certain} if certain else {}))
-    unclear = {n: readings[text] for n, text in cells.items() if text in readings.keys() - certain}
-    if not unclear:
-        return False
-    # Offer the readings that keep the rows in order, then all first and all second readings. Equal
-    # variants become one option.
-    variants = (
-        _choose_by_order({n: certain.get(text, text) for n, text in cells.items()}, unclear),
-        {number: found[0] for number, found in unclear.items()},
-        {number: found[1] for number, found in unclear.items()},
-    )
-    options = {str(item): _offer_dates(layout, heading, cells, item) for item in variants}
-    text = cells[next(iter(unclear))]
-    zh = f"“{heading.label}”列的 {text} 有两种读法。是哪个日期？"
-    en = f"In “{heading.label}”, {text} can be read in two ways. Which date is it?"
-    key = f"dates in {layout.address(min(unclear), heading.position)}"
-    question = Question(key, zh, en, [*options.values()])
-    for number, found in unclear.items():
-        first, second = ("-".join(n.zfill(2) for n in re.findall(r"\d+", day)) for day in found)
-        error = DayUnclear(field=field, first=first, second=second)
-        if not _SHORT_YEAR.fullmatch(cells[number]):
-            error.blame_lost_zero()
-        findings_of(layout).add_doubt(number, error, question)
-    return True
-
-
-def _choose_by_order(cells: Cells, unclear: Mapping[int, Sequence[str]]) -> dict[int, str]:
-    """Choose the readings that keep the rows in order: between 3.8 and 3.15, 3.1 is the 10th."""
-    days = {text: _read_day(text) for text in set(cells.values())}
-    # For each row, the next certain date below it.
-    following: dict[int, date] = {}
-    day = date.max
-    for number in reversed([*cells]):
-        following[number] = day
-        day = day if number in unclear else days[cells[number]] or day
-    chosen: dict[int, str] = {}
-    previous = date.min
-    for number, text in cells.items():
-        if found := unclear.get(number):
-            fitting = (
-                item for item in found if previous <= (_read_day(item) or day) <= following[number]
-            )
-            # In 25.3.8 the doubt is the order of the parts. The year is taken to stand first.
-            is_order = _SHORT_YEAR.fullmatch(text)
-            chosen[number] = found[0] if is_order else next(fitting, found[0])
-        previous = (_read_day(chosen[number]) if found else days[text]) or previous
-    return chosen
-
-
-def _offer_dates(layout: Layout, heading: Heading, cells: Cells, dates: Cells) -> Option:
-    pairs = [*dict.fromkeys(f"{cells[number]} → {text}" for number, text in dates.items())]
-    label = "; ".join(pairs[:_MAX_EXAMPLES]) + " …" * (len(pairs) > _MAX_EXAMPLES)
-    edits = {layout.address(number, heading.position): text for number, text in dates.items()}
-    english = re.sub(r"(?:(\d{4})年)?(\d+)月(?:(\d+)日)?", _word_in_english, label)
-    return Option(label, english, Choices(cells=edits))
-
-
-def _word_in_english(match: re.Match[str]) -> str:
-    month = f"{date(_LEAP_YEAR, int(match[2]), 1):%B}" if 0 < int(match[2]) <= 12 else match[2]
-    return " ".join(filter(None, (match[3], month, match[1])))
 
 
 def _ask_about_new_year(layout: Layout, heading: Heading, cells: Cells, today: date) -> None:
