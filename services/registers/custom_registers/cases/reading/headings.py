@@ -1,13 +1,11 @@
 """Find a register's columns under other headings, and ask before a summed one stays empty.
 
-``likeness`` rates each pair, and ``HeadingMatcher`` assigns the best pairs.
+Take a register with the column 参加人数 (participants). A sheet's 参与人数 is rated alike and gets
+that column. If the sheet has 男 (men) and 女 (women) instead, both get the column's ``part_key``,
+and are added up.
 
-On the review page (``layout.is_on_page``) the user confirms each proposal, so a likely match is
-enough. Any other import needs a sure one.
-
-A ``Likeness`` compares by certainty (UNLIKELY < UNKNOWN < LIKELY < SURE) and then by score.
-``part_key`` is the field of headings, such as 男 and 女, that are added up to fill a summed column
-(kind "number").
+A likely match is enough on the review page, where the user confirms it. Any other import needs a
+sure one.
 """
 
 import re
@@ -27,9 +25,15 @@ from services.registers.custom_registers.cases.reading.columns import (
     part_key,
 )
 from services.registers.custom_registers.cases.reading.confirming import ASK, word_match
-from services.registers.custom_registers.cases.reading.findings import findings_of, sample_texts
+from services.registers.custom_registers.cases.reading.findings import sample_texts
 from services.registers.custom_registers.cases.reading.likeness import judge
 from services.registers.custom_registers.cases.reading.name_pairs import Certainty, Likeness
+from services.registers.custom_registers.cases.reading.place_columns import (
+    assign_owner,
+    assign_villages,
+    derive_owner,
+    list_places,
+)
 from services.registers.custom_registers.domain.definitions import (
     DATES,
     Register,
@@ -38,10 +42,10 @@ from services.registers.custom_registers.domain.definitions import (
     shown_columns,
 )
 from shared.imports.choices import Choices
-from shared.imports.headings import is_serial_heading, normalise_heading
+from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading, Layout
 from shared.imports.masking import mask_ids
-from shared.imports.place_names import level_of, name_key
+from shared.imports.place_names import level_of
 from shared.imports.questions import Option, Question, Tick
 from shared.imports.reading.person_headings import quote_column
 from shared.imports.years import YEAR
@@ -64,12 +68,6 @@ def leave_empty(column: RegisterColumn) -> Choices:
     return Choices(confirmed={f"no column for {column['name']}": column["key"]})
 
 
-def list_places(register: Register) -> list[RegisterColumn]:
-    """List the register's own columns of villages, such as 所在村."""
-    columns = shown_columns(register, "text", "choice")
-    return [column for column in columns if words.VILLAGE.fullmatch(name_key(column["name"]))]
-
-
 class HeadingMatcher:
     """Gives the columns of one table the fields of a register."""
 
@@ -84,30 +82,39 @@ class HeadingMatcher:
 
     def assign_columns(self) -> None:
         """Assign the best pairs first. Columns that fit equally well become a question."""
+        layout = self._layout
         self._release_doubtful()
-        self._assign_place()
-        self._assign_owner()
-        least = Certainty.LIKELY if self._layout.is_on_page else Certainty.SURE
-        while ranked := [
-            (column, candidates)
-            for column in self._list_missing()
-            if (candidates := self._rank(column)) and candidates[0].likeness.certainty >= least
-        ]:
+        missing = self._list_missing()
+        assign_villages(layout, [item for item in list_places(self._register) if item in missing])
+        assign_owner(layout, self._columns)
+
+        decided: list[RegisterColumn] = []
+        while ranked := self._rank_missing(without=decided):
             column, candidates = max(ranked, key=lambda pair: _priority(pair[1]))
-            best = candidates[0]
-            # It is a tie if two columns fit this heading equally, or two headings fit this column.
-            rivals = [other for other, own in ranked if own[0] == best]
-            is_tied = len(rivals) > 1 or not _priority(candidates)[1]
-            if not is_tied or self._is_asked_when_tied(column, candidates):
+            tied_columns = [other for other, others in ranked if others[0] == candidates[0]]
+            is_tied = len(tied_columns) > 1 or not _has_one_best(candidates)
+            if is_tied and not self._is_asked_when_tied(column, candidates):
+                decided += tied_columns  # they stay empty, and are only offered
+            else:
                 self._assign(column, candidates)
-                rivals = [column]
-            # Drop these columns even if nothing was assigned, or the loop would not end.
-            self._columns = [item for item in self._columns if item not in rivals]
-        self._columns = list_imported(self._register)
-        self._derive_owner()
+                decided.append(column)
+
+        derive_owner(layout, self._register)
         for column in shown_columns(self._register, "organisation"):
-            if column["name"] in OWNER_COLUMN.also and self._layout.headings_of(column["key"]):
-                self._layout.needs_no_proposal.add(OWNER_COLUMN.name)
+            if column["name"] in OWNER_COLUMN.also and layout.headings_of(column["key"]):
+                layout.needs_no_proposal.add(OWNER_COLUMN.name)
+
+    def _rank_missing(
+        self, without: Sequence[RegisterColumn]
+    ) -> list[tuple[RegisterColumn, list[_Candidate]]]:
+        """List the missing columns whose best candidate is certain enough, with all candidates."""
+        least = Certainty.LIKELY if self._layout.is_on_page else Certainty.SURE
+        ranked = ((item, self._rank(item)) for item in self._list_missing() if item not in without)
+        return [
+            (column, candidates)
+            for column, candidates in ranked
+            if candidates and candidates[0].likeness.certainty >= least
+        ]
 
     def assign_title(self) -> None:
         """Propose the likeliest column of text as the rows' names, if no heading says so."""
@@ -199,9 +206,8 @@ class HeadingMatcher:
                 whole = words.subject_of("".join(heading.parts))
                 is_doubtful = words.find_all(words.QUALIFIERS, "".join(heading.parts[:-1]))
                 has_rival = [*self._known.values()].count(column["key"]) > 1
-                if heading.parts[1:] and (is_doubtful or has_rival):
-                    if whole == words.subject_of(column["name"]):
-                        continue
+                is_exact = whole == words.subject_of(column["name"])
+                if len(heading.parts) > 1 and (is_doubtful or has_rival) and not is_exact:
                     self._layout.assign(heading, "")
 
     def _is_asked_when_tied(self, column: RegisterColumn, candidates: Sequence[_Candidate]) -> bool:
@@ -209,47 +215,6 @@ class HeadingMatcher:
         is_needed = is_required(self._register, column)
         is_needed |= column["key"] in (self._register["title_key"], *self._known.values())
         return is_needed or not self._layout.is_on_page or bool(_find_parts(column, candidates))
-
-    def _assign_place(self) -> None:
-        """Give the sheet's column of villages to the register's own, whatever both are called."""
-        layout = self._layout
-        missing = self._list_missing()
-        columns = (column for column in list_places(self._register) if column in missing)
-        headings = layout.headings_of(OWNER_COLUMN.name, "")
-        villages = (item for item in headings if words.VILLAGE.fullmatch(name_key(item.name)))
-        for column, heading in zip(columns, villages, strict=False):
-            layout.assign(heading, column["key"])
-
-    def _derive_owner(self) -> None:
-        """Let the register's own village decide the organisation, unless a column states that."""
-        layout = self._layout
-        owners = layout.headings_of(OWNER_COLUMN.name)
-        is_stated = any(not words.TOWN.fullmatch(name_key(item.name)) for item in owners)
-        if is_stated or OWNER_COLUMN.name in layout.choices.constants:
-            return
-        places = (item for item in list_places(self._register) if layout.headings_of(item["key"]))
-        if column := next(places, None):
-            findings_of(layout).village_key = column["key"]
-            layout.needs_no_proposal.add(OWNER_COLUMN.name)
-            layout.assumptions["place"] = (
-                f"所属组织 → 按“{column['name']}”；没有对应组织的，归上级或所选组织",
-                f"Belongs to → by “{column['name']}”, or else the town or the selected one",
-            )
-
-    def _assign_owner(self) -> None:
-        """Take each row's organisation from an unused column of villages, or else of towns."""
-        layout = self._layout
-        own = {normalise_heading(column["name"]) for column in self._columns}
-        has_own_place = any(map(words.VILLAGE.fullmatch, own))
-        patterns = [words.VILLAGE] if layout.is_on_page and not has_own_place else []
-        for pattern in (*patterns, words.TOWN):
-            for heading in layout.headings_of(""):
-                is_free = not layout.headings_of(OWNER_COLUMN.name)
-                is_own = any(name in normalise_heading(heading.name) for name in own)
-                if is_free and pattern.fullmatch(name_key(heading.name)):
-                    layout.assign(
-                        heading, "" if is_own and pattern is words.TOWN else OWNER_COLUMN.name
-                    )
 
     def _list_missing(self) -> list[RegisterColumn]:
         """List the register's columns that have neither a heading nor a constant value yet."""
@@ -330,9 +295,11 @@ def _can_name_rows(heading: Heading, texts: Sequence[str], *, is_person: bool) -
 
 
 def _priority(candidates: Sequence[_Candidate]) -> tuple[Likeness, bool]:
-    """Return the best candidate's likeness, and whether no other candidate equals it."""
-    is_alone = all(item.likeness != candidates[0].likeness for item in candidates[1:])
-    return candidates[0].likeness, is_alone
+    return candidates[0].likeness, _has_one_best(candidates)
+
+
+def _has_one_best(candidates: Sequence[_Candidate]) -> bool:
+    return all(item.likeness != candidates[0].likeness for item in candidates[1:])
 
 
 def _find_parts(column: RegisterColumn, candidates: Sequence[_Candidate]) -> list[_Candidate]:

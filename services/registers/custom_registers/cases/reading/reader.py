@@ -41,12 +41,13 @@ from services.registers.custom_registers.cases.reading.findings import (
     findings_of,
     list_doubts,
 )
-from services.registers.custom_registers.cases.reading.headings import HeadingMatcher, list_places
+from services.registers.custom_registers.cases.reading.headings import HeadingMatcher
 from services.registers.custom_registers.cases.reading.lines import (
     doubt_bare_totals,
     skip_form_lines,
 )
 from services.registers.custom_registers.cases.reading.options import find_option
+from services.registers.custom_registers.cases.reading.place_columns import list_places
 from services.registers.custom_registers.domain.definitions import (
     DATES,
     Register,
