@@ -5,33 +5,27 @@ Office tables often write a value once for several lines. Under 王芳 | 3月1�
 that would be a guess, ``row.doubt`` attaches an error, usually with a question.
 """
 
-import re
 import time
-from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from shared.imports.captions import SECTION_TITLE, numbering_style
-from shared.imports.choices import ABOVE, EACH, EMPTY, KEEP, ONCE, SECTION, SKIP
-from shared.imports.columns import Column, has_text
+from shared.imports.choices import ABOVE, EMPTY, KEEP, SECTION, SKIP
+from shared.imports.columns import Column
 from shared.imports.headings import is_serial_heading
-from shared.imports.layout import Heading, Layout
+from shared.imports.layout import Layout
 from shared.imports.mapping import FieldMap
 from shared.imports.masking import mask_ids
 from shared.imports.questions import Question, ask_to_choose
 from shared.imports.reading.lines import BY_CHOICE, TOTAL_ROW, UNUSED_ONLY
+from shared.imports.reading.merged_cells import DITTOS, MergedCells
 from shared.imports.reading.statements import read_caption
 from shared.imports.rows import HOME, Row
-from shared.parsing.numbers import HOURS, MINUTES
 from shared.refusal import Invalid
 from shared.spreadsheets import Line
 
-# Line number -> heading -> (the line that a merged value comes from, its text).
-_Merged = dict[int, dict[str, tuple[int, str]]]
-_DITTO = frozenset(("同上", "同前", "同上。", "ditto", "Ditto", "''", "’’", *'〃″々"”“＂〞〝'))
 _AS_LEFT = "同左"
 _KEEP = {KEEP: ("一条记录，要导入", "A record to import")}
-_TOTAL_HEADING = re.compile("[合总小累共]|total|sum", re.I)
 
 
 class NothingAbove(Invalid):
@@ -54,10 +48,6 @@ class MayBeTotal(Invalid):
     en = "This row may be the total of other rows."
 
 
-def is_ditto(text: str) -> bool:
-    return text in _DITTO
-
-
 def _has_own_text(row: Row, headings: Sequence[str]) -> bool:
     """Check whether one of these cells is filled in itself, and not from a row above."""
     return any(row.cells[name] and name not in row.origins for name in headings)
@@ -76,11 +66,13 @@ class RowBuilder:
             if heading.name in layout.fields
         }
         # Used columns are amounts (hours), the person's identity (name, phone) or details (date).
-        self._amounts = {heading: column for heading, column in used.items() if column.unit}
         self._identity = [heading.name for heading, column in used.items() if column.identifies]
-        self._details = [h.name for h, c in used.items() if not (c.unit or c.identifies)]
-        self._lines = {line.number: line for line in layout.below} if layout.merges else {}
-        self._merged = self._find_merged_cells()
+        self._details = [
+            heading.name
+            for heading, column in used.items()
+            if not (column.unit or column.identifies)
+        ]
+        self._merged = MergedCells(layout, used).by_line
         # By heading, whether a blank cell is as ABOVE or EMPTY. The uploader's choice wins.
         self._blanks = {**layout.blanks, **layout.choices.blanks}
         self._blank_is_same_person = self._is_usual_to_leave_names_blank()
@@ -138,7 +130,7 @@ class RowBuilder:
             row.inherit(name, origin, text)
         if layout.is_verbatim:
             return row
-        if self._blanks or not _DITTO.isdisjoint(line.cells):
+        if self._blanks or not DITTOS.isdisjoint(line.cells):
             self._repeat_cells_above(row, previous)
         if _AS_LEFT in line.cells:
             self._repeat_cells_on_left(row)
@@ -153,12 +145,12 @@ class RowBuilder:
     def _repeat_cells_above(self, row: Row, previous: Row | None) -> None:
         for name, text in row.cells.items():
             is_blank = not text and name not in row.origins and self._blanks.get(name) == ABOVE
-            if previous and previous.cells.get(name) and (is_blank or text in _DITTO):
+            if previous and previous.cells.get(name) and (is_blank or text in DITTOS):
                 # Leave a blank name or phone to ``_continue_person``, which checks that the row is
                 # not about someone else.
                 if name not in self._identity or not is_blank:
                     row.inherit(name, previous.origin_of(name), previous.cells[name])
-            elif text in _DITTO and name in self._field_map.used:
+            elif text in DITTOS and name in self._field_map.used:
                 row.doubt(NothingAbove(), (name,))
 
     def _repeat_cells_on_left(self, row: Row) -> None:
@@ -215,61 +207,6 @@ class RowBuilder:
             return True
         return (len(blank) > 1 or not serials) and 4 * len(blank) >= len(people)
 
-    def _find_merged_cells(self) -> _Merged:
-        """Return the origin and text of merged cells, by line and heading. See ``Row.inherit``."""
-        layout = self._layout
-        merged: _Merged = {}
-        lines = self._lines
-        numbers = [line.number for line in layout.data]
-        # Amounts come last, because ``_counts_once`` needs to know which names are merged.
-        for heading in sorted(layout.headings, key=self._amounts.__contains__):
-            spans = [
-                (top, numbers[bisect_left(numbers, top) : bisect_right(numbers, bottom)])
-                for top, _, bottom, _ in layout.merges_in(heading)
-                if top in lines and has_text(heading.text_in(lines[top]))
-            ]
-            shared = [span for _, span in spans if len(span) > 1]
-            is_once = heading in self._amounts and self._counts_once(heading, shared, merged)
-            for top, span in spans:
-                for number in (number for number in span if number != top):
-                    text = "" if is_once and number != span[0] else heading.text_in(lines[top])
-                    if not heading.text_in(lines[number]):
-                        merged.setdefault(number, {})[heading.name] = top, text
-        return merged
-
-    def _counts_once(self, heading: Heading, spans: Sequence[list[int]], merged: _Merged) -> bool:
-        """Decide whether a merged amount is the total of its rows, or ask.
-
-        One person's total counts once, and the length of an activity counts for each participant.
-        """
-        layout = self._layout
-        rule = layout.choices.merged.get(heading.name) or layout.merged_amounts.get(heading.name)
-        if rule or not spans:
-            return rule == ONCE
-        identity = [item for item in layout.headings if item.name in self._identity]
-
-        def people(span: Sequence[int]) -> int:
-            named = {
-                tuple(item.text_in(self._lines[number]) for item in identity)
-                for number in span
-                if not merged.get(number, {}).keys() & set(self._identity)
-            }
-            return len({person for person in named if set(person) - _DITTO - {""}})
-
-        is_total = any(map(_TOTAL_HEADING.search, heading.parts))
-        is_duration = self._amounts[heading].unit in (HOURS, MINUTES)
-        if identity and is_total and all(people(span) == 1 for span in spans):
-            layout.merged_amounts[heading.name] = ONCE
-        elif (
-            is_duration
-            and not is_total
-            and all(not identity or people(span) == len(span) for span in spans)
-        ):
-            layout.merged_amounts[heading.name] = EACH
-        else:
-            layout.ask(_ask_about_merged(layout, heading, spans[0]))
-        return layout.merged_amounts.get(heading.name) == ONCE
-
 
 def _open_section(sections: Mapping[int, str], title: str) -> dict[int, str]:
     """Return the open titles by style. A title closes the last of its style and those below it.
@@ -306,15 +243,3 @@ def _ask_about_blanks(name: str) -> Question:
     yes = ("是同一人", "Yes, the same person")
     no = ("不是，是漏填了", "No, the name is missing")
     return ask_to_choose(f"blanks in {name}", zh, en, {ABOVE: yes, EMPTY: no}, ("blanks", name))
-
-
-def _ask_about_merged(layout: Layout, heading: Heading, span: Sequence[int]) -> Question:
-    name = heading.name
-    cell = layout.address(span[0], heading.position)
-    zh = f"“{name}”列的 {cell} 合并了 {len(span)} 行。这个数是这几行的合计，还是每行都是这个数？"
-    en = f"Cell {cell} of “{name}” is merged across {len(span)} rows. What does its amount mean?"
-    labels = {
-        ONCE: ("是合计，只计一次", "Their total: count it once"),
-        EACH: ("每行都是这个数", "The amount of each row"),
-    }
-    return ask_to_choose(f"merged cells in {name}", zh, en, labels, ("merged", name))

@@ -9,7 +9,7 @@ from shared.imports.columns import has_text
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Question
-from shared.imports.reading.filling import is_ditto
+from shared.imports.reading.merged_cells import DITTOS
 from shared.refusal import Refusal
 
 _SAMPLE_SIZE = 200
@@ -43,7 +43,7 @@ def list_doubts(row: ParsedRow) -> Iterator[Refusal]:
 def filled_cells(layout: Layout, heading: Heading) -> Iterator[tuple[int, str]]:
     """Yield the row numbers and texts of the cells that have a value of their own."""
     for line in layout.data:
-        if has_text(text := heading.text_in(line)) and not is_ditto(text) and text != "无":
+        if has_text(text := heading.text_in(line)) and text not in DITTOS and text != "无":
             yield line.number, text
 
 
