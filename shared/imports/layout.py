@@ -267,7 +267,7 @@ class Layout(FoundTable):
 
     def copy(self) -> "Layout":
         """Copy what reading changes. The lines themselves are shared."""
-        parts = {
+        parts: dict[str, Any] = {
             name: value.copy() if isinstance(value, list | dict | set) else value
             for name, value in vars(self).items()
         }
