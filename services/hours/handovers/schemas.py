@@ -131,7 +131,9 @@ class HandoverTemplate(Schema):
     extension = fields.String()
     sheet = fields.String(attribute="layout.sheet")
     first_row = fields.Integer(attribute="layout.first_row")
-    removed_rows = fields.Integer(metadata={"description": "Example rows, which were not stored."})
+    removed_rows = fields.Integer(
+        metadata={"description": "Filled-in rows, which were not stored."}
+    )
     columns = fields.List(fields.Nested(HandoverColumn()))
     since = fields.String()
     row_unit = fields.String()
@@ -195,7 +197,7 @@ class NewHandover(PendingHoursArgs, HandoverFileRequest):
 
 
 class TemplateMonthArgs(Input):
-    """A month such as 2026-12. The default is last month until the 15th, and then this month."""
+    """A month or a year: 2026-12, 2026. The default is last month until the 15th, then this one."""
 
     month = fields.String(load_default="")
 

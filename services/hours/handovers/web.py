@@ -158,8 +158,9 @@ def month_response(
         template, read_month(template, month, context), numbers, by=current(), context=context
     )
     office = context.store.copies.known_organisation(template["organisation_id"])["name"]
-    year, number = map(int, month.split("-"))
-    name = f"{template['name']}-{office}{year}年{number}月"
+    year, _, number = month.partition("-")
+    period = f"{year}年{int(number)}月" if number else f"{year}年度"
+    name = f"{template['name']}-{office}{period}"
     return _serve(file, FileName(name, f"hours-{month}.{file.extension}"))
 
 

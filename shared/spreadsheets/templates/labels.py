@@ -6,6 +6,7 @@ could not be replaced.
 """
 
 import re
+from collections.abc import Sequence
 from datetime import date
 from typing import NamedTuple
 
@@ -47,6 +48,8 @@ _PERIOD = re.compile(
     r"\d\s*年|[\d一二三四五六七八九十]\s*月|季度|[上下]半[年月]|20\d\d[-./]\d|\bQ[1-4]\b|\b20\d\d\b"
     rf"|(?:{LABELS['month']})[:：\s]*{_NOT_TEXT}|年\s*月"
 )
+_ANNUAL = re.compile(r"年度|年报|[全本今当]年|\b(?:annual|year)", re.I)
+_MONTHLY = re.compile(r"月报|月度|[本当]月|\b(?:monthly|this month)", re.I)
 # A date in a note, an example or a document's number is not the form's period.
 _OTHER_DATE = re.compile("^备?注|说明|格式|如|。|〔")
 
@@ -60,13 +63,14 @@ class LabelRow(NamedTuple):
 
 
 class FormFacts(NamedTuple):
-    """The value of each of LABELS, and the one month that a title may name."""
+    """The value of each of LABELS, and the one month or whole year that a title may name."""
 
     office: str
     month: str
     filled_on: str
     author: str
     title_month: date | None = None
+    whole_year: int | None = None
 
 
 def complete_text(text: str, facts: FormFacts, *, is_title: bool = False) -> str:
@@ -144,21 +148,42 @@ def _join_cells(texts: dict[int, str]) -> str:
     return " ".join(" ".join(texts[position] for position in sorted(texts)).split())
 
 
-def list_kept_periods(rows: list[LabelRow], facts: FormFacts) -> list[str]:
+def list_kept_periods(
+    rows: list[LabelRow], facts: FormFacts, headings: Sequence[str] = ()
+) -> list[str]:
     """Return the lines that, once completed, still name another time than the file's.
 
+    A month's file may name its year only if the form also says somewhere that it is for a month.
+
     >>> facts = FormFacts("青山镇妇联", "2026年12月", "2027年1月4日", "周敏", date(2026, 12, 1))
-    >>> titles = ("2026年10月报表", "2026年度报表", "2025年度报表", "第三季度报表")
-    >>> list_kept_periods([LabelRow(1, {0: title}, is_title=True) for title in titles], facts)
-    ['2025年度报表', '第三季度报表']
+    >>> for title in ("2026年10月报表", "2026年度月报表", "2026年度报表", "第三季度报表"):
+    ...     list_kept_periods([LabelRow(1, {0: title}, is_title=True)], facts)
+    []
+    []
+    ['2026年度报表']
+    ['第三季度报表']
     """
+    lines = {_join_cells(row.texts): complete_line(row, facts) for row in rows}
+    lines = {typed: line for typed, line in lines.items() if not _OTHER_DATE.search(typed)}
+    year = facts.whole_year
+    if month := facts.title_month:
+        form = " ".join([*lines.values(), *headings]).replace(facts.filled_on, "")
+        if _MONTHLY.search(form) or "月份" in form or f"{month.month}月" in form:
+            year = month.year
+    return [typed for typed, line in lines.items() if names_other_period(line, facts, year)]
+
+
+def names_other_period(text: str, facts: FormFacts, own_year: int | None) -> bool:
+    """Check for a period other than the file's. The text may name ``own_year``, if there is one."""
     own = [facts.filled_on, facts.month]
     if month := facts.title_month:
-        own += [f"{month.year}年{month.month}月", f"{month.month}月", str(month.year)]
-    own_period = re.compile(rf"(?<![\d~至-])(?:{'|'.join(map(re.escape, own))})")
-    kept = (row for row in rows if _PERIOD.search(own_period.sub("#", complete_line(row, facts))))
-    lines = (_join_cells(row.texts) for row in kept)
-    return [line for line in lines if not _OTHER_DATE.search(line)]
+        own += [f"{month.year}年{month.month}月", f"{month.month}月"]
+    if own_year:
+        own.append(str(own_year))
+    rest = re.sub(rf"(?<![\d~至-])(?:{'|'.join(map(re.escape, own))})", "#", text)
+    if facts.whole_year and _MONTHLY.search(rest):
+        return True
+    return bool(_PERIOD.search(rest) or (own_year is None and _ANNUAL.search(rest)))
 
 
 def list_label_rows(texts: dict[int, dict[int, str]], layout: Layout) -> list[LabelRow]:

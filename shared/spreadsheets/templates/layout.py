@@ -35,6 +35,8 @@ INSTRUCTION = re.compile(
 _FIELD_KEY = re.compile(r"[a-z][A-Za-z_]+")
 # The start of an example: "例：张三", "（示例）", but not 例会 (regular meeting).
 _EXAMPLE_MARK = re.compile(r"[(（]?(?:[示样范举]?例如?|如|e\.g\.|example)\s*[:：)）]", re.I)
+_EXAMPLE_WORD = re.compile("[示样范]例|example|sample", re.I)
+_MADE_UP_NAME = re.compile("(?:张三|李四|王五|赵六)$|.?(?:某|[×Xx*]{2})")
 # The running number of an empty row: "1", "2、", "……".
 _COUNTER = re.compile(r"[\d.…、]*")
 
@@ -60,6 +62,7 @@ class Layout(TypedDict):
     total_row: int | None
     last_position: int
     columns: list[TableColumn]
+    unmarked_rows: NotRequired[list[int]]  # removed, although nothing calls them examples
 
 
 class Vocabulary(NamedTuple):
@@ -136,7 +139,22 @@ def find_table(sheet: SheetText, heading_row: int, vocabulary: Vocabulary) -> Ta
         text = replace_mobile_numbers(first_example.get(column["position"], ""), "")
         if example := vocabulary.reduce_example(column["heading"], text):
             column["example"] = example[:200]
+    if unmarked := _list_unmarked(sheet, examples):
+        layout["unmarked_rows"] = unmarked
     return Table(layout, examples)
+
+
+def _list_unmarked(sheet: SheetText, filled_rows: list[int]) -> list[int]:
+    """Return the rows that may be real entries. A note about an example means the first row."""
+    texts = (text for cells in sheet.rows.values() for text in cells.values())
+    candidates = filled_rows[1:] if any(map(_EXAMPLE_WORD.search, texts)) else filled_rows
+    return [row for row in candidates if not any(map(_shows_example, sheet.rows[row].values()))]
+
+
+def _shows_example(text: str) -> bool:
+    return bool(
+        _EXAMPLE_MARK.match(text) or _EXAMPLE_WORD.search(text) or _MADE_UP_NAME.match(text)
+    )
 
 
 def table_span(layout: Layout) -> range:

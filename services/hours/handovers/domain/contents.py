@@ -14,6 +14,7 @@ from services.hours.handovers.domain.refusals import (
     EssentialColumnMissing,
     FixedTextMissing,
     FixedTextUnused,
+    HoursColumnMissing,
     IdentityNumberInTemplate,
     TemplateColumnsDiffer,
     VillageRowsNeedVillage,
@@ -75,7 +76,7 @@ _DURATION = f"{_WHAT}总?(?:时长|时数|工时|小时数?|分钟数?)"
 _LENGTH = f"(?:{_PERIOD}|认定|录入){_DURATION}|hours|minutes|duration"
 # 累计 (so far) alone is not proposed, because it may also mean all her years.
 _YEAR_SO_FAR = (
-    f"(?:[本今当全]年度?|年度?)(?:累计(?:{_DURATION})?|{_DURATION})"
+    f"(?:[本今当全]年度?|年度?)(?:[累合总]计(?:{_DURATION})?|{_DURATION})"
     "|(?:hours)?(?:year(?:sofar|todate)|thisyear)"
 )
 # The keys are stored in templates, and operations/cells.py supplies values under the same keys. If
@@ -152,7 +153,7 @@ _PERSONAL = {"name", IDENTITY_NUMBER, "phone"}
 # A valid template has a column from ``_WHO`` and one from ``_HOW_LONG``.
 _WHO = {"name", "number", IDENTITY_NUMBER}
 _OF_ONE_PERSON = {*_WHO, "identity_kind", "sex", "birth_date", "phone", "organisation"}
-_HOW_LONG = {"hours", "minutes", "end", "end_time"}
+_HOW_LONG = {"hours", "minutes", YEAR_HOURS, "end", "end_time"}
 _TIMES = {"start", "end", "start_time", "end_time"}
 _OF_ONE_SERVICE = {"date", *_TIMES}
 # Text that is dropped before matching: anything in brackets, "required", "optional" and a unit.
@@ -284,4 +285,8 @@ def validate_columns(
         if VILLAGE not in held or held & _OF_ONE_PERSON:
             raise VillageRowsNeedVillage(field="row_unit")
     elif not (held & _WHO and has_duration):
+        pairs = zip(columns, headings, strict=True)
+        unfilled = [heading for column, heading in pairs if column["holds"] == EMPTY]
+        if held & _WHO and unfilled:
+            raise HoursColumnMissing(headings=unfilled)
         raise EssentialColumnMissing

@@ -76,6 +76,11 @@ _SHORT_NAMES = {
     "身份证": (contents.IDENTITY_NUMBER,),
     "手机": ("phone",),
 }
+_REMOVING_EXAMPLES = re.compile(
+    r"(?:第\w行[为是]?)?[示样范]例(?:行|数据)?|(?:(?:填[写报]|上传|导入|提交)[前时])?请?(?:自行)?删[除掉]"
+    r"|\b(?:delete|remove) (?:the )?example(?: rows?|s)?",
+    re.I,
+)
 _GROUP_HEADING = re.compile(".{0,6}(?:信息|情况|资料)|本月|当月|.*(?:details|information)", re.I)
 
 
@@ -277,6 +282,11 @@ def _states_first_row(clause: str, layout: Layout) -> bool:
     if not match or read_row_number(match[1]) != layout["first_row"]:
         return False
     return _FILLER.sub("", _normalise(clause.replace(match[0], ""))) in ("", "数据", "Data")
+
+
+def asks_to_remove_examples(clause: str) -> bool:
+    """Check for a clause that says no more than "示例行请删除", or a part of that."""
+    return not _FILLER.sub("", _REMOVING_EXAMPLES.sub("", _normalise(clause)))
 
 
 def _split_clauses(sentence: str) -> list[str]:

@@ -65,6 +65,19 @@ class EssentialColumnMissing(Invalid):
     )
 
 
+class HoursColumnMissing(EssentialColumnMissing):
+    problem_type = EssentialColumnMissing.problem_type
+    zh = (
+        "须有一列填写时长。这些列还没有选内容：{headings}。一个文件只填一个月、一年或新增的时长，"
+        "不能按季度或年份分列。请为其中一列选“时长”，其余的下载后自行填写。"
+    )
+    en = (
+        "One column must hold the hours. Nothing is chosen for {headings}. A file has one month, "
+        "one year or the new hours, and cannot split them by quarter or year. "
+        "Choose Hours for one column, and fill in the others in the download."
+    )
+
+
 class VillageRowsNeedVillage(Invalid):
     zh = "每村一行时，须有一列填“所在村”，且不能有姓名、手机号等个人信息列。"
     en = "A row for each village needs a column for the village, and none about one person."
@@ -96,21 +109,30 @@ class HandoverTooLong(Invalid):
 
 
 class MonthTooLong(Invalid):
-    zh = "这个月有超过 {most} 行，请改为每人一行或每村一行，或由下级组织分别填写。"
+    zh = "所选期间有超过 {most} 行，请改为每人一行或每村一行，或由下级组织分别填写。"
     en = (
-        "This month has more than {most} rows. Choose a row for each person or village, "
+        "This period has more than {most} rows. Choose a row for each person or village, "
         "or let the organisations below fill the template."
     )
 
 
 class MonthInvalid(Invalid):
-    zh = "请选择已开始的月份，格式如 {example}。"
-    en = "Choose a month that has begun, such as {example}."
+    zh = "请选择已开始的月份或年份，格式如 {example}。"
+    en = "Choose a month or year that has begun, such as {example}."
 
 
 class MonthWithoutHours(Conflict):
-    zh = "这个月还没有服务时长。请先确认考勤或补录活动。"
-    en = "This month has no hours yet. Confirm its attendance or record its activities first."
+    zh = "所选期间还没有服务时长。请先确认考勤或补录活动。"
+    en = "This period has no hours yet. Confirm its attendance or record its activities first."
+
+
+class OnlyImportedHours(MonthWithoutHours):
+    problem_type = MonthWithoutHours.problem_type
+    zh = "所选期间只有导入的时长，没有对应的活动。改为每人一行、不按活动分文件，即可计入。"
+    en = (
+        "This period has only hours that were imported without an activity. "
+        "One file with a row for each person would count them."
+    )
 
 
 class TemplateHistoryTooLong(Invalid):

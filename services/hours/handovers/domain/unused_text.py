@@ -9,6 +9,7 @@ from typing import Literal, NamedTuple, TypedDict
 from services.hours.handovers.domain import contents
 from services.hours.handovers.domain.columns import RENAMEABLE, Column
 from services.hours.handovers.domain.hints import Demands
+from shared.parsing.date_forms import HALF_YEAR, LONE_MONTH, LONE_YEAR, QUARTER
 from shared.spreadsheets.columns import column_name
 from shared.spreadsheets.templates.layout import TableColumn
 from shared.spreadsheets.templates.validations import Limit
@@ -24,14 +25,16 @@ Reason = Literal[
     "other_period",
     "counted_twice",
     "other_documents",
+    "replaced_rows",
 ]
-DOUBTS = ("not_understood", "counted_twice", "other_documents")
+DOUBTS = ("not_understood", "counted_twice", "other_documents", "replaced_rows")
 """The reasons that only a person can judge. They are not reported once she has accepted them."""
 
 _MAX_VALUES = 10
 _EXCEL_DAY_ZERO = date(1899, 12, 30)
 # A report is not entered in anybody's access log, so it quotes no value about one person.
 _QUOTED = (*RENAMEABLE, *contents.DURATIONS, contents.FIXED, "times")
+_NAMED_PERIOD = re.compile(f"{LONE_YEAR}|{HALF_YEAR}|{QUARTER}|{LONE_MONTH}")
 _LIMIT_LABELS = {"whole": "整数 integer ", "textLength": "长度 length "}
 
 
@@ -71,8 +74,12 @@ def check_column(
 ) -> Iterator[Breach]:
     """Yield what the column's cells in these rows do not follow."""
     if column.holds == contents.EMPTY:
-        if demands.required and not table_column["has_formula"]:
+        if table_column["has_formula"]:
+            return
+        if demands.required:
             yield Breach("required", demands.required)
+        elif period := _NAMED_PERIOD.search(table_column["heading"]):
+            yield Breach("not_understood", period[0])
         return
     cells = [column.write(row) for row in rows]
     if demands.required and not all(map(as_text, cells)):

@@ -32,6 +32,7 @@ from services.hours.handovers.domain.services import Service, count_activities, 
 from services.hours.handovers.operations.cells import CellSource, RowValues
 from services.hours.handovers.operations.templates import list_headings, load_guidance
 from services.hours.handovers.store import Template
+from services.hours.person_totals.domain.periods import parse_period
 from shared.ids import new_id
 from shared.parsing.text import clean_text
 from shared.people.shared_names import is_left_off
@@ -278,12 +279,14 @@ def _describe_form(
     else:
         month = " to ".join(f"{first:%B %Y}" for first in months)
         filled_on = contents.filled_on.isoformat()
+    year = contents.days.first.year
     return FormFacts(
         office=copies.known_organisation(template["organisation_id"])["name"],
         month=month,
         filled_on=filled_on,
         author=author["name"] if author else "",
         title_month=months[0] if len(months) == 1 else None,
+        whole_year=year if contents.days == parse_period(str(year)) else None,
     )
 
 

@@ -1,4 +1,4 @@
-"""Fill a template with one calendar month, as often as needed.
+"""Fill a template with one calendar month or year, as often as needed.
 
 Unlike a hand-over, this stores nothing and leaves nobody out: the file has the same figures as the
 table of hours by person, and whoever may not be named has a row without her name.
@@ -14,6 +14,7 @@ from services.hours.handovers.domain.refusals import (
     MonthInvalid,
     MonthTooLong,
     MonthWithoutHours,
+    OnlyImportedHours,
     TemplateNotConfirmed,
 )
 from services.hours.handovers.domain.rows import FiguresReader
@@ -35,7 +36,7 @@ from shared.security.auth import Identity
 from shared.storage.mongo import Document, one_snapshot
 from shared.time.periods import likely_months
 
-_MONTH = re.compile(r"20\d\d-(?:0[1-9]|1[0-2])", re.ASCII)
+_MONTH_OR_YEAR = re.compile(r"20\d\d(?:-(?:0[1-9]|1[0-2]))?", re.ASCII)
 
 
 @dataclass(frozen=True)
@@ -56,10 +57,10 @@ class MonthPreview:
 def preview_month(
     template: Template, month: str, read_figures: FiguresReader, *, by: Identity, context: Context
 ) -> MonthPreview:
-    """Read a month such as "2026-12". Raises MonthInvalid, MonthTooLong, TemplateNotConfirmed."""
+    """Read "2026-12" or "2026". Raises MonthInvalid, MonthTooLong, TemplateNotConfirmed."""
     if not template["is_confirmed"]:
         raise TemplateNotConfirmed
-    if not _MONTH.fullmatch(month) or month > f"{context.today:%Y-%m}":
+    if not _MONTH_OR_YEAR.fullmatch(month) or month > f"{context.today:%Y-%m}":
         raise MonthInvalid(field="month", example=likely_months(context.today)[0])
     days = parse_period(month)
     figures = read_figures(template["organisation_id"], days, template["row_unit"])
@@ -106,7 +107,7 @@ def download_month(
 ) -> FilledFile:
     """Fill the template with the month's hours as they are now, and log that."""
     if not preview.minutes:
-        raise MonthWithoutHours
+        raise OnlyImportedHours if preview.omitted_minutes else MonthWithoutHours
     if preview.needs_ticket:
         require_numbers(numbers)
     file = build_file(template, preview.contents, numbers or {}, by=by, context=context)

@@ -5,7 +5,12 @@ from dataclasses import dataclass
 
 from services.hours.context import Context
 from services.hours.handovers.domain.columns import Column
-from services.hours.handovers.domain.hints import TemplateDemands, read_demands
+from services.hours.handovers.domain.contents import DURATIONS, YEAR_HOURS
+from services.hours.handovers.domain.hints import (
+    TemplateDemands,
+    asks_to_remove_examples,
+    read_demands,
+)
 from services.hours.handovers.domain.refusals import MAX_SERVICES
 from services.hours.handovers.domain.unused_text import (
     Breach,
@@ -23,14 +28,16 @@ from services.hours.handovers.operations.files import (
     count_file_activities,
     list_rows,
 )
+from services.hours.handovers.operations.templates import list_headings
 from services.hours.handovers.store import Template
 from shared.people.document_kinds import DOCUMENT_KINDS
 from shared.security.auth import Identity
 from shared.security.identity_tickets import IdentityNumber
-from shared.spreadsheets.templates.labels import list_kept_periods
+from shared.spreadsheets.templates.labels import list_kept_periods, names_other_period
 
 # ID documents are released only for a download. Until then, each is taken as a resident's card.
 _STAND_IN_DOCUMENT = IdentityNumber("resident_card", "0" * 18)
+_FIGURES = (*DURATIONS, "times", "people", "activities")
 
 
 @dataclass(frozen=True)
@@ -67,6 +74,8 @@ def review_file(
     held = [column.holds for column in writer.columns]
     demands = read_demands(template["layout"], writer.guidance, held)
     unused = list(_list_unused(writer, demands, rows))
+    if rows:  # otherwise there is no period yet
+        unused += _list_other_periods(writer, contents.days.last.year)
     volunteer_ids = [row.volunteer_id for row in file_rows]
     return Review(writer, volunteer_ids, rows, count_file_activities(file_rows), demands, unused)
 
@@ -85,11 +94,23 @@ def _list_unused(
         if unlisted := _list_unlisted_documents(column, writer.language):
             breaches.append(Breach("other_documents", describe_options(column.options), unlisted))
         yield from (describe_breach(table_column, column, breach) for breach in breaches)
-    if rows:  # otherwise there is no period yet
-        for line in list_kept_periods(writer.guidance.label_rows, writer.facts):
-            yield describe_note("other_period", line)
+    if unmarked := writer.template["layout"].get("unmarked_rows"):
+        yield describe_note("replaced_rows", ", ".join(map(str, unmarked)))
     for note in dict.fromkeys(demands.unread_notes):
-        yield describe_note("not_understood", note)
+        if not (writer.template["removed_rows"] and asks_to_remove_examples(note)):
+            yield describe_note("not_understood", note)
+
+
+def _list_other_periods(writer: FileWriter, year: int) -> Iterator[UnusedText]:
+    """Yield the headings and lines that name another period than that of their figures."""
+    layout = writer.template["layout"]
+    for table_column, column in zip(layout["columns"], writer.columns, strict=True):
+        heading = table_column["heading"]
+        own_year = year if column.holds == YEAR_HOURS else writer.facts.whole_year
+        if column.holds in _FIGURES and names_other_period(heading, writer.facts, own_year):
+            yield describe_breach(table_column, column, Breach("other_period", heading))
+    for line in list_kept_periods(writer.guidance.label_rows, writer.facts, list_headings(layout)):
+        yield describe_note("other_period", line)
 
 
 def list_document_names(language: str) -> list[str]:

@@ -57,6 +57,7 @@ def render_month(template: Template, context: OfficeContext) -> Response:
     except Invalid as error:
         view["obstacle"] = t(error.text("zh"), error.text("en"))
     months = [f"{add_months(context.today, -ago):%Y-%m}" for ago in range(_OFFERED_MONTHS)]
+    years = dict.fromkeys(key[:4] for key in months)
     return show(
         "handovers/month.html",
         title=template["name"],
@@ -65,7 +66,7 @@ def render_month(template: Template, context: OfficeContext) -> Response:
         record=template,
         organisation=context.store.copies.known_organisation(template["organisation_id"]),
         month=month,
-        months=[(key, period_label(parse_period(key))) for key in months],
+        months=[(key, period_label(parse_period(key))) for key in (*years, *months)],
         today=context.today,
         has_formulas=has_formulas(template),
         **view,

@@ -33,6 +33,16 @@ def add_villages(service):
     serve(service, "resting", volunteer_id=RESTING, day=-10)
 
 
+def import_hours(service):
+    decision = {"volunteer_id": VOLUNTEER, "organisation_id": TOWN, "organisation_path": PATH}
+    decision |= {"import_id": "", "submitted_by": "", "approved_by": ""}
+    for day, minutes in (("2025-12-30", 60), ("2026-03-05", 180), ("2026-04", 90)):
+        row = {"key": day, "date": day, "title": None, "source": "", "honorary": False}
+        journal = build_import(new_id(), decision, row | {"minutes": minutes}, service.clock())
+        service.database["journals"].insert_one(dict(journal))
+    service.store.counts.rebuild()
+
+
 def monthly_form(book):
     sheet = book.add_worksheet("月报")
     plain = book.add_format()
@@ -100,7 +110,7 @@ def test_new_hours_have_the_village_and_the_year_too(office_api, service):
 
 
 @pytest.mark.parametrize(
-    ("month", "status"), [("2026-13", 422), ("2026-06", 422), ("2026", 422), ("2026-01", 409)]
+    ("month", "status"), [("2026-13", 422), ("2026-06", 422), ("2027", 422), ("2026-01", 409)]
 )
 def test_a_month_that_cannot_be_filled_is_refused_and_not_logged(
     office_api, service, month, status
@@ -124,12 +134,30 @@ def test_the_page_of_new_hours_counts_the_imported_ones_that_it_leaves_out(offic
     page = submit(settings, period="new", since="2026-01-01")
     assert not page.html.select("#imported-hours")
 
-    decision = {"volunteer_id": VOLUNTEER, "organisation_id": TOWN, "organisation_path": PATH}
-    decision |= {"import_id": "", "submitted_by": "", "approved_by": ""}
-    for day, minutes in (("2025-12-30", 60), ("2026-03-05", 180), ("2026-04", 90)):
-        row = {"key": day, "date": day, "title": None, "source": "", "honorary": False}
-        journal = build_import(new_id(), decision, row | {"minutes": minutes}, service.clock())
-        service.database["journals"].insert_one(dict(journal))
-    service.store.counts.rebuild()
+    import_hours(service)
     notice = browser.get(page.request.path).html.select_one("#imported-hours")
     assert "Another 4.5 h of this period were imported" in notice.text
+
+
+def test_an_annual_form_is_filled_with_the_whole_year(office_site, service):
+    serve(service, "may 3")
+    import_hours(service)
+    browser = office_site.open()
+    form = browser.get("/office/reports/templates").forms["template-form"]
+    form["file"] = ("模板.csv", "2026年度统计表\n姓名,服务时长\n".encode())
+    settings = submit(form, name="区妇联", organisation_id=TOWN).forms["columns-form"]
+    page = submit(settings, period="month")
+    assert "2026年度统计表" in page.html.select_one("#unused-text").text
+    assert page.html.select_one("#f-month option[value='2026']")
+    file = browser.get(f"{page.request.path}/month?month=2026")
+    assert read_file(file.body)[1] == ["王秀英", "6.97"]
+
+
+def test_a_month_with_only_imported_hours_says_why_it_has_no_rows(office_api, office_site, service):
+    serve(service, "may 3")
+    import_hours(service)
+    desk = Desk(office_api)
+    page = office_site.open().get(f"/office/reports/{desk.path.partition('/')[2]}?month=2026-03")
+    assert "3 h were imported" in page.text
+    assert "No hours in" not in page.text
+    assert "imported" in desk.post("month/file", month="2026-03").json["detail"]

@@ -147,3 +147,60 @@ def test_an_unusable_choice_is_refused(office_api, choice, problem):
     assert template["columns"][1]["options"] == ["助老", "环保"]
     columns = [{"holds": "name"}, choice, {"holds": "empty"}, {"holds": "minutes"}]
     assert desk.change(columns=columns).json["type"].endswith(problem)
+
+
+@pytest.mark.parametrize(
+    ("rows", "expected"),
+    [
+        ("1,王秀英\n2,李梅\n3", [("replaced_rows", "2, 3")]),
+        ("1,例：王秀英\n2,李梅", [("replaced_rows", "3")]),
+        ("1,张三", []),
+        ("1,王秀英\n\n填表说明：3.示例行请删除。", []),
+        ("1,王秀英\n\n注：第2行为示例，上传前请删除", []),
+        ("\n注：示例行请删除", [("not_understood", "注：示例行请删除")]),
+        ("1,张三\n\n注：示例行请勿删除", [("not_understood", "注：示例行请勿删除")]),
+    ],
+)
+def test_only_a_marked_example_is_removed_without_a_warning(office_api, rows, expected):
+    unused_text = Desk(office_api, f"序号,姓名,服务时长\n{rows}").get("pending")["unused_text"]
+    assert [(unused["reason"], unused["text"]) for unused in unused_text] == expected
+
+
+def test_names_that_are_replaced_and_columns_that_cannot_be_filled_are_named(office_site):
+    page = upload(office_site.open(), "序号,姓名,2025年服务时长,2026年服务时长\n1,李梅".encode())
+    assert "Example rows removed" not in page.text
+    assert "already filled in (2)" in page.html.select_one("#unused-text").text
+    refused = page.forms["columns-form"].submit(expect_errors=True)
+    assert "Nothing is chosen for 2025年服务时长" in refused.text
+
+
+def test_a_form_by_quarters_gets_the_years_total_and_reports_the_rest(office_api, service):
+    serve(service, "first")
+    desk = Desk(office_api, "姓名,一季度,二季度,全年合计,备注", row_unit="person")
+    unfilled = [("B", "not_understood"), ("C", "not_understood")]
+    assert list_reasons(desk.get("month?month=2026")) == unfilled
+    assert read_file(desk.post("month/file", month="2026").data)[0][3] == "2.47"
+
+
+@pytest.mark.parametrize(
+    ("title", "heading", "month", "letters"),
+    [
+        ("2026年度统计表", "服务时长", "2026-05", [""]),
+        ("年度统计表", "服务时长", "2026-05", [""]),
+        ("2026年度统计表", "2026年服务时长", "2026", []),
+        ("2025年度统计表", "2025年服务时长", "2026", ["B", ""]),
+        ("2026年志愿服务月报表", "5月时长", "2026-05", []),
+        ("2026年统计表", "本月时长", "2026-05", []),
+        ("2026年志愿服务月报表", "本月时长", "2026", ["B", ""]),
+        ("月报表", "全年时长", "2026-05", ["B"]),
+        ("统计表", "一季度", "2026-05", ["B"]),
+    ],
+)
+def test_a_title_or_heading_of_another_period_is_reported(
+    office_api, service, title, heading, month, letters
+):
+    serve(service, "first")
+    columns = [{"holds": "name"}, {"holds": "hours"}, {"holds": "empty"}]
+    desk = Desk(office_api, f"{title}\n姓名,{heading},备注", columns=columns)
+    expected = [(letter, "other_period") for letter in letters]
+    assert list_reasons(desk.get(f"month?month={month}")) == expected
