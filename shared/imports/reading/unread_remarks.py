@@ -3,8 +3,12 @@
 实为孙丽萍参加 (it was really 孙丽萍) has no word that ``void_values`` knows, yet it changes whose
 hours the row holds. All such remarks of a column form one checklist, in which she can leave out
 their rows. The answers are stored and remembered like those of ``facets``. Only a page asks.
+
+A register stores its remarks, but a row counts whatever they say. So one of its columns is listed
+whole, and of the others only the cells that speak against their rows, such as 因雨取消.
 """
 
+import re
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 
@@ -17,13 +21,21 @@ from shared.imports.questions import Question, Tick, ask_with_ticks
 from shared.imports.reading.facets import Tables, choice_for, label_value, value_of
 from shared.imports.reading.naming import name_row, name_some
 from shared.imports.reading.remarks import heads_remarks
-from shared.imports.reading.void_values import ColumnJudge, Subject, find_subject
+from shared.imports.reading.void_values import (
+    ColumnJudge,
+    Subject,
+    Verdict,
+    find_subject,
+    judge_text,
+)
 from shared.imports.rows import Row
 from shared.parsing.personal_numbers import has_personal_number
 
 REMARKS_KEY = "remarks"
 _MAX_LISTED = 100
 _MIN_SENTENCE = 5  # characters; a name or a category is shorter
+# A heading for an account of what happened: 走访情况 (how the visit went), 处理结果 (outcome).
+_ACCOUNT = re.compile("情况|结果|说明|记录|反馈|小结")
 
 
 def ask_about_remarks(
@@ -36,6 +48,7 @@ def ask_about_remarks(
     for name, rows_by_value in _collect_remarks(tables, columns, {*counted, *answered}).items():
         settled = {**answered.get(name, {}), **counted.get(name, {})}
         values = [value for value in rows_by_value if not choice_for(settled, value)]
+        values.sort(key=_speaks_against_row, reverse=True)
         for value in values[:_MAX_LISTED]:
             who_zh, who_en = name_some(rows_by_value[value], lambda row: name_row(row, columns))
             zh, en = label_value(value)
@@ -64,15 +77,30 @@ def _collect_remarks(
     remarks: dict[str, dict[str, list[Row]]] = defaultdict(lambda: defaultdict(list))
     for layout, rows in tables:
         unused = layout.headings_of("", *note_fields)
+        stored = [
+            h for h in layout.headings if h not in unused and layout.asks_about_stored_remarks
+        ]
+        whole = [h for h in unused if _holds_free_text(layout, h, subject, filtering)]
+        whole += _find_stored_remarks(layout, stored)
         for heading in layout.headings:
-            if heading in unused:
-                is_asked = _holds_free_text(layout, heading, subject, filtering)
-            else:
-                is_asked = layout.asks_about_stored_remarks and heads_remarks(heading)
-            if is_asked and mask_ids(heading.name) == heading.name:
-                for row in (row for row in rows if _says_something(row.cells[heading.name])):
+            if heading in (*whole, *stored) and mask_ids(heading.name) == heading.name:
+                texts = set(filter(_says_something, (row.cells[heading.name] for row in rows)))
+                asked = texts if heading in whole else set(filter(_speaks_against_row, texts))
+                for row in (row for row in rows if row.cells[heading.name] in asked):
                     remarks[heading.name][value_of(row.cells[heading.name])].append(row)
     return remarks
+
+
+def _find_stored_remarks(layout: Layout, stored: Sequence[Heading]) -> list[Heading]:
+    """Return the filled columns of plain remarks, or else the last account of what happened."""
+    filled = [heading for heading in stored if any(map(_says_something, layout.texts(heading)))]
+    accounts = [heading for heading in filled if _ACCOUNT.search(heading.name)]
+    return [*filter(heads_remarks, filled)] or accounts[-1:]
+
+
+def _speaks_against_row(text: str) -> bool:
+    has_words = any(map(str.isalpha, text))
+    return has_words and judge_text(text, Subject.SERVICE) >= Verdict.UNLIKELY
 
 
 def _says_something(text: str) -> bool:

@@ -2,6 +2,7 @@
 
 from io import BytesIO
 
+import pytest
 from webtest import Upload
 
 from services.registers.import_export.cases.jobs import run_imports
@@ -55,15 +56,34 @@ def test_the_page_leads_from_a_file_to_the_review_of_its_rows(county):
 
 
 def test_a_remark_is_shown_before_its_row_counts(county):
-    form = form_with(county.browser("County", "zh").get("/desk/registers/custom/new"), "file")
     table = "培训内容,经费（元）,备注\n家政,800,\n育婴,900,台风来了只好作罢\n"
-    form["file"] = Upload("培训台账.csv", table.encode())
-    review = form_with(form.submit().follow(), "title").submit()
-    run_imports(context=county.context)
-    page = review.follow()
+    page = review_new_register(county, table)
     assert question(page) == "育婴的备注是“台风来了只好作罢”，是否导入？"
     assert "建议" not in page.html.select_one("#questions").text
     assert chips(press(page, "不导入", "#questions")) == ["新增 1", "不导入 1"]
+
+
+def review_new_register(county, table):
+    form = form_with(county.browser("County", "zh").get("/desk/registers/custom/new"), "file")
+    form["file"] = Upload("培训台账.csv", table.encode())
+    review = form_with(form.submit().follow(), "title").submit()
+    run_imports(context=county.context)
+    return review.follow()
+
+
+@pytest.mark.parametrize("heading", ["走访情况", "成效"])
+def test_a_row_that_was_called_off_is_asked_about_under_any_heading(county, heading):
+    page = review_new_register(
+        county, f"培训内容,经费（元）,{heading}\n家政,800,\n育婴,900,因雨取消\n"
+    )
+    assert question(page) == f"育婴的{heading}是“因雨取消”，是否导入？"
+
+
+def test_ordinary_accounts_of_the_rows_are_one_question(county):
+    rows = "".join(f"家政{n},800,讲了第{n}课,送米油{n}份\n" for n in range(12))
+    page = review_new_register(county, f"培训内容,经费（元）,准备情况,走访情况\n{rows}")
+    assert "送米油11份" in page.html.select_one("#questions").text
+    assert chips(press(page, "确定", "#questions")) == ["新增 12"]
 
 
 def test_a_file_serves_its_uploader_once_and_a_retry_adds_nothing(county):
