@@ -46,9 +46,10 @@ _FULL_DAY = (
     rf"|(?!\d\d?-\d\d?[日号]){SHORT_DAY}{_NOT_A_DAY}) ?[日号]?(?<! )"
 )
 _WEEKDAY_AFTER = rf"(?: ?\({WEEK_WORD}?{SIGN_IN_TEXT}\))?"
+_FROM = r"(?:(?:起|开始)?,? ?(?=[至到]))?"  # 4日起,至22日 (from the 4th, until the 22nd)
 DAYS_IN_TEXT = (
     rf"(?:{_FULL_DAY}|(?={DAY}{_NOT_A_DAY}){LONE_DAY})"
-    rf"(?:{_WEEKDAY_AFTER}{TO}(?:{_FULL_DAY}|{DAY}{_NOT_A_DAY}[日号]?){_WEEKDAY_AFTER})?"
+    rf"(?:{_WEEKDAY_AFTER}{_FROM}{TO}(?:{_FULL_DAY}|{DAY}{_NOT_A_DAY}[日号]?){_WEEKDAY_AFTER})?"
     rf"|{_RANGE_OF_DAYS}|{_THIS_CENTURY}{COMPACT_DAY}(?!\d)|^(?=4|5[0-4]){SERIAL}$"
 )
 MONTHS_IN_TEXT = (

@@ -14,10 +14,10 @@ from shared.rotas.chats import drop_addressee, speaks_of_herself
 from shared.rotas.clauses import says_leave
 from shared.rotas.mentions import ROLES, VACANT, Mention, find_unused, read_mentions
 from shared.rotas.notes import Note
-from shared.rotas.records import Slot, Turn, UnusedText, list_minutes
+from shared.rotas.records import Slot, Source, Turn, UnusedText, list_minutes
 from shared.rotas.slots import build_slots, combine
 from shared.rotas.tokens import AXIS_KINDS, Token, promote_words, quote, select, shape_of
-from shared.rotas.unused import UnusedFinder
+from shared.rotas.unused import UnusedFinder, doubt_dropped_days
 
 _LONGEST_HEADING = 4  # characters of other words
 _DAYS = kinds.DATE + kinds.WEEKDAY
@@ -48,6 +48,8 @@ class LineReader:
         is_day = is_named and sheet_name.has(_DAYS)
         self._sheet_days = build_slots(sheet_name.tokens) if is_day else []
         self.days = self._sheet_days
+        # The sheet's name, the title and the latest heading above the first entry, if with days.
+        self._dated_lines: dict[Source, Cell] = {"sheet": sheet_name} if is_day else {}
         self.has_names = False  # since the latest title
         self._label: Token | None = None  # a heading such as 带班领导 (supervisor)
         self._subheading = ""  # a venue that heads the following lines
@@ -95,8 +97,16 @@ class LineReader:
                 texts += heading_texts
         return texts
 
+    def doubt_dropped_days(self, turn: Turn) -> Turn:
+        """Doubt an entry that the days of its title or its sheet's name did not limit."""
+        for source, line in self._dated_lines.items():
+            turn = doubt_dropped_days(turn, line, source)
+        return turn
+
     def _keep_unused(self, line: Cell) -> None:
         """File a line without names as a title, as a heading of the next lines, or as a note."""
+        if line.has(_DAYS) and not self.has_names:
+            self._dated_lines["title" if line.is_title else "heading"] = line
         is_opening = not (
             self.has_names or self._sender or line.has(_DAYS + kinds.SHIFT + kinds.WEEK)
         )
@@ -180,6 +190,8 @@ class LineReader:
             self.days = []
             self._title_texts = []
             self._heading_texts = {}
+            self._dated_lines.pop("title", None)
+            self._dated_lines.pop("heading", None)
         self.has_names = False
         self._subheading = ""
         self.venue = _join_venues(title.tokens) or self._sheet_venue

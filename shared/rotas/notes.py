@@ -18,7 +18,7 @@ from shared.rotas.marks import Legend
 from shared.rotas.records import Slot, Turn, UnusedText
 from shared.rotas.slots import build_slots
 from shared.rotas.tokens import select
-from shared.rotas.unused import UnusedFinder, describe
+from shared.rotas.unused import UnusedFinder, describe, doubt_dropped_days
 
 
 class Note(NamedTuple):
@@ -42,6 +42,8 @@ def apply_note(note: Note, turns: list[Turn], finder: UnusedFinder) -> list[Unus
         texts = [_limit_to_days(texts[0], note)]
         governed = _list_governed(texts[0], note, turns)
     else:
+        if not (note.names or line.has(kinds.SIGNER)):  # only days: 注：1月4日至22日
+            turns[:] = (doubt_dropped_days(turn, line, "note") for turn in turns)
         return []
     for at, turn in enumerate(turns):
         if governed[at]:

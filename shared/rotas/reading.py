@@ -228,7 +228,7 @@ def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFind
     governed_count = 0
     for table in tables:
         for turn in TableReader(table, lines, legend, finder).read():
-            turns.append(doubt_day(_apply_legend(turn, legend), doubts))
+            turns.append(lines.doubt_dropped_days(doubt_day(_apply_legend(turn, legend), doubts)))
             governed_count += len(turn.unused)
             if len(turns) > MAX_TURNS or governed_count > _MAX_GOVERNED:
                 raise _too_large()

@@ -6,13 +6,14 @@ that means: the turns that the cell governs carry an ``UnusedText``, and the cal
 
 import re
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from itertools import pairwise
 
 from shared.rotas import tokens as kinds
 from shared.rotas import vocabulary
 from shared.rotas.cells import Cell
 from shared.rotas.misreadings import contradicts_days, suggests_misreading
-from shared.rotas.records import Source, UnusedText
+from shared.rotas.records import Slot, Source, Turn, UnusedText
 from shared.rotas.tokens import Token, normalise, quote, select
 
 _MAX_TEXT = 200
@@ -86,6 +87,27 @@ def _list_dropped_days(tokens: Sequence[Token]) -> list[str]:
         if any(token.slot.is_one_date for token in pair):
             dropped += [token.text for token in pair if token.slot.is_weekly]
     return dropped
+
+
+def doubt_dropped_days(turn: Turn, line: Cell, source: Source) -> Turn:
+    """Add the days of a line above or below a turn, if they were recognised but do not limit it.
+
+    Under 值班表（4日-8日、18日-22日）, a turn on 周一 (Monday) gets neither range.
+    """
+    dropped = [token.text for token in line.tokens if _is_dropped(token, turn.slot)]
+    if not dropped:
+        return turn
+    quoted = quote(line.tokens, _MAX_TEXT)
+    texts = {(text.where, text.text): text for text in turn.unused}
+    old = texts.get((line.where, quoted), UnusedText(source, line.where, quoted, ""))
+    new = old._replace(words=" ".join((*dropped, old.words)).strip()[:_MAX_TEXT])
+    return replace(turn, unused=(*(text for text in turn.unused if text != old), new))
+
+
+def _is_dropped(token: Token, slot: Slot) -> bool:
+    if token.kind == kinds.DATE:
+        return slot.has_days and not slot.first
+    return token.kind == kinds.WEEKDAY and bool(slot.last) and not slot.weekdays
 
 
 def describe_rival(cell: Cell, source: Source) -> list[UnusedText]:

@@ -144,3 +144,31 @@ def test_a_ditto_may_also_stand_for_the_blank_cell_beside_it():
     turns = read_rota([sheet], PEOPLE).turns
 
     assert [(turn.name, turn.remark) for turn in turns[2:]] == [("王芳", ""), ("李娟", "同上")]
+
+
+WEEKLY = "星期|值班人\n周一|王芳"
+
+
+@pytest.mark.parametrize("joint", ["起，至", "起至", "开始，到", "，至"])
+def test_a_start_and_an_end_are_a_range(joint):
+    sheet = build_sheet(f"值班表（2027年1月4日{joint}1月22日）\n{WEEKLY}")
+    [turn] = read_rota([sheet], PEOPLE).turns
+
+    assert (turn.slot.first.day, turn.slot.last.day, turn.unused) == (4, 22, ())
+
+
+@pytest.mark.parametrize(
+    ("text", "name", "doubts"),
+    [
+        (f"值班表（1月4日起，1月22日止）\n{WEEKLY}", "", ["王芳 1月4日 1月22日 起 止"]),
+        (f"值班表（1月4日-8日、1月18日-22日）\n{WEEKLY}", "", ["王芳 1月4日-8日 1月18日-22日"]),
+        (f"值班表\n时间：1月4日、1月18日\n{WEEKLY}", "", ["王芳 1月4日 1月18日"]),
+        (WEEKLY, "1月4日-22日", ["王芳 1月4日-22日"]),
+        (f"{WEEKLY}\n注：1月4日起至22日", "", ["王芳 1月4日起至22日"]),
+        ("1月值班表（周一至周五）\n日期|值班人\n4日-15日|王芳", "", ["王芳 周一至周五"]),
+        (f"1月值班表（周一至周五）\n{WEEKLY}", "", []),
+        ("1月4日（周一）值班表\n班次|值班人\n上午|王芳", "", []),
+    ],
+)
+def test_days_that_were_recognised_but_govern_nothing_are_unused(text, name, doubts):
+    assert list_doubts(build_sheet(text, name=name)) == doubts
