@@ -159,3 +159,10 @@ def test_released_mappings_still_name_the_columns_of_years():
         {"fields": {"name": "{Who}", "in_2018": "{A}", "in_2019": "{B}"}},
     ):
         assert read(data, mapping=mapping).hours() == {"2018": 1, "2019": 2}
+
+
+@pytest.mark.parametrize("heading", ["服务量", "工作量", "服务数额"])
+def test_a_word_for_a_quantity_is_no_part_of_the_activity(heading):
+    data = csv(f"姓名,日期,{heading},活动名称|兰,2019-03-05,2,入户宣传")
+    [(_, amount)] = read(data, mapping={"headings": {heading: "amounts"}}).amounts
+    assert amount.title == "入户宣传"

@@ -46,8 +46,11 @@ from shared.parsing.partial_dates import When
 _APPROVED_BY = re.compile(r"[^未待不没无否拟]{0,4}[认核审]定(?:时[长数])?(?:[(（].+)?")
 # A cell that excuses an absence. Matches "病假" (sick leave); not "半天假" (half a day off).
 _LEAVE = re.compile(r"[^\d半]{0,2}[假休病缺旷停未没]\D?")
-# The rest of a heading that names no activity. Matches "实际用时" (time taken); not "探访" (visit).
-_NO_ACTIVITY = re.compile(r"信用|荣誉|(?:实际)?(?:[用耗]时)?(?:\(?[时分]\)?)?")
+# The rest of a heading that names no activity. Matches "实际用时" (time taken) and the "量" of
+# "服务量" (amount of service); not "探访" (visit).
+_NO_ACTIVITY = re.compile(
+    r"信用|荣誉|(?:实际)?(?:[用耗]时|(?:工作|完成)?[量数额值]{1,2})?(?:\(?[时分]\)?)?"
+)
 
 
 class GridFinder:
