@@ -22,6 +22,7 @@ from shared.imports.reading.person_headings import (
 SOMEONE_ELSE = "other"
 # An upper heading that names no other person: 基本信息 (basic details), but not 家长信息.
 _NOBODYS_GROUP = re.compile("(?:基本|其他|个人|本人|联系|家庭)(?:信息|情况|方式)?")
+_GUARDIAN = re.compile("监护|家[长属]|[父母]|^[爸妈]|parent|guardian", re.I)
 
 
 def hold_back_details(layout: Layout, block: Sequence[Heading]) -> None:
@@ -44,6 +45,26 @@ def drop_details_in_group(layout: Layout, own_name: Heading, other_name: Heading
         field = layout.fields.get(heading.name)
         is_confirmed = layout.choices.confirmed.get(f"{other_name.name} / {heading.name}") == field
         if is_detail and field and not is_confirmed and heading.position > other_name.position:
+            layout.assign(heading, "")
+            layout.needs_no_proposal.add(heading.name)
+
+
+def drop_anothers_guardian(layout: Layout, own_name: Heading, other_name: Heading) -> None:
+    """Leave out the guardian of another person: 结对儿童 / 监护人电话, beside 爱心妈妈 / 姓名.
+
+    Such a column is under that person's upper heading or, on the review page, where the uploader
+    sees it left out, between that person's name and the row's own.
+    """
+    if other_name.name in layout.fields or _GUARDIAN.search(other_name.label):
+        return
+    group = other_name.parts[:-1]
+    has_own_group = group not in ((), own_name.parts[:-1])
+    has_own_group &= not _NOBODYS_GROUP.fullmatch("".join(group))
+    for heading in layout.headings:
+        is_in_group = has_own_group and heading.parts[:-1] == group
+        is_between = other_name.position < heading.position < own_name.position
+        is_guardians = layout.fields.get(heading.name, "").startswith("guardian_")
+        if is_guardians and (is_in_group or (is_between and layout.is_on_page)):
             layout.assign(heading, "")
             layout.needs_no_proposal.add(heading.name)
 

@@ -14,6 +14,7 @@ from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question
 from shared.imports.reading.detail_owners import (
     SOMEONE_ELSE,
+    drop_anothers_guardian,
     drop_details_in_group,
     guess_owner,
     hold_back_details,
@@ -65,6 +66,7 @@ def ask_about_other_people(layout: Layout, columns: Sequence[Column]) -> None:
             hold_back_details(layout, blocks[name])
         return
     for name in others:
+        drop_anothers_guardian(layout, own_name, name)
         drop_details_in_group(layout, own_name, name)
         guess_owner(layout, own_name, name, blocks[name], is_looked_up=column.identifies)
 

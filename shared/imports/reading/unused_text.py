@@ -158,8 +158,8 @@ def ask_about_unused_text(
             zh += f"。导入则{part_zh}各行均按表中所写导入，不导入则全部跳过"
             en += f". All rows of its {part_en} are either imported as they stand or left out"
         else:
-            zh += "，该表各行仍按表中所写导入"
-            en += ". All rows of its table are imported as they stand"
+            zh = f"导入该表各行（否则整张表不导入）。{zh}，不会据此改动各行"
+            en = f"Import this table's rows as they stand (otherwise all are left out). {en}"
         yield Tick(zh, en, keep, leave_out, is_open=is_open)
 
 

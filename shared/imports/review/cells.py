@@ -88,7 +88,7 @@ def list_cells(table: SheetTable, row: SheetRow, asked: Set[str] = frozenset()) 
             if source["is_merged"]:
                 origin = source["row"] if text else 0  # 0 leaves the cell without an input
                 value = text
-                note = t("与第 %d 行合并", "merged with row %d") % source["row"]
+                note = t("同第 %d 行（合并单元格）", "as in row %d (merged cell)") % source["row"]
         is_edited = position in row.get("edited", ())
         is_masked = position in row.get("masked", ())
         styles = {"inherited": source, "edited": is_edited, "unused": not column["field"]}

@@ -113,3 +113,27 @@ def test_one_persons_form_is_refused():
     form = "登记表|姓名,韩梅,性别,女|民族,汉,政治面貌,群众|联系电话,13800138000,住址,3组|特长,理发"
     assert isinstance(review({"Sheet1": form})[0].problem, FormIsNoList)
     assert review({"Sheet1": "姓名,年龄|王兰,50|李梅,40|联系电话,"})[0].problem is None
+
+
+def test_a_ticked_title_says_what_the_tick_does():
+    _, [tick] = review({"Sheet1": f"蓝鲸志愿者名单|{LIST}"})
+    assert tick.zh.startswith("导入该表各行（否则整张表不导入）。")
+
+
+@pytest.mark.parametrize(
+    ("header", "name_column"),
+    [
+        ("结对儿童/姓名,结对儿童/监护人电话,爱心妈妈/姓名,爱心妈妈/联系电话", "姓名 (2)"),
+        ("姓名,监护人电话,志愿者姓名,联系电话", "志愿者姓名"),
+    ],
+)
+def test_the_guardian_of_another_person_is_not_proposed(header, name_column):
+    lines = zip(*(heading.split("/") for heading in header.split(",")), strict=True)
+    rows = [*map(list, lines), ["王小宇", "13757310001", "范雪梅", "13757315501"]]
+    merges = ("A1:B1", "C1:D1") if "/" in header else ()
+    mapping = add_choices(None, Choices({"姓名": "", name_column: "name"}))
+    file = "a.xlsx", book(("Sheet1", rows, *merges))
+    table = extract_table(PEOPLE[0], mapping, file, for_review=True, on_page=True)
+    ticks = [tick for question in table.proposals for tick in question.ticks]
+    assert "监护人电话" not in table.layouts[0].fields
+    assert not any(tick.is_on and "13757310001" in tick.zh for tick in ticks)
