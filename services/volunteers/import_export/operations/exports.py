@@ -69,7 +69,7 @@ class _Tables:
             yield {
                 **node,
                 "founded_on": began_on(node, "founded_on", self._zone),
-                # Despite its name, this import column holds the parent's label and not its id.
+                # A file refers to the parent by its label, which the import resolves to the id.
                 "parent_id": self._names.label(node["path"].removesuffix(f"{node['_id']}/")),
             }
 
