@@ -1,6 +1,12 @@
 """Imports for a release's data: in each service, one that can be undone and one that was."""
 
+import json
+from typing import Any
+
 from deploy.county.waiting import wait_for
+from services.hours.time_credits.domain.journals import volunteer_wallet
+from services.hours.time_credits.store import WALLETS
+from shared.ids import new_id
 from tests.browser.sample_office import Person, SampleOffice
 
 UNDOABLE_FILE = "可撤销.csv"
@@ -38,7 +44,34 @@ def add_earlier_hours(office: SampleOffice) -> None:
     wait_for(lambda: not office.get("hours/me", mistaken)["minutes"], "the reversal")
 
 
-def import_table(office: SampleOffice, kind: str, file_name: str, table: str, **fields: str) -> str:
+def add_half_days(office: SampleOffice) -> None:
+    """Import half-days with a typed length, and have the choice of their column remembered."""
+    person = office.register_volunteer()
+    choices = {"headings": {"服务时长（半天）": "hours"}, "answers": {"length of 半天": "3"}}
+    mapping = ("mapping.json", json.dumps(choices))
+    _import_hours(
+        office,
+        person,
+        "服务日期,服务时长（半天）",
+        "2019-06-02,1",
+        mapping=mapping,
+        remembered="true",
+    )
+    assert office.live_system.county.databases.volunteers["imports_layouts"].find_one()
+
+
+def add_moved_wallet(office: SampleOffice) -> None:
+    """Import a balance of time credits as another installation's Move out writes it."""
+    person = office.register_volunteer()
+    table = f"志愿者编号,服务时长,记录编号,迁出时的时间币\n{person.number},0,{new_id()}-wallet,5"
+    path = import_table(office, "hours", "迁入.csv", table, source="原系统")
+    office.post(f"{path}/approve", {}, office.coordinator)
+    wallets = office.live_system.county.databases.hours[WALLETS]
+    query = {"_id": volunteer_wallet(person.volunteer_id), "minutes": 300}
+    wait_for(lambda: wallets.count_documents(query), "the carried time credits")
+
+
+def import_table(office: SampleOffice, kind: str, file_name: str, table: str, **fields: Any) -> str:
     """Import CSV text into the organiser's unit as the administrator, and return the job's path."""
     administrator = office.people["administrator"]
     job = office.client.upload(
@@ -56,9 +89,11 @@ def import_table(office: SampleOffice, kind: str, file_name: str, table: str, **
     return path
 
 
-def _import_hours(office: SampleOffice, person: Person, headings: str, cells: str) -> str:
+def _import_hours(
+    office: SampleOffice, person: Person, headings: str, cells: str, **fields: Any
+) -> str:
     table = f"志愿者编号,{headings}\n{person.number},{cells}"
-    path = import_table(office, "hours", "时长.csv", table, source="青禾时间银行")
+    path = import_table(office, "hours", "时长.csv", table, source="青禾时间银行", **fields)
     office.post(f"{path}/approve", {}, office.coordinator)
     wait_for(lambda: office.get("hours/me", person)["minutes"], "the imported hours")
     return path

@@ -30,14 +30,21 @@ from tests.releases.activity_details import (
 )
 from tests.releases.casework import add_casework
 from tests.releases.credentials import Credentials, add_credentials
+from tests.releases.door import add_door_arrivals
 from tests.releases.duties import add_staffed_duty
-from tests.releases.handovers import add_handover_changes
-from tests.releases.imports import add_earlier_hours, add_imports
+from tests.releases.handovers import add_handover_changes, add_monthly_template
+from tests.releases.imports import add_earlier_hours, add_half_days, add_imports, add_moved_wallet
 from tests.releases.interfaces import current_interfaces
 from tests.releases.listed_people import add_listed_people
 from tests.releases.local_settings import add_day_off, add_local_settings
 from tests.releases.office_work import add_claims, add_plan_text, answer_return
-from tests.releases.rotas import add_rota_duty
+from tests.releases.past_activities import (
+    add_own_approvals,
+    add_past_corrections,
+    add_recording_reminder,
+    add_training_session,
+)
+from tests.releases.rotas import add_remembered_answer, add_rota_duty
 
 _VOLUNTEERS = 120
 _STRICT_DETECTORS = '{"night_from": 0, "night_until": 23, "night_minutes": 1}'
@@ -71,6 +78,15 @@ def make(release: Path, console: Console) -> None:
         add_sign_up_details(office)
         add_handover_changes(office)
         add_self_recorded_hours(office)
+        add_remembered_answer(office)
+        add_half_days(office)
+        add_moved_wallet(office)
+        add_monthly_template(office)
+        add_door_arrivals(office)
+        add_past_corrections(office)
+        add_own_approvals(office)
+        add_training_session(office)
+        add_recording_reminder(office)
         credentials = add_credentials(office)
         verdict, _ = verify_when_idle(live_system.county.databases, amqp_uri, Evidence())
         if not verdict.exact:

@@ -51,6 +51,29 @@ def add_rota_duty(office: SampleOffice) -> None:
     office.post(f"{path}/closures", closure, organiser)
 
 
+def add_remembered_answer(office: SampleOffice) -> None:
+    """Answer a question about a rota's remark, which the duty remembers for its later rotas."""
+    organiser = office.organiser
+    activities = office.live_system.county.databases.activities
+    [duty_id] = activities["duties"].distinct("_id", {"title": ROTA_DUTY_TITLE})
+    path = f"schedule/duties/{duty_id}"
+    day = date.fromisoformat(office.get(path, organiser)["ends_on"]) - _WEEK
+    name = office.get(f"{path}/people", organiser)["items"][0]["name"]
+    rotas_path = f"{path}/months/{day:%Y-%m}/rotas"
+    text = f"{day.month}月{day.day}日 8:00-9:00 {name}（带钥匙）"
+    rotas = office.post(rotas_path, {"text": text}, organiser)["items"]
+    [rota] = [rota for rota in rotas if "带钥匙" in str(rota["questions"])]
+    [question] = rota["questions"]
+    answer = {
+        "rota_id": rota["rota_id"],
+        "key": question["key"],
+        "value": question["options"][0]["value"],
+    }
+    office.post(f"{rotas_path}/answers", answer, organiser)
+    remembered = {"_id": duty_id, f"rota_answers.{question['key']}": {"$exists": True}}
+    assert activities["duty_locks"].find_one(remembered)
+
+
 def _paste_rota(office: SampleOffice, duty_path: str, day: date, *turns: str) -> None:
     text = "\n".join(f"{day.month}月{day.day}日 {turn}" for turn in turns)
     office.post(f"{duty_path}/months/{day:%Y-%m}/rotas", {"text": text}, office.organiser)

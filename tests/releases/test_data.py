@@ -27,6 +27,7 @@ from tests.releases.credentials import SHIFT_TITLE
 from tests.releases.duties import DUTY_TITLE
 from tests.releases.earlier import EARLIER, parse_version, released_interfaces, released_set
 from tests.releases.erasure import check_download_and_erasure, sign_in_as
+from tests.releases.handovers import MONTHLY_TEMPLATE_NAME
 from tests.releases.imports import UNDOABLE_FILE
 from tests.releases.in_process import InProcess, open_in_process
 from tests.releases.installation import ROLES
@@ -302,7 +303,8 @@ def test_a_duty_keeps_its_earlier_settings_and_its_closure(old: InProcess) -> No
 
 @since("0.6")
 def test_a_hand_over_keeps_its_one_unsettled_correction(old: InProcess) -> None:
-    [template_id] = old.databases.hours["handover_templates"].distinct("_id")
+    templates = old.databases.hours["handover_templates"]
+    [template_id] = templates.distinct("_id", {"name": {"$ne": MONTHLY_TEMPLATE_NAME}})
     path = f"records/templates/{template_id}/corrections"
     corrections = old.call("GET", path, old.token("coordinator"))["items"]
     assert [correction["activity_title"] for correction in corrections] == [ROTA_DUTY_TITLE]
