@@ -91,6 +91,13 @@ A county has 12 towns, 300 villages, 60 teams and 10,000 volunteers, each of who
 the year and at least once in December. Each time is the median of three requests after a first one,
 sent to the application in the same process, without nginx. The target is 3,000 ms. A run counts
 only if every page and file has the ledger's total.""",
+    "totals": """## Totals
+
+A county has 10,000 volunteers and 14,400 attendances since New Year. About 5,100 people served in
+the month shown. Each time is the median of 10 requests with their gathered fragments, without
+nginx, and is the CPU time of Python and MongoDB. Release 0.6 takes turns with this code on the same
+data, and the target is 0.3 times its time. `make bench` leaves that release in `var/releases`;
+`--against` names another folder that holds it. `--counties 10` times a city's pages.""",
     "archives": """## Annual archives
 
 A whole local installation archives 1,500 activities, each with 20 volunteers and three photos of

@@ -38,6 +38,7 @@ from tests.support.moments import START
 from tests.support.rush import Rush, rush_settings
 
 _FULL_SIZE = 10_000
+_COMPARED_COMMIT = "3dae2b96"  # release 0.5, against which the target is set
 _MAX_RATIO = 0.4
 _CHECK_IN_SECONDS = 0.125
 _MEMORY_SECONDS = 2
@@ -165,7 +166,7 @@ def verify(system: Installation) -> Row:
 
 
 def time_baseline(files: Workbooks, folder: Path) -> float:
-    release = releases.prepare(releases.BASELINE, folder.absolute())
+    release = releases.prepare(_COMPARED_COMMIT, folder.absolute())
     with (
         install(release, ROOT / "var/imports-benchmark.log") as system,
         MongoClient[JsonDict](system.mongo_uri) as mongo,
@@ -198,7 +199,7 @@ def compare(files: Workbooks, live_people: int, folder: Path, *, is_brief: bool)
     ratio["value"] = round(seconds / earlier, 3)
     return [
         row(_describe(files.size), seconds, "s", 300),
-        row(f"The same with commit {releases.BASELINE}", earlier, "s"),
+        row(f"The same with commit {_COMPARED_COMMIT}", earlier, "s"),
         ratio,
         *rows,
         *([] if is_brief else measure_reading()),

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from tests.benchmarks.parts import ROOT
 
-CURRENT, BASELINE = "current", "3dae2b96"
+CURRENT, BASELINE = "current", "40979294"
 FOLDER = ROOT / "var/releases"
 
 

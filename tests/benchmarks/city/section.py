@@ -51,7 +51,7 @@ ratio compares medians. The county's Today is the first page that each installat
 Without `kindhours watch`, which real installations run, Today also asks each service for its state.
 The last row is timed with a stored round of it. The report skips the kinds of record that nobody
 has, so an office that also has awards, visits and gifts waits longer.
-Totals opens with the table by organisation, and in the village with the table by person.""",
+[A large office](large-office.md#totals) compares Totals with release 0.6.""",
     ]
 
 
