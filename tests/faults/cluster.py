@@ -37,7 +37,6 @@ from deploy.verify.idle import verify_when_idle
 from deploy.verify.readers import open_databases
 from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
-from shared.messaging.connection import connection_to
 from shared.storage import kernel
 from tests.faults import network
 from tests.faults.crowds import TIMEOUT_SECONDS, Crowds, Fault, Recovery
@@ -102,17 +101,13 @@ class Cluster:
             workers = kernel.live_workers(self.databases.of(service))
             if sum(worker["broker"] and not worker["held"] for worker in workers) < SIZE:
                 return False
-        with connection_to(self.broker.uri) as connection:
-            declare = partial(connection.channel().queue_declare, passive=True)
-            return all(declare(name).consumer_count == SIZE for name in SUBSCRIPTIONS)
+        return self.broker.count_consumed_queues() == len(SUBSCRIPTIONS)
 
     def reconnect_hours_worker(self, number: int) -> None:
         """Start a host's hours worker anew, so that it consumes through that host's own node."""
         with self.stacks[number].without_workers("hours"):
             pass
-        with connection_to(self.broker.uri) as connection:
-            declare = partial(connection.channel().queue_declare, CREDIT_QUEUE, passive=True)
-            wait_for(lambda: declare().consumer_count == SIZE, "the new worker")
+        wait_for(self._do_all_workers_consume, "the new worker")
 
     def list_moves(self, number: int, since: datetime) -> list[datetime]:
         """Return the times at which a host's consumer of check-outs has left a stalled node."""

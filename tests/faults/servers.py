@@ -17,6 +17,14 @@ from tests.faults.network import SIZE, Host
 
 CREDIT_QUEUE = "hours.credit_attendance"
 _MEMBER_PARAMETER = "oplogFetcherSteadyStateMaxFetcherRestarts=0"
+_COUNT_CONSUMED_QUEUES = f"""
+length([
+    Name
+    || {{Name, leader, _}} <- ets:tab2list(ra_state),
+       {{ok, {{_, All}}, _}} <- [ra:local_query({{Name, node()}}, fun rabbit_fifo:query_consumers/1)],
+       length([Row || Row <- maps:values(All), element(6, Row) == up]) == {SIZE}
+]).
+"""
 
 
 class BrokerCluster:
@@ -79,6 +87,14 @@ class BrokerCluster:
         """Return the number of the node that leads the queue of check-outs to credit."""
         [name] = [row["leader"] for row in self._queues() if row["name"] == CREDIT_QUEUE]
         return self.names.index(name)
+
+    def count_consumed_queues(self) -> int:
+        """Count the queues that deliver to as many consumers as there are hosts.
+
+        AMQP's own count is too high: after a partition it includes consumers that left meanwhile,
+        which RabbitMQ keeps as ``suspected_down`` and gives no messages.
+        """
+        return sum(int(self.evaluate(number, _COUNT_CONSUMED_QUEUES)) for number in range(SIZE))
 
     def evaluate(self, number: int, erlang: str) -> str:
         """Evaluate Erlang expressions on a node, and return the last one's value as text.
