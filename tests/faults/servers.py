@@ -18,10 +18,11 @@ from tests.faults.network import SIZE, Host
 CREDIT_QUEUE = "hours.credit_attendance"
 _MEMBER_PARAMETER = "oplogFetcherSteadyStateMaxFetcherRestarts=0"
 _COUNT_CONSUMED_QUEUES = f"""
+Consumers = fun rabbit_fifo:query_consumers/1,
 length([
     Name
     || {{Name, leader, _}} <- ets:tab2list(ra_state),
-       {{ok, {{_, All}}, _}} <- [ra:local_query({{Name, node()}}, fun rabbit_fifo:query_consumers/1)],
+       {{ok, {{_, All}}, _}} <- [ra:local_query({{Name, node()}}, Consumers)],
        length([Row || Row <- maps:values(All), element(6, Row) == up]) == {SIZE}
 ]).
 """
