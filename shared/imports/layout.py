@@ -190,7 +190,7 @@ class Layout(FoundTable):
     column_wordings: dict[str, Words] = field(default_factory=dict)
     """How to word a column's proposed meaning, where {} stands for the usual wording."""
     assumptions: dict[str, Words] = field(default_factory=dict)
-    """What was assumed without asking, worded for the review's list of defaults."""
+    """The defaults that were applied without asking, worded for the review."""
 
     # What an importer's ``interpret`` leaves for the rows.
     findings: Any = None
