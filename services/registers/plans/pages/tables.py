@@ -160,8 +160,8 @@ def _with_column_per_target(table: Table, lines: list[PlanRow]) -> Table:
     def rearrange(row: Sequence[Any], cells: Sequence[str]) -> list[Any]:
         return [*row[:2], *row[3:5], *cells, *row[6:-2]]
 
-    def describe(targets: Sequence[Progress]) -> list[str]:
-        texts = {target.name: _describe_target(target) for target in targets}
+    def describe(targets: Sequence[Progress], shortfalls: Sequence[Progress]) -> list[str]:
+        texts = {target.name: _describe_target(target, shortfalls) for target in targets}
         return [texts.get(name, "") for name in kinds]
 
     def state(line: PlanRow) -> str:
@@ -170,24 +170,30 @@ def _with_column_per_target(table: Table, lines: list[PlanRow]) -> Table:
             return t("已完成", "Completed")
         return t("尚未完成", "Not yet completed")
 
+    totals = describe(_total_progress(lines), _total_progress(lines, only_unmet=True))
     return table._replace(
         heads=rearrange(table.heads, [*kinds.values(), t("进展", "Progress")]),
         rows=[
-            rearrange(row, [*describe(line.progress), state(line)])
+            rearrange(row, [*describe(line.progress, line.progress), state(line)])
             for row, line in zip(table.rows, lines, strict=True)
         ],
-        total=rearrange(table.total, [*describe(_total_progress(lines)), ""]) if lines else (),
+        total=rearrange(table.total, [*totals, ""]) if lines else (),
     )
 
 
-def _describe_target(target: Progress) -> str:
+def _describe_target(target: Progress, shortfalls: Sequence[Progress]) -> str:
+    """Return a target's figures and rate, and what ``shortfalls`` still lack of its kind.
+
+    A total can be reached while an item is short: a surplus does not make up for a shortfall.
+    """
     figures = target_figures(target)
     rate = t("（{:g}%）", " ({:g}%)").format(target.percent)
     if not target.has_value:
         return figures
-    if not target.remaining:
+    unmet = [row for row in shortfalls if row.name == target.name and row.remaining]
+    if not unmet:
         return figures + rate
-    remainder = targets_cell([target], "remaining")
+    remainder = targets_cell(unmet, "remaining")
     return figures + rate + t(f"，尚差{remainder}", f", {remainder} to go")
 
 
