@@ -73,6 +73,8 @@ NOT_CARRIED = {
     # Endings by hand, and a day's link to its standing duty
     " endings duty_id duty_day is_folded is_dropped dropped_for own_keys"
     " staffed_shift_ids summarised_revision"
+    # The switch for joining at the door, and the mark of the example's tour
+    " is_joining_off is_from_tour"
     # Pictures, links to plans and projects, copies and weekly series
     " picture_id belongs_to copied_from series origin exceptions before_series_edit drafted_under",
 }
