@@ -24,6 +24,7 @@ from services.hours.access.store import READS as ACCESS_LOG
 from services.hours.store.format import STEPS
 from shared.contracts.hours_mergers import SuccessorChanged
 from shared.ids import id_from
+from shared.office.back_entry_links import TRAINING_URL
 from shared.pages import cookies
 from shared.storage.mongo import Db
 from shared.storage.outbox import unpack_events
@@ -44,6 +45,8 @@ CALLERS: dict[str, tuple[str, list[tuple[str, str]]]] = {
     "coordinator elsewhere": ("6" * 24, [("coordinator", f"/{ELSEWHERE}/")]),
     "administrator": ("5" * 24, [("administrator", "/")]),
 }
+MOVED_PAGES = {"/office/records/new/trainings": TRAINING_URL}
+"""Pages that redirect to another service, which does not run in this test."""
 
 
 class ReleaseReplay:
@@ -82,7 +85,9 @@ class ReleaseReplay:
         if not path.startswith("/api/"):
             browser = self._api.application.test_client()
             browser.set_cookie(cookies.SESSION, headers["Authorization"].removeprefix("Bearer "))
-            return [browser.get(path, follow_redirects=True).status_code, None, []]
+            page = browser.get(path, follow_redirects=True)
+            has_moved = page.request.url.endswith(MOVED_PAGES.get(path, ()))
+            return [200 if has_moved else page.status_code, None, []]
         response = self._api.open(path, method=method, json=body, headers=headers)
         if response.status_code >= 400:
             fields = sorted({error["field"] for error in response.json.get("errors", ())})

@@ -3,7 +3,8 @@
 A case is a record that staff decide, such as a correction request. DECISIONS holds that
 release's data and its recorded requests by subject; ``ReleaseReplay`` sends them to today's
 code. A row of ``asked`` is [caller, method, path, body, status, response, events]. Sentences
-that were deliberately reworded are replaced in the last two before comparing.
+that were deliberately reworded are replaced in the last two before comparing. The release also
+showed a coordinator the finding about herself, which she must no longer see.
 """
 
 from typing import Any
@@ -20,6 +21,7 @@ pytestmark = pytest.mark.slow
 DECISIONS = EARLIER[0] / "decisions.json.gz"
 _HELD_EN = "; 170 more are over the limit of 540 minutes a day and will count once approved"
 _HELD_ZH = "；另有 170 分钟超出每日 540 分钟的上限，经上级组织批准后计入"
+_FINDING_ABOUT_HER = "966c54c9d1fea5062b8c3f29"
 _APPROVERS = ("V222222", "V444444", "V555555")
 REWORDED = dict(
     [
@@ -82,12 +84,28 @@ def reword(value: Any) -> Any:
     return REWORDED.get(value, value)
 
 
+def hide_own_finding(row: list[Any]) -> list[Any]:
+    """Return a recorded row with the response that the subject of the finding gets today."""
+    who, method, path, body, _, response, _ = row
+    if (who, method) != ("she as coordinator", "GET"):
+        return row
+    if path.endswith(_FINDING_ABOUT_HER):
+        problem = ["/problems/concerned-herself"] if path.startswith("/api/") else None
+        return [who, method, path, body, 403, problem, []]
+    if path.partition("?")[0] == "/api/v1/findings" and not response["next_cursor"]:
+        others = [item for item in response["items"] if item["finding_id"] != _FINDING_ABOUT_HER]
+        return [who, method, path, body, 200, response | {"items": others}, []]
+    return row
+
+
 @pytest.mark.parametrize("subject", load_recordings(DECISIONS))
 def test_responses_match_the_first_release(
     subject: str, service: HoursService, api: FlaskClient, bearer: Any
 ) -> None:
     recorded = load_recordings(DECISIONS)[subject]
-    recorded["asked"] = [[*row[:5], *reword(row[5:])] for row in recorded["asked"]]
+    recorded["asked"] = [
+        hide_own_finding([*row[:5], *reword(row[5:])]) for row in recorded["asked"]
+    ]
     recording = ReleaseReplay(recorded, service.database, api, bearer)
     service.clock.now = recording.now
     assert "\n".join(recording.differences()) == ""
