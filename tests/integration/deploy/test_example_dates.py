@@ -31,4 +31,4 @@ def test_a_visitor_finds_a_busy_county_and_completes_the_tour(tmp_path, moment, 
         read_until(run, "Start the tour")
         url = json.loads((tmp_path / "run.json").read_text())["url"]
         check_first_visit(url, report_year)
-        take_tour(url, tmp_path / "clock.json", "en")
+        assert "is credited with" in take_tour(url, "en")
