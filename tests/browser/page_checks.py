@@ -39,6 +39,7 @@ _FRAME = """() => ({
   lang: document.documentElement.lang,
   title: document.title,
   headings: [...document.querySelectorAll('h1')].map((one) => one.textContent.trim()),
+  unnamedFolds: document.querySelectorAll('details:not(:has(> summary))').length,
 })"""
 _WORDS = """() => {
   const han = /[\\u3400-\\u9fff]/, found = new Set();
@@ -158,7 +159,7 @@ def layout(page: Page) -> list[str]:
 
 
 def frame(page: Page, language: str) -> list[str]:
-    """Check the title, the single main heading and the declared language."""
+    """Check the title, the single main heading, the declared language and the folds' labels."""
     details: dict[str, Any] = page.evaluate(_FRAME)
     problems = []
     if details["lang"] != {"zh": "zh-CN", "en": "en"}[language]:
@@ -170,6 +171,8 @@ def frame(page: Page, language: str) -> list[str]:
         or {"zh": "爱心计时", "en": "Kindhours"}[language] not in details["title"]
     ):
         problems.append(f"title: {details['title']!r}")
+    if details["unnamedFolds"]:  # the browser labels them "Details", in its own language
+        problems.append(f"{details['unnamedFolds']} details without a summary")
     return problems
 
 

@@ -6,6 +6,7 @@ problem to HTML that causes it, and ``_GOOD`` is a page without any.
 """
 
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 from playwright.sync_api import Browser, Page
@@ -13,11 +14,13 @@ from playwright.sync_api import Browser, Page
 from tests.browser import focus, page_checks
 from tests.browser.novelty import Novelty
 
+_COMPONENTS_SCRIPT = Path(__file__).parents[2] / "shared/pages/static/components.js"
 _BROKEN_PAGE = """<!doctype html><html lang="fr"><head><title>?</title>
 <style>.wide { width: 900px } button { padding: 0; font-size: 12px } p { color: #ccc }</style>
 </head><body><main><h1>One</h1><h1>Two</h1><div class="wide">wide</div>
 <button>x</button><p>hard to read</p><p>报名</p><p>王小梅</p>
 <input type="checkbox"><i title="提示">i</i>
+<details><span><summary>More</summary></span></details>
 </main></body></html>"""
 
 
@@ -33,6 +36,7 @@ def test_every_fault_of_a_broken_page_is_reported(chromium: Browser) -> None:
         "lang=fr",
         "2 h1",
         "title: '?'",
+        "1 details without a summary",
         "axe color-contrast",
         "axe label",
         "Chinese: '报名'",
@@ -43,6 +47,18 @@ def test_every_fault_of_a_broken_page_is_reported(chromium: Browser) -> None:
     ):
         assert fault in text, (fault, text)
     assert "Chinese: '王小梅'" not in text
+    page.close()
+
+
+def test_splitting_a_dotted_line_leaves_a_fold_its_label(chromium: Browser) -> None:
+    page = chromium.new_page()
+    page.set_content(
+        '<p class="muted">Sat 2 Jan · Ye Shufen</p>'
+        '<details class="muted"><summary>References</summary>Rules 1 · Entry 2</details>'
+    )
+    page.add_script_tag(path=_COMPONENTS_SCRIPT)
+    assert page.locator("p > .part").count() == 2
+    assert page.locator("details > summary").count() == 1
     page.close()
 
 

@@ -71,7 +71,7 @@
     });
     var arrangeDots = function () {
       all(DOTTED).filter(function (line) {
-        if (!Array.prototype.some.call(line.childNodes, hasDot) || line.querySelector("div, p, ul, br")) { return false; }
+        if (!Array.prototype.some.call(line.childNodes, hasDot) || line.querySelector("div, p, ul, br, summary")) { return false; }
         var look = window.getComputedStyle(line);
         return look.whiteSpace === "normal" && !/flex|grid/.test(look.display);
       }).forEach(function (line) {
