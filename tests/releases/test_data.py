@@ -24,6 +24,7 @@ from tests.releases.accounts import INVITED_NAME, NOTE
 from tests.releases.activity_details import CO_HOST
 from tests.releases.crawl import Crawler
 from tests.releases.credentials import SHIFT_TITLE
+from tests.releases.door import DOOR_TITLE
 from tests.releases.duties import DUTY_TITLE
 from tests.releases.earlier import EARLIER, parse_version, released_interfaces, released_set
 from tests.releases.erasure import check_download_and_erasure, sign_in_as
@@ -318,6 +319,29 @@ def test_an_issued_bulletin_names_its_co_host(old: InProcess) -> None:
     ]
     [text] = [bulletin["text"] for bulletin in bulletins if bulletin["issued"]]
     assert CO_HOST in text
+
+
+@since("0.7")
+def test_own_approvals_keep_their_decisions_and_an_open_one_can_be_decided(old: InProcess) -> None:
+    findings = old.databases.hours["findings"]
+    own = {"kind": "own_approval"}
+    assert sorted(row["status"] for row in findings.find(own)) == ["declined", "dismissed", "open"]
+    [finding_id] = findings.distinct("_id", own | {"status": "open"})
+    path = f"findings/{finding_id}/dismiss"
+    decided = old.call("POST", path, old.token("coordinator"), reason="已核对签到表")
+    assert decided["status"] == "dismissed"
+
+
+@since("0.7")
+def test_an_activity_keeps_its_arrivals_and_its_closed_door(old: InProcess) -> None:
+    activity = old.databases.activities["activities"].find_one({"title": DOOR_TITLE})
+    assert activity["is_joining_off"]
+    arrivals = old.databases.activities["sign_ups"].find({"activity_id": activity["_id"]})
+    credited = [
+        [interval["credited"] for interval in row["intervals"] if interval.get("credited")]
+        for row in arrivals
+    ]
+    assert sorted(credited) == [[], [], [40]]
 
 
 @pytest.mark.parametrize("service", SERVICES)
