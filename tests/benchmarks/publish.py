@@ -16,6 +16,7 @@ from tests.benchmarks.parts import ROOT
 PAGES = ROOT / "docs" / "develop"
 WHOLE_EVENTS, WHOLE_ROUNDS = 50_000, 3
 _THE_MACHINE = ("processor", "cores", "memory", "system", "MongoDB", "RabbitMQ")
+_RARELY_MEASURED = ("decade-pages", "city-pages", "city-load")
 publish_option = click.option(
     "--publish", is_flag=True, help="Write the results to docs/develop/large-office.md."
 )
@@ -52,11 +53,16 @@ def report_feature(
 def merge(known: dict[str, Any], kept: dict[str, Any]) -> dict[str, Any]:
     """Update the published results with those measured at full size since.
 
-    Results from another machine or other servers are dropped.
+    Results from another machine or other servers are dropped. Those that `make bench` leaves out
+    are kept instead, with the processor that they were measured on.
     """
     machine = kept["machine"]
     if any(known.get("machine", {}).get(key) != machine.get(key) for key in _THE_MACHINE):
-        known = {}
+        known = {
+            name: {"processor": known["machine"]["processor"]} | known[name]
+            for name in _RARELY_MEASURED
+            if name in known
+        }
     fresh = {
         name: row
         for name, row in kept.items()

@@ -2,6 +2,7 @@
 
 import tomllib
 from pathlib import Path
+from typing import NamedTuple
 
 from shared.json_types import JsonDict
 from tests.benchmarks import sections
@@ -46,6 +47,17 @@ or `P3,P4` (credits). With `EVENTS=5000`, a quick run writes to `var/` instead.
 `city-load`."""
 
 
+class _Run(NamedTuple):
+    started_at: str
+    commit: str
+    other_processor: str
+
+    def describe(self) -> str:
+        commit = f" at commit {self.commit}" if self.commit else ""
+        machine = f", on another machine ({self.other_processor})" if self.other_processor else ""
+        return f"on {self.started_at[:10]}{commit}{machine}"
+
+
 def obstacles() -> dict[str, str]:
     """Return the known causes of slow feature benchmarks, by name."""
     return tomllib.loads(_OBSTACLES.read_text(encoding="utf-8"))["causes"]
@@ -63,19 +75,16 @@ def _provenance(rows: JsonDict, machine: dict[str, str]) -> list[str]:
     """Describe when and where the results were measured, and whether they passed verification."""
     if not rows:
         return []
-    runs: dict[tuple[str, str], list[str]] = {}
+    runs: dict[_Run, list[str]] = {}
     for name, row in rows.items():
-        runs.setdefault((row["run"], row.get("commit", "")), []).append(TITLES[name])
-    main, *repeats = sorted(runs, key=lambda run: -len(runs[run]))
-
-    def when(run: tuple[str, str]) -> str:
-        return f"on {run[0][:10]}" + (f" at commit {run[1]}" if run[1] else "")
-
+        run = _Run(row["run"], row.get("commit", ""), row.get("processor", ""))
+        runs.setdefault(run, []).append(TITLES[name])
+    main, *repeats = sorted(runs, key=lambda run: (bool(run.other_processor), -len(runs[run])))
     lines = [
-        f"Measured in one run {when(main)}, with the load generator on the same machine:",
+        f"Measured in one run {main.describe()}, with the load generator on the same machine:",
         "{processor}, {cores} cores, {memory}, {system}; Python {python},".format_map(machine),
         "MongoDB {MongoDB}, RabbitMQ {RabbitMQ}, nginx {nginx}.".format_map(machine),
-        *(f"Measured separately {when(run)}: {'; '.join(runs[run])}." for run in repeats),
+        *(f"Measured separately {run.describe()}: {'; '.join(runs[run])}." for run in repeats),
     ]
     if failed := [TITLES[name] for name, row in rows.items() if not row["exact"]]:
         lines.append(f"**Not verified:** {'; '.join(failed)}.")

@@ -336,6 +336,8 @@ def sizing(results: JsonDict) -> list[str]:
 [the copies](#a-city) leave out, so a real city has more.
 Compressed and with its indexes, it takes {size["disk_bytes"] / 2**30:.1f} GiB on disk."""
         )
+        if "processor" in results["city-load"]:
+            notes.append("The city ran on another machine, so compare only its memory and data.")
     factor = _COUNTIES_IN_A_PROVINCE
     needed = crowd * factor * check_out["cpu_ms"] / 1000 / _RUSH_SECONDS / _UTILISATION
     copies = math.ceil(needed / cores)

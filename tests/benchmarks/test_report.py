@@ -119,3 +119,13 @@ def test_only_complete_runs_from_one_machine_are_published() -> None:
     assert publish.merge(known, saved) == {"machine": MACHINE, "P6": row(20.0), "P3": row(12.0)}
     for change in ({"cores": "64"}, {"MongoDB": "6"}):
         assert "P6" not in publish.merge({**known, "machine": MACHINE | change}, saved)
+
+
+def test_the_city_from_another_machine_is_kept_and_names_that_machine():
+    published = json.loads((publish.PAGES / "benchmarks.json").read_text(encoding="utf-8"))
+    city = {key: value for key, value in published["city-load"].items() if key != "processor"}
+    known = {"machine": MACHINE | {"processor": "Older"}, "city-load": city, "P6": row(20.0)}
+    merged = publish.merge(known, {"machine": MACHINE, "run": {"id": "now"}})
+    assert merged == {"machine": MACHINE, "city-load": city | {"processor": "Older"}}
+    page = report.text(published | {"city-load": merged["city-load"]})
+    assert "on another machine (Older): The city under load." in page
