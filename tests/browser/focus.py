@@ -111,7 +111,9 @@ const wrong = (one) => {
 _OPEN_MENUS = """
   for (const one of document.querySelectorAll('details')) one.open = true;
   /* A floating menu would close as the focus passes, so it is laid out in the page instead. */
-  for (const menu of document.querySelectorAll('.more-items')) menu.style.position = 'static';
+  for (const menu of document.querySelectorAll('.more-items, .period-choices')) {
+    menu.style.position = 'static';
+  }
   for (const tabs of document.querySelectorAll('.tabs:has(.more)')) tabs.style.display = 'block';
 """
 # Open the menus first, so that their contents are checked too.

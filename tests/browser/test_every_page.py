@@ -72,6 +72,7 @@ def user_content(office: SampleOffice) -> list[str]:
             for record in database[name].find(limit=200):
                 texts.update(_texts(record))
     texts.add("中文")  # what the language calls itself
+    texts.add("2026年5月4日")  # the sample of a date format that a template can ask for
     for table in TABLES.values():
         texts.update(cell for cell in table.replace("\n", ",").split(",") if cell)
     return sorted(texts, key=len, reverse=True)
