@@ -20,7 +20,7 @@ from services.activities.credited_minutes.views import hold_reasons
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
 from services.activities.programme.views import get_managed_activity
-from services.activities.sign_ups.domain.intervals import UNANSWERED, interval_minutes
+from services.activities.sign_ups.domain.intervals import UNANSWERED, interval_minutes, is_reversed
 from services.activities.sign_ups.domain.records import Interval, SignUp, Unrecorded
 from services.activities.sign_ups.domain.witnesses import all_recorders
 from services.activities.store import Store
@@ -126,7 +126,7 @@ def load_hours(
     rows = [_as_published(o, at) for o in outcomes if o.after["volunteer_id"] in people]
     by_person: defaultdict[str, list[SignUp]] = defaultdict(list)
     # Include their other sign-ups around that time, which matter for overlaps and the daily limit.
-    for row in (*rows, *context.store.endings.list_nearby(rows)):
+    for row in (*rows, *keep_countable(context.store.endings.list_nearby(rows), context)):
         by_person[row["volunteer_id"]].append(row)
     # By attendance id.
     counts: dict[str, Counted] = {}
@@ -150,9 +150,33 @@ def load_hours(
     return Hours(lines, book is not None)
 
 
+def keep_countable(rows: Sequence[SignUp], context: Context) -> list[SignUp]:
+    """Return the sign-ups with only the attendance that the ledger counts.
+
+    A reversed attendance, or one that she recorded herself, takes no minutes from another.
+    """
+    held_ids = _find_self_recorded(rows, context)
+
+    def is_countable(interval: Interval) -> bool:
+        return not is_reversed(interval) and interval["attendance_id"] not in held_ids
+
+    return [{**row, "intervals": list(filter(is_countable, _valid_intervals(row)))} for row in rows]
+
+
 def _find_own_witnesses(outcomes: Sequence[Outcome], context: Context) -> set[str]:
     """Return the ids of the sign-ups with hours that their own volunteer recorded."""
     rows = [outcome.after for outcome in outcomes if _get_state(outcome) in ("due", "credited")]
+    held_ids = _find_self_recorded(rows, context)
+    return {
+        row["_id"]
+        for row in rows
+        for interval in row["intervals"]
+        if interval["attendance_id"] in held_ids
+    }
+
+
+def _find_self_recorded(rows: Sequence[SignUp], context: Context) -> set[str]:
+    """Return the ids of the attendances that their own volunteer recorded."""
     recorder_ids = {
         key for row in rows for interval in row["intervals"] for key in all_recorders(interval)
     }
@@ -160,7 +184,7 @@ def _find_own_witnesses(outcomes: Sequence[Outcome], context: Context) -> set[st
         return set()
     profiles = context.store.people.profile_ids(recorder_ids)  # recorders are few, volunteers many
     return {
-        row["_id"]
+        interval["attendance_id"]
         for row in rows
         for interval in _valid_intervals(row)
         if any(row["volunteer_id"] in profiles[key] for key in all_recorders(interval))

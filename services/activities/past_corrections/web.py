@@ -5,15 +5,11 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from services.activities.closing.domain.hours import count_hours
-from services.activities.closing.views import rules_as_attended
+from services.activities.closing.views import keep_countable, rules_as_attended
 from services.activities.context import Context
 from services.activities.past_corrections.domain.changes import Change
 from services.activities.past_corrections.operations.proposals import ProposedCorrection
-from services.activities.sign_ups.domain.intervals import (
-    is_reversed,
-    list_valid_intervals,
-    record_back_entry,
-)
+from services.activities.sign_ups.domain.intervals import record_back_entry
 from services.activities.sign_ups.domain.records import SignUp
 
 
@@ -33,11 +29,10 @@ def measure_effect(proposal: ProposedCorrection, context: Context) -> Effect:
     rules_for = book.rules_for if book else rules_as_attended
     # One row for each attendance, because the ledger counts each against the shift that it had.
     before: dict[str, dict[str, SignUp]] = defaultdict(dict)
-    for row in proposal.nearby_rows:
-        for interval in list_valid_intervals(row):
-            if not is_reversed(interval):
-                own_rows = before[row["volunteer_id"]]
-                own_rows[interval["attendance_id"]] = {**row, "intervals": [interval]}
+    for row in keep_countable(proposal.nearby_rows, context):
+        for interval in row["intervals"]:
+            own_rows = before[row["volunteer_id"]]
+            own_rows[interval["attendance_id"]] = {**row, "intervals": [interval]}
     after = {
         change.line.volunteer_id: before[change.line.volunteer_id].copy() for change in changes
     }

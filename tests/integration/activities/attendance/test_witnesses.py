@@ -3,8 +3,11 @@
 ``ORGANISER`` is in charge and ticks a volunteer in, who later turns out to be herself.
 """
 
+from datetime import timedelta
+
 import pytest
 
+from services.activities.sign_ups.domain.intervals import record_back_entry
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS, problem_type
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
@@ -90,3 +93,28 @@ def test_adding_herself_and_ending_alone_lead_to_a_back_entry(service):
     post(scenario, "end", service.organiser_headers())
     for page in (refusal, browser.get(f"/organise/{scenario.activity_id}/close")):
         assert page.html.select_one("a[href^='/organise/held']")
+
+
+@pytest.mark.parametrize(
+    ("other_attendance", "minutes"),
+    [("credited", 10), ("reversed", 30), ("recorded by herself", 30)],
+)
+def test_an_endings_preview_deducts_only_overlaps_that_the_ledger_counts(
+    scenario, other_attendance, minutes
+):
+    """She has been here for 30 minutes, and was recorded elsewhere for the first 20 of them."""
+    row = scenario.row()
+    start = row["start"] - timedelta(hours=1)
+    interval = record_back_entry("a" * 24, start, row["start"] + timedelta(minutes=20))
+    interval |= {
+        "credited": {"journal_id": "a" * 24 + "-000"},
+        "reversed": {"journal_id": "a" * 24 + "-001"},
+        "recorded by herself": {"recorded_by": row["volunteer_id"]},
+    }[other_attendance]
+    elsewhere = {"_id": "b" * 24, "shift_id": "c" * 24, "start": start, "open": None}
+    sign_ups = scenario.service.store.database["sign_ups"]
+    sign_ups.insert_one(row | elsewhere | {"intervals": [interval]})
+
+    path = f"/activities/{scenario.activity_id}/end/preview"
+    preview = scenario.service.request("POST", path, {}, by=scenario.organiser_headers())
+    assert [line["minutes"] for line in preview.json["items"]] == [minutes]
