@@ -1,6 +1,7 @@
 """Idempotent bulk insert and batched delete."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 
 from pymongo.collection import Collection
 from pymongo.errors import BulkWriteError
@@ -14,8 +15,15 @@ def insert_new(collection: Collection[Document], documents: Sequence[Document]) 
     """Insert the documents whose ``_id`` does not exist yet, in one round trip."""
     if not documents:
         return
-    try:
+    with ignoring_duplicates():
         collection.insert_many(documents, ordered=False)
+
+
+@contextmanager
+def ignoring_duplicates() -> Iterator[None]:
+    """Suppress the error of an unordered bulk write whose only faults are duplicate keys."""
+    try:
+        yield
     except BulkWriteError as error:
         faults = error.details["writeErrors"] + error.details["writeConcernErrors"]
         if any(fault["code"] != _DUPLICATE for fault in faults):

@@ -7,18 +7,17 @@ Only the directory's search depends on the result, which lags by up to ``PUBLISH
 """
 
 from collections import defaultdict
-from contextlib import suppress
 from datetime import datetime, time, tzinfo
 from typing import cast
 
-from pymongo import IndexModel
-from pymongo.errors import DuplicateKeyError
+from pymongo import IndexModel, UpdateOne
 
 from services.activities.busy_days.domain import Leave, Span, build_spans
 from shared.contracts.activities_busy_days import BusyDaysChanged
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db
 from shared.storage.outbox import FIELD, outbox_entry, outbox_index
+from shared.storage.writes import ignoring_duplicates
 
 COLLECTION = "published_busy_days"
 INDEXES: Indexes = {
@@ -29,6 +28,7 @@ INDEXES: Indexes = {
     ],
 }
 PUBLISH_SECONDS = 10
+_WRITE_BATCH = 500
 
 
 def find_on_leave(database: Db, first_day: str, last_day: str) -> set[str]:
@@ -45,18 +45,20 @@ def publish_busy_days(database: Db, now: datetime, zone: tzinfo) -> None:
     current = _find_spans(database, now, zone)
     if new_ids := sorted(current.keys() - published.keys()):
         published |= {row["_id"]: row for row in rows.find({"_id": {"$in": new_ids}}, {FIELD: 0})}
+    updates = []
     for key in sorted(current.keys() | published.keys()):
         before = published.get(key, {"spans": [], "revision": 0})
         spans = current.get(key, [])
         if spans != before["spans"]:
             state = {"spans": spans, "revision": before["revision"] + 1}
             event = outbox_entry(BusyDaysChanged, key, {"volunteer_id": key, **state}, at=now)
-            with suppress(DuplicateKeyError):  # another worker was first
-                rows.update_one(
-                    {"_id": key, "revision": before["revision"]},
-                    {"$set": state, "$push": {FIELD: event}},
-                    upsert=True,
-                )
+            unchanged = {"_id": key, "revision": before["revision"]}
+            change = {"$set": state, "$push": {FIELD: event}}
+            updates.append(UpdateOne(unchanged, change, upsert=True))
+    # A rush changes thousands of people, and a write for each would slow their sign-ups.
+    for first in range(0, len(updates), _WRITE_BATCH):
+        with ignoring_duplicates():  # another worker was first
+            rows.bulk_write(updates[first : first + _WRITE_BATCH], ordered=False)
 
 
 def _find_spans(database: Db, now: datetime, zone: tzinfo) -> dict[str, list[Span]]:
