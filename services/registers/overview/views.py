@@ -3,22 +3,15 @@
 The counts named "year" and "month" are the distinct volunteers in a year and in a month. Retention
 is the share of a month's newcomers who served again, and is judged only after they have had 90 days
 to do so.
-
-Service can also be counted under each volunteer's own village. A town holds most activities
-itself, so counted by host its villages have no hours. The counts by home follow the table of hours
-by person. A town splits the service that it and its villages organised, and so keeps its total. A
-village counts its volunteers' service anywhere.
 """
 
-from collections import defaultdict
-from collections.abc import Mapping
-from datetime import date, datetime, tzinfo
+from datetime import date
 from typing import NamedTuple
 
 from services.registers.context import Context
 from services.registers.figures.domain.figures import Figure, Period, period_of
-from services.registers.figures.domain.histories import History, add_change
 from services.registers.figures.domain.series import slots_of
+from services.registers.overview.by_home import can_count_by_home, count_by_home
 from services.registers.overview.domain import last_judged_day
 from services.registers.plans.views.progress import year_plan_of
 from services.registers.replicas.views import resolve_organisation
@@ -28,33 +21,21 @@ from shared.office.overview.measures import (
     MeasureValue,
     Overview,
     YearReadings,
-    YearScope,
     amount,
     month_end,
     overview_scope,
     rate,
     year_before,
 )
-from shared.office.overview.series import (
-    Series,
-    Slots,
-    Tally,
-    Target,
-    YearSeries,
-    month_slots,
-    series_id,
-)
+from shared.office.overview.series import Series, Slots, YearSeries, month_slots
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 from shared.time.dates import add_months, year_in_review
 from shared.time.periods import reported_month
 
 # Here these figures only convert values for display, such as minutes to hours.
 HOURS = Figure("sum:minutes", {"what": "presence"})
 VOLUNTEERS = Figure("different:who", {"what": "presence"})
-
-_VILLAGE_LEVELS = ("village", "grid")
 
 
 class MonthFigure(NamedTuple):
@@ -150,16 +131,14 @@ class OverviewFigures:
         scope = overview_scope(organisation, year, today, context.store.copies)
         # The year itself is taken whole, as in the work report: imported hours may have no day.
         last_year = Period(f"{year - 1}-01-01", scope.previous.last_day.isoformat())
-
-        def load(tree: YearScope) -> YearSeries:
-            if by_home:
-                return count_by_home(organisation, tree.year, context)
-            return context.store.series.of_units(tree.year, organisation["_id"], tree.units)
-
-        years = (
-            (load(scope.current), slots_of(period_of(year))),
-            (load(scope.previous), slots_of(last_year)),
-        )
+        if by_home:
+            current, previous = count_by_home(organisation, (year, year - 1), context)
+        else:
+            current, previous = (
+                context.store.series.of_units(tree.year, organisation["_id"], tree.units)
+                for tree in (scope.current, scope.previous)
+            )
+        years = ((current, slots_of(period_of(year))), (previous, slots_of(last_year)))
         # In each of these lists, [0] is the selected year and [1] the year before.
         hours = [_amounts(*pair, HOURS, "minutes", "minutes") for pair in years]
         volunteers = [_amounts(*pair, VOLUNTEERS, "year", "month") for pair in years]
@@ -222,79 +201,3 @@ def _retention(year: YearSeries, last_month: int, judged: date) -> YearReadings:
         lambda month: share(year.total, month, month),
         lambda key: share(year.units[key], 1, last_month),
     )
-
-
-def is_village(organisation: OrganisationReplica) -> bool:
-    return organisation.get("level") in _VILLAGE_LEVELS
-
-
-def can_count_by_home(organisation: OrganisationReplica, context: Context) -> bool:
-    """Return whether the organisation is a village, or has villages and nothing else below it."""
-    if is_village(organisation):
-        return True
-    below = context.store.copies.within([organisation["path"]])
-    others = [row for row in below if row["_id"] != organisation["_id"]]
-    return bool(others) and all(map(is_village, others))
-
-
-def count_by_home(organisation: OrganisationReplica, year: int, context: Context) -> YearSeries:
-    """Build the year's series. Volunteers from elsewhere count under the town's own unit."""
-    store = context.store
-    root_id = organisation["_id"]
-    tree = store.copies.within_year([organisation["path"]], year)
-    locations = {row["_id"]: f"{year}{row['year_path']}" for row in tree}
-    if is_village(organisation):
-        people = store.copies.present_and_former_members([*locations])
-        histories = store.histories.of_people(people)
-    else:
-        histories = store.histories.at_locations([*locations.values()])
-        people = store.copies.homes(histories)
-    tally = Tally()
-    for volunteer_id, history in histories.items():
-        home = locations.get(_find_home_id(people.get(volunteer_id), year, context.zone))
-        if not is_village(organisation):
-            counted = history.keys() & locations.values()
-            add_change(tally, {}, _move(history, counted, home or locations[root_id]), str(year))
-        elif home:
-            counted = {location for location in history if location.startswith(str(year))}
-            add_change(tally, {}, _move(history, counted, home), str(year))
-    return _build_series(tally, year, root_id, locations)
-
-
-def _find_home_id(person: Document | None, year: int, zone: tzinfo) -> str:
-    """Return the id of her organisation at the end of the year: the first that she left later."""
-    if person is None:
-        return ""
-    # The former organisations include those where she only held a role.
-    office_ids = {loss["organisation_id"] for loss in person.get("role_losses") or ()}
-    left_later = [
-        (tie["until"], tie["id"])
-        for tie in person.get("former_organisations") or ()
-        if datetime.fromisoformat(tie["until"]).astimezone(zone).year > year
-        and tie["id"] not in office_ids
-    ]
-    home_id: str = min(left_later)[1] if left_later else person["organisation_id"]
-    return home_id
-
-
-def _move(history: History, locations: set[str], home: str) -> History:
-    """Return the history as if the service at these locations had been given at ``home``."""
-    moved = {location: days for location, days in history.items() if location not in locations}
-    for location in locations:
-        days = moved.setdefault(home, {})
-        for day, amounts in history[location].items():
-            before = days.get(day, [0] * len(amounts))
-            days[day] = [sum(pair) for pair in zip(before, amounts, strict=True)]
-    return moved
-
-
-def _build_series(
-    tally: Tally, year: int, root_id: str, locations: Mapping[str, str]
-) -> YearSeries:
-    counts: defaultdict[Target, dict[str, dict[str, int]]] = defaultdict(dict)
-    for (target, name, slot), value in tally.items():
-        counts[target].setdefault(name, {})[slot] = value
-    units = {key: Series(counts[series_id(year, key), "subtree"]) for key in locations}
-    own = Series(counts[series_id(year, root_id), "own"])
-    total = Series(counts[series_id(year, root_id), "subtree"])
-    return YearSeries(year, total, defaultdict(lambda: Series({}), units | {root_id: own}))

@@ -14,7 +14,7 @@ volunteers: each adds 1 at her first slot in that period, so summing the slots c
 first half-year needs no count of its own, because it is the start of "year".
 """
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
 from datetime import date, timedelta
 from itertools import chain
 
@@ -79,6 +79,25 @@ def sum_minutes(history: History, year: int) -> int:
     return sum(minutes for days in locations for _, _, minutes in days.values())
 
 
+def count_at(history: History, locations: Collection[str]) -> Iterator[tuple[str, str, int]]:
+    """Yield what she adds to one series that covers these locations, all in the same year.
+
+    Each item is the name of a count, a slot and an amount. The sums other than minutes are omitted.
+    """
+    days: set[str] = set()
+    for location in locations:
+        days.update(history[location])
+        for day, (_, _, minutes) in history[location].items():
+            yield "minutes", slot_of(day), minutes
+    for (name, _), slot in _first_slots(days, {day[:7] for day in days}).items():
+        yield name, slot, 1
+    # Most volunteers began in an earlier year, so their other days need not be searched.
+    if locations and min(history)[:4] == min(locations)[:4]:
+        for location, name, slot in _count_as_newcomer(history):
+            if location in locations:
+                yield name, slot, 1
+
+
 def add_change(tally: Tally, old: History, new: History, year: str = "") -> None:
     """Add the difference between two histories' counts, in one year or in all.
 
@@ -127,7 +146,9 @@ def _counted_once(history: History, targets: set[Target], months: set[str]) -> s
                     if slot < firsts.setdefault((target, name, month), slot):
                         firsts[target, name, month] = slot
     cells = {(target, name, slot) for (target, name, _), slot in firsts.items()}
-    return cells | _as_newcomer(history) if history else cells
+    for location, name, slot in _count_as_newcomer(history):
+        cells.update((target, name, slot) for target in targets_of(location))
+    return cells
 
 
 def _first_slots(days: Iterable[str], months: Collection[str]) -> dict[tuple[str, str], str]:
@@ -143,17 +164,20 @@ def _first_slots(days: Iterable[str], months: Collection[str]) -> dict[tuple[str
     return firsts
 
 
-def _as_newcomer(history: History) -> set[Cell]:
+def _count_as_newcomer(history: History) -> list[tuple[str, str, str]]:
     """Count a volunteer as new on her first day, unless that record was imported.
 
     She also counts as "returned" if a later record with a full date follows within 90 days.
+    Each item is a location, the name of a count and a slot.
     """
+    if not history:
+        return []
     # Her earliest day anywhere, and the location of that day.
     first, location = min(zip(map(min, history.values()), history, strict=True))
     if not first.endswith(_ATTENDED):
-        return set()
+        return []
     last = f"{date.fromisoformat(first[:_DATE_LENGTH]) + RETURN_WITHIN}{_ATTENDED}"
     days = chain.from_iterable(history.values())
     has_returned = any(len(day) >= _DATE_LENGTH for day in days if first < day <= last)
     names = ("newcomers", "returned") if has_returned else ("newcomers",)
-    return {(target, name, slot_of(first)) for target in targets_of(location) for name in names}
+    return [(location, name, slot_of(first)) for name in names]

@@ -225,6 +225,26 @@ def test_a_towns_hours_are_split_by_each_volunteers_village(deliver, measures):
     assert [values(village[name]["total"]) for name in ("hours", "volunteers")] == [[3, 0], [1, 0]]
 
 
+def test_a_newcomer_counts_in_her_village_in_the_year_of_her_first_day(deliver, measures):
+    elsewhere = f"/{id_from('elsewhere')}/"
+    service = {
+        "returns elsewhere": [(TOWN_PATH, "2025-12-20"), (elsewhere, "2026-01-10")],
+        "never returns": [(TOWN_PATH, "2025-12-20")],
+        "began elsewhere": [(elsewhere, "2025-12-01"), (TOWN_PATH, "2025-12-20")],
+        "began long ago": [(TOWN_PATH, "2020-05-01"), (TOWN_PATH, "2025-12-20")],
+    }
+    deliver([belongs(name, VILLAGE_PATH) for name in service])
+    deliver([served_for(path, name, day) for name in service for path, day in service[name]])
+
+    def returned_of_newcomers(organisation_id):
+        retention = measures(by="home", year=2025, organisation_id=organisation_id)["retention"]
+        unit = next(row for row in retention["organisations"] if row["name"] == "village")
+        return unit["current"]["count"], unit["current"]["out_of"]
+
+    assert returned_of_newcomers(TOWN) == (1, 2)
+    assert returned_of_newcomers(VILLAGE) == (2, 3)
+
+
 def test_last_years_hours_stay_with_the_village_that_she_has_left(deliver, measures):
     left = [{"id": VILLAGE, "until": "2026-02-01T00:00:00.000+00:00"}]
     deliver([belongs("li", TOWN_PATH, former_organisations=left)])
