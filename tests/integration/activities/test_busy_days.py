@@ -1,5 +1,8 @@
 """The service publishes on which days each volunteer has a shift or leave."""
 
+import pytest
+
+from services.activities.busy_days import store
 from services.activities.jobs import jobs
 from shared.contracts.activities_busy_days import BusyDaysChanged
 from shared.storage.mongo import Document
@@ -28,6 +31,18 @@ def test_a_shift_is_published_once_and_withdrawn_with_its_activity(
     service.post_action(night, "cancel", {"reason": "下雨"})
     service.publish_and_consume()
     assert publish(service) == [[]]
+
+
+def test_every_batch_of_volunteers_is_published(
+    service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(store, "_WRITE_BATCH", 2)
+    shift_id = shift_id_of(service.publish_activity(shifts=[shift_fields(service, places=5)]))
+    for _ in range(5):
+        service.sign_up(shift_id, service.put_volunteer())
+
+    assert [len(spans) for spans in publish(service)] == [1] * 5
+    assert publish(service) == []
 
 
 def test_leave_takes_whole_days_and_prevents_an_invitation(service: ActivitiesService) -> None:
