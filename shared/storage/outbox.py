@@ -10,7 +10,6 @@ from datetime import datetime
 from typing import Any, Final, TypedDict, cast
 
 from pymongo import ASCENDING, IndexModel
-from pymongo.errors import BulkWriteError
 
 from shared.context import request_id
 from shared.contracts.catalogue import CONTRACTS
@@ -27,8 +26,8 @@ from shared.contracts.envelope import (
 from shared.contracts.hours import StarReached
 from shared.ids import id_from, new_id
 from shared.observability import traces
-from shared.storage.faults import DUPLICATE
 from shared.storage.mongo import Db, Document, without_snapshots
+from shared.storage.writes import insert_new
 
 FIELD: Final = "outbox"
 HISTORY = "outbox_history"
@@ -169,11 +168,7 @@ def _message(entries: Sequence[OutboxEntry], body: bytes) -> Message:
 
 def archive_messages(database: Db, published: Sequence[Message]) -> None:
     """Add published messages to the history, ignoring duplicates."""
-    try:
-        database[HISTORY].insert_many([dict(message) for message in published], ordered=False)
-    except BulkWriteError as failure:
-        if any(error["code"] != DUPLICATE for error in failure.details["writeErrors"]):
-            raise
+    insert_new(database[HISTORY], [dict(message) for message in published])
 
 
 def clear(database: Db, collection: str, records: Sequence[PendingRecord]) -> None:

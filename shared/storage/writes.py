@@ -6,9 +6,8 @@ from contextlib import contextmanager
 from pymongo.collection import Collection
 from pymongo.errors import BulkWriteError
 
+from shared.storage.faults import DUPLICATE
 from shared.storage.mongo import Document
-
-_DUPLICATE = 11000
 
 
 def insert_new(collection: Collection[Document], documents: Sequence[Document]) -> None:
@@ -26,7 +25,7 @@ def ignoring_duplicates() -> Iterator[None]:
         yield
     except BulkWriteError as error:
         faults = error.details["writeErrors"] + error.details["writeConcernErrors"]
-        if any(fault["code"] != _DUPLICATE for fault in faults):
+        if any(fault["code"] != DUPLICATE for fault in faults):
             raise
 
 

@@ -17,9 +17,8 @@ from services.activities.sign_ups.store.changes import (
 )
 from services.activities.sign_ups.store.writer import SignUpWriter
 from shared.ids import id_from
+from shared.storage.faults import DUPLICATE
 from shared.storage.mongo import Db, Document
-
-_DUPLICATE = 11000
 
 
 class Credits:
@@ -72,7 +71,7 @@ class Credits:
         try:
             return self._writer.save(change.with_first_check_in(first_check_in))
         except BulkWriteError as error:
-            if [fault["code"] for fault in error.details["writeErrors"]] != [_DUPLICATE]:
+            if [fault["code"] for fault in error.details["writeErrors"]] != [DUPLICATE]:
                 raise
             return False
 

@@ -13,7 +13,6 @@ from collections.abc import Iterable
 from datetime import datetime
 
 from pymongo import ASCENDING, UpdateOne
-from pymongo.errors import BulkWriteError
 
 from shared.contracts.envelope import (
     Event,
@@ -30,12 +29,12 @@ from shared.contracts.volunteers import (
 )
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import HISTORY
+from shared.storage.writes import ignoring_duplicates
 
 _SNAPSHOT_PREFIX = "state-"
 _STATE_EVENT_TYPES = (VolunteerRegistered.type, VolunteerChanged.type)
 TRANSIENT_TYPES = (SignInChanged.type, PasswordCodeRequested.type)
 """The events that compaction deletes without a snapshot."""
-_DUPLICATE = 11000
 
 
 class PastStates:
@@ -80,11 +79,8 @@ class PastStates:
             )
             for state in states
         ]
-        try:
+        with ignoring_duplicates():  # a newer snapshot exists
             self._messages.bulk_write(writes, ordered=False)
-        except BulkWriteError as bulk_error:  # a duplicate key means that a newer snapshot exists
-            if any(error["code"] != _DUPLICATE for error in bulk_error.details["writeErrors"]):
-                raise
 
 
 def _revision(state: Event | None) -> int:
