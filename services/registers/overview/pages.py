@@ -15,9 +15,9 @@ from services.registers.context import Context
 from services.registers.documents.domain import format_exact
 from services.registers.figures.domain.figures import period_of
 from services.registers.figures.domain.histories import History, sum_minutes
+from services.registers.figures.views.by_home import can_count_by_home, is_village
 from services.registers.figures.views.figures import FigureScope
 from services.registers.figures.views.opening_year import find_opening_year
-from services.registers.overview.by_home import can_count_by_home, is_village
 from services.registers.overview.schemas import BY_HOME, VolunteeringArgs
 from services.registers.overview.views import MonthFigure, OverviewFigures, PlanProgress
 from services.registers.projects.domain.rules import FIGURES

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from services.registers.context import Context
 from services.registers.figures.domain.figures import Figure, Period, period_of
 from services.registers.figures.domain.series import slots_of
-from services.registers.overview.by_home import can_count_by_home, count_by_home
+from services.registers.figures.views.by_home import can_count_by_home, count_by_home
 from services.registers.overview.domain import last_judged_day
 from services.registers.plans.views.progress import year_plan_of
 from services.registers.replicas.views import resolve_organisation
