@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from itertools import groupby
 from typing import Any, TypeVar
 
@@ -35,11 +35,6 @@ IMPORTED_KINDS = ("import", "import_reversal")
 IMPORTED = {"kind": {"$in": list(IMPORTED_KINDS)}}
 """A filter for the journals of imported hours, which have no attendance."""
 _BATCH = 2_000
-_MESSAGE_SPAN = timedelta(days=1)
-"""How long before a checkpoint the reading of a history starts.
-
-Events are stored in batches under the first one's id, so an earlier batch can hold later events.
-"""
 # The only fields that ``journals`` reads. Add a field here before using it in a check.
 _JOURNAL_FIELDS = (
     "attendance_id",
@@ -121,9 +116,7 @@ def published_events(databases: Databases, types: Iterable[str]) -> Iterator[Eve
         if undated := [kind for kind in own if checkpoint is None or kind in outbox.UNDATED]:
             yield from outbox.history(databases.of(service), undated)
         if checkpoint and (dated := [kind for kind in own if kind not in undated]):
-            first_id = outbox.first_id_at(checkpoint.at)
-            events = outbox.history(databases.of(service), dated, checkpoint.at - _MESSAGE_SPAN)
-            yield from (event for event in events if event["id"] >= first_id)
+            yield from outbox.history(databases.of(service), dated, checkpoint.at)
 
 
 def journals(

@@ -6,7 +6,7 @@ replayed for a new service or a lost queue.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any, Final, TypedDict, cast
 
 from pymongo import ASCENDING, IndexModel
@@ -33,6 +33,8 @@ FIELD: Final = "outbox"
 HISTORY = "outbox_history"
 UNDATED = {StarReached.type}
 """Event types whose ids derive from their content and so carry no timestamp."""
+_MESSAGE_SPAN = timedelta(days=1)
+"""How much later than a message's id its events can be. The id is that of the first event."""
 
 
 class OutboxEntry(TypedDict):
@@ -204,12 +206,14 @@ def archived_messages(
 def history(database: Db, types: Sequence[str], since: datetime | None = None) -> Iterator[Event]:
     """Yield every published event of these types once, oldest message first.
 
+    ``since`` skips earlier events, and cannot be used with ``UNDATED`` types.
     Deduplication needs about 100 MB of memory per million events.
     """
     seen: set[str] = set()
-    for message in archived_messages(database, types, since):
+    first_id = first_id_at(since) if since else ""
+    for message in archived_messages(database, types, since - _MESSAGE_SPAN if since else None):
         for event in parse_body(message["body"]):
-            if event["id"] not in seen:
+            if event["id"] >= first_id and event["id"] not in seen:
                 seen.add(event["id"])
                 yield event
 

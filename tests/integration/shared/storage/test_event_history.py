@@ -1,9 +1,12 @@
-"""A repeated write is ignored, but one that too few members confirmed is not taken for done."""
+"""The history keeps each published message once, and finds the events since a given time."""
+
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from pymongo import WriteConcern
 from pymongo.errors import BulkWriteError
 
+from shared.contracts.envelope import serialise_batch
 from shared.storage import outbox
 
 MESSAGES = [{"_id": "first"}, {"_id": "second"}]
@@ -27,3 +30,14 @@ def test_archiving_fails_if_too_few_members_confirm_it(make_database, archived_b
 
     with pytest.raises(BulkWriteError, match="UnsatisfiableWriteConcern"):
         outbox.archive_messages(unconfirmable, MESSAGES)
+
+
+def test_an_event_is_found_although_its_message_begins_earlier(make_database):
+    database = make_database("hours")
+    since = datetime(2026, 5, 4, 8, 30, tzinfo=UTC)
+    earlier, later = ({"id": outbox.first_id_at(at)} for at in (since - timedelta(hours=1), since))
+    body = serialise_batch([earlier, later])
+    message = {"_id": earlier["id"], "type": "sample", "count": 2, "body": body}
+    outbox.archive_messages(database, [message])
+
+    assert list(outbox.history(database, ["sample"], since)) == [later]
