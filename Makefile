@@ -105,8 +105,9 @@ release-check-%:
 	@CI=true BROWSER_SCENARIOS=all FAULTS=long $(PYTEST) --tier=release --part='$*' \
 		$(if $(filter installation faults,$*),,$(PARALLEL) --extra-process) $(ARGS)
 
+# The release check's ARGS are for pytest, which this part does not use.
 release-check-containers:
-	@$(MAKE) --no-print-directory compose-test
+	@$(MAKE) --no-print-directory compose-test ARGS=
 
 arm-test: setup ## run the unit tests and one check-out on an emulated Arm processor; ARGS for other tests
 	@$(SET_UP) arm
