@@ -18,6 +18,9 @@ ARGS ?=
 JOBS ?= auto
 PYTEST := $(PYTHON) -m pytest
 PARALLEL := -n $(JOBS)
+# Most slow tests often wait, so a part gets one process more than there are cores. A deployment
+# test keeps a core busy with its own installation, so a run that includes those gets none.
+parallel_for_part = $(PARALLEL) $(if $(filter-out deployment,$1),--extra-process)
 # tests/support/tiers.py defines the tiers and their parts.
 QUICK := -m 'not slow and not system'
 PARTS := other releases simulation integration deployment pages browser installation faults
@@ -69,7 +72,7 @@ ci-test: setup ## run the tests that .ci/run adds to make test
 
 system: setup ## run the slow and system tests: browser, faults, installation, upgrade, backup; PART=browser for one part
 	@$(SET_UP) browser
-	@$(PYTEST) -m '(slow or system) and not drill' $(if $(PART),--part='$(PART)') $(PARALLEL) --extra-process $(ARGS)
+	@$(PYTEST) -m '(slow or system) and not drill' $(if $(PART),--part='$(PART)') $(call parallel_for_part,$(PART)) $(ARGS)
 
 simulate: setup ## play random histories in a simulated county; make simulate MINUTES=60 for longer
 	@$(PYTHON) -m tests.simulation --minutes $(MINUTES) $(ARGS)
@@ -103,7 +106,7 @@ release-check-%:
 	@$(SET_UP) browser
 	@$(SET_UP) faults
 	@CI=true BROWSER_SCENARIOS=all FAULTS=long $(PYTEST) --tier=release --part='$*' \
-		$(if $(filter installation faults,$*),,$(PARALLEL) --extra-process) $(ARGS)
+		$(if $(filter installation faults,$*),,$(call parallel_for_part,$*)) $(ARGS)
 
 # The release check's ARGS are for pytest, which this part does not use.
 release-check-containers:

@@ -64,6 +64,14 @@ def test_the_release_check_runs_every_part():
     assert sorted(parts) == sorted(tiers.PARTS)
 
 
+@pytest.mark.parametrize("target", ["release-check", "system"])
+def test_the_deployment_tests_get_no_more_processes_than_cores(target):
+    [deployment] = list_pytest_runs(target, "PART=deployment")
+    [browser] = list_pytest_runs(target, "PART=browser")
+    assert "--extra-process" not in deployment
+    assert "--extra-process" in browser
+
+
 @pytest.mark.system
 @pytest.mark.timeout(900)
 def test_the_three_commands_collect_every_test_exactly_once():
