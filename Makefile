@@ -96,9 +96,11 @@ faults: setup ## kill, freeze and cut off processes and cluster hosts under load
 	@FAULTS=long $(PYTEST) tests/faults $(ARGS)
 
 release-check: setup ## as root, run every test that .ci/run leaves out; PART=pages for one part
-	@for part in $(or $(PART),$(PARTS) containers); do \
-		$(MAKE) --no-print-directory release-check-$$part || exit; \
-	done
+	@failed=; \
+	for part in $(or $(PART),$(PARTS) containers); do \
+		$(MAKE) --no-print-directory release-check-$$part || failed="$$failed $$part"; \
+	done; \
+	if [ -n "$$failed" ]; then echo "These parts failed:$$failed"; exit 1; fi
 
 # CI=true turns a skipped test into a failure: without root, much of the check would be skipped.
 # The drills of the installation and of the clusters need the machine to themselves.

@@ -64,6 +64,23 @@ def test_the_release_check_runs_every_part():
     assert sorted(parts) == sorted(tiers.PARTS)
 
 
+@pytest.mark.parametrize(
+    ("sub_make", "status", "output"),
+    [("true", 0, ""), ("false", 2, "These parts failed: pages browser\n")],
+)
+def test_the_release_check_goes_on_after_a_part_fails(sub_make, status, output):
+    command = ["make", "--old-file=setup", "release-check", "PART=pages browser"]
+    done = subprocess.run(
+        [*command, f"MAKE={sub_make}"],
+        cwd=ROOT,
+        env=PLAIN_ENVIRONMENT,
+        stdout=subprocess.PIPE,
+        text=True,
+        check=False,
+    )
+    assert (done.returncode, done.stdout) == (status, output)
+
+
 @pytest.mark.parametrize("target", ["release-check", "system"])
 def test_the_deployment_tests_get_no_more_processes_than_cores(target):
     [deployment] = list_pytest_runs(target, "PART=deployment")
