@@ -12,7 +12,11 @@ def check_first_visit(url, report_year):
     """The county is busy, and its report for ``report_year`` has plausible figures."""
     tourist = Tourist(url, "en")
     assert len(tourist.page.select("main a[href^='/activities/']")) >= 5
-    assert _figures(tourist)[:2] > [0, 0]
+    # On a busy machine, nginx leaves out a part that takes more than two seconds.
+    tourist.reload_until(lambda: tourist.page.select("#together"), "the home page's figures")
+    hours, attendances, *_ = _figures(tourist)
+    assert hours > 0
+    assert attendances > 0
     assert "Nobody will answer" in _text_of(tourist, "/help")
     tourist.switch_to("kiosk")
     tourist.submit("form#kiosk", code=tourist.page.select_one(".tour-code").text)
