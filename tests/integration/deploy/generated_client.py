@@ -72,9 +72,11 @@ def publish_to_roster(
         _call(volunteer, operation, body=models.ClaimInput(shift_id=shift_id, digits=code.digits))
 
     organiser, volunteer = map(sign_in, accounts)
+    # Hours count in clock minutes: from 09:08:59.9 to 09:14:00.1 would be six of them.
+    this_minute = now.replace(second=0, microsecond=0)
     shift = models.ShiftInput(
-        start=now + timedelta(minutes=5),
-        end=now + timedelta(hours=1),
+        start=this_minute + timedelta(minutes=5),
+        end=this_minute + timedelta(hours=1),
         roles=[models.RoleInput(name="reader", places=3)],
     )
     activity = models.NewActivity(

@@ -179,7 +179,7 @@ def test_a_generated_client_runs_publish_to_roster(
         clock.move_to,
     )
     assert (line.name, line.status) == ("王小梅", "accepted")
-    assert line.minutes_credited in (4, 5)  # the clock also runs between the requests
+    assert line.minutes_credited == 5
 
 
 def test_the_reference_page_needs_only_the_installation(installed: Installed) -> None:
