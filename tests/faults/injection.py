@@ -78,8 +78,7 @@ def kill_before_reply(process: str, server: str, seconds: float = 1.0) -> Fault:
     def fault(stack: Stack) -> None:
         with _frozen(stack, server):
             _linger(seconds)
-            for member in _process_tree(stack, process):
-                member.kill()
+            signal_tree(_process_tree(stack, process), signal.SIGKILL)
 
     return Fault(f"kill -9 {process} while {server} is frozen", fault)
 
@@ -87,9 +86,8 @@ def kill_before_reply(process: str, server: str, seconds: float = 1.0) -> Fault:
 @contextmanager
 def _frozen(stack: Stack, process: str) -> Iterator[None]:
     frozen = _process_tree(stack, process)
-    for member in frozen:
-        member.suspend()
     try:
+        signal_tree(frozen, signal.SIGSTOP)
         yield
     finally:
         for member in frozen:
@@ -102,6 +100,15 @@ def _process_tree(stack: Stack, process: str) -> list[psutil.Process]:
     wait_for(lambda: victim.alive, f"{process} lives")
     parent = psutil.Process(victim.pid)
     return [parent, *parent.children(recursive=True)]
+
+
+def signal_tree(tree: Sequence[psutil.Process], number: signal.Signals) -> None:
+    """Signal a process and its children. A short-lived child may have ended since it was listed."""
+    parent, *children = tree
+    parent.send_signal(number)
+    for child in children:
+        with suppress(psutil.NoSuchProcess):
+            child.send_signal(number)
 
 
 def _linger(seconds: float) -> None:

@@ -1,0 +1,35 @@
+"""The fault injector lists a server's processes and then signals them. A child may end between."""
+
+import signal
+import subprocess
+
+import psutil
+import pytest
+
+from tests.faults.injection import signal_tree
+
+
+@pytest.fixture
+def running():
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as process:
+        yield process
+
+
+@pytest.fixture
+def ended():
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as process:
+        return psutil.Process(process.pid)
+
+
+def test_a_child_that_has_ended_is_skipped(running, ended):
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as later_child:
+        tree = [psutil.Process(running.pid), ended, psutil.Process(later_child.pid)]
+        signal_tree(tree, signal.SIGKILL)
+
+    assert running.wait() == -signal.SIGKILL
+    assert later_child.returncode == -signal.SIGKILL
+
+
+def test_a_fault_that_misses_its_target_fails(running, ended):
+    with pytest.raises(psutil.NoSuchProcess):
+        signal_tree([ended, psutil.Process(running.pid)], signal.SIGKILL)
