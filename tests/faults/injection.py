@@ -37,9 +37,7 @@ def kill_child(process: str) -> Fault:
     """Kill a gunicorn worker. Its requests are lost, and its master starts another."""
 
     def fault(stack: Stack) -> None:
-        children = psutil.Process(stack.process(process).pid).children()
-        if children:
-            children[0].kill()
+        kill_first_living(psutil.Process(stack.process(process).pid).children())
 
     return Fault(f"kill -9 a child of {process}", fault)
 
@@ -109,6 +107,14 @@ def signal_tree(tree: Sequence[psutil.Process], number: signal.Signals) -> None:
     for child in children:
         with suppress(psutil.NoSuchProcess):
             child.send_signal(number)
+
+
+def kill_first_living(children: Sequence[psutil.Process]) -> None:
+    """Kill one of these processes, skipping those that have ended since they were listed."""
+    for child in children:
+        with suppress(psutil.NoSuchProcess):
+            child.kill()
+            return
 
 
 def _linger(seconds: float) -> None:

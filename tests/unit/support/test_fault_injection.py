@@ -6,7 +6,7 @@ import subprocess
 import psutil
 import pytest
 
-from tests.faults.injection import signal_tree
+from tests.faults.injection import kill_first_living, signal_tree
 
 
 @pytest.fixture
@@ -33,3 +33,11 @@ def test_a_child_that_has_ended_is_skipped(running, ended):
 def test_a_fault_that_misses_its_target_fails(running, ended):
     with pytest.raises(psutil.NoSuchProcess):
         signal_tree([ended, psutil.Process(running.pid)], signal.SIGKILL)
+
+
+def test_the_next_child_is_killed_if_the_first_has_ended(running, ended):
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as spared:
+        kill_first_living([ended, psutil.Process(running.pid), psutil.Process(spared.pid)])
+
+    assert running.wait() == -signal.SIGKILL
+    assert spared.returncode == 0
