@@ -3,6 +3,7 @@
 import math
 from collections.abc import Callable
 from operator import itemgetter
+from urllib.parse import urlsplit
 
 from shared.json_types import JsonDict
 from tests.benchmarks.contenders.ephios_site import WORKERS
@@ -17,6 +18,7 @@ from tests.support.rush import CONNECTIONS
 _COUNTIES_IN_A_PROVINCE = 100
 _RUSH_SECONDS, _UTILISATION = 60, 0.5
 _ATTENDANCES_A_YEAR, _CACHED_SHARE = 10, 0.25
+_SLOWEST_PAGES = 8
 
 
 def rush(results: JsonDict) -> list[str]:
@@ -269,11 +271,10 @@ def decade(results: JsonDict) -> list[str]:
         return []
     details = results["decade-pages"]["details"]
     size, seconds, pages = details["size"], details["seconds"], details["pages"]
-    slowest, first = (max(pages, key=itemgetter(key)) for key in ("p95", "first"))
+    first = max(pages, key=itemgetter("first"))
     ratios = rush_ratios(details["rush"], details["empty_rush"])
     lines = [
         ["The median page, p95", f"{figure(middle([page['p95'] for page in pages]))} ms"],
-        [f"The slowest, `{slowest['path']}`, p95", f"{figure(slowest['p95'])} ms"],
         [f"The slowest first request, `{first['path']}`", f"{figure(first['first'])} ms"],
         [
             "Sign-ups, check-ins and check-outs in a rush, against an empty installation",
@@ -295,9 +296,21 @@ def decade(results: JsonDict) -> list[str]:
 {size["attendances"]:,} attendances, and is restored from its backup.
 Each role requests every page in its menu, and staff five searches, {REQUESTS} times after a first \
 request that fills the caches.
-Its history has no corrections, merges or help requests.""",
+Its history has no corrections, merges or help requests.
+One town's organiser is in charge of every activity, so her searches also read the other towns'.""",
         table(["", "Result"], lines),
+        table(["The slowest pages", "For the", "p50, ms", "p95, ms"], _slowest_pages(pages)),
     ]
+
+
+def _slowest_pages(pages: list[JsonDict]) -> list[list[str]]:
+    """List each page once, with the role and the search word for which it was slowest."""
+    lines: dict[str, list[str]] = {}
+    for page in sorted(pages, key=itemgetter("p95"), reverse=True):
+        path = urlsplit(page["path"]).path
+        line = [f"`{path}`", page["role"], figure(page["p50"]), figure(page["p95"])]
+        lines.setdefault(path, line)
+    return list(lines.values())[:_SLOWEST_PAGES]
 
 
 def sizing(results: JsonDict) -> list[str]:

@@ -129,3 +129,24 @@ def test_the_city_from_another_machine_is_kept_and_names_that_machine():
     assert merged == {"machine": MACHINE, "city-load": city | {"processor": "Older"}}
     page = report.text(published | {"city-load": merged["city-load"]})
     assert "on another machine (Older): The city under load." in page
+
+
+def test_each_slow_page_of_the_ten_year_county_is_listed_once():
+    published = json.loads((publish.PAGES / "benchmarks.json").read_text(encoding="utf-8"))
+    decade = published["decade-pages"]
+    decade["details"]["pages"] = [
+        {"role": role, "path": path, "first": 1, "p50": 1, "p95": p95}
+        for role, path, p95 in (
+            ("coordinator", "/office/search?word=li", 300),
+            ("coordinator", "/office/overview", 250),
+            ("organiser", "/office/search?word=wang", 400),
+        )
+    ]
+
+    text = page(**{"decade-pages": decade})
+
+    assert (
+        "| --- |\n"
+        "| `/office/search` | organiser | 1 | 400 |\n"
+        "| `/office/overview` | coordinator | 1 | 250 |\n"
+    ) in text
