@@ -28,7 +28,10 @@ INDEXES: Indexes = {
     ],
 }
 PUBLISH_SECONDS = 10
-_WRITE_BATCH = 500
+_STATE = ("spans", "revision")
+# The worker publishes check-outs only while this job waits for MongoDB. So the job reads, computes
+# and writes for this many volunteers at a time. A write for each would slow a rush.
+_BATCH = 200
 
 
 def find_on_leave(database: Db, first_day: str, last_day: str) -> set[str]:
@@ -40,36 +43,49 @@ def find_on_leave(database: Db, first_day: str, last_day: str) -> set[str]:
 def publish_busy_days(database: Db, now: datetime, zone: tzinfo) -> None:
     """Publish an event for everyone whose spans have changed. Safe to rerun."""
     rows = database[COLLECTION]
-    not_empty = rows.find({"spans.last_day": {"$gte": ""}}, ["spans", "revision"])
+    not_empty = rows.find({"spans.last_day": {"$gte": ""}}, _STATE, batch_size=_BATCH)
     published = {row["_id"]: row for row in not_empty}
     current = _find_spans(database, now, zone)
     if new_ids := sorted(current.keys() - published.keys()):
-        published |= {row["_id"]: row for row in rows.find({"_id": {"$in": new_ids}}, {FIELD: 0})}
+        emptied = rows.find({"_id": {"$in": new_ids}}, _STATE, batch_size=_BATCH)
+        published |= {row["_id"]: row for row in emptied}
     updates = []
     for key in sorted(current.keys() | published.keys()):
         before = published.get(key, {"spans": [], "revision": 0})
         spans = current.get(key, [])
         if spans != before["spans"]:
-            state = {"spans": spans, "revision": before["revision"] + 1}
-            event = outbox_entry(BusyDaysChanged, key, {"volunteer_id": key, **state}, at=now)
-            unchanged = {"_id": key, "revision": before["revision"]}
-            change = {"$set": state, "$push": {FIELD: event}}
-            updates.append(UpdateOne(unchanged, change, upsert=True))
-    # A rush changes thousands of people, and a write for each would slow their sign-ups.
-    for first in range(0, len(updates), _WRITE_BATCH):
-        with ignoring_duplicates():  # another worker was first
-            rows.bulk_write(updates[first : first + _WRITE_BATCH], ordered=False)
+            updates.append(_build_update(key, spans, before["revision"], now))
+        if len(updates) == _BATCH:
+            _write(database, updates)
+            updates = []
+    if updates:
+        _write(database, updates)
+
+
+def _build_update(volunteer_id: str, spans: list[Span], revision: int, now: datetime) -> UpdateOne:
+    state = {"spans": spans, "revision": revision + 1}
+    data = {"volunteer_id": volunteer_id, **state}
+    event = outbox_entry(BusyDaysChanged, volunteer_id, data, at=now)
+    unchanged = {"_id": volunteer_id, "revision": revision}
+    return UpdateOne(unchanged, {"$set": state, "$push": {FIELD: event}}, upsert=True)
+
+
+def _write(database: Db, updates: list[UpdateOne]) -> None:
+    with ignoring_duplicates():  # another worker was first
+        database[COLLECTION].bulk_write(updates, ordered=False)
 
 
 def _find_spans(database: Db, now: datetime, zone: tzinfo) -> dict[str, list[Span]]:
     today = now.astimezone(zone).date()
-    booked = {"busy.end": {"$gt": datetime.combine(today, time(), zone)}}
-    people = database["people"].find(booked, ["busy.start", "busy.end"])
-    shifts = {person["_id"]: person["busy"] for person in people}
     leave: dict[str, list[Leave]] = defaultdict(list)
     for entry in database["duty_entries"].find({"kind": "leave", "last_day": {"$gte": str(today)}}):
         leave[entry["volunteer_id"]].append(cast(Leave, entry))
-    return {
-        key: build_spans(shifts.get(key, ()), leave[key], today, zone)
-        for key in shifts.keys() | leave.keys()
+    booked = {"busy.end": {"$gt": datetime.combine(today, time(), zone)}}
+    people = database["people"].find(booked, ["busy.start", "busy.end"], batch_size=_BATCH)
+    spans = {
+        person["_id"]: build_spans(person["busy"], leave.get(person["_id"], ()), today, zone)
+        for person in people
     }
+    for key in leave.keys() - spans.keys():
+        spans[key] = build_spans((), leave[key], today, zone)
+    return spans
