@@ -1,6 +1,6 @@
 # `make` alone lists the targets. Every target does the set-up it needs.
 .DEFAULT_GOAL := help
-.PHONY: help setup run demo test ci-test system simulate access-matrix coverage browser faults release-check workers-test arm-test compose-test lint docs bench bundle pictures clean
+.PHONY: help setup run demo test ci-test system simulate access-matrix coverage browser faults release-check test-tools workers-test arm-test compose-test lint docs bench bundle pictures clean
 PYTHON := .venv/bin/python
 # Ctrl-C stops make too, which adds a line of its own to the script's unless the command succeeds.
 SET_UP := trap 'exit 0' INT; sh deploy/setup.sh
@@ -23,7 +23,7 @@ PARALLEL := -n $(JOBS)
 parallel_for_part = $(PARALLEL) $(if $(filter-out deployment,$1),--extra-process)
 # tests/support/tiers.py defines the tiers and their parts.
 QUICK := -m 'not slow and not system'
-PARTS := other releases simulation integration deployment pages browser installation faults
+PARTS := installation other releases simulation integration deployment pages browser faults
 PART ?=
 ALL ?= no
 CHANGED ?= no
@@ -95,18 +95,26 @@ faults: setup ## kill, freeze and cut off processes and cluster hosts under load
 	@$(SET_UP) faults
 	@FAULTS=long $(PYTEST) tests/faults $(ARGS)
 
-release-check: setup ## as root, run every test that .ci/run leaves out; PART=pages for one part
-	@failed=; \
-	for part in $(or $(PART),$(PARTS) containers); do \
-		$(MAKE) --no-print-directory release-check-$$part || failed="$$failed $$part"; \
-	done; \
-	if [ -n "$$failed" ]; then echo "These parts failed:$$failed"; exit 1; fi
+# The containers and the installation trial each leave about one core idle, so a whole check starts
+# them together. The pipe keeps both within reach of Ctrl-C, and holds back the containers' output.
+release-check: test-tools ## as root, run every test that .ci/run leaves out; PART=pages for one part
+	@failed=$$(mktemp); \
+	trap 'rm -f "$$failed"' EXIT; \
+	run_parts() { \
+		for part; do \
+			$(MAKE) --no-print-directory release-check-$$part || printf ' %s' $$part >> "$$failed"; \
+		done < /dev/null; \
+	}; \
+	run_parts $(if $(PART),,containers) 2>&1 | { run_parts $(or $(PART),$(PARTS)); cat; }; \
+	if [ -s "$$failed" ]; then echo "These parts failed:$$(cat "$$failed")"; exit 1; fi
 
-# CI=true turns a skipped test into a failure: without root, much of the check would be skipped.
-# The drills of the installation and of the clusters need the machine to themselves.
-release-check-%:
+test-tools: setup
 	@$(SET_UP) browser
 	@$(SET_UP) faults
+
+# CI=true turns a skipped test into a failure: without root, much of the check would be skipped.
+# The drills of the installation and of the clusters run one at a time.
+release-check-%:
 	@CI=true BROWSER_SCENARIOS=all FAULTS=long $(PYTEST) --tier=release --part='$*' \
 		$(if $(filter installation faults,$*),,$(call parallel_for_part,$*)) $(ARGS)
 

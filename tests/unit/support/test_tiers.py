@@ -69,7 +69,7 @@ def test_the_release_check_runs_every_part():
     [("true", 0, ""), ("false", 2, "These parts failed: pages browser\n")],
 )
 def test_the_release_check_goes_on_after_a_part_fails(sub_make, status, output):
-    command = ["make", "--old-file=setup", "release-check", "PART=pages browser"]
+    command = ["make", "--old-file=test-tools", "release-check", "PART=pages browser"]
     done = subprocess.run(
         [*command, f"MAKE={sub_make}"],
         cwd=ROOT,
@@ -79,6 +79,21 @@ def test_the_release_check_goes_on_after_a_part_fails(sub_make, status, output):
         check=False,
     )
     assert (done.returncode, done.stdout) == (status, output)
+
+
+def test_the_release_check_fails_if_only_the_containers_fail(tmp_path):
+    sub_make = tmp_path / "make"
+    sub_make.write_text('echo "$2"; [ "$2" != release-check-containers ]')
+    done = subprocess.run(
+        ["make", "--old-file=test-tools", "release-check", f"MAKE=sh {sub_make}"],
+        cwd=ROOT,
+        env=PLAIN_ENVIRONMENT,
+        stdout=subprocess.PIPE,
+        text=True,
+        check=False,
+    )
+    assert done.returncode == 2
+    assert done.stdout.endswith("release-check-containers\nThese parts failed: containers\n")
 
 
 @pytest.mark.parametrize("target", ["release-check", "system"])
