@@ -10,7 +10,7 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager, ExitStack, contextmanager
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -300,20 +300,24 @@ class Stack:
         )
         for service in SERVICES:  # web processes need only MongoDB, so do not wait for RabbitMQ
             self._running.supervise(self._web(service, webs, environments.for_service(service)))
-        self._migrate(uris)
-        for service in SERVICES:
-            worker = self._worker(service, workers, environments.for_service(service))
-            self._running.supervise(worker, is_suspended=service in self._postponed)
-        if not self._waiting_room:
-            self._start_proxies()
-        self._wait_for_services([name for name in SERVICES if name not in self._postponed])
+        # Until the workers are up, so that they do not open their files on top of the new ones.
+        with mongo.closing_files_at_once(uris.mongo_uri) if self._closes_files else nullcontext():
+            self._migrate(uris)
+            for service in SERVICES:
+                worker = self._worker(service, workers, environments.for_service(service))
+                self._running.supervise(worker, is_suspended=service in self._postponed)
+            if not self._waiting_room:
+                self._start_proxies()
+            self._wait_for_services([name for name in SERVICES if name not in self._postponed])
+
+    @property
+    def _closes_files(self) -> bool:
+        """Whether MongoDB is our own and closes idle files."""
+        external_mongo_uri, _ = self._external_uris
+        return not (external_mongo_uri or self._is_disposable)
 
     def _migrate(self, uris: servers.Servers) -> None:
-        external_mongo_uri, _ = self._external_uris
-        with ExitStack() as stack:
-            if not (external_mongo_uri or self._is_disposable):
-                stack.enter_context(mongo.closing_files_at_once(uris.mongo_uri))
-            scratch = stack.enter_context(self._scratch())
+        with self._scratch() as scratch:
             migrate(
                 uris,
                 self._webs,
@@ -321,6 +325,7 @@ class Stack:
                 scratch,
                 backing_up=self.folder if self._backs_up else None,
                 before_migrating=self._before_migrating,
+                limits_file_creation=self._closes_files,
             )
 
     def _choose_ports(self) -> None:
