@@ -1,6 +1,5 @@
 """Inject faults into the running system at set points of a load."""
 
-import os
 import signal
 import threading
 from collections.abc import Callable, Iterator, Sequence
@@ -20,7 +19,17 @@ class Fault:
     """A fault to inject. ``name`` describes it and its target."""
 
     name: str
-    strike: Callable[[Stack], None]
+    attempt: Callable[[Stack], None]
+
+    def strike(self, stack: Stack) -> None:
+        """Inject the fault. If its target ends meanwhile, strike the replacement.
+
+        A process that an earlier fault has killed looks alive until it has finished ending.
+        """
+        try:
+            self.attempt(stack)
+        except psutil.NoSuchProcess:
+            self.attempt(stack)
 
 
 def kill(process: str) -> Fault:
@@ -37,7 +46,7 @@ def kill_child(process: str) -> Fault:
     """Kill a gunicorn worker. Its requests are lost, and its master starts another."""
 
     def fault(stack: Stack) -> None:
-        kill_first_living(psutil.Process(stack.process(process).pid).children())
+        kill_first_living(_find_living(stack, process).children())
 
     return Fault(f"kill -9 a child of {process}", fault)
 
@@ -93,10 +102,15 @@ def _frozen(stack: Stack, process: str) -> Iterator[None]:
                 member.resume()
 
 
-def _process_tree(stack: Stack, process: str) -> list[psutil.Process]:
+def _find_living(stack: Stack, process: str) -> psutil.Process:
+    """Return the process, waiting for it if it is restarting, so that every fault takes effect."""
     victim = stack.process(process)
     wait_for(lambda: victim.alive, f"{process} lives")
-    parent = psutil.Process(victim.pid)
+    return psutil.Process(victim.pid)
+
+
+def _process_tree(stack: Stack, process: str) -> list[psutil.Process]:
+    parent = _find_living(stack, process)
     return [parent, *parent.children(recursive=True)]
 
 
@@ -123,10 +137,7 @@ def _linger(seconds: float) -> None:
 
 
 def _signal(stack: Stack, process: str, number: signal.Signals) -> None:
-    """Signal a process, waiting for it if it is restarting, so that every fault takes effect."""
-    victim = stack.process(process)
-    wait_for(lambda: victim.alive, f"{process} lives")
-    os.kill(victim.pid, number)
+    _find_living(stack, process).send_signal(number)
 
 
 def inject_all(
