@@ -32,7 +32,7 @@ from shared.contracts.catalogue import SERVICES, handlers_of
 from tests.support.moments import clock_settings
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
-MOST_MEGABYTES = 758  # without the program files, which add about 130 to an installation
+MOST_MEGABYTES = 800
 MEGABYTE = 2**20
 
 
@@ -80,17 +80,6 @@ def process_tree(stack: Stack) -> list[psutil.Process]:
     return leaders + [child for leader in leaders for child in leader.children(recursive=True)]
 
 
-def measure_data_memory(process: psutil.Process) -> int:
-    """Return the process's share of memory (PSS), in bytes, without that of mapped files.
-
-    The programs' files are shared with whatever other tests run, so their share would vary.
-    """
-    lines = Path(f"/proc/{process.pid}/smaps_rollup").read_text().splitlines()
-    sizes = [line.split()[1] for line in lines if line.startswith(("Pss_Anon:", "Pss_Shmem:"))]
-    assert len(sizes) == 2, lines
-    return sum(map(int, sizes)) * 1024
-
-
 def test_all_services_are_healthy_behind_one_url(stack: Stack) -> None:
     assert green(stack)
     assert get(f"{stack.url}/api/hours/openapi.json").json()["openapi"] == "3.1.0"
@@ -111,7 +100,7 @@ def test_initial_accounts_sign_in_and_are_created_once(stack: Stack) -> None:
 
 def test_memory_use_fits_a_small_machine(stack: Stack) -> None:
     def measure() -> int:
-        return sum(map(measure_data_memory, {*process_tree(stack)}))
+        return sum(process.memory_full_info().pss for process in {*process_tree(stack)})
 
     # The buffers of the sign-ins above are released three seconds after their use.
     deadline = time.monotonic() + 20
