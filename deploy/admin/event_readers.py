@@ -2,7 +2,7 @@
 
 The reader ``portal`` is a user and a queue, both named ``reader.portal``. The user may only take
 messages from that queue. The operator binds the queue, so the reader cannot choose its events.
-Readers are stored only in the broker. docs/api/rabbitmq.md describes them for integrators.
+The database has only their names. docs/api/rabbitmq.md describes readers for integrators.
 """
 
 import re

@@ -13,9 +13,11 @@ import subprocess
 import click
 
 from deploy.admin import event_readers
+from deploy.health import reader_queues
 from deploy.local import rabbitmq
-from deploy.local.discovery import STATE, get_endpoints
+from deploy.local.discovery import STATE, database_of, get_endpoints
 from deploy.local.run_file import RunFile
+from shared.health import store
 from shared.language.english import agree
 
 _VALID_NAME = re.compile(r"[a-z][a-z0-9-]{0,39}")  # "city-portal", but not "City" or "hours.*"
@@ -38,6 +40,7 @@ def add(name: str) -> None:
     endpoints = get_endpoints(STATE)
     password = secrets.token_hex(24)
     event_readers.declare_queue(endpoints.amqp_uri, reader)
+    reader_queues.watch(database_of(store.SERVICE, STATE), reader)
     definitions = json.dumps(event_readers.build_definitions(endpoints.amqp_uri, reader, password))
     if endpoints.uses_own_rabbitmq():
         _run_rabbitmqctl(endpoints, "import_definitions", stdin=definitions)

@@ -4,9 +4,10 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
-from amqp import Message
+from amqp import Message, NotFound
 
 from deploy.admin.event_readers import count_dead_letters
+from deploy.health.reader_queues import QueueState
 from shared.messaging.connection import connection_to
 
 _LISTEN_SECONDS = 1.0
@@ -41,6 +42,15 @@ class BrokerProbe:
     def has_reader_dead_letters(self) -> bool:
         """Return whether events did not reach an event reader. Call ``is_blocked`` first."""
         return count_dead_letters(self._connection.default_channel) > 0
+
+    def inspect_queue(self, name: str) -> QueueState | None:
+        """Return the queue's state, or None if it does not exist. Call ``is_blocked`` first."""
+        with self._connection.channel() as channel:  # the broker closes it if there is no queue
+            try:
+                queue = channel.queue_declare(name, passive=True)
+            except NotFound:
+                return None
+        return QueueState(queue.message_count, has_consumer=queue.consumer_count > 0)
 
     def _set_blocked(self, *, is_blocked: bool) -> None:
         self._is_blocked = is_blocked

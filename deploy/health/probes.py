@@ -20,7 +20,7 @@ from cryptography import x509
 
 from deploy.backup import check as backup_check
 from deploy.backup.restored_senders import HELD
-from deploy.health import request_logs, support, way_out
+from deploy.health import reader_queues, request_logs, support, way_out
 from deploy.health.alerter import Alerter
 from deploy.health.broker import BrokerProbe
 from deploy.local.discovery import STATE
@@ -118,6 +118,26 @@ def _broker(site: Installation) -> Finding | None:
         "服务器磁盘或内存不足，消息队列已暂停接收，通知和紧急提醒都会延误。请清理磁盘或释放内存，之后将自动补发。",
         "It is blocked because the server is short of disk space or memory, which delays "
         "notifications and danger alerts. Free some, and they will be sent automatically.",
+    )
+
+
+def _event_readers(site: Installation) -> Finding | None:
+    if site.broker is None:
+        return None
+    try:
+        if site.broker.is_blocked():
+            return None
+    except Exception:  # the broker's own check reports it
+        return None
+    database = site.database_of(store.SERVICE)
+    names = reader_queues.find_stalled(database, site.broker.inspect_queue, site.now)
+    if not names:
+        return None
+    return "warning", Bilingual(
+        f"只读账号 {'、'.join(names)} 的事件一直没有被取走。请启动或修复对接程序；"
+        "程序退回消息时，应使用 basic.reject，不要用 basic.nack。",
+        f"Events wait for {', '.join(names)}, and the queue does not move. Start or repair the "
+        "program. To return a message, it must use basic.reject, not basic.nack.",
     )
 
 
@@ -229,6 +249,9 @@ PROBES = [
     ),
     Probe(RESTORE, Bilingual("恢复后待确认", "Restored copy"), _restore, needs_database=True),
     Probe("broker", Bilingual("消息队列", "Message broker"), _broker),
+    Probe(
+        "readers", Bilingual("事件只读账号", "Event readers"), _event_readers, needs_database=True
+    ),
     Probe("deliveries", Bilingual("短信和邮件", "SMS and email"), _deliveries, needs_database=True),
     Probe("desks", Bilingual("权益岗", "Rights desks"), _desks, needs_database=True),
     Probe("disk", Bilingual("磁盘空间", "Disk space"), _disk),

@@ -49,11 +49,11 @@ def read_endpoints(folder: Path = STATE) -> run_file.RunFile:
     return endpoints
 
 
-def database_of(service: str) -> Db:
+def database_of(service: str, folder: Path = STATE) -> Db:
     """Connect to a service's database with the operator's credentials."""
     settings = Settings(
         service=service,
-        mongo_uri=get_endpoints().mongo_uri,
+        mongo_uri=get_endpoints(folder).mongo_uri,
         mongo_database=f"kindhours_{service}",
         amqp_uri="",
         token_public_key="",

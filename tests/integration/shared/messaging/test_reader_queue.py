@@ -1,6 +1,7 @@
 """The queue of an event reader, on a real broker."""
 
 from collections.abc import Iterator
+from datetime import timedelta
 
 import pytest
 from amqp import Message
@@ -8,10 +9,12 @@ from kombu import Connection
 
 from deploy.admin import event_readers
 from deploy.county.waiting import wait_for
+from deploy.health import probes, reader_queues
 from deploy.health.broker import BrokerProbe
 from deploy.local.reader_policy import DEAD_QUEUE, DELIVERY_LIMIT
 from shared.messaging import topology
 from shared.messaging.publisher import Publisher, encode
+from tests.support.contexts import NOW
 
 pytestmark = pytest.mark.slow
 
@@ -62,3 +65,43 @@ def test_message_requeued_without_end_is_kept_aside_reported_and_resent(
     assert event_readers.resend_dead_letters(amqp_uri) == {QUEUE: 1}
     assert connection.channel().basic_get(QUEUE, no_ack=True).body == body
     wait_for(lambda: not probe.has_reader_dead_letters(), "an empty queue", seconds=30)
+
+
+def test_a_queue_that_does_not_move_is_reported_until_it_moves(connection, amqp_uri, make_database):
+    database = make_database("hours")
+    broker = BrokerProbe(lambda: amqp_uri)
+    [probe] = [probe for probe in probes.PROBES if probe.name == "readers"]
+
+    def examine(**later):
+        site = probes.Installation(lambda _: database, NOW + timedelta(**later), broker=broker)
+        return probe.examine(site)
+
+    def wait_until(**state):
+        expected = reader_queues.QueueState(**state)
+        wait_for(lambda: broker.inspect_queue(QUEUE) == expected, str(state), seconds=30)
+
+    reader_queues.watch(database, QUEUE)
+    reader_queues.watch(database, "reader.removed")
+    assert examine(days=-9) is None  # an empty queue may stay as it is
+    for _ in range(3):
+        connection.default_channel.basic_publish_confirm(Message("credited"), "", QUEUE)
+    wait_until(waiting=3, has_consumer=False)
+    assert examine() is None
+    assert examine(hours=24) is None  # a program that runs once a night
+    assert examine(hours=48)[0] == "warning"
+
+    received = []
+    with connection.channel() as channel:
+        channel.basic_qos(0, 1, False)
+        channel.basic_consume(QUEUE, callback=received.append)
+        connection.drain_events(timeout=30)
+        wait_until(waiting=2, has_consumer=True)
+        assert examine(hours=49) is None
+
+        _, text = examine(hours=50)
+        assert "Events wait for crashing," in text.en
+        assert "basic.reject" in text.zh
+
+        channel.basic_ack(received[0].delivery_tag)
+        wait_until(waiting=1, has_consumer=True)
+        assert examine(hours=51) is None
