@@ -1,4 +1,4 @@
-# The whole system in containers. First: sh deploy/docker/make_env.sh > .env
+# The whole system in containers. First: sh deploy/docker/make_env.sh --write
 # Every secret comes from .env; without it compose refuses to start. Nothing runs as root.
 # To try the example instead: docker compose -f deploy/docker/example.yml up --build
 name: kindhours

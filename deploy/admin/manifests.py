@@ -39,14 +39,24 @@ _DEFAULT_IMAGES = {
     "KUBERNETES_NGINX_IMAGE": "nginxinc/nginx-unprivileged:1.30",
 }
 # No process receives these. Kubernetes restarts every pod whose environment changes.
-_DEPLOYMENT_SETTINGS = ("WATCH_HOST", "KUBERNETES_REPLICAS", *_DEFAULT_IMAGES)
+_DEPLOYMENT_SETTINGS = (
+    "WATCH_HOST",
+    "KUBERNETES_REPLICAS",
+    "KUBERNETES_INGRESS_NAMESPACE",
+    "KUBERNETES_INGRESS_LABELS",
+    *_DEFAULT_IMAGES,
+)
 _SCALABLE = ("nginx", *(f"{service}-{part}" for service in SERVICES for part in ("web", "worker")))
-# For example registry.example:5000/office/kindhours:0.7.0, or with @sha256:… at the end.
+# For example registry.example:5000/office/kindhours:0.8.0, or with @sha256:… at the end.
 _IMAGE = re.compile(
     r"([A-Za-z0-9.-]+(:[0-9]+)?/)?[a-z0-9][a-z0-9._-]*(/[a-z0-9][a-z0-9._-]*)*"
     r"(:\w[\w.-]*)?(@sha256:[0-9a-f]{64})?",
     re.ASCII,
 )
+_NAMESPACE = re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
+_LABEL_WORD = r"[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?"
+# For example app=traefik, or app.kubernetes.io/name=ingress-nginx.
+_LABEL = re.compile(rf"(?P<key>(?:[a-z0-9.-]+/)?{_LABEL_WORD})\s*=\s*(?P<value>{_LABEL_WORD})")
 
 
 class InvalidSettings(Exception):
@@ -99,7 +109,47 @@ def _kubernetes_placeholders(values: Mapping[str, str]) -> dict[str, str]:
             raise InvalidSettings(f"{name} must be an image such as registry.example/name:1.0")
     counts = _parse_replicas(values.get("KUBERNETES_REPLICAS", ""))
     replicas = [{"name": name, "count": count} for name, count in counts.items()]
-    return {**images, "REPLICAS": json.dumps(replicas)}
+    return {**images, "REPLICAS": json.dumps(replicas), **_ingress_placeholders(values)}
+
+
+def _ingress_placeholders(values: Mapping[str, str]) -> dict[str, str]:
+    """Return the parts of the NetworkPolicy that lets only the Ingress's pods reach nginx."""
+    namespace = values.get("KUBERNETES_INGRESS_NAMESPACE", "")
+    labels = _parse_labels(values.get("KUBERNETES_INGRESS_LABELS", ""))
+    if not namespace:
+        if labels:
+            raise InvalidSettings("KUBERNETES_INGRESS_LABELS needs KUBERNETES_INGRESS_NAMESPACE")
+        return {"GUARDED_PART": "none", "INGRESS_PODS": "[]"}
+    if not _NAMESPACE.fullmatch(namespace):
+        raise InvalidSettings(
+            "KUBERNETES_INGRESS_NAMESPACE must be one namespace, such as ingress-nginx"
+        )
+    # Two selectors in one entry must both match.
+    ingress_pods = {
+        "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": namespace}},
+        "podSelector": {"matchLabels": labels},
+    }
+    return {"GUARDED_PART": "nginx", "INGRESS_PODS": json.dumps([ingress_pods])}
+
+
+def _parse_labels(text: str) -> dict[str, str]:
+    """Return the labels that KUBERNETES_INGRESS_LABELS lists.
+
+    >>> _parse_labels("app.kubernetes.io/name=traefik, tier=edge")
+    {'app.kubernetes.io/name': 'traefik', 'tier': 'edge'}
+    """
+    if not text.strip():
+        return {}
+    labels: dict[str, str] = {}
+    for entry in text.split(","):
+        label = _LABEL.fullmatch(entry.strip())
+        if not label or label["key"] in labels:
+            raise InvalidSettings(
+                "KUBERNETES_INGRESS_LABELS must be different labels with their values, "
+                "such as app.kubernetes.io/name=traefik"
+            )
+        labels[label["key"]] = label["value"]
+    return labels
 
 
 def _parse_replicas(text: str) -> dict[str, int]:
@@ -221,4 +271,5 @@ def _format_env_file(values: Mapping[str, str]) -> str:
 def _write_private(file: Path, text: str) -> None:
     file.parent.mkdir(parents=True, exist_ok=True)
     file.touch(mode=0o600)
+    file.chmod(0o600)  # an existing file keeps its mode when it is touched
     file.write_text(text)

@@ -1,10 +1,11 @@
 """Write the backup file of a running installation."""
 
 import os
+import stat
 import sys
 import tempfile
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import BinaryIO
 
@@ -42,6 +43,15 @@ def write(
     return manifest, documents
 
 
+def make_output_private() -> None:
+    """Close a file to other users if standard output goes to one, as after ``> secrets.env``."""
+    # Standard output may have no descriptor, or the file may belong to the caller of sudo.
+    with suppress(OSError):
+        descriptor = sys.stdout.fileno()
+        if stat.S_ISREG(os.fstat(descriptor).st_mode):
+            os.fchmod(descriptor, 0o600)
+
+
 @contextmanager
 def open_atomic(path: Path) -> Iterator[BinaryIO]:
     """Open a temporary file that is renamed to ``path`` on success; ``-`` is standard output.
@@ -49,6 +59,7 @@ def open_atomic(path: Path) -> Iterator[BinaryIO]:
     Raises FileExistsError rather than overwrite a backup.
     """
     if str(path) == "-":
+        make_output_private()
         yield sys.stdout.buffer
         sys.stdout.buffer.flush()
         return

@@ -11,6 +11,7 @@ from environs import Env
 
 from deploy.admin import manifests
 from deploy.admin.settings_check import find_problems
+from deploy.health import secret_files
 from deploy.local.service_environment import ENV_EXAMPLE
 
 # The same commands serve the first installation, a change of settings and an upgrade.
@@ -64,6 +65,13 @@ def command(kind: str, folder: Path, settings: Path) -> None:
         click.echo(_describe_watch_host(values.get("WATCH_HOST")))
     elif "KUBERNETES_IMAGE" not in values:
         click.echo("KUBERNETES_IMAGE is not set, so the pods ask for an image named kindhours.")
+    if kind == "kubernetes" and "KUBERNETES_INGRESS_NAMESPACE" not in values:
+        click.echo(
+            "KUBERNETES_INGRESS_NAMESPACE is not set, so every pod can reach nginx. "
+            "One within TRUSTED_PROXIES can then claim any client's address."
+        )
+    for warning in secret_files.describe_readable([settings]):
+        click.echo(f"Warning: {warning}", err=True)
 
 
 def _describe_watch_host(watch_host: str | None) -> str:

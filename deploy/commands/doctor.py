@@ -5,7 +5,7 @@ from functools import cache
 
 import click
 
-from deploy.health import earlier_imports, public_address, settings
+from deploy.health import earlier_imports, public_address, secret_files, settings
 from deploy.health.broker import BrokerProbe
 from deploy.health.probes import Installation, run_checks
 from deploy.local.discovery import database_of, get_endpoints
@@ -30,6 +30,8 @@ def command() -> None:
         click.echo(f"{BADGES[check.status][0].en:<12} {check.title.en}: {check.text.en}")
     # The remaining checks are too heavy for every minute of `watch`.
     results = public_address.examine(os.environ)
+    for text in secret_files.describe_readable(secret_files.list_usual(site.folder)):
+        results.append(public_address.Result("Secrets file", text, "failing"))
     # A service's own check is listed only if the database can be used.
     if any(check.name == "volunteers" and check.status != "unknown" for check in checks):
         results += earlier_imports.examine(site.database_of)

@@ -10,7 +10,7 @@ from deploy.backup import sealing
 from deploy.backup.encryption import Unreadable, read_header
 from deploy.backup.failures import explain_output
 from deploy.backup.settings import backup_folder
-from deploy.backup.writer import open_atomic
+from deploy.backup.writer import make_output_private, open_atomic
 from deploy.keys import secret_store
 from deploy.keys.secrets_file import MAX_BYTES, format_secrets
 from deploy.local.discovery import database_of
@@ -53,6 +53,7 @@ def unseal(file: BinaryIO, backup: BinaryIO) -> None:
         secrets = sealing.unseal(file.read(MAX_BYTES), read_header(backup))
     except Unreadable as error:
         raise click.ClickException(str(error)) from None
+    make_output_private()
     click.echo(format_secrets(secrets), nl=False)
 
 

@@ -17,6 +17,7 @@ _NEVER_USED = {
     ("MONGO_TAG", "RABBITMQ_TAG", "MEMORY_LIMIT", "CERTIFICATES"): "only for Docker Compose",
     ("WATCH_HOST",): "only for `kindhours deploy systemd`",
     ("KUBERNETES_IMAGE", "KUBERNETES_NGINX_IMAGE", "KUBERNETES_REPLICAS"): "only for Kubernetes",
+    ("KUBERNETES_INGRESS_NAMESPACE", "KUBERNETES_INGRESS_LABELS"): "only for Kubernetes",
     ("MONGO_COPIES", "MONGO_AT"): "for an external MongoDB, set MONGO_URI",
     ("RABBITMQ_COPIES", "BUS_SCHEME", "BUS_AT"): "for an external RabbitMQ, set AMQP_URI",
     ("SURGE_REQUESTS",): "nginx limits the load",

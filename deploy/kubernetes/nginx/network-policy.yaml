@@ -13,3 +13,16 @@ spec:
   ingress:
     - from: [{podSelector: {matchLabels: {part: nginx}}}]
       ports: [{port: 8000}]
+---
+# nginx trusts X-Forwarded-For from TRUSTED_PROXIES. If that is the pods' network, any pod could
+# claim an address through nginx. Without KUBERNETES_INGRESS_NAMESPACE this policy selects no pod,
+# because one that admitted everybody would cancel the operator's own policies.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: nginx-from-ingress}
+spec:
+  podSelector: {matchLabels: {part: "${GUARDED_PART}"}}
+  policyTypes: [Ingress]
+  ingress:
+    - from: ${INGRESS_PODS}
+      ports: [{port: 8080}]

@@ -32,7 +32,7 @@ QUOTA = "requests.cpu=6,requests.memory=6Gi,requests.storage=50Gi"
 WEBS = [f"{service}-web" for service in SERVICES]
 WORKERS = [f"{service}-worker" for service in SERVICES]
 DEFAULT_PODS = {**dict.fromkeys(["nginx", *WEBS, *WORKERS], 2), "watch": 1, "migrate": 1}
-IMAGE = "registry.example:5000/office/kindhours:0.7.0"
+IMAGE = "registry.example:5000/office/kindhours:0.8.0"
 
 
 @pytest.fixture(scope="module")
@@ -121,7 +121,9 @@ def test_every_pod_is_admitted(kubectl: Kubectl, office: Office) -> None:
         probe = pods[name]["spec"]["containers"][0]["startupProbe"]
         assert probe["periodSeconds"] * probe["failureThreshold"] >= 600
 
-    [policy] = kubectl.get("networkpolicies").values()
+    policies = kubectl.get("networkpolicies")
+    assert not selected(kubectl, policies["nginx-from-ingress"]["spec"]["podSelector"])
+    policy = policies["web-from-nginx"]
     assert selected(kubectl, policy["spec"]["podSelector"]) == set(WEBS)
     [rule] = policy["spec"]["ingress"]
     [source] = rule["from"]
@@ -137,6 +139,20 @@ def test_every_pod_is_admitted(kubectl: Kubectl, office: Office) -> None:
         pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "control"}}
         text = json.dumps({**pod, "spec": {**spec, "containers": [container]}})
         assert refusal in kubectl.attempt("kubectl create -f -", text).stderr
+
+
+def test_nginx_admits_only_the_ingress_once_it_is_named(kubectl: Kubectl, office: Office) -> None:
+    kubectl.run(office.generate(KUBERNETES_INGRESS_NAMESPACE="ingress-nginx"))
+    pods = wait_for_pods(kubectl, DEFAULT_PODS)
+
+    policy = kubectl.get("networkpolicies")["nginx-from-ingress"]["spec"]
+    assert selected(kubectl, policy["podSelector"]) == {"nginx"}
+    [rule] = policy["ingress"]
+    [source] = rule["from"]
+    namespace = {"kubernetes.io/metadata.name": "ingress-nginx"}
+    assert source["namespaceSelector"] == {"matchLabels": namespace}
+    [port] = pods["nginx"]["spec"]["containers"][0]["ports"]
+    assert rule["ports"] == [{"port": port["containerPort"], "protocol": "TCP"}]
 
 
 def test_the_images_and_replicas_survive_a_rerun(kubectl: Kubectl, office: Office) -> None:

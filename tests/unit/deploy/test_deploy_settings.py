@@ -116,6 +116,9 @@ def test_systemd_units_keep_the_proxy_and_the_bucket(deploy, tmp_path):
         ("kubernetes", "KUBERNETES_IMAGE=https://registry.example/kindhours"),
         ("kubernetes", "KUBERNETES_IMAGE=registry.example/Kindhours"),
         ("kubernetes", "KUBERNETES_NGINX_IMAGE=nginx: 1.30"),
+        ("kubernetes", "KUBERNETES_INGRESS_NAMESPACE=one,two"),
+        ("kubernetes", "KUBERNETES_INGRESS_LABELS=app=traefik"),  # without a namespace
+        ("kubernetes", "KUBERNETES_INGRESS_LABELS=traefik"),
     ],
 )
 def test_a_bad_deployment_setting_is_named_and_nothing_is_written(deploy, tmp_path, kind, setting):
@@ -124,6 +127,38 @@ def test_a_bad_deployment_setting_is_named_and_nothing_is_written(deploy, tmp_pa
     assert result.exit_code == 1
     assert name in result.output
     assert [file.name for file in tmp_path.iterdir()] == [".env"]
+
+
+def test_only_the_named_ingress_may_reach_nginx(deploy, tmp_path):
+    def read_policy():
+        _, policy = yaml.safe_load_all((tmp_path / "nginx/network-policy.yaml").read_text())
+        return policy["spec"]
+
+    assert "every pod can reach nginx" in deploy("kubernetes", {}).output
+    assert read_policy()["podSelector"] != {"matchLabels": {"part": "nginx"}}
+
+    ingress = {"KUBERNETES_INGRESS_NAMESPACE": "edge", "KUBERNETES_INGRESS_LABELS": "app=traefik"}
+    assert "every pod can reach nginx" not in deploy("kubernetes", ingress).output
+    assert read_policy()["podSelector"] == {"matchLabels": {"part": "nginx"}}
+    [rule] = read_policy()["ingress"]
+    assert rule["from"] == [
+        {
+            "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "edge"}},
+            "podSelector": {"matchLabels": {"app": "traefik"}},
+        }
+    ]
+
+
+def test_a_settings_file_that_others_can_read_is_reported(deploy, tmp_path):
+    (tmp_path / ".env").touch(mode=0o600)
+    assert "Other users" not in deploy("systemd", {}).output
+
+    for name in (".env", "hours/settings.env"):
+        (tmp_path / name).chmod(0o644)
+    result = deploy("systemd", {})
+    assert result.exit_code == 0
+    assert f"chmod go= {tmp_path / '.env'}" in result.stderr
+    assert (tmp_path / "hours/settings.env").stat().st_mode & 0o777 == 0o600
 
 
 def test_the_command_says_which_host_backs_up(deploy):
