@@ -72,6 +72,13 @@ class HeadCount(Schema):
     count = integer()
 
 
+class SharedTexts(Schema):
+    """An activity's title and address without protected names and personal numbers."""
+
+    title = text()
+    address = text()
+
+
 def _detail_field(definition: DetailField) -> fields.Field[Any]:
     """Build an optional field, because the events from before its declaration lack it."""
     options: dict[str, Any] = {
@@ -133,6 +140,13 @@ class ActivityState(Contract):
     results = fields.Nested(Results(), allow_none=True)
     summary_excerpt = fields.String(
         metadata={"description": "The opening sentences of the organiser's summary."}
+    )
+    shared_texts = fields.Nested(
+        SharedTexts(),
+        metadata={
+            "description": "What to show in public, if the title or address has something to "
+            "hide. Not on a duty's day or a closed activity's event."
+        },
     )
     head_counts = fields.List(fields.Nested(HeadCount()))
     duty_id = fields.String(metadata={"description": "Set if it is one day of a standing duty."})

@@ -26,3 +26,15 @@ def may_be_named(person: Mapping[str, Any] | None, left_off_ids: Set[str], today
 def is_left_off(person: Mapping[str, Any], left_off_ids: Set[str]) -> bool:
     """Return whether the choice was made for her, under any of her merged profiles."""
     return bool(left_off_ids) and not left_off_ids.isdisjoint(merged_profile_ids(person))
+
+
+def name_for_volunteers(
+    person: Mapping[str, Any], left_off_ids: Set[str], instead: str = ANONYMOUS_NAME
+) -> str:
+    """Return what a visitor or a volunteer reads for someone who acted for the office.
+
+    That is a person in charge, a message's sender, a team's leader or whoever recorded something.
+    Anybody can register and sign up, so a place in her activity does not uncover her name. Staff
+    need not state their age, so an unknown one hides nobody here.
+    """
+    return instead if is_left_off(person, left_off_ids) else str(person["name"])

@@ -7,7 +7,11 @@ from services.activities.agreements.operations import acceptance
 from services.activities.agreements.schemas import AcceptanceInput, AgreementInput
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.views import get_managed_activity, get_visible_activity
+from services.activities.programme.views import (
+    get_activity_for_caller,
+    get_managed_activity,
+    require_visible,
+)
 from services.activities.sign_ups.domain import agreements
 from services.activities.sign_ups.views import list_own_signers, list_signers
 from shared.json_types import JsonDict
@@ -69,7 +73,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, AgreementResponse())
     def get_agreement(activity_id: str) -> Tagged:
         """Get the service agreement and its earlier versions."""
-        body = _serialise(get_visible_activity(activity_id, current_or_none(), store=context.store))
+        body = _serialise(get_activity_for_caller(activity_id, current_or_none(), context))
         return body, etag(body)
 
     @routes.put("")
@@ -129,7 +133,7 @@ def blueprint(context: Context) -> Blueprint:
 
 
 def _list_own(activity_id: str, context: Context) -> JsonDict:
-    activity = get_visible_activity(activity_id, current(), store=context.store)
+    activity = require_visible(activity_id, current(), context.store)
     return {"items": list_own_signers(activity, current(), context)}
 
 

@@ -47,7 +47,7 @@ def pages(context: Context) -> Pages:
 
     def render_own(activity_id: str, form: Form) -> Response:
         caller = current_or_none()
-        activity = get_visible_activity(activity_id, caller, store=context.store)
+        activity = get_visible_activity(activity_id, caller, context)
         signers = list_own_signers(activity, caller, context) if caller else []
         own_id = caller.volunteer_id if caller else None
         return show(

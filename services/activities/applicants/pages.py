@@ -22,7 +22,11 @@ from services.activities.past_corrections.pages.embedding import correct_activit
 from services.activities.programme.domain.lifecycle import undo_deadline
 from services.activities.programme.domain.records import Activity, ActivityView
 from services.activities.programme.pages import show_activity_tab
-from services.activities.programme.views import get_managed_activity, serialise_activity
+from services.activities.programme.views import (
+    get_managed_activity,
+    list_cleaned_lines,
+    serialise_activity,
+)
 from services.activities.rosters.operations.rosters import RosterPage, read_roster_page
 from services.activities.rosters.schemas import RosterArgs
 from services.activities.settings import ActivitySettings
@@ -183,6 +187,7 @@ def render_page(activity_id: str, form: Form, context: Context) -> Response:
         context,
         status=max(form.status, correction.form.status if correction else 0),
         activity=activity,
+        cleaned_lines=list_cleaned_lines(record, context) if tab == "overview" else [],
         correction=correction,
         form=form,
         filters=_build_filter_form(filters),

@@ -4,7 +4,7 @@ Listing suggested or invited people is logged. Accepting an invitation is an ord
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from itertools import islice
 from typing import TypedDict
@@ -28,7 +28,9 @@ from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.payloads import format_timestamp
 from services.activities.programme.domain.records import Activity, Role, Shift, counter_id
 from services.activities.programme.operations import get_managed_activity_by_shift
+from services.activities.programme.views import clean_activities
 from services.activities.replicas.domain import VolunteerReplica
+from services.activities.shared_texts.store import load_left_off_filter
 from services.activities.sign_ups.domain import eligibility
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES, AlreadySignedUp
 from services.activities.sign_ups.operations.requirements import load_requirements
@@ -287,7 +289,10 @@ def invite_people(
             )
             for person in people
         ]
-        store.invitations.insert([(row, _build_event(row, vacancy)) for row in rows], session)
+        public = _clean_vacancy(vacancy, context)
+        clean_note = load_left_off_filter(store.database).for_participants
+        events = [_build_event(row, public, clean_note(row["note"])) for row in rows]
+        store.invitations.insert(list(zip(rows, events, strict=True)), session)
         return {"invited": sorted(row["volunteer_id"] for row in rows), "skipped": skipped}
 
     result = store.transaction(work)
@@ -297,7 +302,12 @@ def invite_people(
     return result
 
 
-def _build_event(invitation: Invitation, vacancy: Vacancy) -> OutboxEntry:
+def _clean_vacancy(vacancy: Vacancy, context: Context) -> Vacancy:
+    """Return the vacancy as the people who are invited may read it."""
+    return replace(vacancy, activity=clean_activities([vacancy.activity], context)[0])
+
+
+def _build_event(invitation: Invitation, vacancy: Vacancy, note: str) -> OutboxEntry:
     data = {
         "invitation_id": invitation["_id"],
         "volunteer_id": invitation["volunteer_id"],
@@ -307,7 +317,7 @@ def _build_event(invitation: Invitation, vacancy: Vacancy) -> OutboxEntry:
         "address": vacancy.activity["address"],
         "start": format_timestamp(vacancy.shift["start"]),
         "end": format_timestamp(vacancy.shift["end"]),
-        "message": invitation["note"],
+        "message": note,
     }
     return outbox_entry(InvitationSent, invitation["_id"], data, at=invitation["invited_at"])
 

@@ -6,6 +6,8 @@ from typing import TypedDict
 
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, counter_id
+from services.activities.programme.views import clean_activities
+from services.activities.shared_texts.store import load_left_off_filter
 from services.activities.sign_ups.domain.eligibility import check_window
 from shared.refusal import Refusal
 from shared.security.auth import Identity
@@ -50,9 +52,10 @@ def list_own_invitations(volunteer_id: str, context: Context) -> list[OpenInvita
         return []
     by_role = {(row["shift_id"], row["role_id"]): row for row in rows}
     activities = context.store.activities.get_many({row["activity_id"] for row in rows})
+    clean_note = load_left_off_filter(context.store.database).for_participants
     return [
-        {**role, "invitation_id": row["_id"], "note": row["note"]}
-        for role in list_open_roles(list(activities.values()), context)
+        {**role, "invitation_id": row["_id"], "note": clean_note(row["note"])}
+        for role in list_open_roles(clean_activities([*activities.values()], context), context)
         if (row := by_role.get((role["shift_id"], role["role_id"])))
     ]
 

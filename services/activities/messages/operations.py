@@ -15,6 +15,7 @@ from shared.contracts.activities import MessageSent
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import Event, new_event
 from shared.ids import command_id, new_id
+from shared.people.shared_names import ANONYMOUS_NAME
 from shared.refusal import Changed
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
@@ -59,7 +60,8 @@ def send_message(message: SendMessage, *, context: Context) -> Document:
     for _ in range(_ATTEMPTS):
         record = _build_record(message, message_id, len(rows), context)
         record["unreachable"] = unreachable
-        if context.store.messages.insert(record, pack_events(_build_events(record, rows))):
+        events = _build_events(record, rows, context.store)
+        if context.store.messages.insert(record, pack_events(events)):
             return record
         if existing := context.store.messages.get(message_id):
             return existing
@@ -106,7 +108,9 @@ def _build_record(
     }
 
 
-def _build_events(record: Document, rows: Sequence[SignUp]) -> list[Event]:
+def _build_events(record: Document, rows: Sequence[SignUp], store: Store) -> list[Event]:
+    if store.people.find_left_off([record["sent_by"]]):
+        record = record | {"sender": ANONYMOUS_NAME}  # the office's own record keeps her name
     contract = CONTRACTS[MessageSent.type]
     request = request_id.get()
     return [

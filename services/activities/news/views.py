@@ -7,11 +7,10 @@ from typing import NamedTuple
 from services.activities.news.domain import TEXT_FIELDS, NoSuchNews, choose_illustration
 from services.activities.news.store import FRONT
 from services.activities.programme.domain.not_found import NoSuchActivity
-from services.activities.programme.views import get_visible_activity
-from services.activities.replicas.domain import names_of
+from services.activities.programme.views import require_visible
+from services.activities.shared_texts.store import load_left_off_filter
 from services.activities.store import Store
 from shared.json_types import JsonDict
-from shared.people.shared_text import Censor
 from shared.pictures.canvas import THEMES, WIDTH, Canvas, Theme
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
@@ -82,8 +81,7 @@ def _clean_again(items: list[Document], store: Store, now: datetime) -> list[Doc
     """
     if not items:
         return items
-    left_off = store.people.get_with_merged(store.left_off_names.ids()).values()
-    quick = Censor(name for person in left_off for name in names_of(person))
+    quick = load_left_off_filter(store.database).censor
     return [
         store.news.clean(item, now.date())
         if any(quick.clean(item[name]) != item[name] for name in TEXT_FIELDS)
@@ -109,7 +107,7 @@ def can_see_picture(slot: str, identity: Identity | None, *, store: Store, now: 
         return item is not None and (is_coordinator or _is_published(item, now))
     if owner_kind == "activity":
         try:
-            get_visible_activity(owner_id, identity, store=store)
+            require_visible(owner_id, identity, store)
         except NoSuchActivity:
             return False
     return True

@@ -13,6 +13,7 @@ from services.activities.programme.domain.charge import charge_holder_id
 from services.activities.programme.domain.not_found import NoSuchActivity, NoSuchShift
 from services.activities.programme.domain.records import Activity
 from services.activities.store import Store
+from shared.people.shared_names import name_for_volunteers
 from shared.refusal import Changed
 from shared.security.auth import Identity, name_with_key
 from shared.storage.repeats import is_retry
@@ -68,10 +69,16 @@ def require_managed_activity(activity_id: str, identity: Identity, *, store: Sto
 def organiser_attribution(
     volunteer_id: str, store: Store, key_name: str | None = None
 ) -> dict[str, str]:
-    """Return the event fields that attribute an action to an organiser."""
+    """Return the event fields that attribute an action to an organiser.
+
+    The volunteer's message quotes the name, so there is none if it is left off shared lists.
+    """
     organiser = store.people.get(volunteer_id)
-    name = {"done_by_name": name_with_key(organiser["name"], key_name)} if organiser else {}
-    return {"done_by": "organiser"} | name
+    name = organiser and name_for_volunteers(organiser, store.left_off_names.ids(), instead="")
+    attribution = {"done_by": "organiser"}
+    if name:
+        attribution["done_by_name"] = name_with_key(name, key_name)
+    return attribution
 
 
 def get_activity_in_scope(

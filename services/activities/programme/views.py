@@ -2,12 +2,15 @@
 
 ``identity`` is None for a visitor, and has a ``key`` if a program calls with an API key. An
 organisation's path lists the ids from the root down, so a prefix selects a subtree.
+
+Visitors and volunteers read an activity only through ``clean_activities``, as a poster shows it.
 """
 
 from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
+from services.activities.context import Context
 from services.activities.programme.domain import courses
 from services.activities.programme.domain.case_links import join_location, to_coordinates
 from services.activities.programme.domain.charge import charge_holder_id
@@ -27,10 +30,14 @@ from services.activities.programme.domain.records import (
     counter_id,
     fill_defaults,
 )
-from services.activities.programme.store.search import ActivityQuery
+from services.activities.programme.domain.typed_texts import list_texts, rewrite_texts
+from services.activities.programme.store.search import ActivityQuery, matches_text
+from services.activities.shared_texts.domain import ActivityTexts, TextFilter
+from services.activities.shared_texts.store import load_filters
 from services.activities.store import Store
 from shared.pages.example_texts import stored_phrases
 from shared.pages.words import on_day, t, when, zone
+from shared.parsing.personal_numbers import HIDDEN
 from shared.refusal import Invalid
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity, OutOfScope
@@ -43,13 +50,31 @@ class HalfAPoint(Invalid):
     en = "Provide both latitude and longitude."
 
 
-def get_activity_view(activity_id: str, identity: Identity | None, *, store: Store) -> ActivityView:
-    """Return a serialised activity. Raises NoSuchActivity."""
-    return serialise_activity(get_visible_activity(activity_id, identity, store=store), store)
+def get_visible_activity(activity_id: str, identity: Identity | None, context: Context) -> Activity:
+    """Return the activity for a public page, cleaned whoever asks. Raises NoSuchActivity.
+
+    An organiser who shares the page from WeChat shares the title that she sees.
+    """
+    row = require_visible(activity_id, identity, context.store)
+    return clean_activities([row], context)[0]
 
 
-def get_visible_activity(activity_id: str, identity: Identity | None, *, store: Store) -> Activity:
-    """Return an activity. Raises NoSuchActivity, also for a draft the caller may not see."""
+def get_activity_for_caller(
+    activity_id: str, identity: Identity | None, context: Context
+) -> Activity:
+    """Return the activity for an API response. Raises NoSuchActivity.
+
+    Whoever may edit it gets the typed texts, or her program would save cleaned ones over them.
+    """
+    row = require_visible(activity_id, identity, context.store)
+    return row if _may_edit(identity, row) else clean_activities([row], context)[0]
+
+
+def require_visible(activity_id: str, identity: Identity | None, store: Store) -> Activity:
+    """Return the stored activity, for rules and not for display.
+
+    Raises NoSuchActivity, also for a draft that the caller may not see.
+    """
     row = store.activities.get(activity_id)
     if row is None or (row["status"] == "draft" and not _may_manage(identity, row)):
         raise NoSuchActivity()
@@ -58,18 +83,94 @@ def get_visible_activity(activity_id: str, identity: Identity | None, *, store: 
     return row
 
 
+def clean_activities(
+    rows: Sequence[Activity], context: Context, *, has_place: bool = False
+) -> list[Activity]:
+    """Return copies without protected names and personal numbers. Never save one.
+
+    Each copy has a ``location``. A reader who ``has_place`` keeps most phone numbers.
+    """
+    located = _add_locations(rows, context.store)
+    cleaned = []
+    for row, text_filter in zip(located, load_text_filters(located, context), strict=True):
+        clean = text_filter.for_participants if has_place else text_filter.for_public
+        copy = rewrite_texts(row, clean)
+        if contact := row.get("contact"):
+            copy["contact"] = clean_contact(contact, text_filter)
+        cleaned.append(copy)
+    return cleaned
+
+
+def clean_contact(contact: str, text_filter: TextFilter) -> str | None:
+    """Return the number that was entered to be public, unless its owner is left off."""
+    cleaned = text_filter.for_participants(contact)
+    return None if HIDDEN in cleaned and cleaned != contact else cleaned
+
+
+def load_text_filters(
+    rows: Sequence[Activity], context: Context, other_texts: Sequence[str] = ()
+) -> list[TextFilter]:
+    """Return a filter for each activity's own texts, which also suits ``other_texts``."""
+    activities = [
+        ActivityTexts(
+            row["_id"],
+            row["organisation_path"],
+            row["person_in_charge_id"],
+            [*list_texts(row), row.get("contact") or "", *other_texts],
+        )
+        for row in rows
+    ]
+    return load_filters(activities, database=context.store.database, today=context.today)
+
+
+def _add_locations(rows: Sequence[Activity], store: Store) -> list[Activity]:
+    venue_ids = {key for row in rows if (key := row.get("place_id"))}
+    venues = store.copies.cases(venue_ids) if venue_ids else {}
+    return [
+        {**row, "location": join_location(venues.get(row.get("place_id") or ""), row["address"])}
+        for row in rows
+    ]
+
+
+def list_cleaned_lines(activity: Activity, context: Context) -> list[str]:
+    """Return the lines that visitors read differently from how they were typed, as they read."""
+    [text_filter] = load_text_filters([activity], context)
+    typed = (line for text in list_texts(activity) for line in text.splitlines())
+    lines = (cleaned for line in typed if (cleaned := text_filter.for_public(line)) != line)
+    return list(dict.fromkeys(lines))
+
+
 def search_activities(
-    args: Mapping[str, Any], identity: Identity | None, *, store: Store, now: datetime
+    args: Mapping[str, Any], identity: Identity | None, context: Context, *, is_for_page: bool
 ) -> paging.CursorPage[ActivityView]:
     """Return a page of activities; ``args`` follows ActivitiesArgs.
 
+    They are cleaned, except that the API gives the typed texts to whoever may edit them.
     Raises OutOfScope if the caller may not list the drafts, HalfAPoint, CursorInvalid.
     """
-    query = _build_query(args, identity, store, now)
-    page, next_cursor = store.activities.page(
-        query, args["cursor"], args["limit"], free=args["free"]
-    )
-    return {"items": serialise_activities(page, store), "next_cursor": next_cursor}
+    store = context.store
+    query = _build_query(args, identity, store, context.clock())
+    cursor = args["cursor"]
+    shown: list[Activity] = []
+    while True:
+        limit = args["limit"] - len(shown)
+        rows, cursor = store.activities.page(query, cursor, limit, free=args["free"])
+        to_clean = [row for row in rows if is_for_page or not _may_edit(identity, row)]
+        cleaned = {row["_id"]: row for row in clean_activities(to_clean, context)}
+        copies = [(row, cleaned.get(row["_id"], row)) for row in rows]
+        matches = [copy for row, copy in copies if _is_still_found(row, copy, query)]
+        shown += matches
+        # Fill up for those that were dropped: a short page, or its cursor, would give them away.
+        if cursor is None or len(matches) == len(rows):
+            return {"items": serialise_activities(shown, store), "next_cursor": cursor}
+
+
+def _is_still_found(stored: Activity, copy: Activity, query: ActivityQuery) -> bool:
+    """Return whether the search matches what is shown. A hidden name must find no activity."""
+    is_unchanged = copy["title"] == stored["title"] and copy["address"] == stored["address"]
+    if not query.text or is_unchanged:
+        return True
+    return matches_text(copy["title"], copy["address"], query.text)
 
 
 def _build_query(
@@ -201,6 +302,11 @@ def _may_manage(identity: Identity | None, row: Activity) -> bool:
     return identity is not None and identity.reaches("organiser", row["organisation_path"])
 
 
+def _may_edit(identity: Identity | None, row: Activity) -> bool:
+    is_in_charge = identity is not None and identity.holds(charge_holder_id(row))
+    return is_in_charge or _may_manage(identity, row)
+
+
 def get_managed_activity(activity_id: str, identity: Identity, *, store: Store) -> Activity:
     """Return the activity if the caller is its person in charge or an organiser in scope.
 
@@ -235,9 +341,3 @@ def describe_start(activity: ActivityBase, show_moment: Callable[[datetime], str
     """Return the start, as precisely as it is known."""
     start = activity.get("starts_at")
     return describe_held_dates(activity) or (show_moment(start) if start else "")
-
-
-def describe_location(activity: ActivityBase, store: Store) -> str:
-    """Return the name of the activity's venue, if it has one, and its address."""
-    place_id = activity.get("place_id")
-    return join_location(store.copies.case(place_id) if place_id else None, activity["address"])

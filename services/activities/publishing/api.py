@@ -118,7 +118,7 @@ def activity_blueprint(context: Context) -> Blueprint:
     def list_activities(args: JsonDict) -> CursorPage[ActivityView]:
         """List activities in order of start time."""
         page = programme_views.search_activities(
-            args, current_or_none(), store=context.store, now=context.clock()
+            args, current_or_none(), context, is_for_page=False
         )
         page["items"] = [_hide_private_fields(activity) for activity in page["items"]]
         return page
@@ -129,11 +129,11 @@ def activity_blueprint(context: Context) -> Blueprint:
     def get_activity(activity_id: str) -> Any:
         """Get an activity with its shifts and roles.
 
-        Only organisers can see drafts.
+        Only organisers can see drafts. Protected names and personal numbers in its texts are
+        hidden, unless you manage it.
         """
-        body = programme_views.get_activity_view(
-            activity_id, current_or_none(), store=context.store
-        )
+        activity = programme_views.get_activity_for_caller(activity_id, current_or_none(), context)
+        body = programme_views.serialise_activity(activity, context.store)
         return _hide_private_fields(body), 200, etag(body)
 
     @routes.post("")

@@ -9,22 +9,28 @@
 A person is hidden under every name that she has had, also in profiles merged with hers.
 """
 
-from collections.abc import Collection, Iterable, Sequence
+import re
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Sequence, Set
 from datetime import date
 from typing import NamedTuple, cast
 
-from services.activities.programme.domain.records import Activity
 from services.activities.replicas.domain import VolunteerReplica, names_of
 from services.activities.replicas.store.people import People
+from services.activities.shared_texts.domain import ActivityTexts, TextFilter
+from shared.parsing.text import clean_text
 from shared.people.known_people import KnownPeople
 from shared.people.profiles import merged_profile_ids
-from shared.people.shared_names import may_be_named
-from shared.people.shared_text import Censor, batch_possible_names
+from shared.people.shared_names import is_left_off, may_be_named
+from shared.people.shared_text import Censor, batch_possible_names, fold_text
 from shared.replicas.left_off_names import LeftOffNames
-from shared.storage.mongo import Db
+from shared.storage.aggregation import aggregate_in_memory
+from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
 _LINK_FIELDS = ["person_in_charge_id", "duty_id", "shifts.shift_id"]
+_MAX_PATTERN_CHARACTERS = 4_000  # MongoDB limits the length of a pattern
+_PHONE_DIGITS = 11
 
 
 class Link(NamedTuple):
@@ -56,8 +62,7 @@ class Mentions:
         if not activity_ids:
             return []
         ids = {"$in": [*activity_ids]}
-        rows = self._database["activities"].find({"_id": ids}, _LINK_FIELDS)
-        activities = cast(list[Activity], list(rows))
+        activities = list(self._database["activities"].find({"_id": ids}, _LINK_FIELDS))
         links = [Link(row["_id"], row["person_in_charge_id"]) for row in activities]
         fields = ["activity_id", "volunteer_id", "status"]
         links += [
@@ -66,7 +71,7 @@ class Mentions:
         ]
         return links + self._list_shift_links(activities) + self._list_duty_links(activities)
 
-    def _list_shift_links(self, activities: Sequence[Activity]) -> list[Link]:
+    def _list_shift_links(self, activities: Sequence[Document]) -> list[Link]:
         activity_ids = {
             shift["shift_id"]: activity["_id"]
             for activity in activities
@@ -79,22 +84,47 @@ class Mentions:
             for row in self._database[collection].find(query, ["shift_id", "volunteer_id", "kind"])
         ]
 
-    def _list_duty_links(self, activities: Sequence[Activity]) -> list[Link]:
+    def _list_duty_links(self, activities: Sequence[Document]) -> list[Link]:
         days = {row["_id"]: row["duty_id"] for row in activities if "duty_id" in row}
-        entries = self._database["duty_entries"]
-        planned = {
-            key: entries.distinct("volunteer_id", {"duty_id": key}) for key in {*days.values()}
-        }
+        if not days:
+            return []
+        groups = aggregate_in_memory(
+            self._database["duty_entries"],
+            [
+                {"$match": {"duty_id": {"$in": [*{*days.values()}]}}},
+                {"$group": {"_id": "$duty_id", "ids": {"$addToSet": "$volunteer_id"}}},
+            ],
+        )
+        planned = defaultdict(list, {group["_id"]: group["ids"] for group in groups})
         return [Link(day_id, key) for day_id, duty_id in days.items() for key in planned[duty_id]]
 
-    def list_named_in(self, texts: Iterable[str], path: str) -> list[VolunteerReplica]:
-        """Return the people under ``path`` whose Chinese names occur in the texts."""
+    def list_named_in(self, texts: Iterable[str], *paths: str) -> list[VolunteerReplica]:
+        """Return the people under ``paths`` whose Chinese names occur in the texts."""
         people: list[VolunteerReplica] = []
         for names in batch_possible_names(texts):
-            query = {**in_subtrees("organisation_path", [path]), "name": {"$in": names}}
+            query = {**in_subtrees("organisation_path", paths), "name": {"$in": names}}
             rows = self._database["people"].find(query, {"outbox": 0})
             people += cast(Iterable[VolunteerReplica], rows)
         return people
+
+    def narrow_to_mentioned(self, volunteer_ids: Set[str], texts: Iterable[str]) -> set[str]:
+        """Return those of these people whom the texts may name, without loading the others.
+
+        The database keeps a person if each letter of her name occurs somewhere in the texts, or if
+        she has had other names or profiles. Of a thousand who signed up, that leaves a few.
+        """
+        characters = set("".join(map(clean_text, texts)))
+        if len(characters) > _MAX_PATTERN_CHARACTERS:
+            return set(volunteer_ids)
+        letters = re.escape("".join(sorted(characters)))
+        conditions = [
+            {"name": {"$regex": rf"^[{letters}\P{{L}}]+$", "$options": "i"}},
+            {"known_names.0": {"$exists": True}},
+            {"merged_ids.0": {"$exists": True}},
+            {"merged_into": {"$type": "string"}},
+        ]
+        query = {"_id": {"$in": [*volunteer_ids]}, "$or": conditions}
+        return {row["_id"] for row in self._database["people"].find(query, ["_id"])}
 
     def has_attended(self, volunteer_ids: Collection[str]) -> bool:
         """Return whether attendance was recorded, or submitted, for any of these profiles."""
@@ -108,7 +138,8 @@ class Mentions:
 class MentionedPeople:
     """The people whom a text about these activities, shared by the office at ``path``, may name.
 
-    ``other_ids`` are connected in another way, as the text's writer is.
+    ``other_ids`` are connected in another way, as the text's writer is. With ``only_in``, the
+    people whom those texts cannot name are not loaded.
     """
 
     def __init__(
@@ -119,12 +150,15 @@ class MentionedPeople:
         *,
         database: Db,
         today: date,
+        only_in: Collection[str] | None = None,
     ) -> None:
         self._mentions = Mentions(database)
         self._today = today
         self._path = path
         self.links = self._mentions.list_links(activity_ids)
         connected_ids = {*other_ids, *(link.volunteer_id for link in self.links)}
+        if only_in is not None:
+            connected_ids = self._mentions.narrow_to_mentioned(connected_ids, only_in)
         self._left_off_ids = LeftOffNames(database).ids()
         self.profiles = People(database).get_with_merged(connected_ids | self._left_off_ids)
         self._connected_ids = set(map(self._kept_id, connected_ids))
@@ -153,23 +187,101 @@ class MentionedPeople:
 
     def build_censor(self, texts: Iterable[str]) -> Censor:
         """Return the filter for these texts."""
-        nearby_ids = {
+        named = self._mentions.list_named_in(texts, self._path)
+        return self._build_censor(self._connected_ids | self._find_nearby_ids(self._path), named)
+
+    def build_filters(self, activities: Sequence[ActivityTexts]) -> list[TextFilter]:
+        """Return a filter for each activity, which hides what its own ``build_censor`` would."""
+        connected_ids: dict[str, set[str]] = defaultdict(set)
+        for link in self.links:
+            connected_ids[link.activity_id].add(self._kept_id(link.volunteer_id))
+        paths = {activity.path for activity in activities}
+        nearby_ids = {path: self._find_nearby_ids(path) for path in paths}
+        named = self._mentions.list_named_in(_collect_texts(activities), *paths)
+        spellings = {
+            (self._kept_id(key), fold_text(name))
+            for key, profile in self.profiles.items()
+            for name in names_of(profile)
+        }
+        phones = _collect_phones(
+            row for row in self.profiles.values() if is_left_off(row, self._left_off_ids)
+        )
+        # Most activities name nobody, and the dates of a series name the same people.
+        censors: dict[tuple[frozenset[str], ...], Censor] = {}
+        filters = []
+        for activity in activities:
+            text = fold_text("\n".join(activity.texts))
+            ids = connected_ids[activity.activity_id] | nearby_ids[activity.path]
+            ids.add(self._kept_id(activity.person_in_charge_id))
+            mentioned_ids = frozenset(key for key, name in spellings if key in ids and name in text)
+            others = [
+                person
+                for person in named
+                if person["name"] in text and person["organisation_path"].startswith(activity.path)
+            ]
+            people = (mentioned_ids, frozenset(person["_id"] for person in others))
+            if people not in censors:
+                censors[people] = self._build_censor(mentioned_ids, others)
+            filters.append(TextFilter(censors[people], phones))
+        return filters
+
+    def _find_nearby_ids(self, path: str) -> set[str]:
+        return {
             self._kept_id(key)
             for key, profile in self.profiles.items()
-            if profile["organisation_path"].startswith(self._path)
+            if profile["organisation_path"].startswith(path)
         }
+
+    def _build_censor(self, kept_ids: Set[str], named: list[VolunteerReplica]) -> Censor:
+        """Hide those of ``kept_ids`` who may not be named, and the minors among ``named``."""
         hidden: set[str] = set()
         nameable: list[VolunteerReplica] = []
         for key, profile in self.profiles.items():
-            if self._kept_id(key) in self._connected_ids or self._kept_id(key) in nearby_ids:
+            if self._kept_id(key) in kept_ids:
                 if self.may_name(key):
                     nameable.append(profile)
                 else:
                     hidden.update(names_of(profile))
-        others = nameable + self._mentions.list_named_in(texts, self._path)
+        others = nameable + named
         known_people = self._mentions.known_people
         hidden |= known_people.find_minors_names(others, self._today)
         return known_people.build_censor(hidden, others)
+
+
+def _collect_texts(activities: Iterable[ActivityTexts]) -> set[str]:
+    return {text for activity in activities for text in activity.texts}
+
+
+def _collect_phones(people: Iterable[VolunteerReplica]) -> set[str]:
+    return {phone[-_PHONE_DIGITS:].lstrip("+") for row in people if (phone := row["phone"])}
+
+
+def load_filters(
+    activities: Sequence[ActivityTexts], *, database: Db, today: date
+) -> list[TextFilter]:
+    """Return each activity's filter. A long list takes the same queries as a single activity."""
+    if not activities:
+        return []
+    people = MentionedPeople(
+        {activity.activity_id for activity in activities},
+        "/",
+        # An activity that is being saved may have a person in charge who is not stored yet.
+        {activity.person_in_charge_id for activity in activities},
+        database=database,
+        today=today,
+        only_in=_collect_texts(activities),
+    )
+    return people.build_filters(activities)
+
+
+def load_left_off_filter(database: Db) -> TextFilter:
+    """Return a filter for everyone who is left off shared lists, wherever she belongs.
+
+    Pages that are read often use it as a quick test, to skip the whole filter.
+    """
+    people = People(database).get_with_merged(LeftOffNames(database).ids()).values()
+    censor = Censor(name for person in people for name in names_of(person))
+    return TextFilter(censor, _collect_phones(people))
 
 
 def clean_texts(

@@ -21,10 +21,11 @@ from services.activities.programme.domain.records import (
 )
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
-from services.activities.settings import ActivitySettings
+from services.activities.shared_texts.store import load_left_off_filter
 from services.activities.sign_ups.domain import agreements, enrolment, rules
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.store import Store
+from shared.people.shared_names import ANONYMOUS_NAME, name_for_volunteers
 from shared.refusal import Refusal
 from shared.security.auth import Identity
 from shared.storage import paging
@@ -86,12 +87,54 @@ def serialise_sign_ups(
             if row["status"] == "waitlisted"
             else None,
             "contact": contacts[row["activity_id"]] if row["status"] == "accepted" else None,
-            **_deadline_and_conflict(
-                row, activities[row["activity_id"]], people, now, context.settings
-            ),
+            **_deadline_and_conflict(row, activities[row["activity_id"]], people, now, context),
         }
-        for row in rows
+        for row in clean_sign_ups(rows, context)
     ]
+
+
+def clean_sign_ups(rows: Sequence[SignUp], context: Context) -> list[SignUp]:
+    """Return copies for the volunteer's pages, whose texts name nobody who is left off.
+
+    A sign-up repeats its activity's title and address, its role's name and the reason for a
+    cancellation. Never save a copy.
+    """
+    texts = {
+        text
+        for row in rows
+        for text in (row["activity_title"], row["address"], row["role"], row["reason"] or "")
+    }
+    quick = load_left_off_filter(context.store.database)
+    if all(quick.for_participants(text) == text for text in texts):
+        return list(rows)
+    activities = context.store.activities.get_many({row["activity_id"] for row in rows})
+    filters = programme_views.load_text_filters([*activities.values()], context, [*texts])
+    filters_by_activity = dict(zip(activities, filters, strict=True))
+    cleaned: list[SignUp] = []
+    for row in rows:
+        clean = filters_by_activity[row["activity_id"]].for_participants
+        cleaned.append(
+            {
+                **row,
+                "activity_title": clean(row["activity_title"]),
+                "address": clean(row["address"]),
+                "role": clean(row["role"]),
+                "reason": row["reason"] and clean(row["reason"]),
+            }
+        )
+    return cleaned
+
+
+def clean_sign_up(row: SignUp, context: Context) -> SignUp:
+    """Apply ``clean_sign_ups`` to one sign-up."""
+    return clean_sign_ups([row], context)[0]
+
+
+def clean_own_activity(row: SignUp, context: Context) -> Activity:
+    """Return a sign-up's activity as its volunteer may read it."""
+    activity = context.store.activities.require(row["activity_id"])
+    has_place = row["status"] == "accepted"
+    return programme_views.clean_activities([activity], context, has_place=has_place)[0]
 
 
 def _deadline_and_conflict(
@@ -99,15 +142,19 @@ def _deadline_and_conflict(
     activity: Activity,
     people: Mapping[str, VolunteerReplica],
     now: datetime,
-    settings: ActivitySettings,
+    context: Context,
 ) -> _DeadlineAndConflict:
     """Return the cancellation deadline and any conflicting shift."""
     busy = people.get(row["volunteer_id"], {"busy": ()})["busy"]
-    until = rules.withdraw_until(activity, row, settings.withdrawal_grace, busy)
+    until = rules.withdraw_until(activity, row, context.settings.withdrawal_grace, busy)
     live = row["status"] == "accepted" and row["end"] > now
+    clash = rules.find_clash(busy, row) if live and not rules.has_left(row) else None
+    if clash:
+        text_filter = load_left_off_filter(context.store.database)
+        clash = {**clash, "title": text_filter.for_participants(clash["title"])}
     return {
         "withdraw_until": until if until is not None and until >= now else None,
-        "overlaps": rules.find_clash(busy, row) if live and not rules.has_left(row) else None,
+        "overlaps": clash,
     }
 
 
@@ -182,15 +229,20 @@ def get_sign_up_details(
     Raises NoSuchSignUp.
     """
     row = get_own_sign_up(sign_up_id, volunteer_id, store=context.store)
-    activity = fill_defaults(context.store.activities.require(row["activity_id"]))
+    activity = fill_defaults(clean_own_activity(row, context))
     sign_up = serialise_sign_up(row, context=context, now=now)
-    messages = (
-        context.store.messages.list_for_sign_up(row, _MAX_MESSAGES)
-        if row["status"] == "accepted"
-        else []
-    )
+    messages = _list_messages(row, context.store) if row["status"] == "accepted" else []
     lessons = len(courses.lessons(activity)) if get_credit_type(row) == TRAINING else 0
     return {**sign_up, "activity": activity, "messages": messages, "lessons": lessons}
+
+
+def _list_messages(row: SignUp, store: Store) -> list[Document]:
+    messages = store.messages.list_for_sign_up(row, _MAX_MESSAGES)
+    hidden_ids = store.people.find_left_off({message["sent_by"] for message in messages})
+    return [
+        message | {"sender": ANONYMOUS_NAME} if message["sent_by"] in hidden_ids else message
+        for message in messages
+    ]
 
 
 def get_own_sign_up(sign_up_id: str, volunteer_id: str, *, store: Store) -> SignUp:
@@ -248,6 +300,8 @@ def list_signers(
             activity["_id"], agreements.BOUND_STATUSES, volunteer_ids
         )
     }
+    # Staff list everyone. A volunteer lists her own family, and is not told who is left off.
+    left_off_ids = frozenset() if volunteer_ids is None else store.left_off_names.ids()
     if volunteer_ids is None:
         rows = store.agreements.list_acceptances([activity["_id"]])
         volunteer_ids = [*signed_up, *(row["volunteer_id"] for row in rows)]
@@ -259,6 +313,8 @@ def list_signers(
     for row in consents.acceptances:
         other = people.get(row["guardian_id"] or row["recorded_by"] or "")
         name = other["name"] if other else None
+        if other and not row["guardian_id"]:
+            name = name_for_volunteers(other, left_off_ids)
         is_valid = consents.is_valid(row)
         view = AcceptanceView(row["_id"], row["version"], row["method"], name, row["at"], is_valid)
         # List a merged duplicate's acceptance under the profile that it was merged into.

@@ -74,7 +74,7 @@ def blueprint(context: Context) -> Blueprint:
         Before the cancellation deadline a place shows only to the waitlist, or with its `offer_id`.
         """
         caller = current_or_none()
-        activity = get_visible_activity(activity_id, caller, store=context.store)
+        activity = get_visible_activity(activity_id, caller, context)
         volunteer_id = caller.volunteer_id if caller else None
         offers = operations.list_offers(
             activity, volunteer_id, context, link_id=args["offer_id"], may_be_waiting=bool(caller)

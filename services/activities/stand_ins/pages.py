@@ -7,7 +7,7 @@ from typing import Any
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.programme.views import describe_location, get_visible_activity
+from services.activities.programme.views import get_visible_activity
 from services.activities.sign_ups.domain import agreements, questions, stand_ins
 from services.activities.sign_ups.operations.form import is_minor
 from services.activities.sign_ups.pages.form import load_responses
@@ -54,7 +54,7 @@ def pages(context: Context) -> Pages:
 
     def render_offer(activity_id: str, offer_id: str, form: Form) -> Response:
         caller = current_or_none()
-        activity = get_visible_activity(activity_id, caller, store=context.store)
+        activity = get_visible_activity(activity_id, caller, context)
         volunteer_id = caller.volunteer_id if caller else None
         offers = operations.list_offers(activity, volunteer_id, context, link_id=offer_id)
         return show(
@@ -64,7 +64,7 @@ def pages(context: Context) -> Pages:
             back=(f"/activities/{activity_id}", t("活动详情", "Activity details")),
             form=form,
             activity=activity,
-            location=describe_location(activity, context.store),
+            location=activity["location"],
             offer=offers[0] if offers else None,
             sign_in_url=f"/sign-in?next={request.path}",
             now=context.clock(),

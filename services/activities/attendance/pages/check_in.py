@@ -145,7 +145,7 @@ def _render_attendance(sign_up_id: str, context: Context) -> Any:
         title=t("您已签到", "You are checked in")
         if is_checked_in
         else t("您已签退", "You've checked out"),
-        sign_up=sign_up,
+        sign_up=sign_ups_views.clean_sign_up(sign_up, context),
         totals=totals,
         method_labels=METHOD_LABELS,
     )
@@ -157,6 +157,7 @@ def _render_code_page(form: Form, context: Context) -> Response:
     rows = attendance_views.list_due_sign_ups(
         current().volunteer_id, store=store, now=now, rules=get_check_in_rules(context.settings)
     )
+    rows = sign_ups_views.clean_sign_ups(rows, context)
     chosen = request.values.get("shift_id")
     rows.sort(key=lambda row: row["shift_id"] != chosen)  # the chosen shift comes first
     coming = None if rows else store.own_sign_ups.get_next(current().volunteer_id, now)
@@ -170,7 +171,7 @@ def _render_code_page(form: Form, context: Context) -> Response:
         is_leaving=bool(rows) and bool(rows[0]["open"] or rows[0]["end"] <= now),
         by_location=bool(rows) and _allows_location(rows[0]["shift_id"], store),
         state=state,
-        next=coming,
+        next=coming and sign_ups_views.clean_sign_up(coming, context),
         is_waiting=arrival_state(coming) == "waiting",
     )
 
@@ -220,9 +221,9 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
         if ticket := _find_visitors_ticket(context):
             return joining.render_joining(ticket, Form(), context)
         return joining.render_unusable_code(error, 409 if form.status == 200 else form.status)
-    scan = scan_shift_code(
-        shift_id, store.attendance.list_around([volunteer_id], now, now), context
-    )
+    # Nothing is recorded here, so the page's questions are worded from the cleaned copies.
+    around = store.attendance.list_around([volunteer_id], now, now)
+    scan = scan_shift_code(shift_id, sign_ups_views.clean_sign_ups(around, context), context)
     readings = scans.read_scan(scan)
     if not readings:  # she can neither check in nor out, so she joins or is told why not
         row = store.sign_ups.get(id_from(shift_id, volunteer_id))
@@ -230,7 +231,8 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
             return joining.render_joining(DoorTicket(shift_id, now, "qr"), form, context)
         refusal = check_in_refusal(row, now, scan.rules) or own_code_refusal(required(row))
         # No rule objects if she is still checked in, but check-out has closed.
-        return page(row=row, refusal=(refusal or CheckOutForgotten()).text(language()))
+        shown = sign_ups_views.clean_sign_up(required(row), context)
+        return page(row=shown, refusal=(refusal or CheckOutForgotten()).text(language()))
     choices = list_choices(readings)
     reading = readings[0]
     title = t("签到", "Check in") if reading.action == "in" else t("签退", "Check out")

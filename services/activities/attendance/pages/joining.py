@@ -18,8 +18,8 @@ from services.activities.attendance.schemas import JoiningInput
 from services.activities.attendance.web import join_with_ticket
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import find_shift
-from services.activities.programme.domain.records import required
-from services.activities.programme.views import get_visible_activity
+from services.activities.programme.domain.records import Activity, required
+from services.activities.programme.views import clean_activities, get_visible_activity
 from services.activities.sign_ups.domain import agreements, questions
 from services.activities.sign_ups.domain.arrivals import arrival_state, has_second_chance
 from services.activities.sign_ups.domain.eligibility import check_joining
@@ -27,6 +27,7 @@ from services.activities.sign_ups.domain.records import SignUp, WaitReason
 from services.activities.sign_ups.operations.form import is_minor
 from services.activities.sign_ups.operations.sign_up import get_shift_activity
 from services.activities.sign_ups.pages.form import load_responses
+from services.activities.sign_ups.views import clean_sign_up
 from shared.contracts.activity_fields import is_withheld
 from shared.pages import Bilingual, Form, Pages, done, fragment, show, t
 from shared.refusal import Refusal
@@ -82,11 +83,12 @@ def pages(context: Context) -> Pages:
         now = context.clock()
         if text := request.args.get("ticket"):
             ticket = read_ticket(text, "", _secret(context), now)
-            activity = get_shift_activity(ticket.shift_id, context.store)
+            stored = get_shift_activity(ticket.shift_id, context.store)
+            [activity] = clean_activities([stored], context)
             shifts = [find_shift(activity, ticket.shift_id)]
         else:
             activity_id = request.args.get("activity_id", "")
-            activity = get_visible_activity(activity_id, None, store=context.store)
+            activity = get_visible_activity(activity_id, None, context)
             shifts = [row for row in activity["shifts"] if row["cancelled"] is None]
         coming = [shift for shift in shifts if shift["end"] > now]
         return fragment("attendance/in_view.html", activity=activity, shifts=coming)
@@ -176,7 +178,7 @@ def render_joining(ticket: DoorTicket, form: Form, context: Context) -> Response
         return make_response(redirect(_attendance_url(own), 303))
     if not needs_joining(own):
         return make_response(redirect("/c", 303))
-    activity = preview.activity
+    [activity] = clean_activities([preview.activity], context)
     return show(
         "attendance/joining.html",
         title=t("签到", "Check in"),
@@ -185,14 +187,14 @@ def render_joining(ticket: DoorTicket, form: Form, context: Context) -> Response
         form=form,
         url=url,
         activity=None if is_withheld(activity) else activity,
-        shift=preview.shift,
+        shift=find_shift(activity, preview.shift["shift_id"]),
         has_started=preview.shift["start"] <= context.clock(),
         arrived_at=required(own["arrival"])["at"] if own and state == "waiting" else ticket.at,
         has_signed_up=own is not None and own["status"] in ("applied", "waitlisted"),
         refusal=preview.refusal and preview.refusal.text(language()),
         wait_note=preview.waits_for and _WAIT_NOTES[preview.waits_for],
         full_role_ids=preview.full_role_ids,
-        organiser=_get_organiser_name(activity["person_in_charge_id"], context),
+        organiser=_get_organiser_name(activity, context),
         sign_up_form=questions.get_form(activity),
         agreement=agreements.get_agreement(activity),
         is_minor=is_minor(volunteer_id, context),
@@ -212,13 +214,13 @@ def render_waiting(row: SignUp, context: Context, leaving_url: str = "") -> Resp
     return show(
         "attendance/waiting.html",
         title=t("已到场，等负责人同意", "Waiting for the organiser"),
-        sign_up=row,
+        sign_up=clean_sign_up(row, context),
         arrival=row["arrival"],
-        organiser=_get_organiser_name(activity["person_in_charge_id"], context),
+        organiser=_get_organiser_name(activity, context),
         leaving_url=leaving_url,
     )
 
 
-def _get_organiser_name(volunteer_id: str, context: Context) -> str:
-    person = context.store.people.get(volunteer_id)
-    return person["name"] if person else ""
+def _get_organiser_name(activity: Activity, context: Context) -> str:
+    """Return the name that the activity's own page shows, which may be none."""
+    return context.store.people.contacts_by_activity([activity])[activity["_id"]]["name"]

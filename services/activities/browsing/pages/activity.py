@@ -19,7 +19,11 @@ from services.activities.programme.domain.records import Activity
 from services.activities.programme.domain.staffing import count_staffing
 from services.activities.programme.operations import can_manage_activity
 from services.activities.programme.store.series import series_of
-from services.activities.programme.views import describe_location, get_visible_activity
+from services.activities.programme.views import (
+    clean_activities,
+    list_cleaned_lines,
+    require_visible,
+)
 from services.activities.sign_ups import views as sign_ups_views
 from services.activities.sign_ups.domain.agreements import AgreementNotAccepted, get_agreement
 from services.activities.sign_ups.domain.eligibility import allows_joining
@@ -55,7 +59,7 @@ def _preview_activity(
     cancelled = t("活动已取消", "Cancelled") if activity["status"] == "cancelled" else ""
     return news_views.build_link_preview(
         activity["title"],
-        " · ".join(filter(None, (cancelled, *dates, describe_location(activity, context.store)))),
+        " · ".join(filter(None, (cancelled, *dates, activity["location"]))),
         f"/activities/{activity['_id']}",
         pictured["picture"],
         pictured["drawing"],
@@ -100,8 +104,9 @@ def pages(context: Context) -> Pages:
 def _render(activity_id: str, form: Form, context: Context) -> Response:
     now = context.clock()
     caller = current_or_none()
-    stored = get_visible_activity(activity_id, caller, store=context.store)
-    activity = sign_ups_views.get_activity_details(stored, caller, context=context, now=now)
+    stored = require_visible(activity_id, caller, context.store)
+    [public] = clean_activities([stored], context)
+    activity = sign_ups_views.get_activity_details(public, caller, context=context, now=now)
     viewer = load_viewer(caller, context, now)
     upcoming = [row for row in activity["shifts"] if not row["over"] and not row["cancelled"]]
     own_by_shift = {shift["shift_id"]: shift["mine"] for shift in activity["shifts"]}
@@ -125,6 +130,13 @@ def _render(activity_id: str, form: Form, context: Context) -> Response:
     personal = booked["contact"]["phone"] if booked and booked["contact"] else None
     if personal == "—":  # the placeholder for a missing number
         personal = None
+    if booked and booked["status"] == "accepted":
+        # The title and the location stay as they are, because she may share the page.
+        [own_copy] = clean_activities([stored], context, has_place=True)
+        activity["description"] = own_copy["description"]
+        activity["risks"] = own_copy["risks"]
+        activity["bring"] = own_copy.get("bring", "")
+    can_manage = caller is not None and can_manage_activity(caller, stored)
     contact = activity["contact"] or personal or ""
     pictured = get_illustrations([activity], store=context.store)[0]
     show_visitors_site_of(stored["organisation_path"])
@@ -136,21 +148,22 @@ def _render(activity_id: str, form: Form, context: Context) -> Response:
         back=("/activities", t("全部活动", "All activities")),
         activity=activity,
         pictured=pictured,
-        link_preview=_preview_activity(stored, pictured, context),
+        link_preview=_preview_activity(public, pictured, context),
         teams=_team_names(activity["team_ids"], context.store),
         form=form,
         upcoming=upcoming,
         offers=buttons,
         may_hide_children=may_hide_children(caller, stored),
-        offered_places=list_offers(stored, caller.volunteer_id if caller else None, context),
-        agreement=get_agreement(stored),
+        offered_places=list_offers(public, caller.volunteer_id if caller else None, context),
+        agreement=get_agreement(public),
         booked=booked,
         allows_joining=allows_joining(stored),
-        location=describe_location(stored, context.store),
+        location=public["location"],
         map_url=map_url(activity["address"], activity["point"]),
         contact=contact.removeprefix("+86"),
         phone=dial(contact),
-        can_manage=caller is not None and can_manage_activity(caller, stored),
+        can_manage=can_manage,
+        cleaned_lines=list_cleaned_lines(stored, context) if can_manage else [],
         state=state,
         check_in_time=can_check_in_or_out,
         now=now,

@@ -4,7 +4,6 @@ from flask import Response
 
 from services.activities.browsing.views.cards import (
     add_card_pictures,
-    add_venue_names,
     list_upcoming_cards,
 )
 from services.activities.browsing.views.viewer import load_viewer
@@ -13,8 +12,8 @@ from services.activities.news import views as news_views
 from services.activities.news.domain import DEFAULT_ILLUSTRATION
 from services.activities.programme.domain.case_links import to_coordinates
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.views import describe_location
 from services.activities.sign_ups.pages.next_step import NextStep, find_next_step
+from services.activities.sign_ups.views import clean_own_activity, clean_sign_ups
 from shared.pages import Form, Pages, show, t
 from shared.pages.maps import map_url
 from shared.pages.rendering import current_site
@@ -35,10 +34,9 @@ def pages(context: Context) -> Pages:
         now = context.clock()
         caller = current_or_none()
         viewer = load_viewer(caller, context, now)
-        step = find_next_step(viewer.sign_ups, now)
-        cards = list_upcoming_cards(viewer, store=store, now=now, limit=_MAX_CARDS)
-        cards = add_venue_names(cards, store=store)
-        next_activity = store.activities.require(step.sign_up["activity_id"]) if step else None
+        step = find_next_step(clean_sign_ups(viewer.sign_ups, context), now)
+        cards = list_upcoming_cards(viewer, context, now=now, limit=_MAX_CARDS)
+        next_activity = clean_own_activity(step.sign_up, context) if step else None
         # A volunteer without a current or next shift gets the best card as a suggestion.
         is_suggested = caller and not step and cards and cards[0]["availability"] == "open"
         suggestion = cards.pop(0) if is_suggested else None
@@ -48,7 +46,7 @@ def pages(context: Context) -> Pages:
             title=t("近期志愿活动", "Volunteering near you"),
             heading=False,
             step=step,
-            location=describe_location(next_activity, store) if next_activity else "",
+            location=next_activity["location"] if next_activity else "",
             route_url=_route_url(step, next_activity) if step and next_activity else "",
             suggestion=suggestion,
             search=Form(),

@@ -16,7 +16,6 @@ from services.activities.courses.domain import has_missed_lesson
 from services.activities.invitations.views import list_own_invitations
 from services.activities.programme.domain.case_links import to_coordinates
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
-from services.activities.programme.views import describe_location
 from services.activities.sign_ups import views as sign_ups_views
 from services.activities.sign_ups.domain import companions
 from services.activities.sign_ups.domain.arrivals import arrival_state
@@ -137,7 +136,7 @@ def _render_sign_up(sign_up_id: str, form: Form, context: Context) -> Response:
         status=form.status,
         back=("/my/shifts", t("我的报名", "My shifts")),
         sign_up=sign_up,
-        location=describe_location(sign_up["activity"], context.store),
+        location=sign_up["activity"]["location"],
         map_url=map_url(sign_up["address"], to_coordinates(sign_up["activity"]["point"])),
         phone=dial(sign_up["contact"]["phone"]) if sign_up["contact"] else "",
         is_turned_away=arrival_state(sign_up) == "turned_away",

@@ -10,7 +10,6 @@ from flask import Response, request
 from services.activities.browsing.views.cards import (
     ActivityCard,
     add_card_pictures,
-    add_venue_names,
     build_cards,
 )
 from services.activities.browsing.views.districts import get_home_district, list_districts
@@ -52,7 +51,7 @@ def pages(context: Context) -> Pages:
         filters = {name: request.args.get(name, "").strip()[:50] for name in _FILTER_NAMES}
         bounds = parse_period(filters["when"], now.astimezone(context.zone))
         args = _build_list_args(filters, bounds, caller, context.store)
-        page = programme_views.search_activities(args, caller, store=context.store, now=now)
+        page = programme_views.search_activities(args, caller, context, is_for_page=True)
         cards = _build_cards(
             page["items"], load_viewer(caller, context, now), now, bounds, context.store
         )
@@ -86,7 +85,6 @@ def _build_cards(
 ) -> list[ActivityCard]:
     """Build one card per activity or series, omitting series shown on an earlier page."""
     cards = build_cards(items, viewer, now, bounds)
-    cards = add_venue_names(cards, store=store)
     if not request.args.get("cursor"):
         return cards
     since = bounds[0] if bounds else now

@@ -10,8 +10,8 @@ from functools import partial
 from typing import Literal, TypedDict, get_args
 
 from services.activities.browsing.views.viewer import Viewer
+from services.activities.context import Context
 from services.activities.news.domain import choose_illustration
-from services.activities.programme.domain.case_links import join_location
 from services.activities.programme.domain.courses import with_course_availability
 from services.activities.programme.domain.records import (
     Activity,
@@ -21,7 +21,7 @@ from services.activities.programme.domain.records import (
     counter_id,
 )
 from services.activities.programme.store.series import series_of
-from services.activities.programme.views import shifts_with_counts
+from services.activities.programme.views import clean_activities, shifts_with_counts
 from services.activities.store import Store
 
 _LOOKAHEAD_WINDOWS = tuple(timedelta(days=days) for days in (5, 40))
@@ -38,8 +38,7 @@ class ActivityCard(TypedDict):
     activity_id: str
     title: str
     kind: str
-    address: str
-    place_id: str | None
+    address: str  # with the venue's name; only a cleaned activity gives it
     picture_id: str | None
     start: datetime
     end: datetime
@@ -53,13 +52,15 @@ class ActivityCard(TypedDict):
 
 
 def list_upcoming_cards(
-    viewer: Viewer, *, store: Store, now: datetime, limit: int
+    viewer: Viewer, context: Context, *, now: datetime, limit: int
 ) -> list[ActivityCard]:
     """Return cards of upcoming activities, without those that are closed or already booked.
 
     Looks 5 days ahead, or 40 if the viewer can join too few.
     """
+    store = context.store
     cards: list[ActivityCard] = []
+    rows: list[Activity] = []
     for window in _LOOKAHEAD_WINDOWS:
         until = now + window
         rows = _list_starting(viewer, now, until, store)
@@ -68,7 +69,14 @@ def list_upcoming_cards(
         cards = build_cards(items, viewer, now, (now, until))
         if sum(card["availability"] == "open" for card in cards) >= limit:
             break
-    return [card for card in cards if card["availability"] not in ("booked", "closed")][:limit]
+    cards = [card for card in cards if card["availability"] not in ("booked", "closed")][:limit]
+    # Only the few activities that are shown are cleaned, of the many that were ranked.
+    by_id = {row["_id"]: row for row in rows}
+    cleaned = clean_activities([by_id[card["activity_id"]] for card in cards], context)
+    return [
+        card | {"title": row["title"], "address": row["location"]}
+        for card, row in zip(cards, cleaned, strict=True)
+    ]
 
 
 def _list_starting(viewer: Viewer, now: datetime, until: datetime, store: Store) -> list[Activity]:
@@ -142,8 +150,7 @@ def _build_card(
         "activity_id": item["activity_id"],
         "title": item["title"],
         "kind": item["kind"],
-        "address": item["address"],
-        "place_id": item.get("place_id"),
+        "address": item.get("location", ""),
         "picture_id": item.get("picture_id"),
         "opens_at": item["opens_at"],
         "start": shift["start"],
@@ -199,15 +206,6 @@ def get_illustrations(
             "drawing": choose_illustration(activity["title"], activity["kind"]),
         }
         for activity in activities
-    ]
-
-
-def add_venue_names(cards: Sequence[ActivityCard], *, store: Store) -> list[ActivityCard]:
-    venue_ids = {card["place_id"] for card in cards if card["place_id"]}
-    venues = store.copies.cases(venue_ids) if venue_ids else {}
-    return [
-        card | {"address": join_location(venues.get(card["place_id"] or ""), card["address"])}
-        for card in cards
     ]
 
 

@@ -5,6 +5,7 @@ from datetime import date, datetime, time, timedelta
 from typing import NamedTuple, TypedDict
 
 from services.activities.context import Context
+from services.activities.programme.views import clean_activities
 
 _MAX_PER_MONTH = 1000
 
@@ -39,7 +40,7 @@ def shifts_by_day(first: date, context: Context) -> CalendarMonth:
         unlisted = [cut + timedelta(days=count) for count in range((end.date() - cut).days)]
         end = datetime.combine(cut, time(), context.zone)
     days: dict[date, list[CalendarEntry]] = defaultdict(list)
-    for row in rows:
+    for row in clean_activities(rows, context):
         for shift in row["shifts"]:
             if shift["cancelled"] is None and begin <= shift["start"] < end:
                 entry: CalendarEntry = {

@@ -14,6 +14,7 @@ from services.activities.calendar_feed.operations import (
     renew_calendar,
 )
 from services.activities.context import Context
+from services.activities.sign_ups.views import clean_sign_ups
 from shared.pages import Pages, done, show, t
 from shared.refusal import NotFound
 from shared.web import allow, current
@@ -44,7 +45,9 @@ def pages(context: Context) -> Pages:
             calendar_file,  # icalendar takes 4 MB
         )
 
-        text = calendar_file(rows, context.zone, context.url, english=english)
+        text = calendar_file(
+            clean_sign_ups(rows, context), context.zone, context.url, english=english
+        )
         name = FileName("志愿服务日程", "kindhours.ics")
         response = serve_file(text, "text/calendar", name, inline=True)
         response.headers["Cache-Control"] = "private, max-age=300"

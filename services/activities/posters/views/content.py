@@ -8,10 +8,10 @@ from services.activities.browsing.views.cards import get_illustrations
 from services.activities.browsing.views.dates import describe_dates, list_coming_shifts
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, Shift
-from services.activities.programme.views import describe_location, get_visible_activity
-from services.activities.shared_texts.store import clean_texts
+from services.activities.programme.views import get_visible_activity
 from shared.language.english import agree
 from shared.pages.words import clock, day, end_time, t
+from shared.parsing.text import clean_text
 from shared.replicas.branches import branch_id_of
 from shared.replicas.site import Letterhead, letterhead, load_site
 from shared.web.problems import language
@@ -46,21 +46,14 @@ class Poster:
 def get_poster(activity_id: str, context: Context) -> Poster:
     """Return the poster as a signed-out visitor may see it, whoever asks. Raises NoSuchActivity."""
     store = context.store
-    activity = get_visible_activity(activity_id, None, store=store)
+    activity = get_visible_activity(activity_id, None, context)
     organisation = store.copies.organisation(activity["organisation_id"]) or {}
     illustration = get_illustrations([activity], store=store)[0]
     dates = _list_dates(activity, context)
     contact = _get_public_contact(activity, context)
-    title, location = clean_texts(
-        [activity["title"], describe_location(activity, store)],
-        [activity_id],
-        activity["organisation_path"],
-        database=store.database,
-        today=context.today,
-    )
     facts = (
         *dates,
-        PosterFact(t("地点", "Where"), location),
+        PosterFact(t("地点", "Where"), clean_text(activity["location"])),
         PosterFact(
             t("主办", "Host"),
             organisation.get("name", ""),
@@ -70,7 +63,7 @@ def get_poster(activity_id: str, context: Context) -> Poster:
     prompt, hint = _call_to_action(activity, context, has_dates=bool(dates))
     branch_id = branch_id_of(activity["organisation_path"])
     return Poster(
-        title=title,
+        title=clean_text(activity["title"]),
         facts=tuple(fact for fact in facts if fact.text),
         prompt=prompt,
         hint=hint,
@@ -127,34 +120,27 @@ def get_group_text(activity_id: str, context: Context) -> str:
     Like the poster, it says only what a signed-out visitor may see, whoever asks.
     """
     store = context.store
-    activity = get_visible_activity(activity_id, None, store=store)
+    activity = get_visible_activity(activity_id, None, context)
     organisation = store.copies.organisation(activity["organisation_id"]) or {}
-    typed = [activity["title"], activity["description"], activity.get("bring") or ""]
-    title, description, bring, location = clean_texts(
-        [*typed, describe_location(activity, store)],
-        [activity_id],
-        activity["organisation_path"],
-        database=store.database,
-        today=context.today,
-    )
+    title = activity["title"]
     dates = _describe_shifts(list_coming_shifts(activity, context.clock()))
     is_open = bool(dates) and not _is_sign_up_closed(activity, context)
     if dates and _has_later_dates(activity, context):
         dates.append(_describe_later_dates())
     facts = {
         t("时间", "When"): "\n".join(["", *dates] if len(dates) > 1 else dates),
-        t("地点", "Where"): location,
-        t("自带", "Bring"): bring,
+        t("地点", "Where"): activity["location"],
+        t("自带", "Bring"): activity.get("bring"),
         t("主办", "Host"): organisation.get("name", ""),
         t("联系方式", "Contact"): _get_public_contact(activity, context),
     }
     link_label = t("报名", "Sign up") if is_open else t("详情", "Details")
     facts[link_label] = f"{context.url}/activities/{activity_id}"
-    lines = [t(f"【{title}】", title), description]
+    lines = [t(f"【{title}】", title), activity["description"]]
     if not is_open:
         lines.insert(1, _call_to_action(activity, context, has_dates=bool(dates))[0])
     lines += [f"{label}{t('：', ': ')}{text}" for label, text in facts.items() if text]
-    return "\n".join(filter(None, lines))
+    return clean_text("\n".join(filter(None, lines)))
 
 
 def _describe_shifts(shifts: Sequence[Shift]) -> list[str]:

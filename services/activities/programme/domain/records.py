@@ -161,6 +161,8 @@ class ActivityBase(TypedDict, total=False):
     ended_at: datetime | None
     revision: int  # increases with every change; the ETag
 
+    location: str  # the venue's name and the address; only in a copy for readers, never stored
+
     # Optional: absent until first set, or in documents from earlier releases.
     bring: str
     co_hosts: list[str]  # names of other organisations

@@ -20,6 +20,7 @@ _SUMMARY_PROJECTION = dict.fromkeys(
         "picture_id",
         "organisation_id",
         "organisation_path",
+        "person_in_charge_id",
         "mode",
         "opens_at",
         "closes_at",

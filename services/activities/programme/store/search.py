@@ -73,6 +73,13 @@ def text_conditions(text: str) -> list[Document]:
     ]
 
 
+def matches_text(title: str, address: str, text: str) -> bool:
+    """Return whether a search for the text finds this title or address, neither being stored."""
+    shown = [*title_search_keys(title), normalise_name(title), normalise_name(address)]
+    spellings = filter(None, (normalise_name(text), normalise_title(text)))
+    return any(spelling in key for spelling in spellings for key in shown)
+
+
 def normalise_title(text: str) -> str:
     """Normalise text for comparison: lower case, no spaces, no full-width forms."""
     return "".join(unicodedata.normalize("NFKC", text).lower().split())

@@ -16,7 +16,15 @@ from services.activities.programme.domain.payloads import PUBLISHED_FIELDS, acti
 from services.activities.programme.domain.records import Activity, ActivityChanges
 from services.activities.programme.store.annotations import check_unpublished
 from services.activities.programme.store.search_index import SOURCE_FIELDS, reindex
-from shared.contracts.activities import ActivityChanged, ActivityClosed, ActivityRevised
+from services.activities.shared_texts.domain import ActivityTexts
+from services.activities.shared_texts.store import load_filters
+from shared.contracts.activities import (
+    ActivityCancelled,
+    ActivityChanged,
+    ActivityClosed,
+    ActivityPublished,
+    ActivityRevised,
+)
 from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.contracts.envelope import Contract
 from shared.refusal import Changed
@@ -26,6 +34,7 @@ from shared.storage.repeats import push_command_id
 
 COLLECTION = "activities"
 _REVISED_FIELDS = ("organisation_id", "organisation_path", "status", "revision")
+_ANNOUNCED_IN_GROUPS = (ActivityPublished, ActivityChanged, ActivityCancelled)
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,6 +83,7 @@ class ActivityWriter:
     ) -> None:
         """Insert an activity. Raises DuplicateKeyError if this command already created it."""
         self._withhold_locations([activity])
+        announcement = self._add_shared_texts(announcement, activity, activity["created_at"])
         document = _with_events(activity, activity["created_at"], announcement)
 
         def write(session: ClientSession) -> list[str]:
@@ -109,7 +119,7 @@ class ActivityWriter:
         after: Activity = {**activity, **fields}
         if self._withhold_locations([after]):
             fields.update(withheld_location())
-        events = _build_events(activity, after, at, announcement)
+        events = _build_events(activity, after, at, self._add_shared_texts(announcement, after, at))
 
         def write(session: ClientSession | None) -> list[str]:
             result = self.rows.update_one(
@@ -162,6 +172,30 @@ class ActivityWriter:
             ]
 
         return self._write_and_index(write, session)
+
+    def _add_shared_texts(
+        self, announcement: Announcement | None, activity: Activity, at: datetime
+    ) -> Announcement | None:
+        """Add the cleaned title and address for a WeCom group, if they differ from the typed ones.
+
+        The notifications service does not know who may be named. It announces no day of a duty.
+        """
+        if announcement is None or announcement.contract not in _ANNOUNCED_IN_GROUPS:
+            return announcement
+        if activity["status"] == "draft" or activity.get("duty_id"):
+            return announcement
+        typed = {"title": activity["title"], "address": activity["address"]}
+        texts = ActivityTexts(
+            activity["_id"],
+            activity["organisation_path"],
+            activity["person_in_charge_id"],
+            [*typed.values()],
+        )
+        [text_filter] = load_filters([texts], database=self.rows.database, today=at.date())
+        shared = {name: text_filter.for_public(text) for name, text in typed.items()}
+        if shared == typed:
+            return announcement
+        return Announcement(announcement.contract, {**announcement.extra, "shared_texts": shared})
 
     def _withhold_locations(self, activities: Sequence[Activity]) -> bool:
         """Replace the location of those that are at a shelter, and return whether any is."""

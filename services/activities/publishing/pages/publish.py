@@ -11,7 +11,11 @@ from services.activities.programme.domain import lifecycle, validation, weekly_s
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.operations import list_later_weeks
 from services.activities.programme.schemas import NewActivity
-from services.activities.programme.views import describe_start, get_managed_activity
+from services.activities.programme.views import (
+    describe_start,
+    get_managed_activity,
+    list_cleaned_lines,
+)
 from services.activities.publishing.operations.drafts import (
     DraftActivity,
     build_draft,
@@ -209,6 +213,7 @@ def render_form(
     store = context.store
     title = t("修改活动", "Edit activity") if activity else t("发布活动", "New activity")
     back = (f"/organise/{activity['_id']}", activity["title"]) if activity else None
+    source = activity or copied
     latest = [] if activity or copied else list_recent(caller, store=store)
     return show(
         "publishing/form.html",
@@ -221,6 +226,7 @@ def render_form(
         is_published=activity is not None and activity["status"] == "published",
         picture_id=(activity or copied or {}).get("picture_id"),
         copied=copied,
+        cleaned_lines=list_cleaned_lines(source, context) if source else [],
         latest=[(row, describe_start(row, day)) for row in latest],
         organisations=form_options.organisation_options(caller, store),
         teams=form_options.team_options(caller, form.list("team_ids"), store),

@@ -131,6 +131,12 @@ class People(TypedReplica[VolunteerReplica]):
             if may_be_named(person, left_off_ids, today)
         }
 
+    def find_left_off(self, volunteer_ids: Collection[str]) -> set[str]:
+        """Return those of these people whose names are left off shared lists."""
+        left_off_ids = self._left_off_names.ids() if volunteer_ids else frozenset()
+        people = self.get_many(volunteer_ids) if left_off_ids else {}
+        return {key for key, person in people.items() if is_left_off(person, left_off_ids)}
+
     def count_unclaimed(self, volunteer_ids: Iterable[str]) -> int:
         """Count those of the people who have no account."""
         return self.rows.count_documents({"_id": {"$in": list(volunteer_ids)}, "unclaimed": True})
@@ -232,7 +238,7 @@ class People(TypedReplica[VolunteerReplica]):
             phone = row["contact"] or person["phone"]
             is_gone = person.get("status", "active") != "active" or row.get("charge_ended")
             if is_gone or ("_id" in person and is_left_off(person, left_off_ids)):
-                is_personal = _normalise_phone(row["contact"]) == _normalise_phone(person["phone"])
+                is_personal = _has_phone(row["contact"], person["phone"])
                 # An erasure deletes her phone, after which any mobile number may be hers.
                 is_personal |= person.get("closed") == "erased" and has_mobile_number(phone or "")
                 name = ""
@@ -358,6 +364,10 @@ class People(TypedReplica[VolunteerReplica]):
             self.rows.bulk_write(writes, ordered=False)
 
 
-def _normalise_phone(phone: str | None) -> str:
-    """Return a phone number's last 11 digits, for comparison regardless of formatting."""
-    return "".join(filter(str.isdecimal, phone or ""))[-11:]
+def _has_phone(contact: str | None, phone: str | None) -> bool:
+    """Return whether a contact line has the phone's last 11 digits, however they are written."""
+    return bool(phone) and _digits(phone)[-11:] in _digits(contact)
+
+
+def _digits(text: str | None) -> str:
+    return "".join(str(int(digit)) for digit in filter(str.isdecimal, text or ""))

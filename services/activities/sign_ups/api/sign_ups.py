@@ -7,7 +7,7 @@ from marshmallow import Schema, fields
 
 from services.activities.context import Context
 from services.activities.programme.schemas import OptionalReason
-from services.activities.programme.views import get_managed_activity, get_visible_activity
+from services.activities.programme.views import get_activity_for_caller, get_managed_activity
 from services.activities.sign_ups import schemas
 from services.activities.sign_ups import views as sign_ups_views
 from services.activities.sign_ups.domain.questions import get_form, get_responses
@@ -185,7 +185,7 @@ def form_blueprint(context: Context) -> Blueprint:
     @routes.response(200, schemas.SignUpFormResponse())
     def get_sign_up_form(activity_id: str) -> Tagged:
         """Get the questions that volunteers answer when they sign up."""
-        form = get_form(get_visible_activity(activity_id, current_or_none(), store=context.store))
+        form = get_form(get_activity_for_caller(activity_id, current_or_none(), context))
         return form, etag(form)
 
     @routes.put("/activities/<string:activity_id>/sign-up-form")

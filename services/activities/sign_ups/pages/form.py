@@ -16,6 +16,7 @@ from marshmallow import Schema, ValidationError
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
+from services.activities.programme.views import clean_activities
 from services.activities.sign_ups import schemas
 from services.activities.sign_ups.domain import agreements, eligibility, originals, questions
 from services.activities.sign_ups.operations import series
@@ -28,7 +29,7 @@ from services.activities.sign_ups.operations.form import (
 )
 from services.activities.sign_ups.operations.sign_up import get_shift_activity, sign_up
 from services.activities.sign_ups.pages.labels import CONFIRMATIONS, state
-from services.activities.sign_ups.views import get_own_sign_up
+from services.activities.sign_ups.views import clean_own_activity, clean_sign_up, get_own_sign_up
 from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.edit_forms import EditForm
@@ -76,6 +77,10 @@ def pages(context: Context) -> Pages:
 
         if form.sent and form.attempt(submit):
             return form.result
+        [activity] = clean_activities([activity], context)
+        shift = find_shift(activity, shift_id)
+        role_ids = {role["role_id"] for role in roles}
+        roles = [role for role in shift["roles"] if role["role_id"] in role_ids]
         is_child = is_minor(current().volunteer_id, context)
         return show(
             "sign_ups/form.html",
@@ -106,7 +111,7 @@ def pages(context: Context) -> Pages:
         volunteer_id = current().volunteer_id
         url = f"/my/shifts/{sign_up_id}"
         row = get_own_sign_up(sign_up_id, volunteer_id, store=context.store)
-        activity = context.store.activities.require(row["activity_id"])
+        activity = clean_own_activity(row, context)
         asked = questions.get_form(activity)
         # Add the questions and options that she answered but that the form no longer has.
         sign_up_form = questions.form_for_editing(asked, row)
@@ -152,7 +157,7 @@ def pages(context: Context) -> Pages:
             "sign_ups/my_answers.html",
             title=t("报名信息", "Your answers"),
             status=form.status,
-            back=(url, row["activity_title"]),
+            back=(url, clean_sign_up(row, context)["activity_title"]),
             form=form,
             sign_up_form=sign_up_form,
             asked=asked["questions"],

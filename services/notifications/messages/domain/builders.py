@@ -244,9 +244,10 @@ def build_group_message(event: Event, zone: tzinfo, url: str) -> Message | None:
         return None
     # Cancelling has its own event, so a changed status here is a cancellation that was undone.
     titles = _REINSTATED_TITLES if "status" in changes else _GROUP_TITLES[kind]
-    # This service does not know who may be named, so the filter hides only numbers.
-    typed = {name: Censor().clean(data[name]) for name in ("title", "address")}
-    data = {**data, **typed}
+    # Only the activities service knows who may be named. An event of release 0.7 has no
+    # ``shared_texts``, so the numbers are hidden here too.
+    shared = data.get("shared_texts", data)
+    data = {**data, **{name: Censor().clean(shared[name]) for name in ("title", "address")}}
     texts = {}
     for number, language in enumerate(LANGUAGES):
         placeholders = {"title": data["title"], "changes": field_names(changes, language)}

@@ -1,0 +1,55 @@
+"""The filter for one activity's typed texts, for each kind of reader."""
+
+import re
+from collections.abc import Sequence, Set
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from shared.parsing.personal_numbers import HIDDEN, ID_NUMBER, replace_mobile_numbers
+from shared.parsing.text import clean_text
+from shared.people.shared_text import Censor
+
+
+class ActivityTexts(NamedTuple):
+    """Texts about one activity, whose host is the organisation at ``path``."""
+
+    activity_id: str
+    path: str
+    person_in_charge_id: str
+    texts: Sequence[str]
+
+
+@dataclass(frozen=True, slots=True)
+class TextFilter:
+    """Each method returns a text exactly as it was typed if it has nothing to hide."""
+
+    censor: Censor
+    left_off_phones: Set[str]  # digits without the country code
+
+    def for_public(self, text: str) -> str:
+        """Hide the protected names and all personal numbers, as a poster does."""
+        return _unless_unchanged(self.censor.clean(text), text)
+
+    def for_participants(self, text: str) -> str:
+        """Keep the phone numbers that a volunteer with a place may need, such as the driver's.
+
+        Anybody can register and sign up, so the number of someone who is left off stays hidden.
+
+        >>> text_filter = TextFilter(Censor({"陈丽华"}), {"13912345678"})
+        >>> text_filter.for_participants("陈丽华139 1234 5678，司机13700001111")
+        '一名志愿者***，司机13700001111'
+        """
+        cleaned = ID_NUMBER.sub(HIDDEN, clean_text(text))
+        cleaned = replace_mobile_numbers(cleaned, self._hide_left_off_phone)
+        return _unless_unchanged(self.censor.hide_names(cleaned), text)
+
+    def _hide_left_off_phone(self, match: re.Match[str]) -> str:
+        # One match may be several numbers that were pasted without anything between them.
+        digits = "".join(str(int(digit)) for digit in filter(str.isdecimal, match[0]))
+        is_left_off = any(phone in digits for phone in self.left_off_phones)
+        return HIDDEN if is_left_off else match[0]
+
+
+def _unless_unchanged(cleaned: str, typed: str) -> str:
+    """Keep invisible characters, such as those within an emoji, where they disguise nothing."""
+    return typed if cleaned == clean_text(typed) else cleaned
