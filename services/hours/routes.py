@@ -157,7 +157,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         recognition_pages.honour_pages(context),
         transfers_pages.pages(context),
         statistics_pages.pages(context),
-        extra_hours_pages.volunteer_pages(context.store),
+        extra_hours_pages.volunteer_pages(context),
         *moving_pages.blueprints(context),
         statements_pages.coordinator_pages(context),
         record_pages.pages(context),

@@ -86,7 +86,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, LongDays())
     def get_my_long_days(args: dict[str, Any]) -> dict[str, Any]:
         """List your extra hours and their decisions, newest first."""
-        return list_volunteer_long_days(current().volunteer_id, **args, store=context.store)
+        return list_volunteer_long_days(current().volunteer_id, **args, context=context)
 
     @routes.post("/<string:volunteer_id>/<string:day>")
     @allow("coordinator")

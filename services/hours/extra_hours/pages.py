@@ -8,6 +8,7 @@ from typing import Any
 
 from flask import Response, request
 
+from services.hours.context import Context
 from services.hours.extra_hours.domain import parse_long_day
 from services.hours.extra_hours.operations import (
     Decision,
@@ -34,7 +35,6 @@ from services.hours.page_components.pages.statuses import (
     WAITING_LABEL,
     Badge,
 )
-from services.hours.store import Store
 from shared.pages import Bilingual, Form, Pages, show, t
 from shared.pages.form_data import load_query
 from shared.web import allow, current
@@ -52,7 +52,7 @@ class LongDayForm(LongDayBody):
     decisions_seen = WholeNumber(load_default=None, min=0, max=10_000)
 
 
-def volunteer_pages(store: Store) -> Pages:
+def volunteer_pages(context: Context) -> Pages:
     """Build the page listing the caller's extra hours, newest first."""
     routes = Pages("long_days", __name__, url_prefix=VOLUNTEER_HREF)
 
@@ -60,7 +60,9 @@ def volunteer_pages(store: Store) -> Pages:
     @allow("volunteer")
     def list_my_extra_hours() -> Response:
         """Show each day with its attendances and decisions."""
-        page = list_volunteer_long_days(current().volunteer_id, cursor(), PAGE_SIZE, store=store)
+        page = list_volunteer_long_days(
+            current().volunteer_id, cursor(), PAGE_SIZE, context=context
+        )
         return show(
             "extra_hours/long_days.html",
             title=t("超限时长", "Hours over the daily limit"),

@@ -12,8 +12,8 @@ from services.hours.context import Context
 from services.hours.extra_hours.domain import NoSuchLongDay
 from services.hours.ledger.domain.approval_types import Approval
 from services.hours.ledger.store.approvals import approver_paths, day_key
+from services.hours.replicas.shared_texts import clean_records
 from services.hours.replicas.views import with_organisations, with_people
-from services.hours.store import Store
 from shared.conditions import hours_conditions
 from shared.replicas.conditions import kept_profile
 from shared.security.auth import Identity
@@ -67,10 +67,12 @@ def list_decided_approvals(
 
 
 def list_volunteer_long_days(
-    volunteer_id: str, cursor: str | None, limit: int, *, store: Store
+    volunteer_id: str, cursor: str | None, limit: int, *, context: Context
 ) -> dict[str, Any]:
-    """Return a page of a volunteer's days over the limit, with decisions, newest first."""
-    page, next_cursor = store.approvals.list_for_volunteer(volunteer_id, cursor, limit)
+    """Return a page of a volunteer's own days over the limit, with decisions, newest first."""
+    page, next_cursor = context.store.approvals.list_for_volunteer(volunteer_id, cursor, limit)
+    for day in page:
+        day["claims"] = clean_records(day["claims"], context)
     return {"items": page, "next_cursor": next_cursor}
 
 

@@ -25,6 +25,7 @@ from services.hours.public_notices.domain import (
     OwnLine,
 )
 from services.hours.public_notices.views import must_be_member_or_staff
+from services.hours.replicas.shared_texts import clean_records
 from shared.cases import (
     SYSTEM,
     CaseChange,
@@ -68,7 +69,8 @@ def _open_objection(change: CaseChange) -> Record | None:
     must_be_member_or_staff(journal, change.by, store)
     if store.notices.hold(key, 1, change.session) is None:
         raise NotInNotice
-    subject = {name: journal[name] for name in ("volunteer_id", "activity_id", "activity_title")}
+    (shown,) = clean_records([journal], change.context)  # as the notice showed it
+    subject = {name: shown[name] for name in ("volunteer_id", "activity_id", "activity_title")}
     # Add ``merged_from`` if the hours came from a merged duplicate profile.
     subject |= origin_field(journal)
     organisation = {name: journal[name] for name in ("organisation_id", "organisation_path")}

@@ -15,6 +15,7 @@ from services.hours.ledger.domain.visits import is_visit
 from services.hours.ledger.views import FINAL, HELD, NOTICE, NoticeState
 from services.hours.public_notices.domain import NotInNotice, NotOfTheOrganisation, weighted_minutes
 from services.hours.replicas.domain import NoSuchOrganisation
+from services.hours.replicas.shared_texts import clean_records
 from services.hours.store import Store
 from shared.people.shared_names import ANONYMOUS_NAME, may_be_named
 from shared.security.auth import Identity
@@ -122,7 +123,7 @@ def _authorised_path(organisation_id: str | None, by: Identity, store: Store) ->
 
 
 def _with_details(items: list[dict[str, Any]], by: Identity, context: Context) -> list[NoticeEntry]:
-    """Add journal and volunteer details to notice lines; two round trips."""
+    """Add journal and volunteer details to notice lines, as every member may read them."""
     keys = [item["journal_id"] for item in items]
     journals = {
         journal["_id"]: journal for journal in context.store.notices.journals_for_display(keys)
@@ -141,7 +142,7 @@ def _with_details(items: list[dict[str, Any]], by: Identity, context: Context) -
             # Her number or id would identify her as well as her name does.
             entry.update({"name": ANONYMOUS_NAME, "number": "", "volunteer_id": ""})
         entries.append(entry)
-    return entries
+    return clean_records(entries, context)
 
 
 def _serialise_entry(

@@ -91,7 +91,10 @@ def blueprint(context: Context) -> Blueprint:
     def statement(volunteer_id: str, args: dict[str, Any]) -> StatementPage:
         authorise_read(volunteer_id, current(), context=context)
         page = (args["cursor"], args["limit"])
-        return read_statement(volunteer_id, *page, context=context, language=language())
+        is_own = volunteer_id == current().volunteer_id
+        return read_statement(
+            volunteer_id, *page, context=context, language=language(), is_own=is_own
+        )
 
     @routes.get("/me/statement")
     @allow("volunteer")

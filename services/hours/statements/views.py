@@ -21,6 +21,7 @@ from services.hours.ledger.domain.merges import origin_of
 from services.hours.ledger.domain.refusals import NoSuchJournal
 from services.hours.ledger.views import StatementEntry, serialise_entry
 from services.hours.public_notices.views import get_notice_states
+from services.hours.replicas.shared_texts import clean_records, name_people
 from services.hours.store import Store
 from shared.language.stored_texts import MERGED, UNMERGED, localise
 from shared.security.auth import Identity
@@ -43,14 +44,23 @@ class StatementPage(paging.CursorPage[StatementEntry]):
 
 
 def read_statement(
-    volunteer_id: str, cursor: str | None, limit: int, *, context: Context, language: str
+    volunteer_id: str,
+    cursor: str | None,
+    limit: int,
+    *,
+    context: Context,
+    language: str,
+    is_own: bool = False,
 ) -> StatementPage:
     """Return a page of entries, latest check-in first, each credit right after its reversal.
 
-    The first page also lists any ``imported`` hours. Raises CursorInvalid.
+    The first page also lists any ``imported`` hours. If it ``is_own``, the volunteer reads it
+    herself, and hidden names stay hidden. Raises CursorInvalid.
     """
     origins = context.store.copies.profile_ids(volunteer_id)
     page, next_cursor = context.store.journals.statement(volunteer_id, origins, cursor, limit)
+    if is_own:
+        page = clean_records(page, context)
     notice_states = get_notice_states(page, context=context)
     lines = [
         serialise_entry(row, context.zone, language, notice_states.get(row["_id"])) for row in page
@@ -119,12 +129,15 @@ class AttendanceHistory(TypedDict):
     corrections: Sequence[Submission]
 
 
-def _name_staff(evidence: Evidence | None, context: Context) -> list[str]:
+def _name_staff(evidence: Evidence | None, context: Context, *, is_own: bool) -> list[str]:
     """Name a back-entry's submitter and approver, by number if a profile has no name any more."""
     if evidence is None:
         return []
-    people = context.store.copies.people({evidence["filed_by"], evidence["approved_by"]})
-    names = {key: person["name"] for key, person in people.items()}
+    ids = {evidence["filed_by"], evidence["approved_by"]}
+    if is_own:
+        names = name_people(ids, context)
+    else:
+        names = {key: person["name"] for key, person in context.store.copies.people(ids).items()}
     return [
         names.get(evidence["filed_by"]) or evidence["filed_number"],
         names.get(evidence["approved_by"]) or evidence["approved_number"],
@@ -149,6 +162,8 @@ def get_attendance_history(
     authorise_read(volunteer_id, by, context=context)
     if origin_of(chain[0]) not in context.store.copies.profile_ids(volunteer_id):
         raise NoSuchJournal
+    if is_own := volunteer_id == by.volunteer_id:
+        chain = clean_records(chain, context)
     notice_states = get_notice_states(chain, context=context)
     steps = [
         serialise_entry(row, context.zone, language, notice_states.get(row["_id"])) for row in chain
@@ -162,7 +177,7 @@ def get_attendance_history(
         "stands": last if last["kind"] == "credit" else None,
         "minutes_now": sum(step["minutes"] for step in steps),
         "organisation": organisation.get("name", ""),
-        "staff_names": _name_staff(chain[-1].get("evidence"), context),
+        "staff_names": _name_staff(chain[-1].get("evidence"), context, is_own=is_own),
         "objections": objections,
         "corrections": context.store.corrections.list_for_attendance(volunteer_id, attendance),
     }

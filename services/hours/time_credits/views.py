@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 from services.hours.context import Context
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.replicas.domain import NoSuchOrganisation
+from services.hours.replicas.shared_texts import clean_records
 from services.hours.store import Store
 from services.hours.time_credits.domain.explanations import (
     counterparty_wallets,
@@ -160,6 +161,7 @@ def serialise_wallet_entries(
             if journal["refers"] and journal["kind"] in _EARNING_KINDS
         ]
     )
+    services = dict(zip(services, clean_records([*services.values()], context), strict=True))
     names = _owner_names(
         {name for journal in journals for name in counterparty_wallets(journal, wallet)},
         context.store,

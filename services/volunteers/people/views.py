@@ -30,6 +30,7 @@ from services.volunteers.records.domain.types import (
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
 from shared.parsing.phones import mask_phone
+from shared.people.shared_names import is_left_off, name_for_volunteers
 from shared.security.auth import name_with_key
 from shared.storage.mongo import Document
 from shared.storage.paging import CountedPage
@@ -188,7 +189,8 @@ def list_by_subject(
 ) -> dict[str, Any]:
     """Return a page of accesses to a volunteer's data, newest first. Raises CursorInvalid."""
     rows, next_cursor = store.accesses.list_page("about", volunteer_id, cursor, limit)
-    return {"items": _serialise_entries(rows, store), "next_cursor": next_cursor}
+    items = _serialise_entries(rows, store, left_off_ids=store.left_off_names.ids())
+    return {"items": items, "next_cursor": next_cursor}
 
 
 def list_by_actor(
@@ -219,28 +221,30 @@ def list_by_actor(
 def list_code_events(volunteer_id: str, store: Store, *, after: datetime) -> list[dict[str, Any]]:
     """Return the latest five sign-in code events (issued, used, confirmed) since ``after``.
 
-    They are shown on the volunteer's profile because a code gives its issuer account access.
+    They are shown on the volunteer's profile because a code gives its issuer account access. For
+    that reason they name the issuer even if her name is left off shared lists.
     """
     return _serialise_entries(store.accesses.list_code_events(volunteer_id, after, limit=5), store)
 
 
-def _serialise_entries(rows: Sequence[Document], store: Store) -> list[dict[str, Any]]:
-    """Serialise log entries with each actor's name and organisation."""
-    actors = store.people.find_many((row["by"] for row in rows), "name", "organisation_id")
+def _serialise_entries(
+    rows: Sequence[Document], store: Store, *, left_off_ids: frozenset[str] = frozenset()
+) -> list[dict[str, Any]]:
+    """Serialise log entries with each actor's name and organisation, unless she is left off."""
+    actor_ids = [row["by"] for row in rows]
+    actors = store.people.find_many(actor_ids, "name", "organisation_id", "merged_ids")
     people = {actor["_id"]: actor for actor in actors}
     nodes = store.organisations.find_many(actor["organisation_id"] for actor in actors)
     offices = {node["_id"]: node["name"] for node in nodes}
     items = []
     for row in rows:
-        person = people.get(row["by"])
-        items.append(
-            {
-                "at": row["at"],
-                "what": row["what"],
-                "by": name_with_key(person["name"], row.get("api_key")) if person else None,
-                "organisation": offices.get(person["organisation_id"]) if person else None,
-            }
-        )
+        item = {"at": row["at"], "what": row["what"], "by": None, "organisation": None}
+        if person := people.get(row["by"]):
+            name = name_for_volunteers(person, left_off_ids)
+            item["by"] = name_with_key(name, row.get("api_key"))
+            is_hidden = is_left_off(person, left_off_ids)
+            item["organisation"] = "" if is_hidden else offices.get(person["organisation_id"])
+        items.append(item)
     return items
 
 

@@ -24,6 +24,7 @@ from services.volunteers.teams import domain as teams_domain
 from services.volunteers.teams.domain import MAX_LEADERS, MAX_TEAMS
 from shared.contracts.volunteers import TeamMemberAdded
 from shared.ids import command_id
+from shared.people.shared_names import name_for_volunteers
 from shared.refusal import Invalid
 from shared.security.auth import Identity, OutOfScope
 from shared.storage.outbox import OutboxEntry, outbox_entry
@@ -151,7 +152,7 @@ def build_added_events(
     The message about a merged duplicate goes to the kept profile, and follows an undo.
     """
     actor = store.people.find(actor_id)
-    actor_name = actor.get("name", "") if actor else ""
+    actor_name = name_for_volunteers(actor, store.left_off_names.ids()) if actor else ""
     data = {"team_id": team["_id"], "team_name": team["name"], "added_by_name": actor_name}
     events = []
     for person in people:

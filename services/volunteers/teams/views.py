@@ -5,6 +5,7 @@ from typing import TypedDict
 
 from services.volunteers.records.domain.types import Team
 from services.volunteers.store import Store
+from shared.people.shared_names import name_for_volunteers
 from shared.storage.paging import CursorPage
 
 
@@ -44,7 +45,12 @@ class OwnTeam(TypedDict):
 def list_own_teams(volunteer_id: str, store: Store) -> list[OwnTeam]:
     """Return the active teams of which the volunteer is a member."""
     teams = store.teams.find_active(store.people.get(volunteer_id)["team_ids"])
-    names = store.people.names(key for team in teams for key in team["leader_ids"])
+    leader_ids = [key for team in teams for key in team["leader_ids"]]
+    left_off_ids = store.left_off_names.ids()
+    names = {
+        leader["_id"]: name_for_volunteers(leader, left_off_ids)
+        for leader in store.people.find_many(leader_ids, "name", "merged_ids")
+    }
     return [
         {
             "team_id": team["_id"],

@@ -15,7 +15,7 @@ from services.hours.corrections.domain.submissions import MAX_MEGABYTES, MEDIA_T
 from services.hours.corrections.operations.submissions import attach_proof
 from services.hours.corrections.store.submissions import Submissions
 from services.hours.corrections.views.files import read_proof
-from services.hours.corrections.views.submissions import serialise_submission
+from services.hours.corrections.views.submissions import serialise_for
 from services.hours.corrections.web import as_download
 from shared.imports.http import Routes
 from shared.pictures import MAX_BYTES
@@ -45,10 +45,8 @@ def add_proof_routes(
         file = form["file"]
         upload = Upload(file.read(), file.filename or "", file.mimetype or "")
         by = current()
-        return serialise_submission(
-            attach_proof(key, upload, by=by, repository=repository, context=context),
-            store=context.store,
-        )
+        record = attach_proof(key, upload, by=by, repository=repository, context=context)
+        return serialise_for(by, record, context)
 
     @routes.get("/<string:key>/proof")
     @allow("volunteer")

@@ -22,6 +22,7 @@ from services.hours.corrections.views.submissions import (
     list_own_submissions,
     list_submissions,
     read_submission,
+    serialise_for,
     serialise_submission,
 )
 from shared.imports.http import Routes
@@ -57,7 +58,9 @@ def blueprint(context: Context) -> Routes:
     def get_my_corrections(args: dict[str, Any]) -> dict[str, Any]:
         """List your correction requests, newest first."""
         page = (args["cursor"], args["limit"])
-        return list_own_submissions(*page, by=current(), repository=store.corrections, store=store)
+        return list_own_submissions(
+            *page, by=current(), repository=store.corrections, context=context
+        )
 
     @routes.get("/<string:key>")
     @allow("volunteer")
@@ -76,7 +79,7 @@ def blueprint(context: Context) -> Routes:
         if (body["journal_id"] is None) == (body["shift_id"] is None):
             raise EitherLineOrShift(field="journal_id")
         correction = file_correction(CorrectionInput(**body), by=current(), context=context)
-        return serialise_submission(correction, store=context.store)
+        return serialise_for(current(), correction, context)
 
     @routes.post("/<string:key>/withdraw")
     @allow("volunteer")
@@ -84,10 +87,8 @@ def blueprint(context: Context) -> Routes:
     def post_withdrawal(key: str) -> Submission:
         """Withdraw your correction request."""
         by = current()
-        return serialise_submission(
-            withdraw_submission(key, by=by, repository=context.store.corrections, context=context),
-            store=context.store,
-        )
+        withdrawn = withdraw_submission(key, by=by, repository=store.corrections, context=context)
+        return serialise_for(by, withdrawn, context)
 
     @routes.post("/<string:key>/check")
     @allow("organiser")

@@ -26,6 +26,7 @@ from services.hours.corrections.views.submissions import (
 from services.hours.corrections.web import as_download
 from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.page_components.pages.office import get_denial_message
+from services.hours.replicas.shared_texts import clean_records
 from shared.pages import Form, Pages, done, show, t
 from shared.pictures import MAX_BYTES
 from shared.storage.mongo import Document
@@ -46,7 +47,7 @@ def pages(context: Context) -> Pages:
     def list_my_requests() -> Response:
         """List the caller's requests, newest first."""
         page = list_own_submissions(
-            cursor(), PAGE_SIZE, by=current(), repository=corrections, store=context.store
+            cursor(), PAGE_SIZE, by=current(), repository=corrections, context=context
         )
         return show(
             "corrections/my_requests.html",
@@ -76,7 +77,7 @@ def pages(context: Context) -> Pages:
             status=form.status,
             back=("/hours", t("我的时长", "My hours")),
             form=form,
-            original=original,
+            original=clean_records([original], context)[0],
             obstacle=explain_obstacle(original["shift_id"], context),
         )
 

@@ -12,6 +12,7 @@ from services.hours.corrections.store.submissions import Submissions
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.refusals import NoSuchJournal
 from services.hours.ledger.views import StatementEntry, serialise_entry
+from services.hours.replicas.shared_texts import clean_records, name_people
 from services.hours.replicas.views import with_organisations, with_people
 from services.hours.store import Store
 from shared.security.auth import Identity
@@ -66,11 +67,11 @@ def list_submissions(
 
 
 def list_own_submissions(
-    cursor: str | None, limit: int, *, by: Identity, repository: Submissions, store: Store
+    cursor: str | None, limit: int, *, by: Identity, repository: Submissions, context: Context
 ) -> dict[str, Any]:
     """Return a page of the caller's own requests, newest first. Raises CursorInvalid."""
     rows, next_cursor = repository.list_for_volunteer(by.volunteer_id, cursor, limit)
-    return {"items": list(_with_names(rows, store)), "next_cursor": next_cursor}
+    return {"items": _as_own(rows, context), "next_cursor": next_cursor}
 
 
 def read_submission(
@@ -85,7 +86,14 @@ def read_submission(
     if record["volunteer_id"] != by.volunteer_id:
         by.must_reach(READER, store.copies.path_of(record))
     log_read([record["volunteer_id"]], by, context=context)
-    return serialise_submission(record, store=store)
+    return serialise_for(by, record, context)
+
+
+def serialise_for(reader: Identity, record: Submission, context: Context) -> NamedSubmission:
+    """Return the record with the names that this reader, its volunteer or staff, may see."""
+    if record["volunteer_id"] == reader.volunteer_id:
+        return _as_own([record], context)[0]
+    return serialise_submission(record, store=context.store)
 
 
 def serialise_submission(record: Submission, *, store: Store) -> NamedSubmission:
@@ -111,6 +119,16 @@ def _with_names(rows: Sequence[Submission], store: Store) -> Iterator[NamedSubmi
         }
         volunteer = {row["volunteer_id"]: people.get(row["volunteer_id"], {})}
         yield {**row, "names": names, "people": volunteer}
+
+
+def _as_own(rows: Sequence[Submission], context: Context) -> list[NamedSubmission]:
+    """Return a volunteer's requests as she reads them: without other people's hidden names."""
+    named = list(_with_names(clean_records(rows, context), context.store))
+    names = name_people({key for row in rows for key in _involved_ids(row)}, context)
+    for row in named:
+        others = row["names"].keys() - {row["volunteer_id"]}
+        row["names"].update({key: names.get(key) for key in others})
+    return named
 
 
 def _involved_ids(row: Submission) -> Iterator[str]:

@@ -14,6 +14,7 @@ from services.hours.recognition.domain import (
     NoSuchRecord,
 )
 from services.hours.replicas.domain import NoSuchVolunteer
+from services.hours.replicas.shared_texts import clean_records
 from shared.cases import (
     SYSTEM,
     CaseChange,
@@ -114,4 +115,7 @@ def list_records(
     authorise_read(volunteer_id, by, context=context)
     # Access follows the volunteer here, whichever organisation made each record.
     where = {"volunteer_id": volunteer_id}
-    return CaseRepository(kind, context).page(by=SYSTEM, where=where, cursor=cursor, limit=limit)
+    page = CaseRepository(kind, context).page(by=SYSTEM, where=where, cursor=cursor, limit=limit)
+    if volunteer_id == by.volunteer_id:
+        page["items"] = clean_records(page["items"], context)
+    return page

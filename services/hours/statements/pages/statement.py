@@ -72,7 +72,7 @@ def volunteer_pages(context: Context) -> Pages:
         """Show the caller's statement, with a summary on the first page only."""
         volunteer_id = current().volunteer_id
         lines = read_statement(
-            volunteer_id, cursor(), PAGE_SIZE, context=context, language=language()
+            volunteer_id, cursor(), PAGE_SIZE, context=context, language=language(), is_own=True
         )
         summary = None if cursor() else _summarise(volunteer_id, context)
         # Hide reversals of 0 minutes. A credit of 0 stays, because it explains why nothing counted.

@@ -15,6 +15,7 @@ from services.volunteers.records.domain.types import (
 )
 from services.volunteers.roles.domain import may_be_same_person
 from shared.contracts.volunteers import GuardianLinked
+from shared.people.shared_names import name_for_volunteers
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import decide_alone, waive
 from shared.storage.outbox import outbox_entry
@@ -52,7 +53,8 @@ def link_guardian(child_id: str, guardian_id: str, *, actor: Identity, context: 
             guardian_id=guardian_id, confirmed_by=actor.volunteer_id, confirmed_at=at
         )
         changes: VolunteerChanges = {"guardian_links": [*links, link]}
-        data = {"child_number": child["number"], "added_by_name": coordinator["name"]}
+        added_by_name = name_for_volunteers(coordinator, store.left_off_names.ids())
+        data = {"child_number": child["number"], "added_by_name": added_by_name}
         events = [
             outbox_entry(GuardianLinked, key, {**data, "volunteer_id": key}, at=at)
             for key in (child_id, *(row["guardian_id"] for row in links))
