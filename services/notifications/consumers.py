@@ -72,6 +72,8 @@ def handlers(
             context.store.copies.kept["organisations"].keep
         ),
         "notifications.keep_phone": replication_handler(context.store.phones.keep),
+        "notifications.keep_name": replication_handler(context.store.names.keep),
+        "notifications.keep_left_off_names": replication_handler(context.store.names.left_off.keep),
         "notifications.keep_usage": usage_handler(context.store.database),
         "notifications.keep_site": replication_handler(
             site.create_replica(context.store.database).keep

@@ -38,6 +38,10 @@ _HANDLER_LABELS = {
     "notifications.confirm_clock": Bilingual("接收服务器时间确认", "Receiving clock confirmations"),
     "notifications.end_access": Bilingual("撤销已失效的登录", "Revoking access"),
     "notifications.keep_organisation": Bilingual("更新组织机构", "Updating organisations"),
+    "notifications.keep_name": Bilingual("更新姓名", "Updating names"),
+    "notifications.keep_left_off_names": Bilingual(
+        "更新不列姓名的人员", "Updating who is not named"
+    ),
     "notifications.keep_phone": Bilingual("更新手机号码", "Updating phone numbers"),
     "notifications.keep_usage": Bilingual("更新菜单中的功能", "Updating the menu"),
     "notifications.keep_site": Bilingual("更新网站名称和标志", "Updating the site name and logo"),

@@ -281,6 +281,8 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         hours.HoursCorrected,
     ),
     "notifications.keep_phone": _VOLUNTEER_EVENTS,
+    "notifications.keep_name": _VOLUNTEER_EVENTS,
+    "notifications.keep_left_off_names": (activities_names.LeftOffNamesChanged,),
     "notifications.keep_wechat_link": (volunteers.WechatLinkChanged,),
     "notifications.keep_usage": (
         activities_usage.ActivitiesUsageChanged,
@@ -355,6 +357,8 @@ REPLAY_HANDLERS = (
     "activities.keep_credit",
     "hours.keep_volunteer",
     "notifications.keep_phone",
+    "notifications.keep_name",
+    "notifications.keep_left_off_names",
     "notifications.keep_organisation",
     "registers.keep_volunteer",
     "registers.keep_organisation",

@@ -27,17 +27,18 @@ from services.activities.programme.domain.records import (
     Shift,
     ShiftBase,
     ShiftView,
+    SignUpForm,
     counter_id,
     fill_defaults,
 )
-from services.activities.programme.domain.typed_texts import list_texts, rewrite_texts
+from services.activities.programme.domain.typed_texts import list_texts, rewrite_form, rewrite_texts
 from services.activities.programme.store.search import ActivityQuery, matches_text
-from services.activities.shared_texts.domain import ActivityTexts, TextFilter
-from services.activities.shared_texts.store import load_filters
+from services.activities.shared_texts.store import ActivityTexts, load_filters, load_left_off_filter
 from services.activities.store import Store
 from shared.pages.example_texts import stored_phrases
 from shared.pages.words import on_day, t, when, zone
 from shared.parsing.personal_numbers import HIDDEN
+from shared.people.text_filter import TextFilter
 from shared.refusal import Invalid
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity, OutOfScope
@@ -91,14 +92,24 @@ def clean_activities(
     Each copy has a ``location``. A reader who ``has_place`` keeps most phone numbers.
     """
     located = _add_locations(rows, context.store)
+    left_off_filter = load_left_off_filter(context.store.database)
     cleaned = []
     for row, text_filter in zip(located, load_text_filters(located, context), strict=True):
         clean = text_filter.for_participants if has_place else text_filter.for_public
         copy = rewrite_texts(row, clean)
         if contact := row.get("contact"):
             copy["contact"] = clean_contact(contact, text_filter)
+        if form := copy.get("sign_up_form"):
+            copy["sign_up_form"] = rewrite_form(form, left_off_filter.for_participants)
         cleaned.append(copy)
     return cleaned
+
+
+def clean_form(form: SignUpForm, store: Store) -> SignUpForm:
+    """Return the form against which answers are checked: it has the options that were shown."""
+    if not form["questions"]:
+        return form
+    return rewrite_form(form, load_left_off_filter(store.database).for_participants)
 
 
 def clean_contact(contact: str, text_filter: TextFilter) -> str | None:

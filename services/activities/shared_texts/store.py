@@ -17,12 +17,12 @@ from typing import NamedTuple, cast
 
 from services.activities.replicas.domain import VolunteerReplica, names_of
 from services.activities.replicas.store.people import People
-from services.activities.shared_texts.domain import ActivityTexts, TextFilter
 from shared.parsing.text import clean_text
 from shared.people.known_people import KnownPeople
 from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off, may_be_named
 from shared.people.shared_text import Censor, batch_possible_names, fold_text
+from shared.people.text_filter import TextFilter, to_digits
 from shared.replicas.left_off_names import LeftOffNames
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
@@ -30,7 +30,6 @@ from shared.storage.subtrees import in_subtrees
 
 _LINK_FIELDS = ["person_in_charge_id", "duty_id", "shifts.shift_id"]
 _MAX_PATTERN_CHARACTERS = 4_000  # MongoDB limits the length of a pattern
-_PHONE_DIGITS = 11
 
 
 class Link(NamedTuple):
@@ -39,6 +38,15 @@ class Link(NamedTuple):
     activity_id: str
     volunteer_id: str
     may_have_attended: bool = False
+
+
+class ActivityTexts(NamedTuple):
+    """Texts about one activity, whose host is the organisation at ``path``."""
+
+    activity_id: str
+    path: str
+    person_in_charge_id: str
+    texts: Sequence[str]
 
 
 class Mentions:
@@ -203,8 +211,8 @@ class MentionedPeople:
             for key, profile in self.profiles.items()
             for name in names_of(profile)
         }
-        phones = _collect_phones(
-            row for row in self.profiles.values() if is_left_off(row, self._left_off_ids)
+        phones = to_digits(
+            row["phone"] for key, row in self.profiles.items() if self._is_left_off(key)
         )
         # Most activities name nobody, and the dates of a series name the same people.
         censors: dict[tuple[frozenset[str], ...], Censor] = {}
@@ -226,11 +234,16 @@ class MentionedPeople:
         return filters
 
     def _find_nearby_ids(self, path: str) -> set[str]:
+        """Return the people under ``path`` who are left off shared lists."""
         return {
             self._kept_id(key)
             for key, profile in self.profiles.items()
-            if profile["organisation_path"].startswith(path)
+            if profile["organisation_path"].startswith(path) and self._is_left_off(key)
         }
+
+    def _is_left_off(self, volunteer_id: str) -> bool:
+        profiles = filter(None, (self.profiles[volunteer_id], self.get(volunteer_id)))
+        return any(is_left_off(profile, self._left_off_ids) for profile in profiles)
 
     def _build_censor(self, kept_ids: Set[str], named: list[VolunteerReplica]) -> Censor:
         """Hide those of ``kept_ids`` who may not be named, and the minors among ``named``."""
@@ -250,10 +263,6 @@ class MentionedPeople:
 
 def _collect_texts(activities: Iterable[ActivityTexts]) -> set[str]:
     return {text for activity in activities for text in activity.texts}
-
-
-def _collect_phones(people: Iterable[VolunteerReplica]) -> set[str]:
-    return {phone[-_PHONE_DIGITS:].lstrip("+") for row in people if (phone := row["phone"])}
 
 
 def load_filters(
@@ -281,7 +290,7 @@ def load_left_off_filter(database: Db) -> TextFilter:
     """
     people = People(database).get_with_merged(LeftOffNames(database).ids()).values()
     censor = Censor(name for person in people for name in names_of(person))
-    return TextFilter(censor, _collect_phones(people))
+    return TextFilter(censor, to_digits(person["phone"] for person in people))
 
 
 def clean_texts(

@@ -36,10 +36,11 @@ from services.hours.certificates.domain.refusals import (
     IssuerNotReplicated,
 )
 from services.hours.certificates.operations.issuing import draft_certificates, sign_certificate
+from services.hours.certificates.operations.protected_names import hide_printers
 from services.hours.certificates.operations.verification import (
     current_state,
     is_valid,
-    withhold_shelters,
+    withhold_protected,
 )
 from services.hours.context import Context
 from services.hours.replicas.domain import NoSuchVolunteer, NotActive
@@ -83,7 +84,9 @@ def draft_print(
     """Draft the certificates of people whom the caller may read, without writing anything."""
     drafts, skipped = _draft_all(_close_period(request, context.today), people, context)
     printed_by = {"volunteer_id": by.volunteer_id, "name": _get_name(by, context)}
-    return PrintDrafts([{**draft, "printed_by": printed_by} for draft in drafts], skipped)
+    printed: list[Certificate] = [{**draft, "printed_by": printed_by} for draft in drafts]
+    hide_printers(printed, context.store)
+    return PrintDrafts(printed, skipped)
 
 
 def _close_period(request: PrintRequest, today: date) -> PrintRequest:
@@ -227,7 +230,7 @@ def prepare_print(print_id: str, *, by: Identity, context: Context) -> list[Cert
         raise CertificateNoLongerValid
     if others := sorted({row["volunteer_id"] for row in valid} - {by.volunteer_id}):
         store.reads.add(by.volunteer_id, others, context.clock())
-    withhold_shelters(valid, store)
+    withhold_protected(valid, context)
     return valid
 
 

@@ -8,7 +8,7 @@ from services.notifications.channels.store import alerts, configuration
 from services.notifications.channels.store.alerts import Alerts
 from services.notifications.channels.store.configuration import ChannelSettings
 from services.notifications.channels.store.deliveries import Deliveries
-from services.notifications.channels.store.recipients import People, Phones
+from services.notifications.channels.store.recipients import Names, People, Phones
 from services.notifications.channels.store.sms_reports import SmsReports
 from services.notifications.channels.store.wechat import WeChatDeliveries, WeChatLinks
 from services.notifications.channels.store.wechat_pushes import WeChatPushes
@@ -39,6 +39,7 @@ class Store:
         self.people = People(database)
         self.merges = Merges(database, INVENTORY)
         self.phones = Phones(database)
+        self.names = Names(database)
         self.queues = {channel.name: Deliveries(database, channel) for channel in CHANNELS}
         self.deliveries = self.queues[EMAIL.name]
         self.sms_reports = SmsReports(database)

@@ -8,6 +8,7 @@ from services.notifications.messages.store import OWN_MATTERS
 from shared.storage.inventory import Inventory, Personal, derived, located
 
 INVENTORY = Inventory(
+    not_powers=("left_off_names.volunteer_ids",),
     personal=(
         Personal(
             "messages",
@@ -65,6 +66,8 @@ INVENTORY = Inventory(
         derived("alerts", "_id", erasure="delete"),
         derived("people", "_id"),
         derived("phones", "_id"),
+        derived("names", "_id"),
+        derived("left_off_names", "volunteer_ids"),
     ),
     office=("deliveries_group", "webhook_endpoints"),
     exempt=("retention", "sending", "wechat_results", "wechat_signatures"),
@@ -75,12 +78,12 @@ INVENTORY = Inventory(
     unlocated=(
         *("alerts", "deliveries", "deliveries_group", "deliveries_sms", "messages", "people"),
         *("phones", "preferences", "retention", "sending", "deliveries_wechat", "wechat_links"),
-        *("webhook_log", "wechat_results", "wechat_signatures"),
+        *("webhook_log", "wechat_results", "wechat_signatures", "names", "left_off_names"),
     ),
     left_behind=(
         *("alerts", "deliveries", "deliveries_group", "deliveries_sms", "deliveries_wechat"),
         *("messages", "people", "phones", "preferences", "retention", "sending"),
         *("webhook_deliveries", "webhook_endpoints", "webhook_log", "wechat_links"),
-        *("wechat_results", "wechat_signatures"),
+        *("wechat_results", "wechat_signatures", "names", "left_off_names"),
     ),
 )

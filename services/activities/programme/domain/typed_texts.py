@@ -1,10 +1,10 @@
 """The one list of an activity's typed texts that visitors and volunteers can read.
 
-The category, the qualifications and the options of a question are left alone, because filters,
-rules and answers refer to them by their wording.
+The category and the qualifications are left alone, because filters and rules refer to them by their
+wording. So does an answer to its question's option, which only ``rewrite_form`` rewrites.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import Any, cast
 
 from services.activities.programme.domain.records import Activity, Shift, SignUpForm
@@ -31,7 +31,7 @@ def rewrite_texts(activity: Activity, rewrite: Rewrite) -> Activity:
     if "shifts" in activity:
         copy["shifts"] = [_rewrite_shift(shift, rewrite) for shift in activity["shifts"]]
     if form := activity.get("sign_up_form"):
-        copy["sign_up_form"] = _rewrite_form(form, rewrite)
+        copy["sign_up_form"] = _rewrite_questions(form, rewrite)
     return cast(Activity, copy)
 
 
@@ -43,11 +43,35 @@ def _rewrite_shift(shift: Shift, rewrite: Rewrite) -> Shift:
     }
 
 
-def _rewrite_form(form: SignUpForm, rewrite: Rewrite) -> SignUpForm:
+def _rewrite_questions(form: SignUpForm, rewrite: Rewrite) -> SignUpForm:
     return {
         **form,
         "questions": [{**row, "text": rewrite(row["text"])} for row in form["questions"]],
     }
+
+
+def rewrite_form(form: SignUpForm, rewrite: Rewrite) -> SignUpForm:
+    """Return the form with its questions and their options rewritten."""
+    form = _rewrite_questions(form, rewrite)
+    return {
+        **form,
+        "questions": [
+            {**row, "options": _number_repeats(map(rewrite, row["options"]))}
+            for row in form["questions"]
+        ],
+    }
+
+
+def _number_repeats(options: Iterable[str]) -> list[str]:
+    """Keep options apart that differed only in a hidden name.
+
+    >>> _number_repeats(["一名志愿者的车", "一名志愿者的车"])
+    ['一名志愿者的车', '一名志愿者的车 (2)']
+    """
+    distinct: list[str] = []
+    for position, option in enumerate(options, 1):
+        distinct.append(f"{option} ({position})" if option in distinct else option)
+    return distinct
 
 
 def list_texts(activity: Activity) -> list[str]:

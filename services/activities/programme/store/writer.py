@@ -16,8 +16,7 @@ from services.activities.programme.domain.payloads import PUBLISHED_FIELDS, acti
 from services.activities.programme.domain.records import Activity, ActivityChanges
 from services.activities.programme.store.annotations import check_unpublished
 from services.activities.programme.store.search_index import SOURCE_FIELDS, reindex
-from services.activities.shared_texts.domain import ActivityTexts
-from services.activities.shared_texts.store import load_filters
+from services.activities.shared_texts.store import ActivityTexts, load_filters
 from shared.contracts.activities import (
     ActivityCancelled,
     ActivityChanged,

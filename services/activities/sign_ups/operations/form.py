@@ -19,6 +19,7 @@ from services.activities.programme.operations import (
     can_manage_activity,
     require_managed_activity,
 )
+from services.activities.programme.views import clean_form
 from services.activities.sign_ups.domain import (
     agreements,
     guardian_responses,
@@ -166,7 +167,7 @@ def save_responses(
         if row["status"] not in rules.ACTIVE_STATUSES or row["end"] <= context.clock():
             raise rules.NotLive()
         form = questions.get_form(store.activities.require(row["activity_id"], session))
-        fields = questions.revise_responses(form, row, responses, parts)
+        fields = questions.revise_responses(clean_form(form, store), row, responses, parts)
         # Merged profiles may have brought further contacts. Hide those that she replaced or
         # removed.
         own = originals.drop_contacts(row, fields, responses.removed_contacts)

@@ -17,6 +17,7 @@ from services.activities.context import Context
 from services.activities.programme.domain import counterparts
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Activity, Role, Shift
+from services.activities.programme.views import clean_form
 from services.activities.sign_ups.domain import agreements, eligibility, families, questions, rules
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.terminations import VOLUNTEER, Termination, is_restorable
@@ -117,7 +118,8 @@ def sign_up_for_series(
     shift = find_shift(activity, message.shift_id)
     role = eligibility.choose_role(shift, message.role_id)
     families.check_not_course(role)
-    questions.validate_responses(questions.get_form(activity), message.responses)
+    form = clean_form(questions.get_form(activity), context.store)
+    questions.validate_responses(form, message.responses)
     version = message.agreement_version
     accepted_text = None if version is None else agreements.require_current(activity, version).text
     dates = _choose_dates(activity, shift, shift_ids, context)

@@ -48,6 +48,7 @@ from services.hours.certificates.domain.refusals import (
     TooManyServices,
 )
 from services.hours.certificates.operations.issuers import find_issuer, with_signatories
+from services.hours.certificates.operations.protected_names import hide_in_lines
 from services.hours.context import Context
 from services.hours.ledger.domain.imported import ImportedJournal
 from services.hours.ledger.domain.journal_types import Journal
@@ -263,9 +264,11 @@ def _build_lines(credits_: Sequence[Journal], context: Context) -> list[ServiceL
         )
         for key, activity in activities.items()
     }
-    return build_service_lines(
+    lines = build_service_lines(
         credits_,
         details,
         {key: organisation["name"] for key, organisation in units.items()},
         context.zone,
     )
+    hide_in_lines(lines, context)
+    return lines

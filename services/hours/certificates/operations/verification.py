@@ -23,6 +23,7 @@ from services.hours.certificates.domain.certificate import (
 from services.hours.certificates.domain.printed import printed_fields
 from services.hours.certificates.domain.rate_limits import ISSUE_LIMIT, VERIFY_LIMIT
 from services.hours.certificates.domain.refusals import CertificateNoLongerValid, NoSuchCertificate
+from services.hours.certificates.operations.protected_names import hide_in_certificates
 from services.hours.context import Context
 from services.hours.ledger.domain.merges import origin_of
 from services.hours.store import Store
@@ -54,15 +55,17 @@ def check_certificate(number: str, code: str, *, address: str, context: Context)
         # The merge is undone, but the ledger may not have reversed the moved credits yet.
         state = "superseded" if state == "stands" else state
         return {"state": state, "since": since or at, "certificate": None}
-    withhold_shelters([certificate], context.store)
+    withhold_protected([certificate], context)
     return {"state": state, "since": since, "certificate": printed_fields(certificate)}
 
 
-def withhold_shelters(certificates: Sequence[Certificate], store: Store) -> None:
-    """Hide the address of a venue that has since become a shelter.
+def withhold_protected(certificates: Sequence[Certificate], context: Context) -> None:
+    """Hide a name that has since been left off, and the address of a venue that is a shelter.
 
     The given dicts are changed in place; the stored certificates are not.
     """
+    store = context.store
+    hide_in_certificates(certificates, context)
     lines = [line for certificate in certificates for line in certificate["services"]]
     # A line's journals all belong to one shift, so the first id is enough to find its venue.
     hidden = store.certificates.names.served_at_shelters(line["journals"][0] for line in lines)
@@ -115,5 +118,5 @@ def prepare_download(number: str, *, by: Identity, context: Context) -> Certific
     count_attempt(ISSUE_LIMIT, by.volunteer_id, store=context.store, at=context.clock())
     if not is_valid(certificate, context.store):
         raise CertificateNoLongerValid
-    withhold_shelters([certificate], context.store)
+    withhold_protected([certificate], context)
     return certificate

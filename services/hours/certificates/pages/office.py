@@ -11,6 +11,7 @@ from services.hours.certificates.views.issued import list_issued
 from services.hours.page_components.pages.display import cursor
 from services.hours.page_components.pages.office import OfficeContext
 from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.people.shared_names import is_left_off
 from shared.replicas.branches import branch_id_of
 from shared.replicas.site import load_site
 from shared.web import allow, current
@@ -52,7 +53,10 @@ def office_pages(context: OfficeContext) -> Pages:
             caller = context.store.copies.person(current().volunteer_id) or {}
             path = (context.store.copies.organisation(organisation_id) or {}).get("path", "")
             contact = load_site(context.store.database, branch_id_of(path)).contact
-            issuer |= {"handler": caller.get("name") or current().name, "contact": contact}
+            handler = caller.get("name") or current().name
+            if caller and is_left_off(caller, context.store.left_off_names.ids()):
+                handler = ""  # every certificate prints it
+            issuer |= {"handler": handler, "contact": contact}
         forms = {
             "issuer": EditForm({**issuer, "organisation_id": organisation_id}, name="issuer"),
             "revoke": Form(name="revoke"),

@@ -114,6 +114,16 @@ class Names:
             key for key, row in journals.items() if is_withheld(activities.get(row["activity_id"]))
         }
 
+    def people_in_charge(self, journal_ids: Iterable[str]) -> dict[str, str]:
+        """Return, for each of these credits, who is in charge of its activity."""
+        journals = self._find_by_ids("journals", journal_ids, {"activity_id": 1})
+        activities = self.activities(row["activity_id"] for row in journals.values())
+        return {
+            key: activities[row["activity_id"]]["person_in_charge_id"]
+            for key, row in journals.items()
+            if row["activity_id"] in activities
+        }
+
     def people(self, ids: Iterable[str]) -> dict[str, Document]:
         """Return {_id, name} by id."""
         return self._find_by_ids("people", ids, {"name": 1})

@@ -1,10 +1,12 @@
-"""Recipients: the ``people``, ``preferences`` and ``phones`` collections.
+"""Recipients: the ``people``, ``preferences``, ``phones`` and ``names`` collections.
 
 people       _id = volunteer_id, language, email | None, wants_email, status, closed, revision:
              replicated from the volunteers service; the highest revision wins
 preferences  _id = volunteer_id, language | None, email{kind: bool}, sms, wechat
 phones       _id = volunteer_id, phone (E.164) | None, revision: replicated like ``people``, but
              separate because a different handler fills it
+names        _id = volunteer_id, name, phone, the merge fields, revision: likewise; read only to
+             keep out of messages the people who are left off shared lists
 """
 
 from collections.abc import Iterable
@@ -12,8 +14,12 @@ from collections.abc import Iterable
 from pymongo import IndexModel
 
 from services.notifications.channels.domain.channels import Person, Preferences
-from shared.contracts.volunteer_fields import MERGE_FIELDS
+from shared.contracts.volunteer_fields import ERASED_NAME, MERGE_FIELDS
+from shared.people.shared_text import Censor
+from shared.people.text_filter import TextFilter, to_digits
+from shared.replicas.left_off_names import LeftOffNames
 from shared.replicas.replica import Replica
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 
 _PERSON_FIELDS = ("language", "email", "wants_email", "status", "closed", *MERGE_FIELDS)
@@ -32,10 +38,13 @@ class People(Replica):
     def look_up(self, ids: Iterable[str]) -> dict[str, tuple[Person | None, Preferences]]:
         """Return (person, preferences) by id; the person is None if not yet replicated."""
         unique_ids = list(set(ids))
-        people = self.get_many(unique_ids)
-        preferences = {
-            row["_id"]: row for row in self._preferences.find({"_id": {"$in": unique_ids}})
-        }
+        # Every batch of messages asks this, so both collections are read in one round trip.
+        match: Document = {"$match": {"_id": {"$in": unique_ids}}}
+        tagged = [match, {"$set": {"is_preferences": True}}]
+        union: Document = {"$unionWith": {"coll": self._preferences.name, "pipeline": tagged}}
+        rows = list(aggregate_in_memory(self.rows, [match, union]))
+        people = {row["_id"]: row for row in rows if "is_preferences" not in row}
+        preferences = {row["_id"]: row for row in rows if "is_preferences" in row}
         return {
             key: (_person(people.get(key)), _preferences(preferences.get(key)))
             for key in unique_ids
@@ -87,3 +96,19 @@ class Phones(Replica):
         """Return the volunteer's phone number, if known."""
         row = self.get(volunteer_id)
         return row["phone"] if row else None
+
+
+class Names(Replica):
+    """The replica of everyone's name, because anybody's may be left off shared lists later."""
+
+    def __init__(self, database: Db) -> None:
+        super().__init__(database, "names", "volunteer_id", ("name", "phone", *MERGE_FIELDS))
+        self.left_off = LeftOffNames(database)
+
+    def load_left_off_filter(self) -> TextFilter | None:
+        """Return a filter for the people who are left off, or None if there are none."""
+        people = self.left_off.load_people(self.get_many).values()
+        if not people:
+            return None
+        names = {person["name"] for person in people} - {ERASED_NAME}
+        return TextFilter(Censor(names), to_digits(person["phone"] for person in people))

@@ -1,22 +1,14 @@
-"""The filter for one activity's typed texts, for each kind of reader."""
+"""The filter for an activity's typed texts, for each kind of reader."""
 
 import re
-from collections.abc import Sequence, Set
+from collections.abc import Iterable, Set
 from dataclasses import dataclass
-from typing import NamedTuple
 
 from shared.parsing.personal_numbers import HIDDEN, ID_NUMBER, replace_mobile_numbers
 from shared.parsing.text import clean_text
 from shared.people.shared_text import Censor
 
-
-class ActivityTexts(NamedTuple):
-    """Texts about one activity, whose host is the organisation at ``path``."""
-
-    activity_id: str
-    path: str
-    person_in_charge_id: str
-    texts: Sequence[str]
+_PHONE_DIGITS = 11
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,7 +16,7 @@ class TextFilter:
     """Each method returns a text exactly as it was typed if it has nothing to hide."""
 
     censor: Censor
-    left_off_phones: Set[str]  # digits without the country code
+    left_off_phones: Set[str]  # see ``to_digits``
 
     def for_public(self, text: str) -> str:
         """Hide the protected names and all personal numbers, as a poster does."""
@@ -53,3 +45,12 @@ class TextFilter:
 def _unless_unchanged(cleaned: str, typed: str) -> str:
     """Keep invisible characters, such as those within an emoji, where they disguise nothing."""
     return typed if cleaned == clean_text(typed) else cleaned
+
+
+def to_digits(phones: Iterable[str | None]) -> set[str]:
+    """Return stored phone numbers in the form that a ``TextFilter`` looks for.
+
+    >>> to_digits(["+8613912345678", None])
+    {'13912345678'}
+    """
+    return {phone[-_PHONE_DIGITS:].lstrip("+") for phone in phones if phone}

@@ -1,0 +1,58 @@
+"""Keep other people's protected names off a certificate, which its holder hands to strangers.
+
+The law asks a certificate for the recording organisation, and not for the person in charge or the
+coordinator who printed it. So the organisation stands in for one whose name is left off.
+"""
+
+from collections.abc import Sequence
+
+from services.hours.certificates.domain.certificate import Certificate
+from services.hours.certificates.domain.lines import ServiceLine
+from services.hours.context import Context
+from services.hours.replicas.shared_texts import build_censor
+from services.hours.store import Store
+from shared.parsing.text import clean_text
+
+_TYPED_FIELDS = ("title", "role", "place")
+
+
+def hide_in_lines(lines: Sequence[ServiceLine], context: Context) -> None:
+    """Change the given lines in place."""
+    left_off = _load_left_off_names(context.store)
+    left_off_names = set(left_off.values())
+    # The line has the name of its day of issue, and she may have changed it since.
+    journal_ids = [line["journals"][0] for line in lines] if left_off else []
+    in_charge_ids = context.store.certificates.names.people_in_charge(journal_ids)
+    texts = {line[name] for line in lines for name in _TYPED_FIELDS if line[name]}
+    censor = build_censor(texts, context)
+    for line in lines:
+        in_charge_id = in_charge_ids.get(line["journals"][0])
+        if line["in_charge"] and (line["in_charge"] in left_off_names or in_charge_id in left_off):
+            line["in_charge"] = line["unit"]
+        for name in _TYPED_FIELDS:
+            if line[name] and (cleaned := censor.clean(line[name])) != clean_text(line[name]):
+                line[name] = cleaned
+
+
+def hide_in_certificates(certificates: Sequence[Certificate], context: Context) -> None:
+    """Change the given certificates in place, and not the stored ones.
+
+    A name may have been left off since they were issued. The signed text has none of these fields.
+    """
+    hide_in_lines([line for row in certificates for line in row["services"]], context)
+    hide_printers(certificates, context.store)
+
+
+def hide_printers(certificates: Sequence[Certificate], store: Store) -> None:
+    """Put the issuer in place of a coordinator who printed them and whose name is left off."""
+    left_off = _load_left_off_names(store)
+    for certificate in certificates:
+        printed_by = certificate.get("printed_by")
+        if printed_by and printed_by["volunteer_id"] in left_off:
+            certificate["printed_by"] = {**printed_by, "name": certificate["issuer"]["name"]}
+
+
+def _load_left_off_names(store: Store) -> dict[str, str]:
+    """Return the names that are left off by profile id, with those of merged profiles."""
+    people = store.left_off_names.load_people(store.copies.people)
+    return {key: person["name"] for key, person in people.items()}

@@ -1,0 +1,29 @@
+"""A certificate prints the recording organisation for a person in charge who is left off."""
+
+from shared.replicas.left_off_names import LIST_ID
+from tests.integration.hours.certificates.client import (
+    LEADER,
+    NAMES,
+    TOWN,
+    CertificateClient,
+    text_of,
+)
+
+
+def test_earlier_and_new_certificates_hide_her_and_stay_valid(client: CertificateClient) -> None:
+    name = client.store.copies.people([LEADER])[LEADER]["name"]
+    client.credit_attendance(activity_title=f"{name}义诊")
+    earlier = client.issue()
+    assert client.verify(earlier)["certificate"]["services"][0]["in_charge"] == name
+
+    chosen = {"list_id": LIST_ID, "volunteer_ids": [LEADER], "revision": 1}
+    client.store.left_off_names.keep([chosen])
+    new = client.issue(language="en")
+
+    assert name not in str(client.store.certificates.issued.find(new["number"]))
+    for certificate in (earlier, new):
+        result = client.verify(certificate)
+        assert result["state"] == "stands"
+        [line] = result["certificate"]["services"]
+        assert (line["title"], line["in_charge"]) == ("一名志愿者义诊", NAMES[TOWN])
+        assert name not in text_of(client.download(certificate["number"]).data)

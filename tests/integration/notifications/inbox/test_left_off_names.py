@@ -1,0 +1,26 @@
+"""A message that quotes an activity hides the people who are left off shared lists."""
+
+import pytest
+
+from shared.contracts import activities_sign_ups, hours, volunteers
+from shared.contracts.activities_names import LeftOffNamesChanged
+from shared.messaging.outcomes import Done
+from shared.replicas.left_off_names import LIST_ID
+from tests.unit.notifications.events import event
+
+
+@pytest.mark.parametrize("kind", [activities_sign_ups.SignUpAccepted, hours.HoursCredited])
+def test_title_hides_her_name_and_phone_but_not_other_numbers(store, notify, add_recipient, kind):
+    add_recipient("v1")
+    details = {"volunteer_id": "v2", "name": "陈丽华", "phone": "+8613912345678"}
+    registered = event(volunteers.VolunteerRegistered, **details)
+    chosen = event(LeftOffNamesChanged, list_id=LIST_ID, volunteer_ids=["v2"])
+    assert notify(registered, name="notifications.keep_name") == [Done()]
+    assert notify(chosen, name="notifications.keep_left_off_names") == [Done()]
+
+    notify(event(kind, activity_title="陈丽华13912345678，司机13700001111"))
+
+    for collection in ("messages", "deliveries"):
+        [message] = store.database[collection].find()
+        assert "一名志愿者***，司机13700001111" in str(message["texts"])
+        assert "陈丽华" not in str(message)
