@@ -11,6 +11,8 @@ import shlex
 import subprocess
 
 import click
+import pymongo
+from pymongo.errors import PyMongoError
 
 from deploy.admin import event_readers
 from deploy.health import reader_queues
@@ -18,6 +20,7 @@ from deploy.local import rabbitmq
 from deploy.local.discovery import STATE, database_of, get_endpoints
 from deploy.local.run_file import RunFile
 from shared.health import store
+from shared.health.checks import TIMEOUT_SECONDS
 from shared.language.english import agree
 
 _VALID_NAME = re.compile(r"[a-z][a-z0-9-]{0,39}")  # "city-portal", but not "City" or "hours.*"
@@ -40,7 +43,7 @@ def add(name: str) -> None:
     endpoints = get_endpoints(STATE)
     password = secrets.token_hex(24)
     event_readers.declare_queue(endpoints.amqp_uri, reader)
-    reader_queues.watch(database_of(store.SERVICE, STATE), reader)
+    _watch_queue(reader)
     definitions = json.dumps(event_readers.build_definitions(endpoints.amqp_uri, reader, password))
     if endpoints.uses_own_rabbitmq():
         _run_rabbitmqctl(endpoints, "import_definitions", stdin=definitions)
@@ -98,6 +101,19 @@ def resend() -> None:
         click.echo(agree(f"{name}: {count:,} message[s]", count))
     if not sent:
         click.echo("nothing to resend")
+
+
+def _watch_queue(reader: str) -> None:
+    """Have the health checks look at the queue. A reader works without that."""
+    try:
+        with pymongo.timeout(TIMEOUT_SECONDS):
+            reader_queues.watch(database_of(store.SERVICE, STATE), reader)
+    except PyMongoError:
+        click.echo(
+            "The database cannot be reached, so the health checks will not look at this queue. "
+            "Run this command again when it is back.",
+            err=True,
+        )
 
 
 def _list_names(endpoints: RunFile) -> list[str]:

@@ -123,9 +123,11 @@ def test_uris_escape_the_virtual_host(live_system: DemoStack, reader: dict[str, 
 def test_another_broker_gets_the_queue_and_the_operator_gets_the_line_for_its_user(
     live_system: DemoStack, tmp_path: Path
 ) -> None:
-    servers = {"MONGO_URI": "unused", "AMQP_URI": live_system.stack.run.amqp_uri}
+    no_database = "mongodb://127.0.0.1:1"
+    servers = {"MONGO_URI": no_database, "AMQP_URI": live_system.stack.run.amqp_uri}
     assert run(tmp_path, "add", "hours.*", **servers).exit_code == 2
-    line = run(tmp_path, "add", "hours", **servers).stderr.splitlines()[-1]
+    warning, *_, line = run(tmp_path, "add", "hours", **servers).stderr.splitlines()
+    assert "the health checks will not look at this queue" in warning
     [user] = json.loads(shlex.split(line)[2])["users"]
     assert user["name"] == "reader.hours"
     with Connection(servers["AMQP_URI"]) as connection:
