@@ -16,7 +16,7 @@ class TextFilter:
     """Each method returns a text exactly as it was typed if it has nothing to hide."""
 
     censor: Censor
-    left_off_phones: Set[str]  # see ``to_digits``
+    hidden_phones: Set[str]  # see ``to_digits``
 
     def for_public(self, text: str) -> str:
         """Hide the protected names and all personal numbers, as a poster does."""
@@ -25,21 +25,21 @@ class TextFilter:
     def for_participants(self, text: str) -> str:
         """Keep the phone numbers that a volunteer with a place may need, such as the driver's.
 
-        Anybody can register and sign up, so the number of someone who is left off stays hidden.
+        Anybody can register and sign up, so the numbers in ``hidden_phones`` stay hidden.
 
         >>> text_filter = TextFilter(Censor({"陈丽华"}), {"13912345678"})
         >>> text_filter.for_participants("陈丽华139 1234 5678，司机13700001111")
         '一名志愿者***，司机13700001111'
         """
         cleaned = ID_NUMBER.sub(HIDDEN, clean_text(text))
-        cleaned = replace_mobile_numbers(cleaned, self._hide_left_off_phone)
+        cleaned = replace_mobile_numbers(cleaned, self._hide_protected_phone)
         return _unless_unchanged(self.censor.hide_names(cleaned), text)
 
-    def _hide_left_off_phone(self, match: re.Match[str]) -> str:
+    def _hide_protected_phone(self, match: re.Match[str]) -> str:
         # One match may be several numbers that were pasted without anything between them.
         digits = "".join(str(int(digit)) for digit in filter(str.isdecimal, match[0]))
-        is_left_off = any(phone in digits for phone in self.left_off_phones)
-        return HIDDEN if is_left_off else match[0]
+        is_protected = any(phone in digits for phone in self.hidden_phones)
+        return HIDDEN if is_protected else match[0]
 
 
 def _unless_unchanged(cleaned: str, typed: str) -> str:

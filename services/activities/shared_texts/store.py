@@ -215,7 +215,7 @@ class MentionedPeople:
             row["phone"] for key, row in self.profiles.items() if self._is_left_off(key)
         )
         # Most activities name nobody, and the dates of a series name the same people.
-        censors: dict[tuple[frozenset[str], ...], Censor] = {}
+        by_people: dict[tuple[frozenset[str], ...], TextFilter] = {}
         filters = []
         for activity in activities:
             text = fold_text("\n".join(activity.texts))
@@ -228,9 +228,14 @@ class MentionedPeople:
                 if person["name"] in text and person["organisation_path"].startswith(activity.path)
             ]
             people = (mentioned_ids, frozenset(person["_id"] for person in others))
-            if people not in censors:
-                censors[people] = self._build_censor(mentioned_ids, others)
-            filters.append(TextFilter(censors[people], phones))
+            if people not in by_people:
+                censor = self._build_censor(mentioned_ids, others)
+                mentioned = [*filter(None, map(self.get, mentioned_ids)), *others]
+                hidden_phones = to_digits(
+                    row["phone"] for row in mentioned if censor.hides(row["name"])
+                )
+                by_people[people] = TextFilter(censor, phones | hidden_phones)
+            filters.append(by_people[people])
         return filters
 
     def _find_nearby_ids(self, path: str) -> set[str]:
@@ -284,13 +289,21 @@ def load_filters(
 
 
 def load_left_off_filter(database: Db) -> TextFilter:
-    """Return a filter for everyone who is left off shared lists, wherever she belongs.
-
-    Pages that are read often use it as a quick test, to skip the whole filter.
-    """
+    """Return a filter for everyone who is left off shared lists, wherever she belongs."""
     people = People(database).get_with_merged(LeftOffNames(database).ids()).values()
     censor = Censor(name for person in people for name in names_of(person))
     return TextFilter(censor, to_digits(person["phone"] for person in people))
+
+
+def may_need_filter(texts: Collection[str], paths: Collection[str], database: Db) -> bool:
+    """Return whether short texts name someone who is left off, or anybody under ``paths``.
+
+    Sign-ups are read often, and this quick test spares most of them the whole filter.
+    """
+    quick = load_left_off_filter(database)
+    if any(quick.for_participants(text) != text for text in texts):
+        return True
+    return bool(Mentions(database).list_named_in(texts, *paths))
 
 
 def clean_texts(

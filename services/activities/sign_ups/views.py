@@ -21,7 +21,7 @@ from services.activities.programme.domain.records import (
 )
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
-from services.activities.shared_texts.store import load_left_off_filter
+from services.activities.shared_texts.store import load_left_off_filter, may_need_filter
 from services.activities.sign_ups.domain import agreements, enrolment, rules
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.store import Store
@@ -94,7 +94,7 @@ def serialise_sign_ups(
 
 
 def clean_sign_ups(rows: Sequence[SignUp], context: Context) -> list[SignUp]:
-    """Return copies for the volunteer's pages, whose texts name nobody who is left off.
+    """Return copies for the volunteer's pages, whose texts have no protected names.
 
     A sign-up repeats its activity's title and address, its role's name and the reason for a
     cancellation. Never save a copy.
@@ -104,8 +104,8 @@ def clean_sign_ups(rows: Sequence[SignUp], context: Context) -> list[SignUp]:
         for row in rows
         for text in (row["activity_title"], row["address"], row["role"], row["reason"] or "")
     }
-    quick = load_left_off_filter(context.store.database)
-    if all(quick.for_participants(text) == text for text in texts):
+    paths = {row["organisation_path"] for row in rows}
+    if not rows or not may_need_filter(texts, paths, context.store.database):
         return list(rows)
     activities = context.store.activities.get_many({row["activity_id"] for row in rows})
     filters = programme_views.load_text_filters([*activities.values()], context, [*texts])

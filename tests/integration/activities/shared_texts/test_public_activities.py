@@ -172,3 +172,11 @@ def test_option_hides_her_name_and_can_be_chosen_as_shown(service, office, activ
     [typed] = office.stored(activity["activity_id"])["sign_up_form"]["questions"]
     assert typed["options"][0] == "陈丽华的车"
     assert service.sign_ups()[0]["answers"][0]["option_id"] == typed["option_ids"][0]
+
+
+def test_sign_up_hides_a_childs_name_and_phone(service, office):
+    child = {"birth_date": office.child_born, "phone": f"+86{HER_PHONE}", "unclaimed": True}
+    service.put_volunteer(name="孙小雨", **child)
+    activity = service.publish_activity(title=f"看望孙小雨 {HER_PHONE}")
+    sign_up = service.sign_up(shift_id_of(activity), service.put_volunteer()).json
+    assert sign_up["activity_title"] == "看望一名志愿者 ***"
