@@ -126,6 +126,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "registers.keep_volunteer": Handler(people),
         "registers.keep_organisation": Handler(organisations),
         "registers.keep_calendar": replication_handler(context.store.calendar.replica.keep),
+        "registers.keep_left_off_names": replication_handler(context.store.left_off_names.keep),
         "registers.keep_usage": usage_handler(context.store.database),
         "registers.keep_site": replication_handler(
             site.create_replica(context.store.database).keep

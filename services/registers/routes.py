@@ -194,6 +194,7 @@ _HANDLER_LABELS = {
     "registers.end_access": Bilingual("撤销已失效的登录", "Revoking access"),
     "registers.keep_organisation": Bilingual("更新组织资料", "Updating organisations"),
     "registers.keep_usage": Bilingual("更新菜单中的功能", "Updating the menu"),
+    "registers.keep_left_off_names": Bilingual("更新不列姓名的人员", "Updating who is not named"),
     "registers.keep_site": Bilingual("更新网站名称和标志", "Updating the site name and logo"),
     "registers.keep_team": Bilingual("更新服务队资料", "Updating teams"),
     "registers.keep_volunteer": Bilingual("更新志愿者资料", "Updating volunteers"),

@@ -330,6 +330,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "registers.keep_volunteer": _VOLUNTEER_EVENTS,
     "registers.keep_organisation": (volunteers.OrganisationChanged,),
     "registers.keep_calendar": (hours_people.CalendarChanged,),
+    "registers.keep_left_off_names": (activities_names.LeftOffNamesChanged,),
     "registers.keep_usage": (
         activities_usage.ActivitiesUsageChanged,
         hours_usage.HoursUsageChanged,
@@ -363,6 +364,7 @@ REPLAY_HANDLERS = (
     "registers.keep_volunteer",
     "registers.keep_organisation",
     "registers.keep_team",
+    "registers.keep_left_off_names",
     "registers.count_activity",
     "registers.count_attendance",
     "registers.count_hours",

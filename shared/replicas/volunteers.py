@@ -86,6 +86,9 @@ class Replicas:
     ) -> dict[str, Document]:
         return self.kept["people"].get_many(volunteer_ids, session)
 
+    def people_called(self, names: list[str]) -> list[Document]:
+        return list(self.kept["people"].rows.find({"name": {"$in": names}}))
+
     def numbered(self, typed: str) -> Document | None:
         """Find a person by volunteer number, also by that of a duplicate merged into them."""
         person = self.kept["people"].rows.find_one({"number": {"$in": number_variants(typed)}})

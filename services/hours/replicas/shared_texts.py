@@ -8,11 +8,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, TypeVar, cast
 
 from services.hours.context import Context
-from shared.parsing.text import clean_text
-from shared.people.known_people import KnownPeople
-from shared.people.shared_names import is_left_off, name_for_volunteers
-from shared.people.shared_text import Censor, batch_possible_names
-from shared.storage.mongo import Document
+from shared.people.replica_censor import build_replica_censor, clean_or_keep
+from shared.people.shared_names import name_for_volunteers
+from shared.people.shared_text import Censor
 
 Record = TypeVar("Record", bound=Mapping[str, Any])
 
@@ -22,18 +20,13 @@ _TYPED_FIELDS = ("activity_title", "role")
 def build_censor(texts: Iterable[str], context: Context) -> Censor:
     """Return a filter for the names that are left off, and those of the known minors."""
     store = context.store
-    left_off_ids = store.left_off_names.ids()
-    people = list(store.copies.people(left_off_ids).values()) if left_off_ids else []
-    for names in batch_possible_names(texts):
-        people += store.copies.people_called(names)
-    known_people = KnownPeople[Document](
-        was_entered=lambda person: bool(person.get("listed")),
-        has_role=lambda person: bool(person.get("roles")),
-        has_attended=lambda person: bool(store.accounts.find_for_volunteer(person["_id"])),
+    return build_replica_censor(
+        texts,
+        store.copies,
+        store.left_off_names.ids(),
+        has_served=lambda volunteer_id: bool(store.accounts.find_for_volunteer(volunteer_id)),
+        today=context.today,
     )
-    hidden = {person["name"] for person in people if is_left_off(person, left_off_ids)}
-    hidden |= known_people.find_minors_names(people, context.today)
-    return known_people.build_censor(hidden, people)
 
 
 def clean_records(records: Sequence[Record], context: Context) -> list[Record]:
@@ -42,9 +35,7 @@ def clean_records(records: Sequence[Record], context: Context) -> list[Record]:
     if not texts:
         return list(records)
     censor = build_censor(texts, context)
-    # ``clean`` also normalises punctuation, so a text with nothing to hide stays as it was typed.
-    unchanged = {text for text in texts if censor.clean(text) == clean_text(text)}
-    cleaned = {text: censor.clean(text) for text in texts - unchanged}
+    cleaned = {text: clean_or_keep(text, censor) for text in texts}
 
     def clean(record: Record) -> Record:
         names = [name for name in _TYPED_FIELDS if record.get(name) in cleaned]

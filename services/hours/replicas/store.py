@@ -121,9 +121,6 @@ class Replicas(volunteers.Replicas):
         self._organisations = self.kept["organisations"].rows
         self._activities = self.kept["activities"].rows
 
-    def people_called(self, names: list[str]) -> list[Document]:
-        return list(self._people.find({"name": {"$in": names}}))
-
     def has_activities(self) -> bool:
         return self._activities.find_one({}, {}) is not None
 

@@ -36,6 +36,7 @@ from services.registers.store.inventory import INVENTORY
 from services.registers.work_reports.store import Items, Reports
 from shared.office.overview.store import StoredSeries
 from shared.replicas import powers, usage
+from shared.replicas.left_off_names import LeftOffNames
 from shared.replicas.merges import Merges
 from shared.replicas.office_calendar import Calendar
 from shared.security.keyring import KeyRing
@@ -71,6 +72,7 @@ class Store:
         self.data_keys = DataKeys(database, KeyRing("CASE_KEYS", case_keys or {}))
         self.calendar = Calendar(database)
         self.copies = Replicas(database)
+        self.left_off_names = LeftOffNames(database)
         self.staff = Staff(database)
         self.merges = Merges(database, INVENTORY)
         self.alert_deliveries = AlertDeliveries(database)

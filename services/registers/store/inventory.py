@@ -67,6 +67,7 @@ INVENTORY = Inventory(
     powers=_POWERS,
     not_powers=(
         *("places.keeper_id", "tasks.owner_id"),  # they get reminders, and no access
+        "left_off_names.volunteer_ids",
         "nominations.reviews.reviewer_id",  # records who reviewed
         *("lines.who", "nominations.nominee_members.member_id"),
         *("help_requests.excluded_people.person_id", "incidents.excluded_people.person_id"),
@@ -125,6 +126,7 @@ INVENTORY = Inventory(
             on_merge="stay",
         ),
         derived("people", "_id"),
+        derived("left_off_names", "volunteer_ids"),
         derived("alert_deliveries"),
         derived("service_histories", "_id"),
         Personal(
@@ -231,7 +233,7 @@ INVENTORY = Inventory(
         *located("stay", "activities", "case_accesses", "case_history", "case_releases", "honours"),
     ),
     unlocated=(
-        "published_calendar",
+        *("left_off_names", "published_calendar"),
         *("alert_deliveries", "case_counters", "committee_contacts", "custom_reads", "throttles"),
         *("case_files.chunks", "case_files.files", "case_files.pending"),
     ),
@@ -244,7 +246,7 @@ INVENTORY = Inventory(
         *("office_notices", "places", "plans", "reported", "returns", "tasks"),
     ),
     left_behind=(
-        "published_calendar",
+        *("left_off_names", "published_calendar"),
         *("custom_reads", "custom_registers", "custom_sums"),
         "published_powers",
         *("activities", "alert_deliveries", "applications", "award_objections", "awards"),

@@ -15,6 +15,7 @@ from services.registers.figures.store.subjects import next_shift
 from services.registers.venues.cases.types import type_options
 from services.registers.venues.cases.venues import STANDARD, VENUES, list_open_venues, position_of
 from services.registers.venues.domain import PRESETS
+from services.registers.venues.shared_texts import hide_names_in
 from services.registers.venues.views import USAGE_FIGURES, venue_usage
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseView, DetailRow, Principal, Record
 from shared.cases.dates import format_day
@@ -93,6 +94,7 @@ def _get_public(key: str, by: Principal, context: Context) -> CaseView:
     venue = CaseRepository(VENUES, context).get(key, by=by)
     if is_withheld(venue):
         raise NoSuchCase
+    hide_names_in([venue], context)
     return venue
 
 
@@ -104,6 +106,7 @@ def public_pages(context: Context) -> Pages:
     @allow("public")
     def list_venues() -> Response:
         venues = list_open_venues(context, _MAX_VENUES)
+        hide_names_in(venues, context)
         return show(
             "venues/places.html",
             title=t("阵地", "Venues"),
@@ -165,4 +168,5 @@ def _upcoming_activities(venue: Record, context: Context) -> list[dict[str, Any]
         activities.append(
             {"id": activity["_id"], "title": activity["title"], "start": start, "end": end}
         )
+    hide_names_in(activities, context)
     return [{**activity, "now": activity["start"] <= now} for activity in activities]
