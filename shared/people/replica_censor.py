@@ -7,10 +7,9 @@ off shared lists, and the minors whom the office knows.
 from collections.abc import Callable, Iterable
 from datetime import date
 
-from shared.parsing.text import clean_text
 from shared.people.known_people import KnownPeople
-from shared.people.shared_names import is_left_off
 from shared.people.shared_text import Censor, batch_possible_names
+from shared.replicas.left_off_names import LeftOffNames
 from shared.replicas.volunteers import Replicas
 from shared.storage.mongo import Document
 
@@ -18,13 +17,14 @@ from shared.storage.mongo import Document
 def build_replica_censor(
     texts: Iterable[str],
     replicas: Replicas,
-    left_off_ids: frozenset[str],
+    left_off: LeftOffNames,
     *,
     has_served: Callable[[str], bool],
     today: date,
 ) -> Censor:
     """Return the filter for these texts. ``has_served`` is asked with a volunteer's id."""
-    people = list(replicas.people(left_off_ids).values()) if left_off_ids else []
+    people = list(left_off.load_people(replicas.people).values())
+    hidden = {person["name"] for person in people}
     for names in batch_possible_names(texts):
         people += replicas.people_called(names)
     known_people = KnownPeople[Document](
@@ -32,12 +32,5 @@ def build_replica_censor(
         has_role=lambda person: bool(person.get("roles")),
         has_attended=lambda person: has_served(person["_id"]),
     )
-    hidden = {person["name"] for person in people if is_left_off(person, left_off_ids)}
     hidden |= known_people.find_minors_names(people, today)
     return known_people.build_censor(hidden, people)
-
-
-def clean_or_keep(text: str, censor: Censor) -> str:
-    """Return the cleaned text or, if it has nothing to hide, the text exactly as it was typed."""
-    cleaned = censor.clean(text)
-    return text if cleaned == clean_text(text) else cleaned

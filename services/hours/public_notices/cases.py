@@ -16,6 +16,7 @@ from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.merges import active_successor, origin_field
 from services.hours.ledger.domain.refusals import NoSuchJournal
 from services.hours.ledger.operations.reversal import reverse_in_transaction
+from services.hours.ledger.shared_texts import clean_records
 from services.hours.ledger.views import restate_durations, serialise_entry
 from services.hours.public_notices.domain import (
     NeedsAnotherPerson,
@@ -25,7 +26,6 @@ from services.hours.public_notices.domain import (
     OwnLine,
 )
 from services.hours.public_notices.views import must_be_member_or_staff
-from services.hours.replicas.shared_texts import clean_records
 from shared.cases import (
     SYSTEM,
     CaseChange,

@@ -12,10 +12,10 @@ from services.hours.context import Context
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.merges import noticed_id
 from services.hours.ledger.domain.visits import is_visit
+from services.hours.ledger.shared_texts import clean_records
 from services.hours.ledger.views import FINAL, HELD, NOTICE, NoticeState
 from services.hours.public_notices.domain import NotInNotice, NotOfTheOrganisation, weighted_minutes
 from services.hours.replicas.domain import NoSuchOrganisation
-from services.hours.replicas.shared_texts import clean_records
 from services.hours.store import Store
 from shared.people.shared_names import ANONYMOUS_NAME, may_be_named
 from shared.security.auth import Identity

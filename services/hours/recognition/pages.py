@@ -10,12 +10,12 @@ from urllib.parse import urlencode
 from flask import Response, abort, redirect, request
 
 from services.hours.context import Context
+from services.hours.ledger.shared_texts import clean_records
 from services.hours.ledger.views import get_balance, get_star_rating
 from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.page_components.pages.office import OfficeContext
 from services.hours.recognition.cases import RECORDS
 from services.hours.recognition.cases.stars import STARS
-from services.hours.replicas.shared_texts import clean_records
 from shared.cases import CaseRepository
 from shared.cases.pages import CasePages
 from shared.cases.views import CasePage

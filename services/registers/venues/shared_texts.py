@@ -4,7 +4,8 @@ from collections.abc import Iterable, MutableMapping
 from typing import Any
 
 from services.registers.context import Context
-from shared.people.replica_censor import build_replica_censor, clean_or_keep
+from shared.people.replica_censor import build_replica_censor
+from shared.people.text_filter import TextFilter
 
 _TYPED_FIELDS = ("title", "address", "hours")
 
@@ -16,9 +17,10 @@ def hide_names_in(records: Iterable[MutableMapping[str, Any]], context: Context)
     censor = build_replica_censor(
         [record[name] for record, name in typed],
         store.copies,
-        store.left_off_names.ids(),
+        store.left_off_names,
         has_served=lambda volunteer_id: bool(store.histories.of_people([volunteer_id])),
         today=context.today,
     )
+    text_filter = TextFilter(censor, frozenset())
     for record, name in typed:
-        record[name] = clean_or_keep(record[name], censor)
+        record[name] = text_filter.for_public(record[name])

@@ -24,9 +24,9 @@ from services.hours.corrections.views.submissions import (
     read_submission,
 )
 from services.hours.corrections.web import as_download
+from services.hours.ledger.shared_texts import clean_records
 from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.page_components.pages.office import get_denial_message
-from services.hours.replicas.shared_texts import clean_records
 from shared.pages import Form, Pages, done, show, t
 from shared.pictures import MAX_BYTES
 from shared.storage.mongo import Document

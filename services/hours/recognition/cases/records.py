@@ -8,13 +8,13 @@ from typing import Any
 
 from services.hours.access.views import authorise_read
 from services.hours.context import Context
+from services.hours.ledger.shared_texts import clean_records
 from services.hours.recognition.domain import (
     AboutOneself,
     AlreadyRevoked,
     NoSuchRecord,
 )
 from services.hours.replicas.domain import NoSuchVolunteer
-from services.hours.replicas.shared_texts import clean_records
 from shared.cases import (
     SYSTEM,
     CaseChange,

@@ -8,9 +8,10 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, TypeVar, cast
 
 from services.hours.context import Context
-from shared.people.replica_censor import build_replica_censor, clean_or_keep
+from shared.people.replica_censor import build_replica_censor
 from shared.people.shared_names import name_for_volunteers
 from shared.people.shared_text import Censor
+from shared.people.text_filter import TextFilter
 
 Record = TypeVar("Record", bound=Mapping[str, Any])
 
@@ -23,7 +24,7 @@ def build_censor(texts: Iterable[str], context: Context) -> Censor:
     return build_replica_censor(
         texts,
         store.copies,
-        store.left_off_names.ids(),
+        store.left_off_names,
         has_served=lambda volunteer_id: bool(store.accounts.find_for_volunteer(volunteer_id)),
         today=context.today,
     )
@@ -34,8 +35,8 @@ def clean_records(records: Sequence[Record], context: Context) -> list[Record]:
     texts = {record[name] for record in records for name in _TYPED_FIELDS if record.get(name)}
     if not texts:
         return list(records)
-    censor = build_censor(texts, context)
-    cleaned = {text: clean_or_keep(text, censor) for text in texts}
+    text_filter = TextFilter(build_censor(texts, context), frozenset())
+    cleaned = {text: text_filter.for_public(text) for text in texts}
 
     def clean(record: Record) -> Record:
         names = [name for name in _TYPED_FIELDS if record.get(name) in cleaned]
