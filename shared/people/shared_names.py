@@ -4,7 +4,7 @@ Such a list tells whoever sees it where a person is, and when. It therefore name
 nobody whose name an organiser has left off. Someone of unknown age counts as a minor.
 """
 
-from collections.abc import Mapping, Set
+from collections.abc import Callable, Iterable, Mapping, Set
 from datetime import date
 from typing import Any
 
@@ -38,3 +38,13 @@ def name_for_volunteers(
     need not state their age, so an unknown one hides nobody here.
     """
     return instead if is_left_off(person, left_off_ids) else str(person["name"])
+
+
+def load_left_off_people(
+    left_off_ids: Set[str], get_many: Callable[[Iterable[str]], Mapping[str, dict[str, Any]]]
+) -> Mapping[str, dict[str, Any]]:
+    """Return by id their profiles and those merged with them, from a replica of people."""
+    if not left_off_ids:
+        return {}
+    chosen = get_many(left_off_ids).values()
+    return get_many({key for person in chosen for key in merged_profile_ids(person)})

@@ -1,11 +1,9 @@
 """The people whose names are left off shared lists, as published by the activities service."""
 
-from collections.abc import Callable, Iterable, Mapping
 from typing import TypedDict
 
-from shared.people.profiles import merged_profile_ids
 from shared.replicas.replica import TypedReplica
-from shared.storage.mongo import Db, Document
+from shared.storage.mongo import Db
 
 COLLECTION = "left_off_names"
 LIST_ID = "left_off_names"
@@ -24,12 +22,3 @@ class LeftOffNames(TypedReplica[LeftOffList]):
     def ids(self) -> frozenset[str]:
         stored = self.get(LIST_ID)
         return frozenset(stored["volunteer_ids"] if stored else ())
-
-    def load_people(
-        self, get_many: Callable[[Iterable[str]], Mapping[str, Document]]
-    ) -> Mapping[str, Document]:
-        """Return by id their profiles and those merged with them, from a replica of people."""
-        ids = self.ids()
-        if not ids:
-            return {}
-        return get_many({key for row in get_many(ids).values() for key in merged_profile_ids(row)})

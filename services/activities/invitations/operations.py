@@ -28,9 +28,8 @@ from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.payloads import format_timestamp
 from services.activities.programme.domain.records import Activity, Role, Shift, counter_id
 from services.activities.programme.operations import get_managed_activity_by_shift
-from services.activities.programme.views import clean_activities
+from services.activities.programme.views import clean_activities, load_text_filters
 from services.activities.replicas.domain import VolunteerReplica
-from services.activities.shared_texts.store import load_left_off_filter
 from services.activities.sign_ups.domain import eligibility
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES, AlreadySignedUp
 from services.activities.sign_ups.operations.requirements import load_requirements
@@ -290,7 +289,10 @@ def invite_people(
             for person in people
         ]
         public = _clean_vacancy(vacancy, context)
-        clean_note = load_left_off_filter(store.database).for_participants
+        [text_filter] = load_text_filters(
+            [vacancy.activity], context, [row["note"] for row in rows]
+        )
+        clean_note = text_filter.for_participants
         events = [_build_event(row, public, clean_note(row["note"])) for row in rows]
         store.invitations.insert(list(zip(rows, events, strict=True)), session)
         return {"invited": sorted(row["volunteer_id"] for row in rows), "skipped": skipped}

@@ -6,8 +6,7 @@ from typing import TypedDict
 
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, counter_id
-from services.activities.programme.views import clean_activities
-from services.activities.shared_texts.store import load_left_off_filter
+from services.activities.programme.views import clean_activities, load_text_filters
 from services.activities.sign_ups.domain.eligibility import check_window
 from shared.refusal import Refusal
 from shared.security.auth import Identity
@@ -52,9 +51,15 @@ def list_own_invitations(volunteer_id: str, context: Context) -> list[OpenInvita
         return []
     by_role = {(row["shift_id"], row["role_id"]): row for row in rows}
     activities = context.store.activities.get_many({row["activity_id"] for row in rows})
-    clean_note = load_left_off_filter(context.store.database).for_participants
+    filters = load_text_filters([*activities.values()], context, [row["note"] for row in rows])
+    filters_by_activity = dict(zip(activities, filters, strict=True))
+    notes = {
+        row["_id"]: filters_by_activity[row["activity_id"]].for_participants(row["note"])
+        for row in rows
+        if row["activity_id"] in activities
+    }
     return [
-        {**role, "invitation_id": row["_id"], "note": clean_note(row["note"])}
+        {**role, "invitation_id": row["_id"], "note": notes[row["_id"]]}
         for role in list_open_roles(clean_activities([*activities.values()], context), context)
         if (row := by_role.get((role["shift_id"], role["role_id"])))
     ]

@@ -273,7 +273,7 @@ def _view(giver: SignUp, own: SignUp | None, activity: Activity) -> OfferView:
         activity_id=giver["activity_id"],
         shift_id=giver["shift_id"],
         role_id=giver["role_id"],
-        role=giver["role"],
+        role=_get_role_name(giver, activity),
         start=giver["start"],
         end=giver["end"],
         open_at=offer["open_at"],
@@ -281,3 +281,9 @@ def _view(giver: SignUp, own: SignUp | None, activity: Activity) -> OfferView:
         needs_approval=needs_approval(activity, own),
         own_status=own["status"] if own else None,
     )
+
+
+def _get_role_name(giver: SignUp, activity: Activity) -> str:
+    """Return the name in the cleaned activity, because the sign-up has it as it was typed."""
+    roles = (role for shift in activity["shifts"] for role in shift["roles"])
+    return next((role["name"] for role in roles if role["role_id"] == giver["role_id"]), "")

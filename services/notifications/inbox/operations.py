@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
+from functools import cache
 
 from services.notifications.channels.domain.channels import (
     EMAIL,
@@ -17,7 +18,7 @@ from services.notifications.channels.domain.configuration import MessageNotFound
 from services.notifications.channels.operations.queue import is_alert, queue_alerts
 from services.notifications.channels.operations.send_wechat import queue_for_wechat
 from services.notifications.context import Context
-from services.notifications.messages.domain.activity_texts import clean_event
+from services.notifications.messages.domain.activity_texts import clean_event, list_quoted_texts
 from services.notifications.messages.domain.builders import Message, build_message
 from services.notifications.store import Store
 from shared.contracts.envelope import Event
@@ -39,8 +40,9 @@ def notify_volunteers(
     """
     if alerts := [event for event in events if is_alert(event)]:
         queue_alerts(alerts, context=context, by=by)
-    if text_filter := context.store.names.load_left_off_filter():
-        events = [clean_event(event, text_filter) for event in events]
+    text_filter = context.store.names.load_filter(list_quoted_texts(events), context.today)
+    clean = cache(text_filter.for_participants)  # a batch repeats a few texts
+    events = [clean_event(event, clean) for event in events]
     messages = [build_message(event, context.zone) for event in events if not is_alert(event)]
     people = context.store.people.look_up(message.volunteer_id for message in messages)
     closed = _select_closed(events, people)

@@ -8,7 +8,8 @@ from services.notifications.channels.store import alerts, configuration
 from services.notifications.channels.store.alerts import Alerts
 from services.notifications.channels.store.configuration import ChannelSettings
 from services.notifications.channels.store.deliveries import Deliveries
-from services.notifications.channels.store.recipients import Names, People, Phones
+from services.notifications.channels.store.names import Names
+from services.notifications.channels.store.recipients import People, Phones
 from services.notifications.channels.store.sms_reports import SmsReports
 from services.notifications.channels.store.wechat import WeChatDeliveries, WeChatLinks
 from services.notifications.channels.store.wechat_pushes import WeChatPushes

@@ -12,6 +12,7 @@ from services.hours.context import Context
 from services.hours.ledger.shared_texts import build_censor
 from services.hours.store import Store
 from shared.parsing.text import clean_text
+from shared.people.shared_names import load_left_off_people
 
 _TYPED_FIELDS = ("title", "role", "place")
 
@@ -54,5 +55,5 @@ def hide_printers(certificates: Sequence[Certificate], store: Store) -> None:
 
 def _load_left_off_names(store: Store) -> dict[str, str]:
     """Return the names that are left off by profile id, with those of merged profiles."""
-    people = store.left_off_names.load_people(store.copies.people)
+    people = load_left_off_people(store.left_off_names.ids(), store.copies.people)
     return {key: person["name"] for key, person in people.items()}

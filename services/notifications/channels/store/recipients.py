@@ -1,12 +1,10 @@
-"""Recipients: the ``people``, ``preferences``, ``phones`` and ``names`` collections.
+"""Recipients: the ``people``, ``preferences`` and ``phones`` collections.
 
 people       _id = volunteer_id, language, email | None, wants_email, status, closed, revision:
              replicated from the volunteers service; the highest revision wins
 preferences  _id = volunteer_id, language | None, email{kind: bool}, sms, wechat
 phones       _id = volunteer_id, phone (E.164) | None, revision: replicated like ``people``, but
              separate because a different handler fills it
-names        _id = volunteer_id, name, phone, the merge fields, revision: likewise; read only to
-             keep out of messages the people who are left off shared lists
 """
 
 from collections.abc import Iterable
@@ -14,10 +12,7 @@ from collections.abc import Iterable
 from pymongo import IndexModel
 
 from services.notifications.channels.domain.channels import Person, Preferences
-from shared.contracts.volunteer_fields import ERASED_NAME, MERGE_FIELDS
-from shared.people.shared_text import Censor
-from shared.people.text_filter import TextFilter, to_digits
-from shared.replicas.left_off_names import LeftOffNames
+from shared.contracts.volunteer_fields import MERGE_FIELDS
 from shared.replicas.replica import Replica
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
@@ -96,19 +91,3 @@ class Phones(Replica):
         """Return the volunteer's phone number, if known."""
         row = self.get(volunteer_id)
         return row["phone"] if row else None
-
-
-class Names(Replica):
-    """The replica of everyone's name, because anybody's may be left off shared lists later."""
-
-    def __init__(self, database: Db) -> None:
-        super().__init__(database, "names", "volunteer_id", ("name", "phone", *MERGE_FIELDS))
-        self.left_off = LeftOffNames(database)
-
-    def load_left_off_filter(self) -> TextFilter | None:
-        """Return a filter for the people who are left off, or None if there are none."""
-        people = self.left_off.load_people(self.get_many).values()
-        if not people:
-            return None
-        names = {person["name"] for person in people} - {ERASED_NAME}
-        return TextFilter(Censor(names), to_digits(person["phone"] for person in people))

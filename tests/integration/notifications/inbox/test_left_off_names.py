@@ -6,6 +6,7 @@ from shared.contracts import activities_sign_ups, hours, volunteers
 from shared.contracts.activities_names import LeftOffNamesChanged
 from shared.messaging.outcomes import Done
 from shared.replicas.left_off_names import LIST_ID
+from shared.time.clock import system_clock
 from tests.unit.notifications.events import event
 
 
@@ -24,3 +25,20 @@ def test_title_hides_her_name_and_phone_but_not_other_numbers(store, notify, add
         [message] = store.database[collection].find()
         assert "一名志愿者***，司机13700001111" in str(message["texts"])
         assert "陈丽华" not in str(message)
+
+
+@pytest.mark.parametrize(("entered", "is_hidden"), [({"unclaimed": True}, True), ({}, False)])
+def test_title_hides_a_child_whom_the_office_knows(store, notify, entered, is_hidden):
+    child = {
+        "volunteer_id": "v2",
+        "name": "孙小雨",
+        "birth_date": f"{system_clock().year - 10}-01-01",
+    }
+    notify(
+        event(volunteers.VolunteerRegistered, **child, **entered), name="notifications.keep_name"
+    )
+
+    notify(event(activities_sign_ups.SignUpAccepted, activity_title="看望孙小雨"))
+
+    [message] = store.database["messages"].find()
+    assert ("孙小雨" not in str(message["texts"])) == is_hidden

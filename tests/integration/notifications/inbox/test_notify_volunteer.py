@@ -163,4 +163,4 @@ def test_a_batch_of_notices_costs_four_round_trips_however_large(
         handler = handlers(make_context(store=watched_store, url=URL), by=lambda: (EMAIL,))[name]
         notices = [item for item in make_events(2 * count) if not is_alert(item)][:count]
         assert process_events(name, handler, notices) == [Done()] * count
-        assert counter.seen == ["find", "aggregate", "insert", "insert"]
+        assert counter.seen == ["aggregate", "aggregate", "insert", "insert"]

@@ -1,0 +1,57 @@
+"""The ``names`` collection: a replica that is read only to keep protected names out of messages.
+
+It has everyone, because anybody's name may be left off shared lists later.
+"""
+
+from collections.abc import Collection
+from datetime import date
+
+from pymongo import IndexModel
+
+from shared.contracts.volunteer_fields import ERASED_NAME, MERGE_FIELDS
+from shared.people.known_people import KnownPeople
+from shared.people.shared_names import load_left_off_people
+from shared.people.shared_text import batch_possible_names
+from shared.people.text_filter import TextFilter, to_digits
+from shared.replicas.left_off_names import LeftOffNames
+from shared.replicas.replica import Replica
+from shared.storage.aggregation import aggregate_in_memory
+from shared.storage.mongo import Db, Document
+
+COLLECTION = "names"
+INDEXES = [IndexModel("name", name="name")]
+_FIELDS = ("name", "phone", "birth_date", "stated_age", "adult", "listed", "unclaimed")
+
+
+class Names(Replica):
+    """The replica of names, with the list of the people who are left off."""
+
+    def __init__(self, database: Db) -> None:
+        super().__init__(database, COLLECTION, "volunteer_id", (*_FIELDS, *MERGE_FIELDS))
+        self.left_off = LeftOffNames(database)
+        self._known_people = KnownPeople[Document](
+            was_entered=lambda person: "unclaimed" in person or bool(person.get("listed")),
+            has_role=lambda _: False,  # not replicated; it could only uncover a namesake
+            has_attended=self._was_credited,
+        )
+
+    def _was_credited(self, person: Document) -> bool:
+        query = {"volunteer_id": person["_id"], "kind": "hours_credited"}
+        return self.rows.database["messages"].find_one(query, ["_id"]) is not None
+
+    def load_filter(self, texts: Collection[str], today: date) -> TextFilter:
+        """Return a filter for the people who are left off, and the known minors in the texts."""
+        candidates = [name for names in batch_possible_names(texts) for name in names]
+        # One round trip reads the people who are named and the list, which has no name.
+        pipeline: list[Document] = [
+            {"$match": {"name": {"$in": candidates}}},
+            {"$unionWith": self.left_off.rows.name},
+        ]
+        rows = aggregate_in_memory(self.rows, pipeline)
+        named = [row for row in rows if "name" in row]
+        left_off_ids = {key for row in rows for key in row.get("volunteer_ids", ())}
+        left_off = [*load_left_off_people(left_off_ids, self.get_many).values()]
+        hidden = {person["name"] for person in left_off} - {ERASED_NAME}
+        hidden |= self._known_people.find_minors_names(named, today)
+        phones = to_digits(row["phone"] for row in (*left_off, *named) if row["name"] in hidden)
+        return TextFilter(self._known_people.build_censor(hidden, named), phones)
