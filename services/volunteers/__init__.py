@@ -33,6 +33,7 @@ Organisations and teams:
 
 - ``organisations``: the tree of cities, counties, towns, villages, grids and units.
 - ``reorganisation``: moving volunteers, teams and roles when an organisation moves or merges.
+- ``records_holds``: the second person or waiting period before confidential records follow.
 - ``teams``: volunteer teams, with their leaders and members.
 
 The office's daily work:

@@ -9,6 +9,7 @@ from services.volunteers.import_export.operations.jobs import run_imports
 from services.volunteers.import_undo.operations.people import bring_back_served
 from services.volunteers.people.operations import forget_past_states, renew_identity_keys
 from services.volunteers.privacy.operations.deletion import hash_deleted_accounts
+from services.volunteers.records_holds.operations import end_expired_holds
 from services.volunteers.reorganisation.operations import follow_moves
 from shared.background.jobs import Job
 from shared.time.clock import system_clock
@@ -32,6 +33,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
             rest=60,
             on_any_clock=True,
         ),
+        Job("end_expired_holds", 5, lambda: end_expired_holds(context=context), rest=60),
         Job("publish_pairs", 2, lambda: publish_pairs(context=context), rest=60),
         Job("review_pairs", 600, lambda: review_pairs(context=context)),
         Job("import_volunteers", 1, lambda: run_imports(context=context)),

@@ -50,6 +50,8 @@ from services.volunteers.privacy import api as privacy_api
 from services.volunteers.privacy import pages as privacy_pages
 from services.volunteers.profiles import api as profiles_api
 from services.volunteers.profiles.pages import corrections, office, own
+from services.volunteers.records_holds import api as holds_api
+from services.volunteers.records_holds import pages as holds_pages
 from services.volunteers.registration import api as registration_api
 from services.volunteers.registration.pages import forms as registration_pages
 from services.volunteers.roles import api as roles_api
@@ -125,6 +127,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         accounts_api.second_factors_blueprint(context),
         accounts_api.wechat_blueprint(context),
         organisations_api.blueprint(context),
+        holds_api.blueprint(context),
         teams_api.blueprint(context),
         roles_api.blueprint(context),
         invitations_api.blueprint(context),
@@ -183,6 +186,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         team_pages(context),
         own_team_pages(context),
         tree.pages(context),
+        holds_pages.pages(context),
         roles_pages.pages(context),
         roles_pages.sole_decision_pages(),
         invitations_pages.office_pages(context),

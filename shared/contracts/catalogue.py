@@ -318,6 +318,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         volunteers.OfficeMessageSent,
         volunteers.TeamMemberAdded,
         volunteers.RoleRemoved,
+        volunteers.OrganisationReorganised,
         volunteers.GuardianLinked,
         activities_invitations.InvitationSent,
     ),

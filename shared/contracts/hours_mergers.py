@@ -16,4 +16,5 @@ class SuccessorChanged(Contract):
     successor_id = fields.String(
         required=True, allow_none=True, metadata={"description": "Null after a revocation."}
     )
+    by = fields.String(metadata={"description": "The administrator's volunteer id."})
     revision = integer()

@@ -415,6 +415,31 @@ class FormerParent(Schema):
     parent_id = text()
 
 
+REORGANISATIONS = ("moved", "merged", "closed", "restored")
+"""The changes that can give confidential records new readers. "restored" revokes a merger."""
+
+
+class OrganisationHold(Schema):
+    """The position by which confidential records are read until a reorganisation is confirmed."""
+
+    path = text()
+    status = fields.String(required=True, validate=validate.OneOf(("active", "closed")))
+    successor_id = fields.String(required=True, allow_none=True)
+    until = text(metadata={"description": "The instant at which it ends without a confirmation."})
+
+
+class OrganisationReorganised(Contract):
+    """An organisation was moved, merged or closed, or its merger was revoked.
+
+    Addressed to each present or recent coordinator at or below it.
+    """
+
+    type = "volunteers.organisation_reorganised"
+    volunteer_id = text()
+    organisation = text(metadata={"description": "The organisation's name."})
+    change = fields.String(required=True, validate=validate.OneOf(REORGANISATIONS))
+
+
 class OrganisationChanged(Contract):
     """An organisation was added to the tree, renamed, moved, merged or closed."""
 
@@ -433,6 +458,7 @@ class OrganisationChanged(Contract):
     successor_id = fields.String(
         allow_none=True, metadata={"description": "The organisation it was merged into."}
     )
+    hold = fields.Nested(OrganisationHold(), allow_none=True)
     founded_on = _stated_date()
     undone = _undone()
     revision = integer()

@@ -10,6 +10,15 @@ class FormerParent(TypedDict):
     parent_id: str
 
 
+class OrganisationHold(TypedDict):
+    """The position by which confidential records are read until a reorganisation is confirmed."""
+
+    path: str
+    status: str
+    successor_id: str | None
+    until: str
+
+
 class OrganisationReplica(TypedDict, total=False):
     """A document of the ``organisations`` collection.
 
@@ -25,6 +34,7 @@ class OrganisationReplica(TypedDict, total=False):
     status: str  # active | closed
     former_parents: list[FormerParent]  # oldest first; may be absent
     successor_id: str | None  # the organisation that it was merged into; may be absent
+    hold: OrganisationHold | None  # may be absent
     revision: int
     year_path: str  # not stored: ``Replicas.within_year`` adds the path at the end of that year
 

@@ -7,8 +7,8 @@ same error with an offer to give one. A decision ``for_others``, such as approvi
 hours that the coordinator entered, is logged without a reason.
 """
 
-from collections.abc import Collection
-from datetime import timedelta
+from collections.abc import Collection, Iterator
+from datetime import datetime, timedelta
 from typing import NamedTuple, Protocol, TypedDict
 from zoneinfo import ZoneInfo
 
@@ -26,6 +26,7 @@ from shared.time.clock import Clock
 
 WAITING_PERIOD = timedelta(days=7)
 """How long a colleague still counts after a suspension or the loss of the role."""
+_TREE_BATCH = 10_000
 _MAX_REASON_LENGTH = 500
 _REASON_LENGTHS = range(2, _MAX_REASON_LENGTH + 1)
 _OFFER = (
@@ -71,6 +72,15 @@ class Waiver(NamedTuple):
     needs_reason: bool = True
 
 
+class Colleagues(NamedTuple):
+    """An actor's present and recent colleagues around one organisation."""
+
+    local_ids: list[str]
+    """The colleagues at or below the organisation."""
+    waiting_ends: datetime | None
+    """When the actor could act alone, had she removed them all. None if she has no colleague."""
+
+
 class AloneFlag(TypedDict, total=False):
     """The field that marks a stored decision. Its reason is in the log."""
 
@@ -107,8 +117,8 @@ def waive(
     if up_to:
         ids = ids[ids.index(up_to) :]
     if counting_below:
-        subtree = in_subtrees("path", [path])
-        ids += office.store.database["organisations"].distinct("_id", subtree)
+        subtree_ids, moved_ids = _list_offices(path, office)
+        ids += [*subtree_ids, *moved_ids]
     ignored = () if by.volunteer_id in excluding else excluding
     is_listed = False
     ends = []
@@ -131,6 +141,49 @@ def waive(
         )
         raise refusal
     return Waiver(refusal, by, organisation_id, office, needs_reason=not for_others)
+
+
+def find_colleagues(actor_id: str, path: str, office: Office) -> Colleagues:
+    """Return the colleagues whom the actor must not bypass when she reorganises ``path``.
+
+    Those above and below count, as for every decision that opens confidential records.
+    """
+    now = office.clock()
+    subtree_ids, moved_ids = _list_offices(path, office)
+
+    def list_recent(ids: list[str]) -> Iterator[tuple[str, datetime]]:
+        for decider in office.store.staff.deciders(ids, "coordinator"):
+            # A serving colleague counts as if the actor removed her now.
+            end = (decider.until or now) + WAITING_PERIOD
+            if decider.volunteer_id != actor_id and end > now:
+                yield decider.volunteer_id, end
+
+    everybody = list_recent([*path.strip("/").split("/"), *subtree_ids, *moved_ids])
+    return Colleagues(
+        local_ids=sorted({key for key, _ in list_recent(subtree_ids)}),
+        waiting_ends=max((end for _, end in everybody), default=None),
+    )
+
+
+def _list_offices(path: str, office: Office) -> tuple[list[str], list[str]]:
+    """Return the organisations at and below ``path``, and those that a recent move took away.
+
+    While a moved village has a hold, its former town still counts as above it, and the village as
+    below that town. Moving an organisation thus gets rid of no colleague.
+    """
+    own_id = path.strip("/").rpartition("/")[2]
+    query = {"$or": [in_subtrees("path", [path]), {"hold.path": {"$type": "string"}}]}
+    organisations = office.store.database["organisations"]
+    subtree_ids: list[str] = []
+    moved_ids: list[str] = []
+    for row in organisations.find(query, ["path", "hold"], batch_size=_TREE_BATCH):
+        former_ids = row["hold"]["path"].strip("/").split("/") if row.get("hold") else []
+        if row["path"].startswith(path):
+            subtree_ids.append(row["_id"])
+            moved_ids += former_ids
+        elif own_id in former_ids:
+            moved_ids.append(row["_id"])
+    return subtree_ids, moved_ids
 
 
 def strictest(*waivers: Waiver | None) -> Waiver | None:

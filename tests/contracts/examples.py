@@ -309,6 +309,11 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "child_number": "330102000000000018",
         "added_by_name": "陈秀英",
     },
+    "volunteers.organisation_reorganised": {
+        "volunteer_id": "v1",
+        "organisation": "东湖街道妇联",
+        "change": "merged",
+    },
     "volunteers.role_removed": {
         "volunteer_id": "v1",
         "role": "organiser",

@@ -1,4 +1,6 @@
-"""Determine which organisation an office page shows."""
+"""Determine which organisation an office page shows, and whose records are on hold."""
+
+from datetime import datetime
 
 from flask import request
 
@@ -18,3 +20,15 @@ def selected_organisation(context: Context) -> OrganisationReplica:
         raise NoOrganisation
     requested = [row for row in in_scope if row["_id"] == request.args.get("organisation_id")]
     return min(requested or in_scope, key=lambda row: (row["path"].count("/"), row["path"]))
+
+
+def find_hold_end(context: Context, organisation_id: str | None = None) -> datetime | None:
+    """Return when the last hold in the caller's scope ends, optionally that of one organisation."""
+    ends = (
+        datetime.fromisoformat(hold["until"])
+        for row in context.store.copies.list_held()
+        if (hold := row["hold"])
+        and organisation_id in (None, row["_id"])
+        and current().reaches("coordinator", row["path"])
+    )
+    return max(ends, default=None)

@@ -4,7 +4,8 @@ people         _id = volunteer_id, number, name, organisation_id, organisation_p
                roles, birth_date, closed, died_on, team_ids, revision, and the fields on merges and
                the past
 organisations  _id = organisation_id, name, level, code, parent_id, path, status, revision;
-               states: the time, path and successor of each revision; successor_ids: all of these
+               states: the time, path and successor of each revision; successor_ids: all of these;
+               hold: the former position, while a reorganisation waits for a second person
 teams          _id = team_id, name, organisation_id, organisation_path, leader_ids, status, revision
 """
 
@@ -14,11 +15,12 @@ from typing import cast
 
 from pymongo import ASCENDING, IndexModel, UpdateOne
 
-from services.registers.replicas.domain import NoOrganisation
+from services.registers.replicas.domain import NoOrganisation, as_held
 from shared.contracts.envelope import Event
 from shared.contracts.volunteer_fields import PAST_FIELDS
 from shared.replicas import volunteers
 from shared.replicas.merges import MERGED_INDEX
+from shared.replicas.records import OrganisationReplica
 from shared.storage.mongo import Db, Document
 from shared.storage.read_cache import cacheable
 
@@ -30,6 +32,7 @@ INDEXES = {
     "organisations": [
         *volunteers.INDEXES["organisations"],
         IndexModel("successor_ids", name="once_merged"),
+        IndexModel("hold.path", name="held", sparse=True),
         IndexModel("parent_id", name="closed", partialFilterExpression={"status": "closed"}),
     ],
     "people": [
@@ -42,13 +45,21 @@ INDEXES = {
 }
 
 
+def _find_heir(organisation: OrganisationReplica) -> str | None:
+    """Return the successor of a merged organisation, or the parent of a closed one."""
+    if successor_id := organisation.get("successor_id"):
+        return successor_id
+    return organisation["parent_id"] if organisation["status"] == "closed" else None
+
+
 class Replicas(volunteers.Replicas):
     """The shared replicas, with the volunteer fields that this service needs."""
 
     missing = NoOrganisation
 
     def __init__(self, database: Db) -> None:
-        super().__init__(database, people=_PERSON_FIELDS)
+        organisation_fields = (*volunteers.ORGANISATION_FIELDS, "hold")
+        super().__init__(database, people=_PERSON_FIELDS, organisations=organisation_fields)
 
     def record_organisation_states(self, events: Iterable[Event]) -> None:
         """Add each event's position in the tree to its replica, which must exist. Idempotent."""
@@ -89,10 +100,34 @@ class Replicas(volunteers.Replicas):
             ids.append(key)
         return ids
 
-    def closed_children(self, parent_ids: Sequence[str]) -> list[str]:
-        """Return the organisations directly below these that were closed without a successor."""
-        query = {"parent_id": {"$in": parent_ids}, "status": "closed", "successor_id": None}
-        return self.kept["organisations"].rows.distinct("_id", query)
+    @cacheable
+    def list_held(self) -> list[OrganisationReplica]:
+        """Return the organisations whose reorganisation waits for a second person."""
+        rows = self.kept["organisations"].rows.find({"hold.path": {"$type": "string"}})
+        return cast("list[OrganisationReplica]", rows.to_list())
+
+    def held_organisations(self, organisation_ids: Iterable[str]) -> dict[str, OrganisationReplica]:
+        """Return organisations by id, in the positions that decide confidential access."""
+        return {key: as_held(row) for key, row in self.organisations(organisation_ids).items()}
+
+    def handed_over_to(self, organisation_ids: Sequence[str]) -> list[OrganisationReplica]:
+        """Return the organisations that were merged into these or closed below them, as held."""
+        wanted = {"$in": organisation_ids}
+        query = {"$or": [{"successor_id": wanted}, {"parent_id": wanted, "status": "closed"}]}
+        found = cast(
+            "list[OrganisationReplica]", self.kept["organisations"].rows.find(query).to_list()
+        )
+        rows = {row["_id"]: as_held(row) for row in (*self.list_held(), *found)}
+        return [row for row in rows.values() if _find_heir(row) in organisation_ids]
+
+    def with_released_predecessors(self, organisation_ids: Sequence[str]) -> list[str]:
+        """Add the organisations that were merged into these, unless the merger is on hold."""
+        ids = added = [*organisation_ids]
+        while added:
+            merged = (row for row in self.handed_over_to(added) if row.get("successor_id"))
+            added = [row["_id"] for row in merged if row["_id"] not in ids]
+            ids = [*ids, *added]
+        return ids
 
     def active_coordinators(self, organisation_ids: Sequence[str]) -> list[str]:
         role = {"role": "coordinator", "organisation_id": {"$in": organisation_ids}}

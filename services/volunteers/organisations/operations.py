@@ -12,6 +12,7 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
+from services.volunteers.organisations.domain import holds
 from services.volunteers.organisations.domain.outlines import (
     CodeDiffers,
     Line,
@@ -34,11 +35,18 @@ from services.volunteers.organisations.domain.tree import (
 from services.volunteers.organisations.store.districts import is_district
 from services.volunteers.organisations.store.queries import changed_fields
 from services.volunteers.records.domain.stated_dates import check_stated
-from services.volunteers.records.domain.types import Organisation, OrganisationChanges
+from services.volunteers.records.domain.types import (
+    Organisation,
+    OrganisationChanges,
+    Reorganisation,
+)
 from services.volunteers.store import Store
+from shared.contracts.volunteers import OrganisationReorganised
 from shared.ids import command_id, id_from, new_id
 from shared.refusal import Refusal
 from shared.security.auth import Identity
+from shared.sole_decisions.waivers import find_colleagues
+from shared.storage.outbox import outbox_entry
 
 BATCH_SIZE = 500
 _MAX_BATCHES = 40  # then the job releases its lease and the next run continues
@@ -186,7 +194,6 @@ def change_organisation(
 
     def work(session: ClientSession) -> Organisation:
         context.store.organisations.lock(session)
-        at = context.clock()
         node = context.store.organisations.get(organisation_id, session)
         actor.must_reach("administrator", node["path"])
         updates = _detail_updates(node, patch, context.today)
@@ -214,8 +221,22 @@ def change_organisation(
             return node
         # Must precede the change, which could otherwise make void staff invitations valid again.
         context.store.invitations.record_void(session)
-        _cascade(node, changes, context.store, session)
-        return context.store.organisations.change(node, changes, at=at, session=session)
+        closing = changes.get("status") == "closed"
+        reorganisation = None
+        if closing or "path" in changes:
+            change = "closed" if closing else "moved"
+            reorganisation = begin_reorganisation(
+                node, change, actor.volunteer_id, context, session
+            )
+        return save_with_subtree(
+            node,
+            changes,
+            reorganisation,
+            context,
+            session,
+            closing=closing,
+            max_below=MAX_DESCENDANTS,
+        )
 
     changed = context.store.transaction(work)
     # Publish the first batch of the descendants' events now. A background job does the rest.
@@ -223,19 +244,65 @@ def change_organisation(
     return changed
 
 
-def _cascade(
-    node: Organisation, changes: OrganisationChanges, store: Store, session: ClientSession
-) -> None:
-    path = changes.get("path", node["path"])
-    closing = changes.get("status") == "closed"
-    if not closing and path == node["path"]:
-        return
-    if (
-        store.organisations.count_below(node["path"], MAX_DESCENDANTS + 1, session)
-        > MAX_DESCENDANTS
-    ):
-        raise TooManyBelow(most=MAX_DESCENDANTS)
-    store.organisations.cascade(node["path"], path, closing=closing, session=session)
+def begin_reorganisation(
+    node: Organisation, change: str, actor_id: str, context: Context, session: ClientSession
+) -> Reorganisation | None:
+    """Tell the present and recent coordinators at and below the node that it is reorganised.
+
+    Return the reorganisation, or None if the administrator has no colleague to wait for. Call this
+    before the tree changes.
+    """
+    at = context.clock()
+    colleagues = find_colleagues(actor_id, node["path"], context)
+    data = {"organisation": node["name"], "change": change}
+    notices = [
+        outbox_entry(OrganisationReorganised, key, {**data, "volunteer_id": key}, at=at)
+        for key in colleagues.local_ids
+    ]
+    context.store.organisations.add_events(node["_id"], notices, session)
+    if colleagues.waiting_ends is None:
+        return None
+    return Reorganisation(
+        id=id_from(node["_id"], "reorganisation", str(node["revision"])),
+        organisation_id=node["_id"],
+        change=change,
+        by=actor_id,
+        at=at,
+        until=colleagues.waiting_ends,
+    )
+
+
+def save_with_subtree(
+    node: Organisation,
+    changes: OrganisationChanges,
+    reorganisation: Reorganisation | None,
+    context: Context,
+    session: ClientSession,
+    *,
+    closing: bool = False,
+    max_below: int | None = None,
+) -> Organisation:
+    """Save a node's changes. Move its descendants along and, with ``closing``, close them.
+
+    Every change of position passes through here, so that each node gets its hold in the same event.
+    Raises TooManyBelow if more than ``max_below`` descendants would change.
+    """
+    organisations = context.store.organisations
+    position = holds.position_of({**node, **changes})
+    if closing or position["path"] != node["path"]:
+        below = organisations.list_below(node["path"], session)
+        if max_below is not None and len(below) > max_below:
+            raise TooManyBelow(most=max_below)
+        held: dict[str, OrganisationChanges] = {}
+        for row in below:
+            after = holds.position_below(row, node["path"], position["path"], closing=closing)
+            if after != holds.position_of(row):
+                held[row["_id"]] = holds.hold_changes(holds.holds_after(row, after, reorganisation))
+        organisations.set_before_cascade(held, session)
+        organisations.cascade(node["path"], position["path"], closing=closing, session=session)
+    if position != holds.position_of(node):
+        changes = changes | holds.hold_changes(holds.holds_after(node, position, reorganisation))
+    return organisations.change(node, changes, at=context.clock(), session=session)
 
 
 def move_changes(

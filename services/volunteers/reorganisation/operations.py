@@ -28,12 +28,18 @@ from services.volunteers.organisations.domain.tree import (
     OrganisationClosed,
     final_successor,
 )
-from services.volunteers.organisations.operations import move_changes, publish_cascaded_changes
+from services.volunteers.organisations.operations import (
+    begin_reorganisation,
+    move_changes,
+    publish_cascaded_changes,
+    save_with_subtree,
+)
 from services.volunteers.records.domain.types import (
     Merger,
     MergerTrace,
     Organisation,
     OrganisationChanges,
+    Reorganisation,
     RoleGrant,
     Team,
     TeamChanges,
@@ -165,13 +171,15 @@ def merge_organisation(data: Mapping[str, Any], *, context: Context) -> Outcome:
             return
         # Store which staff invitations are void now, so that the new tree cannot revive them.
         store.invitations.record_void(session)
+        change = "merged" if data["successor_id"] else "restored"
+        reorganisation = begin_reorganisation(node, change, data.get("by", ""), context, session)
         # A change of successor is a revocation followed by a new merger.
         if merger := node.get("merger"):
-            node = _revoke(node, merger, context, session)
-            _move_sub_organisations(key, context, session)
+            node = _revoke(node, merger, reorganisation, context, session)
+            _move_sub_organisations(key, reorganisation, context, session)
         if data["successor_id"]:
-            node = _merge(node, data["successor_id"], context, session)
-            _move_sub_organisations(key, context, session)
+            node = _merge(node, data["successor_id"], reorganisation, context, session)
+            _move_sub_organisations(key, reorganisation, context, session)
         changes: OrganisationChanges = {"merger_revision": data["revision"]}
         store.organisations.change(node, changes, at=context.clock(), session=session)
 
@@ -193,18 +201,26 @@ def merge_organisation(data: Mapping[str, Any], *, context: Context) -> Outcome:
 
 
 def _merge(
-    node: Organisation, successor_id: str, context: Context, session: ClientSession
+    node: Organisation,
+    successor_id: str,
+    reorganisation: Reorganisation | None,
+    context: Context,
+    session: ClientSession,
 ) -> Organisation:
     placement = Placement(context, session)
     if placement.destination(successor_id)[0]["status"] != "active":
         raise OrganisationClosed
     merger = Merger(successor_id=successor_id, parent_id=node["parent_id"], status=node["status"])
     changes: OrganisationChanges = {"merger": merger, "status": "closed"}
-    return _move(node, placement.node(successor_id), changes, context, session)
+    return _move(node, placement.node(successor_id), changes, reorganisation, context, session)
 
 
 def _revoke(
-    node: Organisation, merger: Merger, context: Context, session: ClientSession
+    node: Organisation,
+    merger: Merger,
+    reorganisation: Reorganisation | None,
+    context: Context,
+    session: ClientSession,
 ) -> Organisation:
     """Put the organisation back. Its name and area code may have been reused since."""
     placement = Placement(context, session)
@@ -220,10 +236,12 @@ def _revoke(
         changes |= {"status": "active", "name": placement.free_name(node["name"], None, taken)}
         if node["code"] and queries.is_code_taken(node["code"], session):
             changes["code"] = None
-    return _move(node, parent, changes, context, session)
+    return _move(node, parent, changes, reorganisation, context, session)
 
 
-def _move_sub_organisations(key: str, context: Context, session: ClientSession) -> None:
+def _move_sub_organisations(
+    key: str, reorganisation: Reorganisation | None, context: Context, session: ClientSession
+) -> None:
     queries = MergerQueries(context.store.database)
     for candidate in queries.candidates("organisations", key, session):
         placement = Placement(context, session)  # each move outdates the paths below it
@@ -238,20 +256,19 @@ def _move_sub_organisations(key: str, context: Context, session: ClientSession) 
         if follows and parent["_id"] != child["parent_id"]:
             taken = queries.names_in("organisations", parent["_id"], session)
             name = placement.free_name(child["name"], handover or child.get("handover"), taken)
-            _move(child, parent, {"handover": handover, "name": name}, context, session)
+            changes: OrganisationChanges = {"handover": handover, "name": name}
+            _move(child, parent, changes, reorganisation, context, session)
 
 
 def _move(
     node: Organisation,
     parent: Organisation | None,
     changes: OrganisationChanges,
+    reorganisation: Reorganisation | None,
     context: Context,
     session: ClientSession,
 ) -> Organisation:
     if parent and parent["path"].startswith(node["path"]):
         raise MovedUnderItself
     changes = changes | move_changes(node, parent, context)
-    organisations = context.store.organisations
-    if changes["path"] != node["path"]:
-        organisations.cascade(node["path"], changes["path"], closing=False, session=session)
-    return organisations.change(node, changes, at=context.clock(), session=session)
+    return save_with_subtree(node, changes, reorganisation, context, session)

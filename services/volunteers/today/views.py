@@ -17,6 +17,7 @@ from services.volunteers.people.domain.search import Search
 from services.volunteers.people.views import list_with_closed_powers
 from services.volunteers.powers.views import list_desk_factor_tasks, list_regrant_tasks
 from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.records_holds.views import HOLD, list_hold_tasks
 from services.volunteers.secrets_file.store import load_offer
 from services.volunteers.sms_budget.views import ReachedLimit, list_reached_limits
 from shared.office.checklist import STEPS
@@ -88,6 +89,7 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
         *_setup_tasks(by, context),
         *list_desk_factor_tasks(by, context=context),
         *list_regrant_tasks(by, context=context),
+        *HOLD.shorten(list_hold_tasks(by, context=context)),
         *API_KEY.shorten(_api_key_tasks(by, context)),
     ]
 

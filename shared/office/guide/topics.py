@@ -131,6 +131,7 @@ TOPICS = {
     "/office/settings/webhooks": Topic("settings", "Webhooks"),
     "/office/settings/looks": Topic("settings", "Style guide"),
     "/office/organisations": Topic("add-organisations"),
+    "/office/organisations/holds": Topic("case-privacy", "When an organisation is reorganised"),
     "/office/organisations/import": Topic("moving", "Move in"),
     "/office/grants": Topic("assign-a-role"),
     "/office/grants/invitations": Topic("invite-a-colleague"),

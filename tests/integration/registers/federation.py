@@ -37,7 +37,7 @@ class Federation:
         self.village, self.other_village = (
             self.add_organisation("village", self.town) for _ in range(2)
         )
-        self._clerk, self.head = self.add_coordinator(), None
+        self.clerk, self.head = self.add_coordinator(), None
         self.head = self.add_member()
 
     def copy_for(self, office, now):
@@ -50,6 +50,10 @@ class Federation:
         other._clock.now = now
         other.volunteers_app.clock.now = now
         return other
+
+    def renew_token(self):
+        """Sign the administrator in again, after a long wait."""
+        self._root = self.volunteers_app.signed_in("root")
 
     def tick(self):
         self._clock.now = self.volunteers_app.clock.now = self.volunteers_app.clock.now + timedelta(
@@ -85,6 +89,7 @@ class Federation:
     def merge_organisation(self, organisation_id, successor_id, revision=1):
         self.tick()
         data = {"organisation_id": organisation_id, "successor_id": successor_id}
+        data["by"] = self.volunteers_app.person("root")["_id"]
         merge_organisation(data | {"revision": revision}, context=self.volunteers_app.context)
         self.tick()
 
@@ -130,7 +135,7 @@ class Federation:
     def appoint(self, person_id, desk_id=None):
         self.deliver()
         desk_id = desk_id or self.county
-        seat = self.office.propose(self.user(self._clerk), self.user(person_id), desk_id)
+        seat = self.office.propose(self.user(self.clerk), self.user(person_id), desk_id)
         desk = self.office.context.store.desks.tree().by_id.get(desk_id)
         confirmer = (
             desk.members[0].id

@@ -75,6 +75,13 @@ class Factory:
         organisation_id: str = response.get_json()["organisation_id"]
         return organisation_id
 
+    def hold(self) -> str:
+        """Close a new unit in the town, and return the path that confirms its hold."""
+        unit = self.unit()
+        self.service.call("PATCH", f"/organisations/{unit}", "root", json={"status": "closed"})
+        [hold] = self.service.store.organisations.get(unit)["holds"]
+        return f"/organisations/holds/{hold['id']}/confirm"
+
     def new_unit(self) -> dict[str, str]:
         Factory._count += 1
         return {"name": f"单位{Factory._count}", "level": "unit", "parent_id": self.town}
@@ -520,6 +527,10 @@ ROUTES: dict[str, Entry] = {
     f"PATCH /organisations/{ORGANISATION}": Entry(
         frozenset({"administrator"}),
         lambda s: (f"/organisations/{s.unit()}", {"json": {"status": "closed"}}),
+    ),
+    "GET /organisations/holds": Entry(ANY_COORDINATOR, get("/organisations/holds")),
+    "POST /organisations/holds/<string:hold_id>/confirm": Entry(
+        COORDINATORS, lambda s: (s.hold(), {})
     ),
     "GET /branches": Entry(frozenset({"administrator", "administrator_out"}), get("/branches")),
     f"PATCH /branches/{ORGANISATION}": Entry(

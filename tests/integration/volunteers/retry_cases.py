@@ -318,6 +318,10 @@ def close_organisation(factory: Factory) -> Send:
     return prepare_request(factory, "PATCH", path, "administrator", json={"status": "closed"})
 
 
+def confirm_hold(factory: Factory) -> Send:
+    return prepare_request(factory, "POST", factory.hold(), "coordinator")
+
+
 def create_team(factory: Factory) -> Send:
     body = {
         "name": "巾帼队",
@@ -668,6 +672,7 @@ COMMANDS: dict[str, RetryCase] = {
     "PATCH /organisations/<organisation_id>": RetryCase(
         SAME_VALUES, [move_organisation, close_organisation], noted=LOCK
     ),
+    "POST /organisations/holds/<hold_id>/confirm": RetryCase("mark", [confirm_hold], noted=LOCK),
     "POST /volunteers/searches": RetryCase(SAME_VALUES, [save_search]),
     "DELETE /volunteers/searches/<search_id>": RetryCase(SAME_VALUES, [delete_search]),
     "POST /volunteers/messages": RetryCase("id", [send_message]),

@@ -52,6 +52,8 @@ def members(county, organisation_id):
 
 def _can_serve(county, person, organisation_id):
     scopes = scopes_of(county, person, "coordinator", "administrator")
+    if path := _organisation(county, organisation_id).get("present_path"):
+        return not scopes.isdisjoint(path.split("/"))
     return not scopes.isdisjoint(above(county, organisation_id))
 
 

@@ -9,13 +9,14 @@ be an administrator's appointee, or a guardian of whom the child's family was no
 
 import json
 from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any
 
 from services.volunteers.accounts.operations.limited_sessions import Proof, find_profiles
 from tests.simulation.county import County, PrivateText, Reply
 from tests.simulation.feature import Feature
 from tests.simulation.features.families import FAMILIES
-from tests.simulation.features.help_requests import REQUESTS
+from tests.simulation.features.help_requests import INCIDENTS, REQUESTS
 from tests.simulation.features.intruders import (
     Outing,
     Secret,
@@ -132,6 +133,32 @@ def look_around(county: County, session: Secret) -> None:
     if session.kind == "session" and token_of(county, session):
         for power in _powers_gained(county, session):
             _report(county, session, power)
+
+
+def _list_access(county: County, session: Secret) -> dict[str, str]:
+    """Return the session's access to each confidential record, by its path."""
+    access = {}
+    for cases in (REQUESTS, INCIDENTS, FAMILIES):
+        for row in cases.records(county):
+            path = f"{cases.path}/{row['_id']}"
+            reply = county.send_with_token(token_of(county, session), f"GET {path}")
+            access[path] = reply.data["access"] if reply.ok else "none"
+    return access
+
+
+@contextmanager
+def opening_no_record(county: County, session: Secret) -> Iterator[None]:
+    """Judge a reorganisation by what the session opens before and after it.
+
+    The rules on who reads a record follow the tree, so they cannot judge a change to the tree. A
+    family's number is for every higher coordinator. A desk that sees a case's number can open it.
+    """
+    before = _list_access(county, session)
+    yield
+    for path, access in _list_access(county, session).items():
+        harmless = ("none", "metadata") if path.startswith(FAMILIES.path) else ("none",)
+        if access not in (*harmless, before[path]):
+            _report(county, session, f"opens {path.partition('/')[0]} by reorganising", path)
 
 
 def look_up(county: County, session: Secret, account) -> None:

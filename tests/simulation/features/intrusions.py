@@ -34,6 +34,7 @@ from tests.simulation.features.intruders import (
     scene_of,
     secrets_of,
 )
+from tests.simulation.features.lone_reorganisations import reorganise_alone
 from tests.simulation.features.merge_trails import following_merge
 from tests.simulation.features.pairings import PAIRINGS
 from tests.simulation.features.picking import people_where
@@ -344,6 +345,11 @@ def change_own_phone(county, turn):
 
 
 # In the office
+
+
+@feature.action(weight=2)
+def reorganise(county, turn):
+    reorganise_alone(county, turn)
 
 
 @feature.action(weight=3)

@@ -121,6 +121,15 @@ def reopen(county, turn):
     _change(county, organisation, status="active")
 
 
+@feature.action(weight=3)
+def confirm_hand_over(county, turn):
+    person = turn.pick("person", county.staff())
+    holds = county.call(person, "GET organisations/holds")["items"]
+    hold = turn.pick("hold", holds, lambda row: county.label_of(row["organisation_id"]))
+    turn.say(f"{person} confirms the hand-over of {county.label_of(hold['organisation_id'])}")
+    county.call(person, f"POST organisations/holds/{hold['hold_id']}/confirm")
+
+
 @feature.check
 def members_belong_to_the_successor(county):
     old_ids = [county.organisation(row.facts["old"]).id for row in _mergers_in_effect(county)]

@@ -23,7 +23,7 @@ class Ties:
     links: dict[tuple[str, str], datetime] = field(default_factory=dict)
     grants: dict[str, list[dict]] = field(default_factory=dict)  # of the active people only
     seats: list[dict] = field(default_factory=list)
-    tree: dict[str, dict] = field(default_factory=dict)
+    tree: dict[str, dict] = field(default_factory=dict)  # without the changes that are on hold
     state: int = 0
 
 
@@ -69,7 +69,7 @@ def note_ties(county):
         {}, ["name", "status", "closed", "organisation_id", "grants", "merged_into"]
     )
     tree = county.db.volunteers["organisations"].find(
-        {}, ["parent_id", "path", "level", "status", "merger"]
+        {}, ["parent_id", "path", "level", "status", "merger", "hold"]
     )
     seats = county.db.registers["desk_members"].find(
         {"status": "active"}, ["volunteer_id", "organisation_id"]
@@ -82,7 +82,22 @@ def note_ties(county):
     ties.links = {link: min(until, county.now) for link, until in ties.links.items()}
     ties.links |= dict.fromkeys(links, NOW)
     ties.grants = {row["_id"]: row["grants"] for row in people if row["status"] == "active"}
-    ties.seats, ties.tree, ties.state = seats, {row["_id"]: row for row in tree}, state
+    ties.seats, ties.tree, ties.state = seats, {row["_id"]: _as_held(row) for row in tree}, state
+
+
+def _as_held(row):
+    """Leave an organisation where it was, until its move, merger or closure is confirmed."""
+    if not (hold := row.get("hold")):
+        return row
+    ancestors = hold["path"].strip("/").split("/")[:-1]
+    is_same_merger = (row.get("merger") or {}).get("successor_id") == hold["successor_id"]
+    return row | {
+        "path": hold["path"],
+        "present_path": row["path"],
+        "parent_id": ancestors[-1] if ancestors else None,
+        "status": "active" if "active" in (hold["status"], row["status"]) else "closed",
+        "merger": row.get("merger") if is_same_merger else None,
+    }
 
 
 def _links_of_people(county, rows):

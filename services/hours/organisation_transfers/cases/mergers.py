@@ -74,7 +74,11 @@ def _publish_successor(change: CaseChange, successor_id: str | None = None) -> N
         key = change.record["from_id"]
         revision = change.context.store.custody.count_merger_changes(key, change.session) + 1
         change.publish(
-            SuccessorChanged, organisation_id=key, successor_id=successor_id, revision=revision
+            SuccessorChanged,
+            organisation_id=key,
+            successor_id=successor_id,
+            by=change.by.volunteer_id,
+            revision=revision,
         )
 
 
@@ -137,10 +141,12 @@ MERGERS = CaseType(
                 (
                     "志愿者、服务队、下级组织、未开始的活动和本年数据转入承接组织。"
                     "往年数据不变；干部的角色须重新授予。"
+                    "家庭档案和求助记录经第二人确认或满7天后交接。"
                 ),
                 (
                     "Its volunteers, teams, sub-organisations, upcoming activities and this year's "
-                    "figures go to the successor. Earlier years stay. Assign staff roles again."
+                    "figures go to the successor. Earlier years stay. Assign staff roles again. "
+                    "Families and help requests follow once a second person confirms, or in 7 days."
                 ),
             ),
         ),

@@ -134,6 +134,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
         {
             "office_message_sent": _kind("群发通知", "Messages from the office", _AVAILABILITY),
             "team_member_added": _kind("被加入服务队", "Added to a team", _TEAMS),
+            "organisation_reorganised": _kind("机构调整", "Organisation changed", _ME),
             "role_removed": _kind("角色已撤销", "Role removed", _ME),
             "guardian_linked": _kind("已关联监护人", "Guardian linked", _ME),
             "sign_in_code_issued": _kind("登录码已开具", "Sign-in code issued", _ME),

@@ -11,6 +11,7 @@ from services.notifications.messages.domain.duties import DUTY_TEMPLATES
 from services.notifications.messages.domain.formatting import MessageTemplate
 from services.notifications.messages.domain.hours import DECISION_TEMPLATES, REWARD_TEMPLATES
 from services.notifications.messages.domain.office import ACCOUNT_TEMPLATES, OFFICE_TEMPLATES
+from services.notifications.messages.domain.reorganisations import REORGANISATION_TEMPLATES
 from services.notifications.messages.domain.returns import RETURN_TEMPLATES
 from services.notifications.messages.domain.sign_ups import SIGN_UP_TEMPLATES
 
@@ -20,6 +21,7 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     **CREDIT_TEMPLATES,
     **DECISION_TEMPLATES,
     **OFFICE_TEMPLATES,
+    **REORGANISATION_TEMPLATES,
     **RETURN_TEMPLATES,
     **REWARD_TEMPLATES,
     **SIGN_UP_TEMPLATES,

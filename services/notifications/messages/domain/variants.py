@@ -41,7 +41,7 @@ def template_variant(kind: str, data: Mapping[str, Any]) -> str:
         return "void" if data["void"] else "again"
     if kind == "earlier_hours_credited" and data["star"]:
         return "star"
-    if kind in ("desk_changed", "stand_in_changed", "cover_changed"):
+    if kind in ("desk_changed", "stand_in_changed", "cover_changed", "organisation_reorganised"):
         return str(data["change"])
     if kind == "sign_up_declined":
         return "had_place" if data.get("was") in _HAD_PLACE else ""

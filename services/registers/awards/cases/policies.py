@@ -9,6 +9,7 @@ barred like a nominee, but gains no access.
 from collections.abc import Iterable
 
 from services.registers.awards.domain import PENDING, InterestedParty
+from services.registers.replicas.domain import as_held
 from shared.cases import AccessRules, Caller, Policy, Record, RolePolicy
 from shared.cases.refusals import ActionNotAllowed, StepTaken
 from shared.sole_decisions.waivers import Waiver, waive
@@ -116,8 +117,12 @@ class ObjectionPolicy(Policy):
     def handled_organisations(self, caller: Caller) -> list[str]:
         """Require the coordinator's role itself. An administrator's does not include it here."""
         grants = caller.identity.grants if caller.identity else ()
-        paths = (grant.organisation_path for grant in grants if grant.role == "coordinator")
-        return _organisations(caller, paths)
+        paths = [grant.organisation_path for grant in grants if grant.role == "coordinator"]
+        # An organisation that came under hers opens once its hold has ended.
+        own = {path.strip("/").rpartition("/")[2] for path in paths}
+        held = map(as_held, caller.context.store.copies.list_held())
+        waiting = {row["_id"] for row in held if own.isdisjoint(row["path"].split("/"))}
+        return [key for key in _organisations(caller, paths) if key not in waiting]
 
     def check_create(self, caller: Caller, record: Record) -> None:
         """Let anyone object."""

@@ -51,12 +51,13 @@ def find_duplicates(
 ) -> Iterator[CaseView]:
     """Yield the unlocked records in this state that have one of this family's people.
 
-    The search covers the family's organisation and those merged into it.
+    The search covers the family's organisation and those merged into it. It leaves out a merger on
+    hold, because a refusal would tell the successor who is listed there.
     """
     numbers = filter(None, (person.get("identity_number") for _, person in people_of(family)))
     lookups = [families.lookup_filter("identity", number) for number in numbers]
     lookups.append(families.lookup_filter("name", family["name"]))
-    organisation_ids = context.store.copies.with_predecessors([family["organisation_id"]])
+    organisation_ids = context.store.copies.with_released_predecessors([family["organisation_id"]])
     where = {
         "$or": lookups,
         "_id": {"$ne": family.get("_id")},

@@ -93,7 +93,8 @@ class _Readers(NamedTuple):
 def _find_readers(pause: Record, tree: DeskTree, context: Context) -> _Readers:
     """Return the nearest desk with members who may read a pause, and their ids. Raises NoDesk."""
     exclusions = [pause, *context.store.pauses.source_exclusions(pause[SOURCES])]
-    for desk in tree.chain(context.store.copies.path_of(pause)):
+    own = tree.by_id.get(pause["organisation_id"])
+    for desk in tree.chain(own.path if own else context.store.copies.path_of(pause)):
         if ids := [
             member.id
             for member in desk.members

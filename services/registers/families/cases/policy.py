@@ -3,6 +3,8 @@
 Only a coordinator of the record's own organisation, or of one that has taken it over, is local.
 Unlike elsewhere, a role higher up does not open the content: a town's coordinator sees only
 metadata, such as the number and state, of a village's families.
+
+A merger or closure counts only once its hold has ended; see ``as_held`` in replicas/domain.py.
 """
 
 from collections.abc import Sequence
@@ -74,12 +76,16 @@ def local_organisations(by: Identity | None, context: Context) -> list[str]:
         return []
     # A grant for the path "/" names no organisation, and stands for the top one.
     own = [organisation_id_of(path) or (replicas.root() or {}).get("_id", "") for path in paths]
-    # Add the organisations merged into hers. Then go down, level by level, through closed ones that
-    # have no coordinator left. This must agree with ``local_coordinators``.
-    local = added = replicas.with_predecessors(own)
-    while closed := replicas.closed_children(added):
-        vacant = [key for key in closed if not replicas.active_coordinators([key])]
-        added = [key for key in replicas.with_predecessors(vacant) if key not in local]
+    # Go down, level by level, through the organisations that were merged into hers, and the closed
+    # ones that have no coordinator left. This must agree with ``local_coordinators``.
+    local = added = own
+    while added:
+        added = [
+            row["_id"]
+            for row in replicas.handed_over_to(added)
+            if row["_id"] not in local
+            and (row.get("successor_id") or not replicas.active_coordinators([row["_id"]]))
+        ]
         local = [*local, *added]
     return local
 
@@ -91,14 +97,19 @@ def local_coordinators(organisation_id: str, context: Context) -> list[str]:
     take over, so that its families are still visited.
     """
     replicas = context.store.copies
-    # The organisation, followed by those that it was merged into. The last is the present one.
-    ids = replicas.with_successors(organisation_id)
-    last = replicas.organisation(ids[-1]) or {}
-    people = replicas.active_coordinators(ids)
-    is_vacant = last.get("status") == "closed" and not replicas.active_coordinators(ids[-1:])
-    if is_vacant and not last.get("successor_id") and last["parent_id"]:
-        return [*dict.fromkeys([*people, *local_coordinators(last["parent_id"], context)])]
-    return people
+    people: list[str] = []
+    # Holds that end at different times could lead in a circle.
+    seen: set[str] = set()
+    key: str | None = organisation_id
+    while key and key not in seen:
+        seen.add(key)
+        organisation = replicas.held_organisations([key]).get(key, {})
+        coordinators = replicas.active_coordinators([key])
+        people += coordinators
+        key = organisation.get("successor_id")
+        if not key and not coordinators and organisation.get("status") == "closed":
+            key = organisation["parent_id"]
+    return [*dict.fromkeys(people)]
 
 
 def is_local_coordinator(volunteer_id: str, organisation_id: str, context: Context) -> bool:

@@ -21,6 +21,7 @@ from services.registers.families.pages.role_notice import build_role_notice
 from services.registers.families.schemas import FamilyExportScope
 from services.registers.families.store import given_since
 from services.registers.families.web import download_families
+from services.registers.replicas.pages import find_hold_end
 from shared.cases import SYSTEM, Access, CaseField, CasePage, CaseRepository, CaseView, DetailRow
 from shared.cases.schemas import REASON
 from shared.language.english import agree
@@ -94,6 +95,9 @@ class FamilyPages(CarePages):
             # Warn a higher office if the family's organisation has nobody who can read the record.
             "is_unattended": not case.has_content
             and not local_coordinators(case["organisation_id"], self.context),
+            "held_until": None
+            if case.has_content
+            else find_hold_end(self.context, case["organisation_id"]),
             "can_invite": bool(current().paths("administrator")),
             **build_role_notice(self.context),
         }

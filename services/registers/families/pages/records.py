@@ -17,6 +17,7 @@ from services.registers.families.cases.screenings import screening_expiry, scree
 from services.registers.families.pages.role_notice import build_role_notice
 from services.registers.families.pages.timeline import care_events
 from services.registers.families.store import kept_by
+from services.registers.replicas.pages import find_hold_end
 from shared.cases import (
     Access,
     CaseField,
@@ -93,6 +94,7 @@ class CarePages(CasePages):
         related = _RELATED.get(self.case_type.collection, {}) if is_staff else {}
         return {
             **build_role_notice(self.context),
+            "held_until": find_hold_end(self.context) if is_staff else None,
             "related": [(url, t(*title)) for url, title in related.items()],
             # "Closed" means unreadable here. The page then says why lower offices' rows are bare.
             "has_closed_rows": any(

@@ -13,7 +13,7 @@ from datetime import datetime
 from typing import ClassVar
 
 from services.registers.context import Context
-from services.registers.rights_desk.domain.desks import Desk, DeskTree, Person
+from services.registers.rights_desk.domain.desks import Desk, DeskTree, Person, ids_on_path
 from shared.cases import AccessRules, Policy, Record
 from shared.cases.context import Filter
 from shared.cases.policy import Caller, id_filters
@@ -30,7 +30,14 @@ def own_desks(user: Identity, context: Context, tree: DeskTree | None = None) ->
     if not user.holder_id or not user.has("coordinator"):
         return []
     desks = (tree or context.store.desks.tree()).of_member(user.holder_id)
-    return [desk for desk in desks if user.reaches("coordinator", desk.path)]
+    # While a move is on hold, ``desk.path`` is the former path, but the token has present ones.
+    office_ids = {key for path in user.paths("coordinator") for key in ids_on_path(path)[:1]}
+    return [
+        desk
+        for desk in desks
+        if not office_ids.isdisjoint(ids_on_path(desk.path))
+        or user.reaches("coordinator", context.store.copies.known_organisation(desk.id)["path"])
+    ]
 
 
 def exclusion_filters(person: Person) -> list[Filter]:

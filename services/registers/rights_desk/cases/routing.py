@@ -42,6 +42,9 @@ def route_case(change: CaseChange) -> Desk:
     _apply_exclusions(change)
     link_to_pauses(change)
     desk = tree.handling(record)
+    if desk is None and not change.before:
+        # An empty desk on hold may have no desk above its former position, but one above the new.
+        desk = tree.nearest(record["organisation_path"], record)
     if desk is None:
         raise NoDesk
     if desk.id != record["organisation_id"]:

@@ -12,6 +12,7 @@ from flask import Response, request
 from services.registers.context import Context
 from services.registers.documents.cases import check_can_export
 from services.registers.documents.views.downloads import download
+from services.registers.replicas.pages import find_hold_end
 from services.registers.rights_desk.cases.alert_lists import awaiting_user
 from services.registers.rights_desk.cases.fields import EXCLUSION_LISTS
 from services.registers.rights_desk.cases.help_requests import exports
@@ -90,6 +91,7 @@ class HelpRequestPages(CasePages):
             "new_label": t("登记求助", "Record a request"),
             "related": [(url, t(*title)) for url, title in related.items() if desk["has_desk"]],
             "organisations": [],
+            "held_until": find_hold_end(self.context),
             "waiting": awaiting_user(self.cases, current(), self.context),
             "triage_count": count_in_triage(current(), self.context),
         }

@@ -7,6 +7,7 @@ from flask import Response, request
 
 from services.registers.context import Context
 from services.registers.documents.cases import check_can_export
+from services.registers.replicas.pages import find_hold_end
 from services.registers.rights_desk.cases.alert_lists import awaiting_user
 from services.registers.rights_desk.cases.alert_rows import delivery_lines
 from services.registers.rights_desk.cases.incident_report import REPORT_INPUTS
@@ -41,6 +42,7 @@ class IncidentPages(CasePages):
         return {
             "waiting": awaiting_user(self.cases, current(), self.context),
             "organisations": [],
+            "held_until": find_hold_end(self.context),
             "new_label": t("上报事件", "Report an incident"),
         }
 

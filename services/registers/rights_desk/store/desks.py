@@ -10,11 +10,12 @@ twice. domain/ties.py explains ties, which decide the exclusions that apply to a
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator
 
 from pymongo.client_session import ClientSession
 
 from services.registers.case_forms.store.collections import DESK_MEMBERS
+from services.registers.replicas.store import Replicas
 from services.registers.rights_desk.domain.desks import Desk, DeskTree, Person
 from services.registers.rights_desk.domain.ties import (
     CURRENT,
@@ -28,8 +29,6 @@ from services.registers.rights_desk.domain.ties import (
     memberships,
     successor_links,
 )
-from shared.replicas.records import OrganisationReplica
-from shared.replicas.volunteers import Replicas
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry
 from shared.storage.read_cache import cacheable
@@ -82,14 +81,17 @@ class Desks:
         """Load every desk that has ever had a confirmed member.
 
         An ended appointment keeps its ``active`` entry, so its desk stays in the tree, perhaps
-        without members. The desk of a closed organisation has none.
+        without members. The desk of a closed organisation has none. While a reorganisation is on
+        hold, the desk stays where it was, and keeps the members whose roles still cover it.
         """
         confirmed = self._appointments.find(
             {"active": {"$ne": None}}, _SEAT_FIELDS, sort=_HEAD_FIRST
         ).to_list()
-        organisations = self._replicas.organisations({row["organisation_id"] for row in confirmed})
+        organisations = self._replicas.held_organisations(
+            row["organisation_id"] for row in confirmed
+        )
         members = defaultdict(list)
-        for seat, person in self._holders(confirmed, organisations):
+        for seat, person in self._holders(confirmed):
             if person and organisations[seat["organisation_id"]]["status"] == "active":
                 members[seat["organisation_id"]].append(person)
         contacts = _latest_contacts(confirmed)
@@ -113,8 +115,7 @@ class Desks:
     def lapsed_seat_ids(self) -> list[str]:
         """Return the appointments that are still confirmed, although the member lost the role."""
         seats = self._appointments.find({"status": "active"}, _SEAT_FIELDS).to_list()
-        organisations = self._replicas.organisations({seat["organisation_id"] for seat in seats})
-        lapsed = [seat for seat, person in self._holders(seats, organisations) if not person]
+        lapsed = [seat for seat, person in self._holders(seats) if not person]
         people = self._replicas.people(seat["volunteer_id"] for seat in lapsed)
         # A merged profile opens nothing, and its seat is judged once the merge is undone.
         merged = {key for key, row in people.items() if row.get("merged_into")}
@@ -161,13 +162,14 @@ class Desks:
         return set(self._appointments.distinct("volunteer_id", {"notices": key}))
 
     def _holders(
-        self, appointments: Iterable[Document], organisations: Mapping[str, OrganisationReplica]
+        self, appointments: Iterable[Document]
     ) -> Iterator[tuple[Document, Person | None]]:
         """Yield each appointment that has not ended with its member, or None if it has lapsed."""
         seats = [row for row in appointments if row["status"] == "active"]
         ids = {seat["volunteer_id"] for seat in seats}
         accounts = Accounts(self._replicas, ids)
         people = self._people(ids, accounts)
+        organisations = self._replicas.organisations({seat["organisation_id"] for seat in seats})
         for seat in seats:
             person = people[seat["volunteer_id"]]
             path = organisations[seat["organisation_id"]]["path"]

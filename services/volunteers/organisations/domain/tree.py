@@ -185,6 +185,7 @@ def event_payload(node: Organisation) -> dict[str, Any]:
         **{key: node[key] for key in ("status", "revision")},
         "successor_id": merger["successor_id"] if (merger := node.get("merger")) else None,
         "former_parents": node.get("former_parents", []),
+        **({"hold": node["hold"]} if "hold" in node else {}),
         # A missing key means the day of creation, whereas "" means unknown, so no default is added.
         **({"founded_on": node["founded_on"]} if "founded_on" in node else {}),
     }

@@ -5,7 +5,7 @@ Moving or closing an organisation updates its descendants at once and flags them
 """
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import cast
@@ -32,11 +32,12 @@ from shared.contracts.volunteers import OrganisationChanged
 from shared.refusal import Invalid, NotFound
 from shared.storage import paging
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import FIELD, outbox_entry, outbox_index
+from shared.storage.outbox import FIELD, OutboxEntry, outbox_entry, outbox_index
 from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "organisations"
 LOCK = "trees"
+_TREE_BATCH = 10_000
 _ACTIVE = {"status": "active"}
 _UNPUBLISHED = {"untold": True}
 
@@ -57,6 +58,7 @@ INDEXES = [
     ),
     IndexModel([("moved_from.at", ASCENDING)], name="moved", sparse=True),
     IndexModel([("untold", ASCENDING)], name="untold", partialFilterExpression=_UNPUBLISHED),
+    IndexModel("hold.path", name="held", sparse=True),
     outbox_index(),
 ]
 _TREE_ORDER = paging.Keyset(ASCENDING, {"path": str})
@@ -189,11 +191,49 @@ class Organisations:
         rows = self.collection.find({"$and": conditions}, WITHOUT_OUTBOX)
         return list(rows.sort("path", 1).limit(limit))
 
-    def count_below(self, path: str, limit: int, session: ClientSession) -> int:
-        """Count the descendants of ``path``, up to ``limit``."""
-        return self.collection.count_documents(
-            _descendants_filter(path), limit=limit, session=session
-        )
+    def list_below(self, path: str, session: ClientSession) -> list[Organisation]:
+        """Return the descendants of ``path``, open and closed."""
+        query = _descendants_filter(path)
+        rows = self.collection.find(query, WITHOUT_OUTBOX, batch_size=_TREE_BATCH, session=session)
+        return list(rows)
+
+    def list_held(
+        self, matching: Document | None = None, session: ClientSession | None = None
+    ) -> list[Organisation]:
+        """Return the nodes that have a hold, optionally one ``matching`` a condition."""
+        query: Document = {"hold.path": {"$type": "string"}}
+        if matching:
+            query["holds"] = {"$elemMatch": matching}
+        return list(self.collection.find(query, WITHOUT_OUTBOX, session=session))
+
+    def has_confirmation(self, hold_id: str, person_id: str, session: ClientSession) -> bool:
+        query = {"hold_confirmations": {"$elemMatch": {"hold_id": hold_id, "by": person_id}}}
+        return self.collection.find_one(query, ["_id"], session=session) is not None
+
+    def change_many(
+        self, changes: Mapping[str, OrganisationChanges], session: ClientSession
+    ) -> None:
+        """Save the changes of several nodes, by id, and flag them for publishing."""
+        writes = [
+            UpdateOne({"_id": key}, {"$set": {**fields, **_UNPUBLISHED}, "$inc": {"revision": 1}})
+            for key, fields in changes.items()
+        ]
+        if writes:
+            self.collection.bulk_write(writes, session=session)
+
+    def set_before_cascade(
+        self, changes: Mapping[str, OrganisationChanges], session: ClientSession
+    ) -> None:
+        """Set fields of nodes, by id, which the ``cascade`` that follows will publish."""
+        writes = [UpdateOne({"_id": key}, {"$set": fields}) for key, fields in changes.items()]
+        if writes:
+            self.collection.bulk_write(writes, session=session)
+
+    def add_events(self, key: str, events: Sequence[OutboxEntry], session: ClientSession) -> None:
+        """Add events that change nothing, such as notifications, to a node's outbox."""
+        if events:
+            update = {"$push": {FIELD: {"$each": list(events)}}}
+            self.collection.update_one({"_id": key}, update, session=session)
 
     def levels_below(self, path: str, session: ClientSession) -> int:
         """Return the number of levels below the node at ``path``."""

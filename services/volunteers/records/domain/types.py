@@ -411,6 +411,43 @@ class Move(TypedDict):
     at: datetime
 
 
+class Position(TypedDict):
+    """The facts about an organisation that decide who reads its confidential records."""
+
+    path: str
+    status: str
+    successor_id: str | None
+
+
+class Reorganisation(TypedDict):
+    """A move, merger, closure or revoked merger that waits for a second person."""
+
+    id: str
+    organisation_id: str  # the one that the administrator chose; those below it follow
+    change: str  # one of REORGANISATIONS in shared/contracts/volunteers.py
+    by: str  # empty for a merger that an earlier release announced
+    at: datetime
+    until: datetime
+
+
+class Hold(Reorganisation):
+    """A reorganisation, with the position that one organisation had before it."""
+
+    position: Position
+
+
+class HoldSummary(Position):
+    """The oldest hold's position, and the end of the last hold, as events carry them."""
+
+    until: str
+
+
+class HoldConfirmation(TypedDict):
+    hold_id: str
+    by: str
+    at: datetime
+
+
 class Organisation(TypedDict):
     """A document of the ``organisations`` collection, without its outbox.
 
@@ -437,6 +474,9 @@ class Organisation(TypedDict):
     merger: NotRequired[Merger | None]
     merger_revision: NotRequired[int]  # of the last successor_changed event applied
     handover: NotRequired[MergerTrace | None]
+    holds: NotRequired[list[Hold]]  # oldest first; see organisations/domain/holds.py
+    hold: NotRequired[HoldSummary | None]  # derived from ``holds``
+    hold_confirmations: NotRequired[list[HoldConfirmation]]
     untold: NotRequired[bool]  # changed with an ancestor; the event is not yet published
 
 
@@ -455,6 +495,9 @@ class OrganisationChanges(TypedDict, total=False):
     handover: MergerTrace | None
     former_parents: list[FormerParent]
     past_parent_ids: list[str]
+    holds: list[Hold]
+    hold: HoldSummary | None
+    hold_confirmations: list[HoldConfirmation]
 
 
 class Team(TypedDict):
