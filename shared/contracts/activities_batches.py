@@ -57,6 +57,7 @@ class BackEntriesSubmitted(Contract):
 
     type = "activities.back_entries_submitted"
     batch_id = text()
+    activity_id = fields.String(metadata={"description": "A correction's first activity."})
     title = text()
     organisation_id = text()
     organisation_path = text()
@@ -76,7 +77,11 @@ class BackEntriesSubmitted(Contract):
         },
     )
     absent = integer(metadata={"description": "The number of planned people who did not come."})
-    lines = fields.List(fields.Nested(SubmittedLine()), required=True)
+    lines = fields.List(
+        fields.Nested(SubmittedLine()),
+        required=True,
+        metadata={"description": "Empty if a correction only has `moved_shifts` to be approved."},
+    )
     moved_shifts = fields.List(
         fields.Nested(MovedShift()),
         metadata={"description": "Present, though possibly empty, if the batch is a correction."},

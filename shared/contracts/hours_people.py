@@ -187,6 +187,12 @@ class BackEntryDeclined(Contract):
         strict=True,
         metadata={"description": "The number of rejected lines, if this is a batch's first."},
     )
+    has_only_moves = fields.Boolean(
+        metadata={
+            "description": "Set if a correction of only a shift's times was rejected. "
+            "`back_entry_id` is then the batch's id, and the times are those proposed."
+        }
+    )
 
 
 class TransferDecided(Contract):

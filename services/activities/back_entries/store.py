@@ -91,7 +91,8 @@ class BackEntries:
         return cast(list[Statement], list(self._statements.find(query, session=session)))
 
     def add_statements(self, statements: Sequence[Statement], session: ClientSession) -> None:
-        self._statements.insert_many([{**statement} for statement in statements], session=session)
+        if statements:
+            self._statements.insert_many([{**row} for row in statements], session=session)
 
     def save_statements(self, statements: Sequence[Statement], session: ClientSession) -> None:
         if statements:

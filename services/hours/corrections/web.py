@@ -4,6 +4,7 @@ from flask import Response
 from werkzeug.datastructures import FileStorage
 
 from services.hours.context import Context
+from services.hours.corrections.domain.records import Batch
 from services.hours.corrections.domain.submissions import Upload
 from services.hours.corrections.operations import batch_decisions
 from services.hours.corrections.operations.batch_review import BatchReview, OpenLine
@@ -18,10 +19,10 @@ def as_upload(file: FileStorage) -> Upload:
     return Upload(file.read(), file.filename or "", file.mimetype or "")
 
 
-def approve_from_input(key: str, body: JsonDict, context: Context) -> None:
-    """Approve a batch from a loaded ``BackEntryBatchApproval``."""
+def approve_from_input(key: str, body: JsonDict, context: Context) -> Batch:
+    """Approve and return a batch from a loaded ``BackEntryBatchApproval``."""
     approval = batch_decisions.Approval(body["strike"], body["reason"], body["proof_sha256"])
-    batch_decisions.approve_batch(key, approval, by=current(), context=context)
+    return batch_decisions.approve_batch(key, approval, by=current(), context=context)
 
 
 def review_lines(view: BatchView, context: Context) -> dict[str, OpenLine]:

@@ -3,6 +3,9 @@
 Checks that nothing changes while a correction waits, that its approval has the previewed effect and
 reads back as typed, and that its undo restores the shift and the balances. The actions of
 ``batches`` decide, withdraw and try to reverse the corrections that are left waiting.
+
+No gain: an organiser who has a colleague cannot give more minutes by lengthening a shift first, and
+recording its people afterwards.
 """
 
 from datetime import datetime, timedelta
@@ -11,7 +14,13 @@ from tests.simulation.feature import Feature
 from tests.simulation.features.duties import responsible
 from tests.simulation.features.ledger import account_of
 from tests.simulation.features.picking import people_where
-from tests.simulation.features.programme import find_shifts, pick_host
+from tests.simulation.features.programme import (
+    build_shift,
+    find_shifts,
+    pick_host,
+    pick_volunteer,
+    publish,
+)
 from tests.simulation.violations import Violation
 
 feature = Feature(needs=["batches"])
@@ -44,7 +53,10 @@ def _approve(county, batch):
         county.call(deciders[0], f"POST {route}/approve", proof_sha256=proof)
         county.bus.settle()
     unapproved = {"batch_id": batch["batch_id"], "status": {"$ne": "approved"}}
-    return county.db.hours["back_entries"].find_one(unapproved) is None
+    is_approved = county.db.hours["back_entry_batches"].find_one(
+        {"_id": batch["batch_id"], "status": "approved"}
+    )
+    return bool(is_approved) and county.db.hours["back_entries"].find_one(unapproved) is None
 
 
 def _note(county, batch):
@@ -188,3 +200,38 @@ def correct_and_undo(county, turn):
     ):
         kind = "undoing a correction does not restore its shift"
         county.report(Violation("Undo restores", kind, f"{before} became {after}."))
+
+
+@feature.action(weight=2)
+def lengthen_before_recording(county, turn):
+    organiser, organisation = pick_host(county, turn)
+    person = pick_volunteer(county, turn)
+    way = turn.pick("recorded by", ("accepting her at the door", "the ending"))
+    turn.say(f"{organiser} lengthens a past shift, and then records {person} by {way}")
+    start = county.from_now(minutes=5).replace(second=0, microsecond=0)
+    activity = publish(county, organiser, organisation, shifts=[build_shift(start, hours=1)])
+    [shift] = activity["shifts"]
+    route = f"shifts/{shift['shift_id']}"
+    if way == "the ending":
+        sign_up = county.call(person, f"POST {route}/sign-ups")
+    else:
+        digits = county.call(organiser, f"GET {route}/code")["digits"]
+        role_id = shift["roles"][0]["role_id"]
+        sign_up = county.call(person, "POST check-ins/join", digits=digits, role_id=role_id)
+    county.wait_until(start + 4 * _HOUR)
+    county.bus.settle()
+    colleagues = responsible(county, "coordinator", organisation.id, organiser.id)
+    times = {"shift_id": shift["shift_id"], "end": (start + 4 * _HOUR).isoformat()}
+    _note(county, county.call(organiser, _ROUTE, shifts=[times]))
+    county.bus.settle()
+    ending = {}
+    if way == "the ending":
+        ending["times"] = [{"sign_up_id": sign_up["sign_up_id"], "check_in_at": start.isoformat()}]
+    else:
+        county.call(organiser, f"POST sign-ups/{sign_up['sign_up_id']}/accept")
+    county.call(organiser, f"POST activities/{activity['activity_id']}/end", **ending)
+    departures = [row["check_out_at"] for _, row in _list_attendances(county, shift["shift_id"])]
+    has_colleague = any(county.holder(other) is not organiser for other in colleagues)
+    if has_colleague and any(departure > start + _HOUR for departure in departures):
+        kind = "an organiser alone credits time that she added to a past shift"
+        county.report(Violation("No gain", kind, f"{organiser} for {person}."))

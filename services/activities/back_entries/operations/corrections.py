@@ -46,7 +46,9 @@ def move_shifts(batch: SubmittedBatch, context: Context, session: ClientSession)
     """Give the batch's shifts their corrected times. Nobody is told of a changed appointment."""
     store = context.store
     for move in batch.get("moved_shifts", ()):
-        activity = required(store.activities.get_by_shift(move["shift_id"], session))
+        activity = store.activities.get_by_shift(move["shift_id"], session)
+        if activity is None:  # a shift without sign-ups can be deleted while its correction waits
+            continue
         # An event without ``voided`` would tell the other services that the activity is restored.
         voided = {"voided": True} if activity.get("voided") else {}
         announcement = Announcement(ActivityChanged, {"changes": ["past_shifts"], **voided})

@@ -112,6 +112,8 @@ def build_recorded_shift(
             last = row["intervals"][-1] if row["intervals"] else None
             entries.append(Entry(shift_id, volunteer_id, False, last))
     batch_ids = {statement["batch_id"] for statement in pending}
+    # A correction of the shift's times may have no line at this shift.
+    batch_ids |= {batch["_id"] for batch in batches if shift_id in list_waiting_moves([batch])}
     return RecordedShift(
         past,
         entries,

@@ -131,8 +131,8 @@ class ProposedCorrection:
                 self.problems[entry.key] = Problem(refusals.AwaitsDecision())
         changes = [rules.find_change(entry, edit) for entry, edit in edits]
         if rules.is_longer and not any(changes):
-            # An organiser alone may correct a check-in to any time of its shift. So lengthening a
-            # shift that has check-ins needs a line for the second person to decide.
+            # An organiser alone may correct a check-in to any time of its shift. So whoever decides
+            # on a longer shift gets a line for each check-in that could then gain from it.
             changes = [rules.find_change(entry, edit, is_forced=True) for entry, edit in edits]
         return [change for change in changes if change]
 

@@ -25,6 +25,7 @@ from services.activities.past_corrections.domain.entries import RecordedShift
 from services.activities.past_corrections.operations.loading import load_shifts
 from services.activities.past_corrections.operations.proposals import Correction, ProposedCorrection
 from services.activities.programme.domain.not_found import NoSuchShift
+from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
 from services.activities.programme.store.writer import Announcement
 from shared.contracts.activities import ActivityClosed
 from shared.contracts.activities_batches import BackEntriesSubmitted
@@ -65,6 +66,32 @@ def require_shifts(
 def decides_alone(proposal: ProposedCorrection, context: Context) -> bool:
     """Return whether the caller approves the correction herself, as nobody else could."""
     return is_alone(proposal.correction.by, _find_path(proposal), context)
+
+
+def needs_approval(proposal: ProposedCorrection, context: Context) -> bool:
+    """Return whether the correction waits for a second person."""
+    may_change_hours = bool(proposal.changes) or _opens_time_for_check_ins(proposal, context)
+    return may_change_hours and not decides_alone(proposal, context)
+
+
+def _opens_time_for_check_ins(proposal: ProposedCorrection, context: Context) -> bool:
+    """Return whether a shift gains minutes that an organiser could then credit on her own.
+
+    An organiser alone records any time within a shift. If 09:00–10:00 became 09:00–15:00 while
+    nobody was recorded, she could go on to accept somebody who waited at the door, for six hours.
+
+    Only a shift that nobody has signed up to serve at, and for which no roll call can arrive any
+    more, is safe: its hours must come from back-entries, which are approved with their times.
+    """
+    settings = context.settings
+    for shift_id, rules in proposal.rules.items():
+        sign_ups = proposal.shifts[shift_id].sign_ups.values()
+        has_volunteers = any(get_credit_type(row) == SERVICE for row in sign_ups)
+        _, check_out_closes_at = settings.window_of(rules.shift)
+        last_roll_call_at = max(check_out_closes_at, settings.offline_deadline(rules.shift))
+        if rules.is_longer and (has_volunteers or context.clock() <= last_roll_call_at):
+            return True
+    return False
 
 
 def _find_path(proposal: ProposedCorrection) -> str:
@@ -166,6 +193,8 @@ def _store(
         for position, change in enumerate(proposal.changes)
     ]
     path = _find_path(proposal)
+    # The hours service decides it, also for an office of one if the ledger must change.
+    is_sent = bool(statements) or needs_approval(proposal, context)
     shift_ids = {statement["shift_id"] for statement in statements} | {
         move["shift_id"] for move in proposal.moves
     }
@@ -178,15 +207,14 @@ def _store(
         "present": sum(statement["kind"] == "present" for statement in statements),
         "absent": sum(statement["kind"] == "absent" for statement in statements),
         "decides_alone": bool(statements) and decides_alone(proposal, context),
-        # A correction that changes nobody's attendance needs no approval.
-        "status": SENT if statements else "approved",
+        "status": SENT if is_sent else "approved",
         "revision": 0,
         "moved_shifts": proposal.moves,
         "reason": redact(proposal.correction.reason) or CORRECTED_REASON,
     }
     if proposal.guests is not None:
         batch["previous_guests"] = _save_guests(proposal, proposal.guests, context, session)
-    if not statements:
+    if not is_sent:
         context.store.back_entries.add_batch(batch, [], session)
         move_shifts(batch, context, session)
         return batch
@@ -244,9 +272,12 @@ def _build_event(
             line["corrects"] = _with_iso_times({**change.corrects})
         lines.append(line)
     by = proposal.correction.by
+    first_shift_id = statements[0]["shift_id"] if statements else proposal.moves[0]["shift_id"]
+    activity = proposal.shifts[first_shift_id].past.activity
     return {
         "batch_id": batch["_id"],
-        "title": lines[0]["activity_title"],
+        "activity_id": activity["_id"],
+        "title": activity["title"],
         "organisation_id": batch["organisation_id"],
         "organisation_path": path,
         "filed_by": by.volunteer_id,

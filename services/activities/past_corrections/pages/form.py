@@ -138,7 +138,8 @@ class CorrectionForm(SheetForm):
     def _confirm(self, batch: SubmittedBatch, *, is_undo: bool = False) -> Response:
         url = f"{self.url}#content"  # or the browser keeps the form's anchor, below the notice
         has_lines = batch["present"] or batch["absent"]
-        if has_lines and not batch["decides_alone"]:
+        is_sent = has_lines or batch["status"] != "approved"
+        if is_sent and not batch["decides_alone"]:
             batch_url = f"{BATCHES_URL}/{batch['_id']}?then={quote_local_url(self.url)}"
             return done(
                 url,

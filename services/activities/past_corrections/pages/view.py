@@ -131,7 +131,7 @@ class CorrectionView(SheetView):
             self.guests = self._build_input("guests", "text", str(results.get("guests") or ""))
         self.has_changes = bool(not proposal.is_empty or form.problems or form.errors)
         self.needs_note = saving.find_note_refusal(proposal, context) is not None
-        self.needs_approval = bool(proposal.changes) and not saving.decides_alone(proposal, context)
+        self.needs_approval = saving.needs_approval(proposal, context)
 
     @property
     def headline(self) -> str:

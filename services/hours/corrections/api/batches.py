@@ -68,11 +68,22 @@ class BackEntryBatchLine(Schema):
     unmet_conditions = unmet_conditions_field()
 
 
+class BackEntryBatchMove(Schema):
+    """A past shift's corrected times, which it gets when the batch is approved."""
+
+    shift_id = fields.String()
+    start = Instant()
+    end = Instant()
+    previous_start = Instant()
+    previous_end = Instant()
+
+
 class BackEntryBatch(BackEntryBatchSummary):
-    """A batch with its lines."""
+    """A batch with its lines. A correction has `moved_shifts`, and may have no lines."""
 
     proof_sha256 = fields.String()
     lines = fields.List(fields.Nested(BackEntryBatchLine()))
+    moved_shifts = fields.List(fields.Nested(BackEntryBatchMove()))
 
 
 class BackEntryBatches(Schema):

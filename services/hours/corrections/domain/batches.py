@@ -2,6 +2,8 @@
 
 Each line is an ordinary back-entry, including the submitter's own. Release 0.6 stored her line as a
 correction request instead (``is_request``). The batch's status follows from its lines.
+
+A correction may have no lines, and only lengthen a shift. It is then decided as a whole.
 """
 
 import hashlib
@@ -24,6 +26,11 @@ def is_request(line: Submission) -> bool:
 def is_correction(batch: Batch) -> bool:
     """Return whether the batch corrects past shifts, so that its lines may have ``corrects``."""
     return "moved_shifts" in batch
+
+
+def has_only_moves(batch: Batch) -> bool:
+    """Return whether the batch corrects the times of shifts, and nobody's attendance."""
+    return batch["line_count"] == 0
 
 
 def earns_credit(line: Submission) -> bool:
@@ -74,6 +81,14 @@ def find_waiting(lines: Sequence[Submission]) -> Waiting | None:
         "since": earliest["shift_end"],
         "volunteer_id": earliest["volunteer_id"] if is_one_person else None,
     }
+
+
+def find_waiting_moves(batch: Batch) -> Waiting | None:
+    """Describe a batch without lines as a task, unless it is decided or withdrawn."""
+    if batch["status"] != "filed":
+        return None
+    since = min(move["end"] for move in batch["moved_shifts"])
+    return {"count": 0, "back_entry_id": batch["_id"], "since": since, "volunteer_id": None}
 
 
 def proof_digest(batch: Batch) -> str:

@@ -92,7 +92,7 @@ class Waiting(TypedDict):
     """The back-entries of a batch that await a decision."""
 
     count: int
-    back_entry_id: str  # the earliest
+    back_entry_id: str  # the earliest, or the batch's id if it has no lines
     since: datetime  # the end of its shift, from which the legal deadline runs
     volunteer_id: str | None  # if all of them are one person's
 
@@ -122,3 +122,4 @@ class Batch(TypedDict, total=False):
     revision: int
     commands: list[str]
     moved_shifts: list[dict[str, Any]]  # only a correction has this key; as in the event
+    activity_id: str  # only a correction without lines has this key

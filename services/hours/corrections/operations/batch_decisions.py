@@ -32,8 +32,9 @@ from services.hours.corrections.domain.requests import Verdict
 from services.hours.corrections.domain.submissions import must_be_submitter
 from services.hours.corrections.operations.back_entries import apply_approved, declined_event
 from services.hours.corrections.operations.batch_review import BatchReview, OpenLine
-from services.hours.corrections.operations.batch_state import refresh_batch
+from services.hours.corrections.operations.batch_state import SOLE_DECISION, refresh_batch
 from services.hours.corrections.operations.conditions import must_await_review
+from services.hours.corrections.operations.move_decisions import approve_moves, decline_moves
 from services.hours.corrections.operations.request_decisions import (
     DecisionTransaction,
     record_check,
@@ -49,8 +50,6 @@ from shared.refusal import Changed
 from shared.security.auth import Identity, OutOfScope
 from shared.sole_decisions.waivers import Waiver, decide_alone, strictest, waive
 from shared.storage.repeats import is_retry
-
-SOLE_DECISION = "back_entry_batch"
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,6 +86,8 @@ def approve_in_transaction(
     lines = context.store.batch_lines.load(batch["_id"], session)
     if not {*approval.struck_ids} <= {line["_id"] for line in lines}:
         raise NotInBatch(field="strike")
+    if batches.has_only_moves(batch):
+        return approve_moves(batch, by, context, session)
     waiting = _review(batch, lines, by, context, session)
     kept = [row for row in waiting if row.line["_id"] not in approval.struck_ids]
     struck = _select_struck(waiting, approval)
@@ -257,6 +258,8 @@ def decline_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
         batch = _get_as_coordinator(key, by, context, session)
         if is_retry(batch):
             return batch
+        if batches.has_only_moves(batch):
+            return decline_moves(batch, reason, by, context, session)
         waiting = _review(batch, context.store.batch_lines.load(key, session), by, context, session)
         if all(row.denial for row in waiting):
             _raise_obstacle(waiting[0])
@@ -290,6 +293,8 @@ def withdraw_batch(key: str, *, by: Identity, context: Context) -> Batch:
         must_be_submitter(by.volunteer_id, batch)
         if batch["status"] == "withdrawn" or is_retry(batch):
             return batch
+        if batches.has_only_moves(batch) and batch["status"] == "filed":
+            return refresh_batch(key, context, session, {"status": "withdrawn"})
         if not _withdraw_waiting(store.batch_lines.load(key, session), context, session):
             raise Settled
         return refresh_batch(key, context, session)

@@ -103,15 +103,18 @@ def _build_batch(
     event: Event, lines: Sequence[Submission], context: Context, session: ClientSession
 ) -> Batch:
     [data] = with_current_paths(context.store.database, [event["data"]])
-    earliest = min(lines, key=lambda line: line["shift_start"])
+    moves = [_parse_times(move) for move in data.get("moved_shifts", ())]
+    starts = {line["shift_id"]: line["shift_start"] for line in lines}
+    if not lines:
+        starts = {move["shift_id"]: move["start"] for move in moves}
     batch: Batch = {
         "_id": data["batch_id"],
         "title": data["title"],
         "organisation_id": data["organisation_id"],
         "organisation_path": data["organisation_path"],
-        "shift_id": earliest["shift_id"],
-        "first_start": earliest["shift_start"],
-        "last_start": max(line["shift_start"] for line in lines),
+        "shift_id": min(starts, key=starts.__getitem__),
+        "first_start": min(starts.values()),
+        "last_start": max(starts.values()),
         "filed_by": data["filed_by"],
         "filed_number": data["filed_number"],
         "filed_at": datetime.fromisoformat(event["time"]),
@@ -128,7 +131,9 @@ def _build_batch(
         "revision": 0,
     }
     if "moved_shifts" in data:
-        batch["moved_shifts"] = [_parse_times(move) for move in data["moved_shifts"]]
+        batch["moved_shifts"] = moves
+    if not lines:
+        batch["activity_id"] = data["activity_id"]
     return batch
 
 

@@ -8,6 +8,8 @@ from services.hours.corrections.domain.records import Batch, Submission
 from shared.contracts.hours_batches import BackEntryBatchChanged
 from shared.storage.outbox import outbox_entry
 
+SOLE_DECISION = "back_entry_batch"
+
 
 def refresh_batch(
     batch_id: str, context: Context, session: ClientSession, changes: Batch | None = None
@@ -16,12 +18,12 @@ def refresh_batch(
     store = context.store
     batch = store.batches.get(batch_id, session)
     lines = store.batch_lines.load(batch_id, session)
-    state: Batch = {
-        **(changes or {}),
-        "status": batches.derive_status(lines),
-        "waiting": batches.find_waiting(lines),
-        "revision": batch["revision"] + 1,
-    }
+    state: Batch = {"status": batch["status"], **(changes or {}), "revision": batch["revision"] + 1}
+    if batches.has_only_moves(batch):
+        state["waiting"] = batches.find_waiting_moves(batch | state)
+    else:
+        state["status"] = batches.derive_status(lines)
+        state["waiting"] = batches.find_waiting(lines)
     data = {
         "batch_id": batch_id,
         "status": state["status"],

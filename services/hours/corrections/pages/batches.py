@@ -8,10 +8,16 @@ from urllib.parse import urlencode
 from flask import Response, abort, make_response, redirect, request
 
 from services.hours.context import Context
-from services.hours.corrections.domain.batches import is_correction, is_request, proof_digest
+from services.hours.corrections.domain.batches import (
+    has_only_moves,
+    is_correction,
+    is_request,
+    proof_digest,
+)
 from services.hours.corrections.domain.refusals import ProofMissing
 from services.hours.corrections.domain.submissions import Upload
 from services.hours.corrections.operations import batch_decisions, sheet_photos
+from services.hours.corrections.operations.move_decisions import can_decide_moves
 from services.hours.corrections.schemas import BackEntryBatchApproval, DeclineBody, ReverseBody
 from services.hours.corrections.views.batches import (
     BatchView,
@@ -106,7 +112,9 @@ def _read_uploads() -> list[Upload]:
 
 
 def _approve(batch_id: str, form: Form, context: Context) -> Bilingual:
-    approve_from_input(batch_id, form.load(BackEntryBatchApproval()), context)
+    batch = approve_from_input(batch_id, form.load(BackEntryBatchApproval()), context)
+    if has_only_moves(batch):
+        return Bilingual("已审核，活动时间已更正。", "The shift's new times are approved.")
     return Bilingual("已审核，通过的时长已计入。", "The approved hours are credited.")
 
 
@@ -167,7 +175,14 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
     credited = [line for line in view.lines if line.status == "approved"]
     counted = [line for line in view.lines if line.status in ("filed", "approved")]
     is_coordinator = by.reaches("coordinator", batch["organisation_path"])
-    activity_id = view.lines[0].record["activity_id"]
+    if has_only_moves(batch):
+        activity_id = batch["activity_id"]
+        is_waiting = batch["status"] == "filed"
+        can_decide = can_decide_moves(batch, by, context)
+    else:
+        activity_id = view.lines[0].record["activity_id"]
+        is_waiting = bool(reviews)
+        can_decide = any(review.denial is None for review in reviews.values())
     rests_on_archive = batch["reason"] == FROM_ACTIVITY_PHOTOS
     return show(
         "corrections/batch.html",
@@ -187,7 +202,8 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
         proof_sha256=proof_digest(batch),
         reviews=reviews,
         is_submitter=batch["filed_by"] == by.volunteer_id,
-        can_decide=any(review.denial is None for review in reviews.values()),
+        is_waiting=is_waiting,
+        can_decide=can_decide,
         approvable_count=len(approvable),
         needs_reason=bool(approvable) and all(review.needs_reason for review in approvable),
         has_own_line=any(review.needs_reason for review in approvable),

@@ -17,7 +17,7 @@ from shared.storage.repeats import push_command_id
 from shared.storage.subtrees import in_subtrees
 
 BATCHES = "back_entry_batches"
-IS_WAITING = {"waiting.count": {"$gt": 0}}
+IS_WAITING = {"waiting.count": {"$gte": 0}}  # a correction of only a shift's times has no lines
 _ORDER = paging.by_time("filed_at", DESCENDING)
 INDEXES = [
     IndexModel([("organisation_path", ASCENDING), *_ORDER.sort], name="organisation"),

@@ -108,7 +108,8 @@ def _choose_wording(
     is_batch = deadline.kind == APPROVE and "batch_id" in deadline.record
     if is_batch:
         count = deadline.record["waiting"]["count"]
-        details.append(t(f"{count}人次", agree(f"{count} line[s]", count)))
+        lines = t(f"{count}人次", agree(f"{count} line[s]", count))
+        details.append(lines if count else t("更正活动时间", "New times for a shift"))
     if not _can_decide(deadline, by, context):
         details.append(t("等待其他同事办理", "Waiting for a colleague"))
         return _Wording(title, details, actions=())

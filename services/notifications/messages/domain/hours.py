@@ -147,6 +147,17 @@ DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "attendance page and submit again.",
         ),
     },
+    "back_entry_declined.has_only_moves": {
+        "zh": MessageTemplate(
+            "时间更正未通过：{activity}",
+            "您把「{activity}」的时间改为{when}的更正未通过审批，活动时间不变。{because}",
+        ),
+        "en": MessageTemplate(
+            "New times rejected: {activity}",
+            "Your correction of “{activity}” to {when} was rejected, so its times stay as they "
+            "were.{because}",
+        ),
+    },
     "back_entry_declined": {
         "zh": MessageTemplate(
             "补录未通过：{activity}",

@@ -17,6 +17,7 @@ _VARIANT_FLAGS = (
     "is_about_child",
     "is_minor",
     "line_count",
+    "has_only_moves",
     "is_undone",
 )
 

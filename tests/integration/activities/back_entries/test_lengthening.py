@@ -1,0 +1,166 @@
+"""A longer past shift waits for a second person, also if nobody is recorded at it yet."""
+
+import pytest
+
+from tests.integration.activities.back_entries.town import at
+from tests.simulation.county import Refused
+from tests.simulation.features.programme import build_shift, publish
+
+ROUTE = "POST attendances/corrections"
+
+
+class Sweeping:
+    """A shift from 16:00 to 17:00 on the 31st, which the cadre organises."""
+
+    def __init__(self, town):
+        self.town = town
+        shifts = [build_shift(at(31, 16), hours=1)]
+        host = town.county.organisation("East Town")
+        activity = publish(town.county, town.cadre, host, shifts=shifts)
+        self.id = activity["activity_id"]
+        self.shift_id = activity["shifts"][0]["shift_id"]
+        self.role_id = activity["shifts"][0]["roles"][0]["role_id"]
+
+    def wait_at_door(self, person):
+        self.town.county.wait_until(at(31, 16))
+        digits = self.town.call(f"GET shifts/{self.shift_id}/code")["digits"]
+        joined = self.town.call("POST check-ins/join", person, digits=digits, role_id=self.role_id)
+        return joined["sign_up_id"]
+
+    def correct(self, **times):
+        self.town.county.wait_until(max(at(31, 22), self.town.county.now))
+        shift = {name: moment.isoformat() for name, moment in times.items()}
+        return self.town.call(ROUTE, shifts=[{"shift_id": self.shift_id, **shift}])
+
+    def accept_and_end(self, sign_up_id):
+        self.town.call(f"POST sign-ups/{sign_up_id}/accept")
+        self.town.call(f"POST activities/{self.id}/end")
+
+    def times(self):
+        [shift] = self.town.county.db.activities["activities"].find_one(self.id)["shifts"]
+        return shift["start"], shift["end"]
+
+
+def route_of(batch):
+    return f"back-entries/batches/{batch['batch_id']}"
+
+
+def test_accepting_her_afterwards_gives_only_the_published_hour(town):
+    town.appoint(town.sun)
+    shift = Sweeping(town)
+    sign_up_id = shift.wait_at_door(town.lan)
+
+    batch = shift.correct(end=at(31, 21))
+    shift.accept_and_end(sign_up_id)
+
+    assert town.minutes(town.lan) == 60
+    with pytest.raises(Refused):
+        town.approve(route_of(batch), town.cadre, alone_reason="同事不在")
+    town.verify()
+
+
+def test_a_colleague_finds_the_task_and_approves_the_longer_shift_on_its_page(town):
+    colleague = town.appoint(town.sun)
+    shift = Sweeping(town)
+    sign_up_id = shift.wait_at_door(town.lan)
+    url = f"/office/{route_of(shift.correct(end=at(31, 21)))}"
+    browser = town.browser(colleague)
+
+    assert url in str(town.tasks("hours", colleague))
+    browser.get("/office/back-entries").mustcontain(url)
+    town.browser().get(f"/organise/{shift.id}").mustcontain("awaits approval")
+    assert "decision-form" not in town.browser().get(url).forms
+    with pytest.raises(Refused, match="awaits approval"):
+        shift.correct(end=at(31, 20))
+    [move] = town.call(f"GET {url.removeprefix('/office/')}", colleague)["moved_shifts"]
+    assert move["shift_id"] == shift.shift_id
+
+    browser.get(url).forms["decision-form"].submit(status=303)
+    town.settle()
+    shift.accept_and_end(sign_up_id)
+
+    assert town.minutes(town.lan) == 300
+    assert url not in str(town.tasks("hours", colleague))
+    town.verify()
+
+
+@pytest.mark.parametrize(
+    "times",
+    [
+        {"end": at(31, 22)},
+        {"start": at(31, 10)},
+        {"start": at(31, 21), "end": at(31, 22)},
+    ],
+    ids=["a later end", "an earlier start", "another time of day"],
+)
+def test_a_shift_without_anybody_waits_while_roll_calls_can_arrive(town, times):
+    town.appoint(town.sun)
+    shift = Sweeping(town)
+
+    shift.correct(**times)
+
+    assert shift.times() == (at(31, 16), at(31, 17))
+
+
+def test_voiding_her_check_in_first_does_not_avoid_the_approval(town):
+    town.appoint(town.sun)
+    shift = Sweeping(town)
+    sign_up_id = shift.wait_at_door(town.lan)
+    town.call(f"POST sign-ups/{sign_up_id}/accept")
+    town.county.wait_until(at(31, 17))
+    rows = [{"volunteer_id": town.lan.id, "action": "out"}]
+    town.call(f"POST shifts/{shift.shift_id}/roll-call", rows=rows)
+    [interval] = town.county.db.activities["sign_ups"].find_one(sign_up_id)["intervals"]
+    town.call(f"POST attendances/{interval['attendance_id']}/correct", void=True, reason="点错了")
+
+    shift.correct(start=at(28, 8), end=at(28, 16))
+
+    assert shift.times() == (at(31, 16), at(31, 17))
+
+
+@pytest.mark.parametrize("decision", ["withdraw", "decline"])
+def test_a_longer_shift_that_is_not_approved_can_be_corrected_again(town, decision):
+    colleague = town.appoint(town.sun)
+    shift = Sweeping(town)
+    batch = shift.correct(end=at(31, 21))
+
+    if decision == "withdraw":
+        town.call(f"POST {route_of(batch)}/withdraw")
+    else:
+        town.call(f"POST {route_of(batch)}/decline", colleague, reason="只办了一小时")
+        [message] = town.messages("back_entry_declined")
+        assert "只办了一小时" in str(message)
+        assert "志愿者—" not in str(message)
+
+    with pytest.raises(Refused):
+        town.approve(route_of(batch), colleague)
+    assert shift.times() == (at(31, 16), at(31, 17))
+    town.approve(route_of(shift.correct(end=at(31, 18))), colleague)
+    assert shift.times() == (at(31, 16), at(31, 18))
+    town.verify()
+
+
+def test_an_office_of_one_lengthens_at_once(town):
+    shift = Sweeping(town)
+    sign_up_id = shift.wait_at_door(town.lan)
+
+    assert shift.correct(end=at(31, 21))["status"] == "approved"
+    shift.accept_and_end(sign_up_id)
+
+    assert town.minutes(town.lan) == 300
+
+
+@pytest.mark.parametrize(
+    "times",
+    [
+        {"start": at(31, 16), "end": at(31, 16, 30)},
+        {"start": at(28, 9), "end": at(28, 17)},
+    ],
+    ids=["shorter", "so long ago that only back-entries can follow"],
+)
+def test_a_change_from_which_nobody_can_gain_needs_no_approval(town, times):
+    town.appoint(town.sun)
+    shift = Sweeping(town)
+
+    assert shift.correct(**times)["status"] == "approved"
+    assert shift.times() == (times["start"], times["end"])
