@@ -11,7 +11,7 @@ previews and the files of archive packages.
 """
 
 import json
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import partial
@@ -39,6 +39,17 @@ _RAW = CodecOptions(document_class=RawBSONDocument)
 
 
 @dataclass(frozen=True, slots=True)
+class LocalNames:
+    """The names of an erased person that one service knows, such as earlier ones and nicknames.
+
+    The ``ambiguous`` ones may also mean somebody else, so they stay in other people's reports.
+    """
+
+    own: Collection[str] = ()
+    ambiguous: Collection[str] = ()
+
+
+@dataclass(frozen=True, slots=True)
 class ServiceData:
     """The places where one service stores data. ``amqp_uri`` is empty if it has no broker.
 
@@ -51,7 +62,7 @@ class ServiceData:
     inventory: Inventory
     outboxes: Sequence[str]
     amqp_uri: str
-    erase_names: Callable[[Redactor], set[str]] | None = None
+    erase_names: Callable[[Redactor], LocalNames] | None = None
 
 
 def erase(data: ServiceData, redactor: Redactor) -> int:
@@ -62,20 +73,20 @@ def erase(data: ServiceData, redactor: Redactor) -> int:
     database = data.database
     inventory = data.inventory
     _require_published(data, redactor)
-    if data.erase_names:
-        _redact_earlier_names(data, data.erase_names(redactor) - set(redactor.names))
+    local = data.erase_names(redactor) if data.erase_names else LocalNames()
+    _redact_local_names(data, {*local.own, *local.ambiguous} - set(redactor.names))
     for step in inventory.erasure_steps:
         step(database, redactor.record_ids)
+    numbers = database["people"].distinct("number", {"_id": {"$in": redactor.record_ids}})
+    names = NameRedactor([*{*redactor.names, *local.own}], numbers)
+    for report in (IMPORT_JOBS, *inventory.reports):
+        for key in _scan(database, report.collection, names.is_mentioned):
+            _rewrite(database, report.collection, key, partial(names.redact_report, report))
     retained = sum(_erase_owned(database, entry, redactor) for entry in inventory.personal)
     editable = (entry.collection for entry in inventory.personal if not entry.immutable)
     for collection in (*editable, *inventory.office, jobs.COLLECTION):
         for key in _scan(database, collection, redactor.has_contact):
             _rewrite(database, collection, key, redactor.redact, inventory.rebuilds.get(collection))
-    numbers = database["people"].distinct("number", {"_id": {"$in": redactor.record_ids}})
-    names = NameRedactor(redactor.names, numbers)
-    for report in (IMPORT_JOBS, *inventory.reports):
-        for key in _scan(database, report.collection, names.is_mentioned):
-            _rewrite(database, report.collection, key, partial(names.redact_report, report))
     _erase_temporary_data(database, redactor, names)
     ArchiveStore(database).erase()
     _require_published(data, redactor)
@@ -84,13 +95,20 @@ def erase(data: ServiceData, redactor: Redactor) -> int:
     return retained
 
 
-def _redact_earlier_names(data: ServiceData, names: set[str]) -> None:
-    """Redact past events now, because the next steps make the service forget these names."""
+def _redact_local_names(data: ServiceData, names: set[str]) -> None:
+    """Redact events and responses now, as the next steps make the service forget these names."""
     if names:
         redactor = Redactor(record_ids=(), contacts=(), names=sorted(names))
         _require_published(data, redactor)
         _redact_history(data.database, redactor)
         redact_dead_letters(data.service, data.database, data.amqp_uri, redactor)
+        _delete_responses(data.database, NameRedactor([*names], numbers=()).is_mentioned)
+
+
+def _delete_responses(database: Db, is_mentioned: Callable[[str], bool]) -> None:
+    # A retry without its stored response is recognised by the command id, as after a crash.
+    for key in _scan(database, kernel.RESPONSES, is_mentioned):
+        database[kernel.RESPONSES].delete_one({"_id": key, "answer": {"$ne": None}})
 
 
 def _require_published(data: ServiceData, redactor: Redactor) -> None:
@@ -155,9 +173,7 @@ def _erase_temporary_data(database: Db, redactor: Redactor, names: NameRedactor)
     def is_mentioned(text: str) -> bool:
         return redactor.is_mentioned(text) or names.is_mentioned(text)
 
-    # A retry without its stored response is recognised by the command id, as after a crash.
-    for key in _scan(database, kernel.RESPONSES, is_mentioned):
-        database[kernel.RESPONSES].delete_one({"_id": key, "answer": {"$ne": None}})
+    _delete_responses(database, is_mentioned)
     for key in _scan(database, jobs.STAGED, redactor.has_contact):
         # A staged profile would bring the person back; other rows only mention them.
         database[jobs.STAGED].delete_one({"_id": key, "record.phone": {"$in": redactor.contacts}})

@@ -44,7 +44,14 @@ class NameRedactor:
 
     def redact_report(self, report: Report, document: Document) -> Document:
         """Return a copy of the document with the person removed from the report's fields."""
-        fields = {name: self._redact(document[name]) for name in report.fields if name in document}
+        fields = {name: document[name] for name in report.fields if name in document}
+        if fields.get("edits"):
+            # The edit "C7: 黄晓燕 → 黄小燕" links another spelling to her, so it is removed whole.
+            fields["edits"] = [
+                without_text(edit) if self.is_mentioned(edit["en"]) else edit
+                for edit in fields["edits"]
+            ]
+        fields = {name: self._redact(value) for name, value in fields.items()}
         return document | fields
 
     def _redact(self, value: Any) -> Any:

@@ -1,1 +1,1 @@
-"""Removes an erased volunteer's name from summaries, captions, messages, bulletins and news."""
+"""Removes an erased volunteer's names and nicknames from rotas and from texts that are shared."""

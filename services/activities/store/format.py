@@ -16,6 +16,7 @@ from services.activities.closing.store import photos as closing_store
 from services.activities.courses import store as courses_store
 from services.activities.duties.store import duties as duties_store
 from services.activities.duties.store import rotas as duty_rotas_store
+from services.activities.erasure.store import erase_past_spellings
 from services.activities.invitations import store as invitations_store
 from services.activities.kiosks import store as kiosks_store
 from services.activities.messages import store as messages_store
@@ -119,6 +120,7 @@ STEPS = (
     Migration(13, "a name that is left off is left off everywhere", _publish_left_off_names),
     Migration(14, "duty drafts and leave know what they changed", record_causes),
     Migration(15, "back-entered duty days count as held", note_back_entered_days),
+    Migration(16, "rotas lose the spellings of erased people", erase_past_spellings),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(

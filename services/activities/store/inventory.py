@@ -12,6 +12,7 @@ from typing import cast
 
 from pymongo.client_session import ClientSession
 
+from services.activities.erasure.store import erase_rota_spellings
 from services.activities.programme.domain.charge import IN_FORCE
 from services.activities.programme.store import search_index
 from services.activities.programme.store.search_renewal import renew_search
@@ -182,7 +183,7 @@ INVENTORY = Inventory(
         derived("published_busy_days", "_id"),
         derived("api_keys", "created_by"),
     ),
-    erasure_steps=(_erase_reasons, _erase_guardians_responses),
+    erasure_steps=(_erase_reasons, _erase_guardians_responses, erase_rota_spellings),
     rebuilds={"activities": renew_search},
     reports=(Report("duty_rotas", ("turns", "file_name", "unused_text")),),
     office=("cases", "duty_rotas", "kiosks", "looks", "news", "photos"),

@@ -68,6 +68,7 @@ class RotaChanges:
     reinstated: list[Placement] = field(default_factory=list)  # whose removal was only drafted
     attendance: list[Placement] = field(default_factory=list)
     done: list[tuple[int, str]] = field(default_factory=list)  # a turn's index and a cell's id
+    identified: dict[int, str] = field(default_factory=dict)  # volunteer ids, by a turn's index
     unplaced: list[Unplaced] = field(default_factory=list)
     elsewhere: dict[str, set[int]] = field(default_factory=dict)  # the turns of other months
 
@@ -114,6 +115,9 @@ class Placing:
                 self._locator.leave_out(shift_turn.turn, shift_turn.cell.day, reason.issue)
         self._month.reseat(entries)
         self._list_unnamed()
+        for position, turn in enumerate(self._turns):
+            with suppress(NotPlaced):
+                self._changes.identified[position] = self._people.identify(turn)
         self._changes.unplaced = join_questions(self._rota, self._locator.unplaced)
         return self._changes
 

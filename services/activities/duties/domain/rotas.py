@@ -80,6 +80,7 @@ class StoredTurn(TypedDict):
     role: Role
     done: list[str]  # ids of the cells that have this person, by this import or before it
     unused: NotRequired[list[int]]  # positions in the rota's ``unused_text``
+    volunteer_id: NotRequired[str]  # whom its name was taken for, so that her erasure finds it
 
 
 class StoredText(TypedDict):

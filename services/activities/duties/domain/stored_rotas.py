@@ -23,12 +23,17 @@ def load_reading(rota: Rota) -> RotaReading:
     return RotaReading([_load_turn(stored, texts) for stored in rota["turns"]], texts)
 
 
+def list_turn_texts(turn: Turn) -> list[str]:
+    """Return all that a turn quotes from its file, in the order in which it is stored."""
+    return [
+        *(turn.where, turn.name, turn.label, turn.venue),
+        *(turn.hint, turn.remark, turn.mark, turn.mark_words),
+    ]
+
+
 def _store_turn(turn: Turn, positions: Mapping[UnusedText, int]) -> StoredTurn:
     return {
-        "texts": [
-            *(turn.where, turn.name, turn.label, turn.venue),
-            *(turn.hint, turn.remark, turn.mark, turn.mark_words),
-        ],
+        "texts": list_turn_texts(turn),
         "slot": _store_slot(turn.slot),
         "is_off": turn.is_off,
         "role": turn.role,

@@ -145,6 +145,11 @@ def store_changes(
         entries.append(trace | {"change": "addition", "is_settled": True})
     entries += _build_listings(rota, changes.attendance, month, context)
     context.store.duty_entries.put([entry | {"rota_id": rota["_id"]} for entry in entries], session)
+    for position, volunteer_id in changes.identified.items():
+        turn = rota["turns"][position]
+        # A placed turn stays hers, even if the office has given her nickname to another since.
+        if not (turn["done"] and "volunteer_id" in turn):
+            turn["volunteer_id"] = volunteer_id
     # A later pass skips these, and so does not undo what staff change by hand meanwhile.
     for position, cell_id in changes.done:
         rota["turns"][position]["done"].append(cell_id)

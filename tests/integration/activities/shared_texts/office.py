@@ -3,11 +3,13 @@
 from contextlib import suppress
 from typing import Any
 
+from shared.contracts.envelope import decode_body
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.contracts.volunteers_privacy import ErasureRequested
 from shared.ids import new_id
 from shared.messaging.outcomes import Hold
 from shared.replicas.left_off_names import LIST_ID
+from shared.storage import outbox
 from shared.storage.mongo import Document
 from tests.integration.activities.browsers import browser_for, main_text
 from tests.integration.activities.bulletins.commands import BULLETINS, cadre, log_activity, start
@@ -15,6 +17,13 @@ from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import ORGANISER, PATHS, TOWN
 
 ERASED_REVISION = 9
+
+
+def collections_with(service: ActivitiesService, name: str) -> list[str]:
+    database = service.store.database
+    stored = {key: list(database[key].find()) for key in database.list_collection_names()}
+    stored[outbox.HISTORY] = [decode_body(row["body"]) for row in stored[outbox.HISTORY]]
+    return [key for key, rows in stored.items() if name in str(rows)]
 
 
 class Office:
