@@ -8,8 +8,8 @@ from collections.abc import Callable, Iterable
 from datetime import date
 
 from shared.people.known_people import KnownPeople
+from shared.people.shared_names import load_left_off_people
 from shared.people.shared_text import Censor, batch_possible_names
-from shared.replicas.left_off_names import LeftOffNames
 from shared.replicas.volunteers import Replicas
 from shared.storage.mongo import Document
 
@@ -17,13 +17,13 @@ from shared.storage.mongo import Document
 def build_replica_censor(
     texts: Iterable[str],
     replicas: Replicas,
-    left_off: LeftOffNames,
+    left_off_ids: frozenset[str],
     *,
     has_served: Callable[[str], bool],
     today: date,
 ) -> Censor:
     """Return the filter for these texts. ``has_served`` is asked with a volunteer's id."""
-    people = list(left_off.load_people(replicas.people).values())
+    people = list(load_left_off_people(left_off_ids, replicas.people).values())
     hidden = {person["name"] for person in people}
     for names in batch_possible_names(texts):
         people += replicas.people_called(names)

@@ -24,7 +24,7 @@ def build_censor(texts: Iterable[str], context: Context) -> Censor:
     return build_replica_censor(
         texts,
         store.copies,
-        store.left_off_names,
+        store.left_off_names.ids(),
         has_served=lambda volunteer_id: bool(store.accounts.find_for_volunteer(volunteer_id)),
         today=context.today,
     )

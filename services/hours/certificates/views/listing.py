@@ -20,6 +20,7 @@ from services.hours.context import Context
 from services.hours.ledger.domain.imported import imported_minutes
 from services.hours.ledger.domain.journals import imported_part, minutes_of
 from services.hours.ledger.domain.times import to_local_time
+from services.hours.ledger.shared_texts import clean_records
 
 _COPIED_FIELDS = (
     "language",
@@ -82,7 +83,7 @@ def activities_to_certify(
     days.must_be_certifiable(today, has_imports=bool(imported))
     journals = context.store.certificates.credits.between(volunteer_id, *days.around(context.zone))
     activities: dict[str, dict[str, Any]] = {}
-    for credit in active_credits(journals, days, context.zone):
+    for credit in clean_records(list(active_credits(journals, days, context.zone)), context):
         key = credit["activity_id"]
         line = activities.setdefault(
             key, {"activity_id": key, "day": date.min, "minutes": 0, "back_entry": False}
