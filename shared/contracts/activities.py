@@ -282,6 +282,14 @@ class PairCheckOpened(Contract):
     until = Instant(required=True)
 
 
+class EarlierTestimony(Schema):
+    """The part of a corrected attendance for which its earlier witnesses still vouch."""
+
+    start = Instant(required=True)
+    end = Instant(required=True)
+    witness_ids = fields.List(fields.String(), required=True)
+
+
 class AttendanceRecorded(Contract):
     """An attendance interval was completed by a check-out, or was corrected or voided.
 
@@ -312,6 +320,14 @@ class AttendanceRecorded(Contract):
         fields.String(),
         metadata={"description": "Any other staff who recorded the arrival or the departure."},
     )
+    witness_ids = fields.List(
+        fields.String(),
+        metadata={
+            "description": "The staff on whose word these times rest: who showed the code, set up "
+            "the kiosk, recorded a time or approved it. If absent, those who recorded it."
+        },
+    )
+    earlier_testimonies = fields.List(fields.Nested(EarlierTestimony()))
     api_key = fields.String(
         metadata={"description": "The name of the API key that acted for `recorded_by`, if any."}
     )

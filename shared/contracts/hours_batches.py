@@ -13,6 +13,10 @@ class DecidedLine(Schema):
     back_entry_id = text()
     attendance_id = text(metadata={"description": "The id under which it is or will be credited."})
     status = fields.String(required=True, validate=validate.OneOf(BATCH_STATUSES))
+    decided_by = fields.String(metadata={"description": "Who approved or rejected the line."})
+    decided_alone = fields.Boolean(
+        metadata={"description": "True for a logged sole decision in an office of one."}
+    )
 
 
 class BackEntryBatchChanged(Contract):

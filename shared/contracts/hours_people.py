@@ -152,6 +152,9 @@ class CorrectionAccepted(CorrectionFact):
     type = "hours.correction_accepted"
     attendance_id = text()
     decided_by = text()
+    decided_alone = fields.Boolean(
+        metadata={"description": "True for a logged sole decision in an office of one."}
+    )
     reason = text()
 
 

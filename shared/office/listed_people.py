@@ -21,8 +21,8 @@ HOLD_LABELS: dict[HoldReason, Bilingual] = {
         "The hour rules require an ID first. The hours are credited once it is added.",
     ),
     "own_witness": Bilingual(
-        "考勤由志愿者本人登记，另一位负责人核实后计入时长。",
-        "The volunteer recorded this attendance herself. "
+        "这些时间只有志愿者本人证明，另一位负责人核实后计入时长。",
+        "Only the volunteer herself vouches for this time. "
         "The hours are credited once another organiser confirms it.",
     ),
     "own_approval": Bilingual(

@@ -17,9 +17,10 @@ from services.activities.sign_ups.domain.roster_rows import (
     minutes_present,
     valid_intervals,
 )
-from services.activities.sign_ups.domain.witnesses import is_own_witness
+from services.activities.sign_ups.domain.witnesses import find_own_word_in
 from services.activities.store import Store
 from shared.security.auth import Identity
+from shared.witnesses import OwnWord
 
 _MAX_RECENT = 100
 
@@ -33,7 +34,7 @@ class IntervalView(Interval):
 class ManagedInterval(IntervalView):
     """An interval as the page for correcting it shows it."""
 
-    is_own_witness: bool  # its hours are held until somebody else confirms it
+    own_word: OwnWord | None  # hours are held until somebody else confirms it
 
 
 class AttendanceSummary(NamedTuple):
@@ -82,7 +83,7 @@ def get_managed_interval(
     return row, {
         **interval,
         "minutes": interval_minutes(interval),
-        "is_own_witness": is_own_witness(interval, profile_ids),
+        "own_word": find_own_word_in(interval, profile_ids),
     }
 
 

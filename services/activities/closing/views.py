@@ -3,7 +3,7 @@
 Minutes that the ledger has credited are shown as stored; the others are calculated here.
 
 Hours are "held" while they cannot be credited: the volunteer's identity is not confirmed, or she is
-her "own witness", meaning that one of her own profiles recorded the attendance.
+her "own witness", meaning that only one of her own profiles vouches for the attendance.
 """
 
 from collections import defaultdict
@@ -22,7 +22,7 @@ from services.activities.programme.domain.role_credits import SERVICE, get_credi
 from services.activities.programme.views import get_managed_activity
 from services.activities.sign_ups.domain.intervals import UNANSWERED, interval_minutes, is_reversed
 from services.activities.sign_ups.domain.records import Interval, SignUp, Unrecorded
-from services.activities.sign_ups.domain.witnesses import all_recorders
+from services.activities.sign_ups.domain.witnesses import find_own_word_in, list_witness_ids
 from services.activities.store import Store
 from shared.hour_counting import DAY, CountingRules
 from shared.replicas.identity_rule import HoldReason
@@ -176,18 +176,23 @@ def _find_own_witnesses(outcomes: Sequence[Outcome], context: Context) -> set[st
 
 
 def _find_self_recorded(rows: Sequence[SignUp], context: Context) -> set[str]:
-    """Return the ids of the attendances that their own volunteer recorded."""
-    recorder_ids = {
-        key for row in rows for interval in row["intervals"] for key in all_recorders(interval)
+    """Return the ids of the attendances for which nobody but their own volunteer vouches."""
+    witness_ids = {
+        key for row in rows for interval in row["intervals"] for key in list_witness_ids(interval)
     }
-    if not recorder_ids:
+    if not witness_ids:
         return set()
-    profiles = context.store.people.profile_ids(recorder_ids)  # recorders are few, volunteers many
+    profiles = context.store.people.profile_ids(witness_ids)  # witnesses are few, volunteers many
+    own_ids: defaultdict[str, set[str]] = defaultdict(set)
+    for ids in profiles.values():
+        for key in ids:
+            own_ids[key] |= ids
     return {
         interval["attendance_id"]
         for row in rows
-        for interval in _valid_intervals(row)
-        if any(row["volunteer_id"] in profiles[key] for key in all_recorders(interval))
+        for interval in row["intervals"]
+        if (own_word := find_own_word_in(interval, own_ids[row["volunteer_id"]]))
+        and own_word.vouched is None
     }
 
 

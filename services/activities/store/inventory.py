@@ -113,7 +113,10 @@ INVENTORY = Inventory(
             drop=("device", "distance", "children_along", *FORM_FIELDS),
             on_merge="custom",
             # ``covering`` names somebody else, whom a stand-in is never told.
-            hidden=("pairs", "reassignments", "covering", "originals.covering"),
+            hidden=(
+                *("pairs", "reassignments", "covering", "originals.covering"),
+                *("code_presenters", "originals.code_presenters"),
+            ),
         ),
         Personal(
             "agreement_acceptances",

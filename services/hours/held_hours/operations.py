@@ -1,6 +1,6 @@
 """Decide whose hours are held: by who recorded them, and by the rule ``identity_required``.
 
-Hours are held if the volunteer recorded her own attendance as staff. They are also held if she has
+Minutes are held if only the volunteer herself vouches for them. They are also held if she has
 no ID number, and either is not on the office's list yet or served where the rule requires one.
 
 Approved hours are held if a merge shows that only she approved them. Each such record gets an
@@ -19,13 +19,14 @@ from services.hours.ledger.domain.merges import is_withheld, origin_of
 from services.hours.ledger.domain.witnesses import (
     ApprovedRecord,
     Approver,
+    check_attendance,
     involved_ids,
     is_own_approval,
-    is_own_witness,
 )
 from services.hours.store import Store
 from shared.replicas.identity_rule import HoldReason, hold_reason
 from shared.storage.mongo import Document
+from shared.witnesses import OwnWord
 
 
 def find_requiring_hosts(records: Iterable[Mapping[str, Any]], context: Context) -> set[str]:
@@ -58,13 +59,11 @@ def list_hold_reasons(records: Sequence[Document], context: Context) -> list[Hol
     ]
 
 
-def find_own_witnesses(records: Sequence[Document], context: Context) -> list[bool]:
-    """Return for each attendance whether its own volunteer recorded it as staff.
-
-    Attendances that no staff recorded, such as QR check-ins, cost no query.
-    """
-    people = context.store.copies.people({key for row in records for key in involved_ids(row)})
-    return [is_own_witness(row, people) for row in records]
+def find_own_witnesses(records: Sequence[Document], context: Context) -> list[OwnWord | None]:
+    """Return for each attendance what still counts, if only its volunteer vouches for any of it."""
+    ids = {key for row in records for key in involved_ids(row)}
+    people = context.store.copies.merged_people(ids)
+    return [check_attendance(row, people) for row in records]
 
 
 def explain_held_rows(rows: Sequence[Document], context: Context) -> list[HoldReason | None]:

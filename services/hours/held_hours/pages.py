@@ -15,8 +15,8 @@ _RELEASE_URLS = {
 }
 _OWN_LABELS = HOLD_LABELS | {
     "own_witness": Bilingual(
-        "这次考勤由您本人登记，须经另一位负责人核实后才计入时长。",
-        "You recorded this attendance yourself. "
+        "这些时间由您本人登记、审核或出示签到码，须经另一位负责人核实后才计入时长。",
+        "You recorded or approved this time yourself, or showed the code for it. "
         "Another organiser must confirm it before the hours are credited.",
     ),
     "own_approval": Bilingual(

@@ -2,9 +2,10 @@
 
 _id            the attendance id
 volunteer_id
-minutes        time attended
+minutes        time attended, less any ``vouched`` part
 event          the event with the attendance's latest revision
-is_own_witness True while it waits because its volunteer recorded it herself
+is_own_witness True while it waits because only its volunteer vouches for it
+vouched        the part that somebody else vouches for, once the ledger has credited it
 
 It holds hours for any reason: a missing ID number, a profile that is not on the
 office's list, or ``is_own_witness``. ``volunteer_id`` is the profile that the attendance was first
@@ -12,13 +13,14 @@ recorded for, even after a merge.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from datetime import datetime
-from typing import cast
+from datetime import datetime, timedelta
+from typing import Any, cast
 
 from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.hours.held_hours.domain import OWN_APPROVAL, HeldRecord, own_approval_base
+from services.hours.ledger.domain.journal_types import Window
 from services.hours.ledger.domain.merges import origin_of
 from services.hours.ledger.domain.witnesses import ApprovedRecord, Approver
 from shared.contracts.envelope import Event
@@ -48,7 +50,8 @@ class Unidentified:
         writes = []
         for event in events:
             row: Document = {"volunteer_id": origin_of(event["data"]), "event": dict(event)}
-            row["minutes"] = 0 if event["data"]["void"] else _minutes(event)
+            row["minutes"] = 0 if event["data"]["void"] else _minutes(event["data"])
+            row["vouched"] = None
             # Overwrite the stored row only if its revision is lower, in one atomic update.
             older = {"$lt": [{"$ifNull": ["$event.data.revision", 0]}, event["data"]["revision"]]}
             new = {"$mergeObjects": ["$$ROOT", {"$literal": row}]}
@@ -59,14 +62,31 @@ class Unidentified:
             self._rows.bulk_write(writes, ordered=False, session=session)
 
     def hold_again(
-        self, data: Document, session: ClientSession, *, is_own_witness: bool = False
+        self,
+        data: Document,
+        session: ClientSession,
+        *,
+        is_own_witness: bool = False,
+        vouched: Window | None = None,
     ) -> None:
         """Hold an attendance whose credit was reversed by a merge, or by its undoing."""
         self.save([cast(Event, {"data": data, "requestid": ""})], session)
+        self.set_vouched(data, vouched, session)
         if is_own_witness:
             self._rows.update_one(
                 {"_id": data["attendance_id"]}, {"$set": OWN_WITNESS}, session=session
             )
+
+    def set_vouched(
+        self, data: Document, vouched: Window | None, session: ClientSession | None = None
+    ) -> None:
+        """Record which part of a held revision the ledger has credited."""
+        minutes = 0 if data["void"] else _minutes(data)
+        if vouched:
+            minutes -= (vouched["end"] - vouched["start"]) // timedelta(minutes=1)
+        query = {"_id": data["attendance_id"], "event.data.revision": data["revision"]}
+        change = {"$set": {"vouched": vouched, "minutes": minutes}}
+        self._rows.update_one(query, change, session=session)
 
     def note_reasons(self, rows: Sequence[Document], reasons: Sequence[HoldReason | None]) -> None:
         """Update ``is_own_witness`` on the rows that are still held, given one reason per row."""
@@ -132,11 +152,8 @@ class PublishedIdentityRule(IdentityRule):
             transaction(self.rows.database, write)
 
 
-def _minutes(event: Event) -> int:
-    times = (
-        datetime.fromisoformat(event["data"][f"check_{direction}_at"])
-        for direction in ("in", "out")
-    )
+def _minutes(data: Mapping[str, Any]) -> int:
+    times = (datetime.fromisoformat(data[f"check_{direction}_at"]) for direction in ("in", "out"))
     first, last = (moment.replace(second=0, microsecond=0) for moment in times)
     return int((last - first).total_seconds() // 60)
 

@@ -1,7 +1,7 @@
 """The hours ledger: immutable double-entry records of whole minutes, and the balances they sum to.
 
 - An *attendance* is one check-in to check-out. Its *host* is the organisation of the activity, and
-  a *witness* is a member of staff who recorded it.
+  a *witness* is a member of staff who vouches for it (shared/witnesses.py).
 - A *stint* (shared/hour_counting.py) is an attendance's time with the rules that apply to it.
 - A *journal* is one ledger entry: a *credit* of minutes, or its reversal.
 - A *posting* is the reversal, new credit or both that one attendance needs. An *allocation* is all

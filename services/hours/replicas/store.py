@@ -13,7 +13,7 @@ activities     _id = activity_id, title, kind, organisation_id, organisation_pat
 trainings      _id = pass_id; stored with manual training records (recognition/store.py)
 """
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from datetime import datetime
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
@@ -158,6 +158,15 @@ class Replicas(volunteers.Replicas):
         """Return the ids of duplicates whose hours are still to be checked for her own word."""
         query = {"status": "left", "merged_into": {"$type": "string"}, _CHECKED: {"$ne": True}}
         return [row["_id"] for row in self.kept["people"].rows.find(query, ["_id"], limit=limit)]
+
+    def merged_people(self, volunteer_ids: Collection[str]) -> dict[str, Document]:
+        """Return the merges of those of these profiles that were ever merged into another."""
+        if not volunteer_ids:
+            return {}
+        fields = ["merge_chain", "merge_targets"]
+        was_merged = [{f"{field}.0": {"$exists": True}} for field in fields]
+        query = {"_id": {"$in": [*volunteer_ids]}, "$or": was_merged}
+        return {row["_id"]: row for row in self.kept["people"].rows.find(query, fields)}
 
     def set_merges_checked(
         self,

@@ -5,14 +5,12 @@ For example, with ``grace_before`` 0 instead of 15, a check-in at 08:50 for a sh
 """
 
 from collections.abc import Mapping
-from dataclasses import replace
 from datetime import date, timedelta, tzinfo
 from typing import Any, NamedTuple
 
 from services.hours.ledger.domain.allocation import Stints
-from services.hours.ledger.domain.journal_types import Window
-from services.hours.ledger.domain.stints import ZERO_COUNT, Stint, rules_for_record
-from services.hours.ledger.domain.times import from_epoch_minute, to_epoch_minute, to_local_time
+from services.hours.ledger.domain.stints import Stint, rebuild_stint
+from services.hours.ledger.domain.times import to_epoch_minute, to_local_time
 from services.hours.rules.domain.book import Source
 from services.hours.rules.domain.validation import validate_rules
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
@@ -130,32 +128,6 @@ def prepare_recount(
                 return Recount(changes, _attendance_ids(inside[:index]), complete=False)
             changes[stint.attendance_id] = new
     return Recount(changes, _attendance_ids(inside), complete=True)
-
-
-def rebuild_stint(stint: Stint, source: Source, zone: tzinfo) -> Stint:
-    """Rebuild an active credit's stint under the rules of ``source``."""
-    record = stint.record
-    begins = to_epoch_minute(record["shift_start"])
-    ends = to_epoch_minute(record["shift_end"])
-    rules = rules_for_record(record, begins, source, zone)
-    check_out = to_epoch_minute(record["check_out_at"])
-    start, end = rules.window(stint.check_in, check_out, begins, ends)
-    if stint.void:
-        end = start
-    needed = rules.required_minutes(begins, ends) if rules.minimum_share and not stint.void else 0
-    rules_snapshot = rules.to_snapshot(end - start, needed)
-    window: Window = {"start": from_epoch_minute(start), "end": from_epoch_minute(end)}
-    return replace(
-        stint,
-        start=start,
-        end=end,
-        needed=rules_snapshot["needed"],
-        terms=rules.terms,
-        record={**record, "window": window, "rules": rules_snapshot},
-        # The new stint has not been credited yet.
-        entry=-1,
-        count=ZERO_COUNT,
-    )
 
 
 def _differs(old: Stint, new: Stint) -> bool:

@@ -128,12 +128,14 @@ def test_fast_validation_accepts_nothing_that_marshmallow_refuses(data: st.DataO
 
 def test_fast_validation_accepts_an_ordinary_attendance() -> None:
     moment = "2026-11-21T01:00:00+00:00"
+    testimony = {"start": moment, "end": moment, "witness_ids": ["x"]}
     contract = CONTRACTS["activities.attendance_recorded"]
     data: dict[str, object] = dict.fromkeys(contract.fields, "x")
     data |= dict.fromkeys(("shift_start", "shift_end", "check_in_at", "check_out_at"), moment)
     data |= {"checked_in_by": "qr", "checked_out_by": "code", "void": False, "revision": 1}
     data |= {"distance": 12, "identified": True, "gives": "service", "team_ids": ["x"]}
     data |= {"reassignments": 1, "also_recorded_by": ["x"]}
+    data |= {"witness_ids": ["x"], "earlier_testimonies": [testimony]}
     assert contract._fast_check({**data, "recorded_by": None})
     assert contract._fast_check({key: data[key] for key in data.keys() - {"device", "distance"}})
     assert not contract._fast_check({**data, "device": 5})

@@ -147,7 +147,7 @@ def _read_code(body: JsonDict, context: Context) -> DoorTicket:
         return find_shift_by_digits(body["digits"], current().volunteer_id, context=context)
     now = context.clock()
     code = get_check_in_codes(context.settings).read_token(body["token"], now)
-    return DoorTicket(code.shift_id, now, "qr")
+    return DoorTicket(code.shift_id, now, "qr", code.screen)
 
 
 def _serialise(row: SignUp) -> JsonDict:

@@ -13,7 +13,7 @@ import base64
 import binascii
 import hmac
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from typing import TypeVar
 
@@ -21,6 +21,7 @@ from shared.refusal import Conflict, Invalid, Refusal
 
 DIGITS = 6
 TOKEN_LENGTH = 39
+MAX_SCREEN = 127  # it shares one byte with ``shared_day``
 _SKEW = timedelta(seconds=2)  # tolerated clock difference between servers
 _SHIFT_BYTES = 12
 _STEP_BYTES = 4
@@ -56,15 +57,20 @@ class Code:
 
     ``shared_day`` means that the activity has other shifts that day, so the daily check-in limit
     spans several sign-ups. Carrying it in the code saves a read at check-in.
+
+    ``screen`` is the number of whoever displays the code among the shift's presenters, or 0 if that
+    is unknown. Only the token carries it.
     """
 
     shift_id: str
     step: int
     shared_day: bool
+    screen: int = 0
 
     def body(self) -> bytes:
         shift = bytes.fromhex(self.shift_id)
-        return shift + self.step.to_bytes(_STEP_BYTES, "big") + bytes([self.shared_day])
+        last_byte = 2 * self.screen + self.shared_day
+        return shift + self.step.to_bytes(_STEP_BYTES, "big") + bytes([last_byte])
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,9 +80,9 @@ class Codes:
     secret: bytes
     seconds: int = 30
 
-    def at(self, shift_id: str, now: datetime, *, shared_day: bool) -> Code:
+    def at(self, shift_id: str, now: datetime, *, shared_day: bool, screen: int = 0) -> Code:
         """Return the code to display at ``now``. ``shift_id`` is 24 hex digits."""
-        return Code(shift_id, self._step(now), shared_day)
+        return Code(shift_id, self._step(now), shared_day, screen)
 
     def next_at(self, code: Code) -> datetime:
         """Return when the next code appears. ``code`` stays valid for one more step."""
@@ -89,8 +95,9 @@ class Codes:
         return base64.urlsafe_b64encode(raw).decode()[:TOKEN_LENGTH]
 
     def digits(self, code: Code) -> str:
-        """Return the code's six-digit form."""
-        number = int.from_bytes(self._mac(b"digits", code.body())[:8], "big")
+        """Return the code's six-digit form, which is the same on every screen."""
+        body = replace(code, screen=0).body()
+        number = int.from_bytes(self._mac(b"digits", body)[:8], "big")
         return str(number % 10**DIGITS).zfill(DIGITS)
 
     def read_token(self, token: str, now: datetime) -> Code:
@@ -106,7 +113,8 @@ class Codes:
         code = Code(
             shift_id=body[:_SHIFT_BYTES].hex(),
             step=int.from_bytes(body[_SHIFT_BYTES:-1], "big"),
-            shared_day=bool(body[-1]),
+            shared_day=bool(body[-1] % 2),
+            screen=body[-1] // 2,
         )
         if code.step not in self._valid_steps(now):
             raise CodeExpired(field="token")

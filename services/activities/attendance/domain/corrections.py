@@ -4,15 +4,15 @@ A correction needs a reason, an author other than the volunteer, and times withi
 check-in window (see Order 67 of 2021, articles 12 and 13). Earlier revisions stay in the interval's
 ``history``.
 
-``row`` is a sign-up, and an interval is one of its check-ins with the check-out. The "recorders" or
-witnesses are the staff who vouch for its arrival and departure. If one of them turns out to be the
-volunteer, as after a merge of duplicate profiles, somebody else must confirm the interval.
+``row`` is a sign-up, and an interval is one of its check-ins with the check-out. The witnesses are
+the staff who vouch for its arrival and departure. If one of them turns out to be the volunteer, as
+after a merge of duplicate profiles, somebody else must confirm the interval.
 
 ``checked_in_by`` and ``checked_out_by`` are methods, such as "qr", while ``recorded_by`` and the
 argument ``by`` are a person's id.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Final
@@ -21,6 +21,7 @@ from zoneinfo import ZoneInfo
 from services.activities.sign_ups.domain.eligibility import format_local_time
 from services.activities.sign_ups.domain.intervals import (
     check_not_own_attendance,
+    is_reversed,
     key_used,
     with_times,
 )
@@ -28,7 +29,9 @@ from services.activities.sign_ups.domain.records import BACK_ENTRY, Interval, Si
 from services.activities.sign_ups.domain.witnesses import (
     arrival_recorders,
     departure_recorders,
-    is_own_witness,
+    find_own_word_in,
+    get_witnesses,
+    with_corrected_witnesses,
     with_recorders,
 )
 from shared.refusal import Changed, Conflict, Invalid, NotFound
@@ -106,6 +109,7 @@ class Correction:
     void: bool = False
     revision: int | None = None  # expected revision; None skips the check
     confirm: bool = False
+    decided_alone: bool = False  # a logged sole decision, which needs no witness
 
 
 def find_interval(row: SignUp, attendance_id: str) -> Interval:
@@ -131,7 +135,8 @@ def apply_correction(
     OutsideShift, NotOverYet, OverlapsAnother, ActivityVoided.
     """
     interval = find_interval(row, attendance_id)
-    check_not_own_attendance(by, row["volunteer_id"])
+    if not correction.decided_alone:
+        check_not_own_attendance(by, row["volunteer_id"])
     if row.get("voided"):
         raise ActivityVoided()
     if interval["checked_in_by"] == BACK_ENTRY:
@@ -148,11 +153,26 @@ def apply_correction(
     if not correction.void:
         _check_within_window(row, interval, begin, end, zone)
         _check_order_and_overlap(row, attendance_id, begin, end, now=now, zone=zone)
-    revised = revise_interval(interval, new, by, correction.reason, now)
-    if interval["void"] and not correction.void:  # the caller vouches that the volunteer came
+    witness_ids = [] if correction.decided_alone else [by]
+    return correct_interval(interval, new, by, witness_ids, correction.reason, now)
+
+
+def correct_interval(
+    interval: Interval,
+    new: Interval,
+    by: str,
+    witness_ids: Sequence[str],
+    reason: str,
+    now: datetime,
+) -> Interval:
+    """Return the revision in which ``by`` records what these witnesses vouch for."""
+    revised = revise_interval(interval, new, by, reason, now)
+    if interval["void"] and not new["void"]:  # ``by`` records that the volunteer came after all
         arrival = [*arrival_recorders(revised), by]
-        return with_recorders(revised, arrival, departure_recorders(revised))
-    return revised
+        revised = with_recorders(revised, arrival, departure_recorders(revised))
+    # The ledger credits any new revision, also of hours that a coordinator has reversed.
+    is_restored = (interval["void"] or is_reversed(interval)) and not new["void"]
+    return with_corrected_witnesses(interval, revised, witness_ids, is_restored=is_restored)
 
 
 def confirm_interval(
@@ -164,17 +184,18 @@ def confirm_interval(
     by: str,
     now: datetime,
 ) -> Interval:
-    """Make ``by`` the witness of an attendance that one of the volunteer's profiles recorded.
+    """Make ``by`` the witness of an attendance that rests on the volunteer's own word.
 
     Raises NoSuchAttendance, OwnAttendance, NothingToConfirm, Changed.
     """
     interval = find_interval(row, attendance_id)
     check_not_own_attendance(by, row["volunteer_id"])
-    if not is_own_witness(interval, profile_ids):
+    if not find_own_word_in(interval, profile_ids):
         raise NothingToConfirm()
     if correction.revision not in (None, interval["revision"]):
         raise Changed()
     revised = revise_interval(interval, interval, by, correction.reason, now)
+    revised["witnesses"] = {**revised["witnesses"], "arrival": [by], "departure": [by]}
     return with_recorders(revised, [by], [by])
 
 
@@ -229,7 +250,10 @@ def _check_order_and_overlap(
 def revise_interval(
     interval: Interval, new: Interval, by: str | None, reason: str, now: datetime
 ) -> Interval:
-    """Return the next revision of an interval, with the current one in its history."""
+    """Return the next revision of an interval, with the current one in its history.
+
+    It keeps the witnesses, so a change of times must use ``correct_interval``.
+    """
     before: dict[str, object] = {field: interval[field] for field in _HISTORY_FIELDS}
     in_changed = new["check_in_at"] != interval["check_in_at"]
     out_changed = new["check_out_at"] != interval["check_out_at"]
@@ -240,6 +264,7 @@ def revise_interval(
         "checked_in_by": "correction" if in_changed else interval["checked_in_by"],
         "checked_out_by": "correction" if out_changed else interval["checked_out_by"],
         "recorded_by": by,
+        "witnesses": get_witnesses(interval),
         "reason": reason,
         "revision": interval["revision"] + 1,
         "corrected_at": now,

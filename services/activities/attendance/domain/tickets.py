@@ -19,7 +19,7 @@ LIFETIME = timedelta(minutes=30)
 Evidence = Literal["qr", "code", "visitor"]
 """The volunteer scanned the QR code, typed its digits, or scanned it before she had a session."""
 
-_TICKET = re.compile(r"([0-9a-f]{24})-([0-9]{1,11})-(qr|code|visitor)-[0-9a-f]{24}")
+_TICKET = re.compile(r"([0-9a-f]{24})-([0-9]{1,11})-(qr|code|visitor)([0-9]{0,3})-[0-9a-f]{24}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,11 +29,12 @@ class DoorTicket:
     shift_id: str
     at: datetime
     evidence: Evidence
+    screen: int = 0  # as in the code
 
 
 def sign_ticket(ticket: DoorTicket, volunteer_id: str, secret: bytes) -> str:
     """Encode the ticket for a URL. A visitor's ticket ignores ``volunteer_id``."""
-    body = f"{ticket.shift_id}-{int(ticket.at.timestamp())}-{ticket.evidence}"
+    body = f"{ticket.shift_id}-{int(ticket.at.timestamp())}-{ticket.evidence}{ticket.screen or ''}"
     holder_id = "" if ticket.evidence == "visitor" else volunteer_id
     mac = hmac.new(secret, f"ticket\x1f{body}\x1f{holder_id}".encode(), "sha256")
     return f"{body}-{mac.hexdigest()[:24]}"
@@ -45,7 +46,7 @@ def read_ticket(text: str, volunteer_id: str, secret: bytes, now: datetime) -> D
     if match is None:
         raise CodeNotOurs()
     at = datetime.fromtimestamp(int(match[2]), UTC)
-    ticket = DoorTicket(match[1], at, cast(Evidence, match[3]))
+    ticket = DoorTicket(match[1], at, cast(Evidence, match[3]), int(match[4] or 0))
     if not hmac.compare_digest(text, sign_ticket(ticket, volunteer_id, secret)):
         raise CodeNotOurs()
     if now - at > LIFETIME:

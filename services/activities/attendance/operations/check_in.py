@@ -27,11 +27,11 @@ from services.activities.attendance.operations.proofs import (
 from services.activities.attendance.store.updates import CheckInUpdate
 from services.activities.context import Context
 from services.activities.settings import ActivitySettings
-from services.activities.sign_ups.domain.intervals import check_in_from_interval, new_check_in
+from services.activities.sign_ups.domain.intervals import check_in_from_interval
 from services.activities.sign_ups.domain.records import DeviceData, OpenCheckIn, SignUp
 from services.activities.store import Store
 from shared.context import command_key
-from shared.ids import id_from, new_id
+from shared.ids import id_from
 from shared.refusal import Refusal
 from shared.storage.mongo import Busy
 
@@ -92,8 +92,7 @@ def _build_check_in(
     return CheckInUpdate(
         sign_up_id=id_from(proof.shift_id, claim.volunteer_id),
         opened={
-            # None is the recording organiser: the volunteer checks herself in.
-            **new_check_in(new_id(), now, proof.method, None),
+            **proof.open_check_in(now),
             **build_device_data(claim, proof, settings),
         },
         day=rules.day(now),

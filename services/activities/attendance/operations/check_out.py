@@ -30,7 +30,6 @@ from services.activities.attendance.store.updates import CheckOutUpdate
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
 from services.activities.sign_ups.domain.intervals import (
-    check_out_of,
     may_check_out,
 )
 from services.activities.sign_ups.domain.records import Interval, SignUp
@@ -145,7 +144,7 @@ def _build_self_check_out(row: SignUp, departure: _Departure) -> CheckOutUpdate:
         raise error
     if departure.scanned_at and departure.scanned_at < required(row["open"])["at"]:
         raise CodeExpired()  # she has checked in again since that scan
-    interval = check_out_of(row, departure.scanned_at or now, proof.method, None)
+    interval = proof.close_check_in(row, departure.scanned_at or now)
     return build_check_out(row, interval, now, *(proof.marks if proof.at_kiosk else ()))
 
 

@@ -9,10 +9,12 @@ from services.activities.attendance.domain.check_in_rules import (
     lockout_refusal,
     shares_a_day,
 )
+from services.activities.attendance.domain.codes import MAX_SCREEN
 from services.activities.attendance.domain.scans import accepts_code
 from services.activities.attendance.operations.proofs import get_check_in_codes, get_check_in_rules
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import check_status, find_shift
+from services.activities.programme.domain.records import Activity, CodePresenter
 from services.activities.programme.operations import get_managed_activity_by_shift
 from services.activities.sign_ups.domain.records import SignUp
 from shared.ids import id_from
@@ -39,12 +41,13 @@ def show_code(shift_id: str, identity: Identity, *, context: Context) -> Display
         raise ShiftCancelled()
     context.store.people.flag_code_presenter(identity.volunteer_id, shift_id)
     context.store.attendance.flag_code_presenter(id_from(shift_id, identity.volunteer_id))
+    screen = _register_presenter(activity, shift_id, identity.volunteer_id, context)
     codes = get_check_in_codes(context.settings)
     early = timedelta(minutes=context.settings.check_in_opens_minutes)
     shared_day = shares_a_day(
         shift_id, activity["shifts"], early, get_check_in_rules(context.settings)
     )
-    code = codes.at(shift_id, now, shared_day=shared_day)
+    code = codes.at(shift_id, now, shared_day=shared_day, screen=screen)
     next_at = codes.next_at(code)
     return {
         "url": f"{context.url}/c/{codes.token(code)}",
@@ -53,6 +56,25 @@ def show_code(shift_id: str, identity: Identity, *, context: Context) -> Display
         "next_at": next_at,
         "valid_until": next_at + timedelta(seconds=context.settings.code_seconds),
     }
+
+
+def _register_presenter(
+    activity: Activity, shift_id: str, volunteer_id: str, context: Context
+) -> int:
+    """Record the caller as a witness of the shift's scans, and return the number of her screen.
+
+    The sign-ups get a copy of the presenters, so that a check-out needs no further read.
+    """
+    store = context.store
+    presenters = activity.get("code_presenters", {}).get(shift_id, [])
+    if all(row["volunteer_id"] != volunteer_id for row in presenters):
+        presenter: CodePresenter = {"volunteer_id": volunteer_id, "since": context.clock()}
+        store.activities.add_code_presenter(activity["_id"], shift_id, presenter)
+        presenters = store.activities.require(activity["_id"])["code_presenters"][shift_id]
+    # Copy them every time: a sign-up may have been saved just after an earlier copy.
+    store.attendance.copy_code_presenters(shift_id, presenters)
+    screen = 1 + [row["volunteer_id"] for row in presenters].index(volunteer_id)
+    return screen if screen <= MAX_SCREEN else 0
 
 
 def choose_shift(sign_ups: Sequence[SignUp], digits: str, *, context: Context) -> SignUp | None:

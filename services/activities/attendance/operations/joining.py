@@ -23,14 +23,12 @@ from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Activity, Shift, counter_id, required
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import arrivals, eligibility, rules
-from services.activities.sign_ups.domain.intervals import new_check_in
 from services.activities.sign_ups.domain.records import Arrival, SignUp, WaitReason
 from services.activities.sign_ups.operations.arrivals import check_can_arrive
 from services.activities.sign_ups.operations.placement import build_sign_up
 from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.sign_up import get_shift_activity, sign_up
 from services.activities.sign_ups.operations.sign_up_request import SignUpRequest
-from shared.ids import new_id
 from shared.refusal import Conflict, Refusal
 
 
@@ -72,12 +70,12 @@ def join_shift(request: JoinRequest, *, context: Context) -> SignUp:
     if person := context.store.people.get(volunteer_id):
         _check_can_use_code(ticket, activity, person, context)
     claim = PresenceClaim(volunteer_id, device=request.device)
-    proof = Proof(ticket.shift_id, "qr", shared_day=False)
+    proof = Proof(ticket.shift_id, "qr", shared_day=False, screen=ticket.screen)
     message = replace(
         request.sign_up,
         arrival=_build_arrival(ticket, volunteer_id, is_newcomer=request.is_newcomer),
         check_in={
-            **new_check_in(new_id(), ticket.at, proof.method, None),
+            **proof.open_check_in(ticket.at),
             **build_device_data(claim, proof, context.settings),
         },
     )

@@ -1,5 +1,6 @@
 """Verify that a volunteer is on site, by QR token, six-digit code or location."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
@@ -16,8 +17,14 @@ from services.activities.programme.domain.not_found import NoSuchShift
 from services.activities.programme.domain.records import required
 from services.activities.programme.operations import can_manage_activity
 from services.activities.settings import ActivitySettings
-from services.activities.sign_ups.domain.intervals import OwnAttendance
-from shared.ids import id_from
+from services.activities.sign_ups.domain.intervals import (
+    OwnAttendance,
+    new_check_in,
+    self_check_out_of,
+)
+from services.activities.sign_ups.domain.records import Interval, OpenCheckIn, SignUp
+from services.activities.sign_ups.domain.witnesses import list_presenters
+from shared.ids import id_from, new_id
 from shared.security.auth import Identity
 
 
@@ -49,6 +56,9 @@ class Proof:
     check-in limit. ``method`` is "qr", "code" (typed digits) or "location", and ``distance`` is
     in metres, for check-in by location. ``at_kiosk`` means that the code was the volunteer's
     own, so the rules about the shift's code do not apply.
+
+    Its witness is the presenter of the QR code's ``screen``, unless ``witness_ids`` names others,
+    such as whoever set up the kiosk.
     """
 
     shift_id: str
@@ -56,6 +66,8 @@ class Proof:
     shared_day: bool
     distance: int | None = None
     at_kiosk: bool = False
+    screen: int = 0
+    witness_ids: Sequence[str] | None = None
 
     @property
     def by_code(self) -> bool:
@@ -72,6 +84,25 @@ class Proof:
             return ("kiosk",)
         return ("by_location",) if self.method == "location" else ()
 
+    def list_witnesses(self, row: SignUp, at: datetime) -> Sequence[str]:
+        """Return the witnesses, given the volunteer's sign-up for the proof's shift."""
+        if self.witness_ids is not None:
+            return self.witness_ids
+        return list_presenters(row, self.screen, at)
+
+    def open_check_in(self, at: datetime) -> OpenCheckIn:
+        """Build the check-in that the volunteer makes herself, so that it has no recorder."""
+        opened = new_check_in(new_id(), at, self.method, None)
+        if self.witness_ids is not None:
+            opened["witness_ids"] = [*self.witness_ids]
+        elif self.screen:
+            opened["screen"] = self.screen
+        return opened
+
+    def close_check_in(self, row: SignUp, at: datetime) -> Interval:
+        """Build the interval that ends with the volunteer's own check-out."""
+        return self_check_out_of(row, at, self.method, self.list_witnesses(row, at))
+
 
 def prove_presence(claim: PresenceClaim, now: datetime, *, context: Context) -> Proof:
     """Verify a claim. A valid token or code needs no database access.
@@ -84,7 +115,7 @@ def prove_presence(claim: PresenceClaim, now: datetime, *, context: Context) -> 
     codes = get_check_in_codes(context.settings)
     if claim.token is not None:
         code = codes.read_token(claim.token, now)
-        return Proof(code.shift_id, "qr", code.shared_day)
+        return Proof(code.shift_id, "qr", code.shared_day, screen=code.screen)
     shift_id = str(claim.shift_id)
     if claim.digits is not None:
         try:
@@ -128,7 +159,9 @@ def _verify_location(claim: PresenceClaim, shift_id: str, context: Context) -> P
     shared_day = shares_a_day(
         shift_id, activity["shifts"], early, get_check_in_rules(context.settings)
     )
-    return Proof(shift_id, "location", shared_day, round(distance))
+    # A position proves only as much as the activity's location, for which these two answer.
+    witness_ids = [activity["created_by"], activity["person_in_charge_id"]]
+    return Proof(shift_id, "location", shared_day, round(distance), witness_ids=witness_ids)
 
 
 def get_check_in_codes(settings: ActivitySettings) -> Codes:

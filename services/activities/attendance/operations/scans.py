@@ -62,13 +62,11 @@ from services.activities.attendance.store.updates import CheckInUpdate, HoldUpda
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
 from services.activities.sign_ups.domain.intervals import (
-    check_out_of,
-    new_check_in,
     with_counted_start,
     with_latest_end,
 )
 from services.activities.sign_ups.domain.records import SignUp
-from shared.ids import id_from, new_id
+from shared.ids import id_from
 from shared.refusal import Conflict, Refusal
 from shared.storage.repeats import is_retry
 
@@ -112,6 +110,9 @@ def record_reading(
         for move in reading.moves:
             if error := own_code_refusal(move.row):
                 raise error
+        # Their witness is whoever displayed the scanned one.
+        scanned = next(row for row in scan.rows if row["shift_id"] == proof.shift_id)
+        proof = replace(proof, witness_ids=proof.list_witnesses(scanned, scan.now))
     if reading.moves:
         ends = (move.row["end"] for move in reading.moves if move.kind in ("bridge", "hold"))
         bridge_end = next(ends, None)
@@ -122,7 +123,7 @@ def record_reading(
 
 def _check_out_as_read(reading: ScanReading, proof: Proof, context: Context) -> bool:
     """Check out without reading the sign-up again. Return False if it has changed."""
-    interval = check_out_of(reading.row, reading.at, proof.method, None)
+    interval = proof.close_check_in(reading.row, reading.at)
     update = build_check_out(reading.row, interval, reading.at, *proof.marks)
     return context.store.attendance.write([update])
 
@@ -171,7 +172,7 @@ class _Recorder:
         if move.kind == "hold":
             return store.attendance.write([HoldUpdate(row, move.at, self.proof.method)], session)
         if move.kind == "out":
-            interval = check_out_of(row, move.at, self.proof.method, None)
+            interval = self.proof.close_check_in(row, move.at)
             update = build_check_out(row, interval, scan.now, *self.proof.marks)
             return store.attendance.write([update], session)
         # All other moves are check-ins. Their daily limit spans the activity's shifts.
@@ -184,7 +185,7 @@ class _Recorder:
         return store.attendance.write([entry], session)
 
     def _build_check_in(self, move: Move) -> CheckInUpdate:
-        opened = new_check_in(new_id(), move.at, self.proof.method, None)
+        opened = self.proof.open_check_in(move.at)
         opened = {**opened, **build_device_data(self.claim, self.proof, self.context.settings)}
         opened["scanned_at"] = self.scan.now
         if move.kind == "bridge":

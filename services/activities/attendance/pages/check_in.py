@@ -190,7 +190,7 @@ def _record_scan(form: Form, action: Action, context: Context) -> ScanResult:
     ticket = joining.read_own_ticket(form.value("ticket"), context)
     if ticket.evidence != "qr":
         raise CodeNotOurs()
-    proof = Proof(ticket.shift_id, "qr", shared_day=False)
+    proof = Proof(ticket.shift_id, "qr", shared_day=False, screen=ticket.screen)
     claim = PresenceClaim(current().volunteer_id, by=current(), proof=proof)
     return ScanResult(check_out(claim, scanned_at=ticket.at, context=context)["sign_up_id"])
 
@@ -216,11 +216,13 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
     store = context.store
     volunteer_id = current().volunteer_id
     try:
-        shift_id = get_check_in_codes(context.settings).read_token(token, now).shift_id
+        code = get_check_in_codes(context.settings).read_token(token, now)
     except (CodeExpired, CodeNotOurs) as error:
         if ticket := _find_visitors_ticket(context):
             return joining.render_joining(ticket, Form(), context)
         return joining.render_unusable_code(error, 409 if form.status == 200 else form.status)
+    shift_id = code.shift_id
+    own_ticket = DoorTicket(shift_id, now, "qr", code.screen)
     # Nothing is recorded here, so the page's questions are worded from the cleaned copies.
     around = store.attendance.list_around([volunteer_id], now, now)
     scan = scan_shift_code(shift_id, sign_ups_views.clean_sign_ups(around, context), context)
@@ -228,7 +230,7 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
     if not readings:  # she can neither check in nor out, so she joins or is told why not
         row = store.sign_ups.get(id_from(shift_id, volunteer_id))
         if joining.needs_joining(row):
-            return joining.render_joining(DoorTicket(shift_id, now, "qr"), form, context)
+            return joining.render_joining(own_ticket, form, context)
         refusal = check_in_refusal(row, now, scan.rules) or own_code_refusal(required(row))
         # No rule objects if she is still checked in, but check-out has closed.
         shown = sign_ups_views.clean_sign_up(required(row), context)
@@ -241,7 +243,7 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
     # The POST then records it directly, without reading the scan again.
     is_explicit = not choices and reading.is_plain and reading.row["shift_id"] == shift_id
     tickets = {
-        each.choice: joining.sign_own_ticket(DoorTicket(each.row["shift_id"], now, "qr"), context)
+        each.choice: joining.sign_own_ticket(_ticket_for(each.row["shift_id"], own_ticket), context)
         for each in choices or [reading]
         if each.action == "out" and each.is_plain
     }
@@ -257,6 +259,11 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
         unfinished_notice=questions.UNFINISHED_NOTICE,
         back_entry_notice=questions.BACK_ENTRY_NOTICE,
     )
+
+
+def _ticket_for(shift_id: str, scanned: DoorTicket) -> DoorTicket:
+    """Return the ticket for leaving a shift. A screen's number holds only in its own shift."""
+    return scanned if shift_id == scanned.shift_id else DoorTicket(shift_id, scanned.at, "qr")
 
 
 def _find_visitors_ticket(context: Context) -> DoorTicket | None:

@@ -26,6 +26,7 @@ from services.activities.attendance.store.updates import (
     HoldUpdate,
     IntervalUpdate,
 )
+from services.activities.programme.domain.records import CodePresenter
 from services.activities.sign_ups.domain.intervals import UNANSWERED, first_check_in_time
 from services.activities.sign_ups.domain.records import Interval, SignUp, Unrecorded
 from services.activities.sign_ups.store.changes import (
@@ -197,6 +198,12 @@ class Attendance:
         A later sign-up takes the flag from the person's ``shown`` list.
         """
         self._writer.annotate({"_id": sign_up_id}, {"$set": {"shows_code": True}})
+
+    def copy_code_presenters(self, shift_id: str, presenters: Sequence[CodePresenter]) -> None:
+        """Give the list, which only ever grows, to the shift's sign-ups that have a shorter one."""
+        last = f"code_presenters.{len(presenters) - 1}"
+        query = {"shift_id": shift_id, last: {"$exists": False}}
+        self._writer.annotate(query, {"$set": {"code_presenters": presenters}})
 
     def flag_unanswered(self, rows: Sequence[SignUp], *, is_unanswered: bool) -> None:
         """Set or clear the roster's flag for a scan whose question has no answer."""

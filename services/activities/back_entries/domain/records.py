@@ -71,6 +71,7 @@ class Statement(TypedDict):
     check_in_at: NotRequired[datetime]
     check_out_at: NotRequired[datetime]
     attendance_id: NotRequired[str]  # under which the roster gets it
+    witness_ids: NotRequired[list[str]]  # of a correction: its approver, unless she decided alone
 
     # Absent or replaced.
     was: NotRequired[str]  # the sign-up's status, to which it returns with the batch

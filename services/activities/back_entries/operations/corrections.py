@@ -4,12 +4,13 @@ The hours service reverses and credits back-entries itself. This module does the
 shifts, and revises or voids check-ins, whose new revisions the ledger then counts.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 
 from pymongo.client_session import ClientSession
 
-from services.activities.attendance.domain.corrections import find_interval, revise_interval
+from services.activities.attendance.domain.corrections import correct_interval, find_interval
+from services.activities.back_entries.domain.moved_witnesses import with_moved_witnesses
 from services.activities.back_entries.domain.records import MovedShift, Statement, SubmittedBatch
 from services.activities.back_entries.domain.shift_moves import follow_move
 from services.activities.context import Context
@@ -29,11 +30,6 @@ from services.activities.sign_ups.domain.records import (
     Interval,
     SignUp,
     SignUpChanges,
-)
-from services.activities.sign_ups.domain.witnesses import (
-    arrival_recorders,
-    departure_recorders,
-    with_recorders,
 )
 from services.activities.sign_ups.store.changes import Change
 from shared.contracts.activities import ActivityChanged
@@ -98,7 +94,7 @@ def _move_sign_up(
         corrected = with_times(interval, arrival, max(arrival, departure))
         if corrected != interval:
             current = required(context.store.sign_ups.get(row["_id"], session))
-            _revise(current, interval, corrected, batch, context, session)
+            _revise(current, interval, corrected, batch, [], context, session)
 
 
 def _move_returned_statements(move: MovedShift, context: Context, session: ClientSession) -> None:
@@ -132,14 +128,17 @@ def correct_roster(
         if row is None:
             continue
         interval = find_interval(row, attendance_id)
+        # A decision that release 0.7 published does not name its approver.
+        witness_ids = statement.get("witness_ids", [batch["submitted_by"]])
         if interval["checked_in_by"] == BACK_ENTRY:
             if action == "remove":
                 _void_back_entry(row, interval, context, session)
         elif action in ("revise", "restore"):
             corrected = with_times(interval, statement["check_in_at"], statement["check_out_at"])
-            _revise(row, interval, {**corrected, "void": False}, batch, context, session)
+            corrected["void"] = False
+            _revise(row, interval, corrected, batch, witness_ids, context, session)
         else:
-            _revise(row, interval, {**interval, "void": True}, batch, context, session)
+            _revise(row, interval, {**interval, "void": True}, batch, witness_ids, context, session)
 
 
 def _void_back_entry(
@@ -157,16 +156,17 @@ def _revise(
     interval: Interval,
     corrected: Interval,
     batch: SubmittedBatch,
+    witness_ids: Sequence[str],
     context: Context,
     session: ClientSession,
 ) -> None:
-    """Store the next revision of a check-in, with the batch's submitter as its witness."""
+    """Store the next revision of a check-in, with the batch's submitter as its recorder."""
     now = context.clock()
     by = batch["submitted_by"]
-    revised = revise_interval(interval, corrected, by, batch["reason"], now)
-    if interval["void"] and not corrected["void"]:
-        arrival = [*arrival_recorders(revised), by]
-        revised = with_recorders(revised, arrival, departure_recorders(revised))
+    revised = correct_interval(interval, corrected, by, witness_ids, batch["reason"], now)
+    for move in batch.get("moved_shifts", ()):
+        if move["shift_id"] == row["shift_id"]:
+            revised = with_moved_witnesses(interval, revised, move, witness_ids, context.zone)
     if voided := row.get("voided"):
         # The activity was voided just after the approval. Its restore brings back what counts.
         key = interval["attendance_id"]

@@ -67,6 +67,8 @@ def _follow(data: Mapping[str, Any], context: Context, session: ClientSession) -
         if line and statement["kind"] == "present" and not is_revision:
             statement["attendance_id"] = line["attendance_id"]
         if statement != before:
+            if line and is_revision and "decided_by" in line:
+                statement["witness_ids"] = [] if line.get("decided_alone") else [line["decided_by"]]
             changed.append(statement)
     repository.save_statements(changed, session)
     if data["status"] == "approved" and batch["status"] != "approved":

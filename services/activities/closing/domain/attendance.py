@@ -32,8 +32,10 @@ from services.activities.sign_ups.domain.records import (
     SignUp,
 )
 from services.activities.sign_ups.domain.witnesses import (
+    add_arrival_witnesses,
     arrival_recorders,
     departure_recorders,
+    get_witnesses,
     with_recorders,
 )
 from shared.language.stored_texts import ACTIVITY_ENDED, CHECKED_AT_ENDING
@@ -212,10 +214,11 @@ def _edit(row: SignUp, times: Times, terms: Terms) -> dict[str, Interval]:
             row, key, correction, by=terms.by, now=terms.now, zone=terms.zone
         ):
             # A correction makes its author the only recorder of a changed arrival. ``from_start``
-            # says nothing about this person, so whoever ticked her must remain a recorder too.
+            # says nothing about this person, so whoever ticked her must remain a witness too.
             if not times.check_in_at:
                 arrival = [*arrival_recorders(interval), *arrival_recorders(revised)]
                 revised = with_recorders(revised, arrival, departure_recorders(revised))
+                revised = add_arrival_witnesses(revised, get_witnesses(interval)["arrival"])
             edited[key] = revised
     return edited
 

@@ -34,6 +34,7 @@ from services.activities.sign_ups.domain.records import (
 from services.activities.sign_ups.domain.witnesses import (
     arrival_recorders,
     departure_recorders,
+    get_witnesses,
     with_recorders,
 )
 from shared.language.stored_texts import ENDING_UNDONE
@@ -116,6 +117,7 @@ def _restore(interval: Interval, by: str, now: datetime, *, void: bool) -> Inter
         restored["checked_in_by"] = before["checked_in_by"]
         restored["checked_out_by"] = before["checked_out_by"]
         restored["recorded_by"] = before["recorded_by"]
+        restored["witnesses"] = get_witnesses(before)
         return with_recorders(restored, arrival_recorders(before), departure_recorders(before))
     return restored
 

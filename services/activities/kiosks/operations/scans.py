@@ -108,7 +108,7 @@ def _record_scan(
     if reading.moves:
         activity = activities[reading.row["activity_id"]]
         method = "code" if is_kiosk_code else "qr"
-        claim = _build_claim(reading.row, activity, method, context)
+        claim = _build_claim(reading.row, activity, method, kiosk, context)
         at = record_reading(reading, scan, claim, is_presumed=bool(offered), context=context)
         reading = reading._replace(at=at)
         store.kiosks.set_used(kiosk["_id"], now)
@@ -182,7 +182,9 @@ def _build_scan(
     return Scan(now, rules, here, elsewhere), activities
 
 
-def _build_claim(row: SignUp, activity: Activity, method: str, context: Context) -> PresenceClaim:
+def _build_claim(
+    row: SignUp, activity: Activity, method: str, kiosk: Kiosk, context: Context
+) -> PresenceClaim:
     """Build the evidence that the volunteer is present.
 
     ``method`` is "code" or "qr", since event consumers of earlier releases accept no new value.
@@ -192,9 +194,8 @@ def _build_claim(row: SignUp, activity: Activity, method: str, context: Context)
     early = timedelta(minutes=settings.check_in_opens_minutes)
     # Whether the daily limit on check-ins has to be counted across several shifts.
     shared_day = shares_a_day(shift_id, activity["shifts"], early, get_check_in_rules(settings))
-    return PresenceClaim(
-        row["volunteer_id"], proof=Proof(shift_id, method, shared_day, at_kiosk=True)
-    )
+    proof = Proof(shift_id, method, shared_day, at_kiosk=True, witness_ids=[kiosk["created_by"]])
+    return PresenceClaim(row["volunteer_id"], proof=proof)
 
 
 def _confirm(

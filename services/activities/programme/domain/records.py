@@ -208,12 +208,20 @@ class ActivityBase(TypedDict, total=False):
     commands: list[str]  # latest idempotency ids; see shared/storage/repeats.py
 
 
+class CodePresenter(TypedDict):
+    """A member of staff who has displayed a shift's check-in code."""
+
+    volunteer_id: str
+    since: datetime
+
+
 class Activity(ActivityBase, total=False):
     """A document of the ``activities`` collection; see also shared/contracts/activity_fields.py."""
 
     point: GeoPoint | None
     shifts: list[Shift]  # by start time
     voided: "ActivityChanges | None"  # optional: status, reason and cancelled_at before voiding
+    code_presenters: dict[str, list[CodePresenter]]  # optional: by shift id, the earliest first
 
 
 ShiftT = TypeVar("ShiftT", bound=ShiftView)

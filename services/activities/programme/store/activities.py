@@ -16,7 +16,7 @@ from pymongo import ASCENDING, DESCENDING, GEOSPHERE, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.activities.programme.domain.charge import IN_FORCE, led_by
-from services.activities.programme.domain.records import Activity
+from services.activities.programme.domain.records import Activity, CodePresenter
 from services.activities.programme.store.search import ActivityQuery
 from services.activities.programme.store.writer import COLLECTION as COLLECTION
 from services.activities.programme.store.writer import ActivityWriter
@@ -155,6 +155,12 @@ class Activities(ActivityWriter):
     def set_joining(self, activity_id: str, *, is_allowed: bool) -> None:
         """Turn joining at the door on or off. The revision stays, as it does for a picture."""
         self.annotate({"_id": activity_id}, {"$set": {"is_joining_off": not is_allowed}})
+
+    def add_code_presenter(self, activity_id: str, shift_id: str, presenter: CodePresenter) -> None:
+        """Add somebody to those who have displayed a shift's code, unless she is among them."""
+        field = f"code_presenters.{shift_id}"
+        query = {"_id": activity_id, f"{field}.volunteer_id": {"$ne": presenter["volunteer_id"]}}
+        self.annotate(query, {"$push": {field: presenter}})
 
     def flag_inactive_in_charge(
         self, inactive_ids: Sequence[str], active_ids: Sequence[str]

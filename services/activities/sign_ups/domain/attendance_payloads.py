@@ -12,6 +12,8 @@ from services.activities.sign_ups.domain.records import (
 )
 from services.activities.sign_ups.domain.witnesses import (
     all_recorders,
+    get_witnesses,
+    list_witness_ids,
 )
 
 _DEVICE_FIELDS: Final = ("device", "distance")
@@ -43,7 +45,17 @@ def attendance_data(row: SignUp, interval: Interval) -> dict[str, Any]:
         "revision": interval["revision"],
         "gives": get_credit_type(row),
         "team_ids": row["team_ids"],
+        "witness_ids": list_witness_ids(interval),
     }
+    if earlier := get_witnesses(interval)["earlier"]:
+        data["earlier_testimonies"] = [
+            {
+                "start": format_timestamp(testimony["start"]),
+                "end": format_timestamp(testimony["end"]),
+                "witness_ids": testimony["witness_ids"],
+            }
+            for testimony in earlier
+        ]
     if others := [key for key in all_recorders(interval) if key != interval["recorded_by"]]:
         data["also_recorded_by"] = others
     # False means that only the person's name is known. A missing key means True.

@@ -6,7 +6,8 @@ checks out at 11:30, it becomes an ``Interval`` in ``intervals``, and the hours 
 ========================================  ==========================
 She checks in, or is checked in           ``new_check_in``
 Her check-out is undone                   ``reopen_check_in``
-She checks out, or is checked out         ``check_out_of``
+She checks out                            ``self_check_out_of``
+She is checked out                        ``check_out_of``
 She forgets to check out                  ``close_lapsed``
 Her sign-up ends while she is checked in  ``close_interval_early``
 An organiser records both times at once   ``record_whole_interval``
@@ -22,7 +23,7 @@ conditional write: a ``Change`` (sign_ups/store/changes.py), or one of the faste
 attendance/store/updates.py.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from services.activities.programme.domain.records import required
@@ -36,6 +37,9 @@ from services.activities.sign_ups.domain.records import (
 )
 from services.activities.sign_ups.domain.witnesses import (
     arrival_recorders,
+    departure_recorders,
+    get_witnesses,
+    list_arrival_witnesses,
     with_recorders,
 )
 from shared.refusal import Conflict, Forbidden
@@ -133,6 +137,7 @@ def reopen_check_in(interval: Interval, attendance_id: str) -> OpenCheckIn:
     Otherwise an undo would add the rest of the shift to her hours.
     """
     opened = check_in_from_interval({**interval, "attendance_id": attendance_id})
+    opened["witness_ids"] = get_witnesses(interval)["arrival"]
     return with_latest_end(opened, interval["check_out_at"])
 
 
@@ -197,8 +202,7 @@ def close_interval(
     recorders_key = key_name if recorder else opened.get("api_key")
     if recorders_key:
         interval["api_key"] = recorders_key
-    # ``reopened_by`` undid an ending, and so answers for the later automatic check-out. Recorders
-    # matter because the hours service credits nothing that the volunteer recorded for herself.
+    # ``reopened_by`` undid an ending, and so answers for the later automatic check-out.
     departure_recorder = opened.get("reopened_by") if by == "system" else recorder
     return with_recorders(interval, [opened["recorded_by"]], [departure_recorder])
 
@@ -211,7 +215,21 @@ def check_out_of(
     ``by`` is the check-out method. ``recorder`` is the organiser who recorded it, or None if the
     volunteer checked herself out.
     """
-    return close_interval(required(row["open"]), at, by, recorder, key_name)
+    opened = required(row["open"])
+    interval = close_interval(opened, at, by, recorder, key_name)
+    interval["witnesses"] = {
+        "arrival": list_arrival_witnesses(row, opened),
+        "departure": departure_recorders(interval),
+        "earlier": [],
+    }
+    return interval
+
+
+def self_check_out_of(row: SignUp, at: datetime, by: str, witness_ids: Sequence[str]) -> Interval:
+    """Close the open check-in by the volunteer's own scan, which has these witnesses."""
+    interval = check_out_of(row, at, by, None)
+    interval["witnesses"]["departure"] = [*witness_ids]
+    return interval
 
 
 def auto_close_interval(row: SignUp) -> Interval:
@@ -222,7 +240,7 @@ def auto_close_interval(row: SignUp) -> Interval:
     """
     opened = required(row["open"])
     end = min(row["end"], opened.get("until", row["end"]))
-    return close_interval(opened, end, "system", None)
+    return check_out_of(row, end, "system", None)
 
 
 def close_lapsed(row: SignUp, others: Iterable[SignUp]) -> Interval:

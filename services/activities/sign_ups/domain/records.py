@@ -7,6 +7,8 @@ changed ones. A stored document has every key that is not listed as optional.
 from datetime import datetime
 from typing import Literal, NotRequired, TypedDict
 
+from services.activities.programme.domain.records import CodePresenter
+
 BACK_ENTRY = "back_entry"
 """The check-in and check-out method of a back-entry."""
 
@@ -72,6 +74,24 @@ class OpenCheckIn(DeviceData, KeyUsed):
     held_by: NotRequired[str]  # the method of that scan
     counts_from: NotRequired[datetime]  # the end of the bridge that leads to this check-in
     reopened_by: NotRequired[str]  # who undid a colleague's ending of it
+    screen: NotRequired[int]  # whose code she scanned; see ``list_presenters`` in witnesses.py
+    witness_ids: NotRequired[list[str]]  # if neither ``screen`` nor ``recorded_by`` names them
+
+
+class EarlierTestimony(TypedDict):
+    """The part of a corrected attendance for which its earlier witnesses still vouch."""
+
+    start: datetime
+    end: datetime
+    witness_ids: list[str]
+
+
+class Witnesses(TypedDict):
+    """The staff on whose word an attendance rests; see witnesses.py."""
+
+    arrival: list[str]
+    departure: list[str]
+    earlier: list[EarlierTestimony]
 
 
 class EndingTrace(TypedDict):
@@ -98,6 +118,7 @@ class Interval(KeyUsed):
     recorded_by: str | None  # the organiser who last changed it
     arrival_recorded_by: NotRequired[list[str]]  # see witnesses.py
     departure_recorded_by: NotRequired[list[str]]
+    witnesses: NotRequired[Witnesses]  # absent up to release 0.7
     reason: str | None  # for a correction or an early automatic check-out
     revision: int
     void: bool
@@ -258,6 +279,7 @@ class SignUp(TypedDict, total=False):
     pairs: dict[str, int]  # check-ins per local date
     tries: FailedAttempts  # recent incorrect check-in codes
     shows_code: bool  # this person has displayed the shift's check-in code
+    code_presenters: list[CodePresenter]  # everybody who has, copied from the activity
     voided: VoidedSignUp | None
     merged_from: str | None  # the duplicate profile that had this place before a merge
     attendance_origins: dict[str, str]  # merged records by the id of their attendance

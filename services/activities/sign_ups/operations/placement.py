@@ -132,6 +132,8 @@ def build_sign_up(
         carried["covering"] = None
     if old and old.get("arrival") and old["status"] not in rules.ACTIVE_STATUSES:
         carried["arrival"] = None
+    if presenters := activity.get("code_presenters", {}).get(shift["shift_id"]):
+        carried["code_presenters"] = presenters
     reminder = settings.remind_at(shift["start"], activity["withdrawal_minutes"])
     return {
         **carried,

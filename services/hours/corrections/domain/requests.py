@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any, Final, NamedTuple, cast
 
-from services.hours.corrections.domain.records import Submission
+from services.hours.corrections.domain.records import Step, Submission
 from services.hours.corrections.domain.refusals import NothingToCorrect
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.merges import origin_field
@@ -74,3 +74,9 @@ def correction_event_data(request: Mapping[str, Any], volunteer_id: str) -> dict
         "check_in_at": request["check_in_at"].isoformat(),
         "check_out_at": request["check_out_at"].isoformat(),
     }
+
+
+def decider_fields(decision: Step) -> dict[str, str | bool]:
+    """Return the event fields that name who vouches for a correction."""
+    alone = {"decided_alone": True} if decision.get("decided_alone") else {}
+    return {"decided_by": decision["by"], **alone}

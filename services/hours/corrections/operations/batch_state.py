@@ -5,6 +5,7 @@ from pymongo.client_session import ClientSession
 from services.hours.context import Context
 from services.hours.corrections.domain import batches
 from services.hours.corrections.domain.records import Batch, Submission
+from services.hours.corrections.domain.requests import decider_fields
 from shared.contracts.hours_batches import BackEntryBatchChanged
 from shared.storage.outbox import outbox_entry
 
@@ -32,6 +33,7 @@ def refresh_batch(
                 "back_entry_id": line["_id"],
                 "attendance_id": batches.attendance_id_of(line),
                 "status": batches.status_of(line),
+                **(decider_fields(line["decision"]) if line["decision"] else {}),
             }
             for line in lines
         ],

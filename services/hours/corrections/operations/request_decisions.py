@@ -29,6 +29,7 @@ from services.hours.corrections.domain.requests import (
     Verdict,
     checker_id_of,
     correction_event_data,
+    decider_fields,
     must_differ,
 )
 from services.hours.corrections.domain.submissions import statement_proof
@@ -174,7 +175,7 @@ def record_decision(
         if entry := _apply_correction(request, verdict.reason, transaction):
             decided["back_entry_id"] = entry["_id"]
         else:
-            decision_fields = {"decided_by": by.volunteer_id, "reason": verdict.reason}
+            decision_fields = {**decider_fields(decision), "reason": verdict.reason}
             data = correction_event_data(request, request["volunteer_id"]) | decision_fields
             data["attendance_id"] = request["attendance_id"]
             events.append(outbox_entry(CorrectionAccepted, key, data, at=at))

@@ -1,8 +1,8 @@
 """Hold the attendances that cannot be credited yet, and credit them once they can.
 
 The attendances of someone without an ID number are held until a coordinator has put her on the
-office's list and, where the rule ``identity_required`` is on, her ID is added. An attendance that
-its own volunteer recorded is held until a revision names another witness.
+office's list and, where the rule ``identity_required`` is on, her ID is added. The minutes for
+which only the volunteer vouches are held until a revision names another witness.
 
 The outcome of a held event is ``Done``, as for a credited one.
 """
@@ -14,17 +14,19 @@ from services.hours.crediting.operations.attendances import credit_attendance
 from services.hours.held_hours.operations import (
     explain_held_rows,
     find_own_witnesses,
+    held_attendance,
     list_hold_reasons,
 )
 from services.hours.ledger.domain.merges import (
     last_journals,
     origin_of,
 )
-from services.hours.ledger.domain.witnesses import witness_ids
+from services.hours.ledger.domain.witnesses import vouched_window, witness_ids
 from services.hours.profile_merges.operations.moves import assign_credits, follow_merges
 from shared.contracts.envelope import Event
 from shared.messaging.outcomes import Done, Outcome
 from shared.replicas.identity_rule import RULE_ID, RuleState
+from shared.storage.mongo import Document
 
 _RELEASE_BATCH = 20  # volunteers in one transaction
 
@@ -93,7 +95,7 @@ def _find_unidentified(events: Sequence[Event], context: Context) -> set[str]:
 
 
 def _find_own_witnessed(events: Sequence[Event], context: Context) -> list[Event]:
-    """Return the events of hours that their own volunteer recorded. Learners earn none."""
+    """Return the events of minutes that only their volunteer vouches for. Learners earn none."""
     witnessed = [
         event
         for event in events
@@ -134,6 +136,23 @@ def credit_held(volunteer_ids: Iterable[str], credit: Credit, *, context: Contex
         withheld = {row["volunteer_id"] for row in ready if "is_own_witness" in row}
         assign_credits(withheld, context=context)
         store.held_attendances.drop(ready)
+    own_rows = [row for row, reason in zip(rows, reasons, strict=True) if reason == "own_witness"]
+    _credit_vouched_parts(own_rows, credit, context)
+
+
+def _credit_vouched_parts(rows: Sequence[Document], credit: Credit, context: Context) -> None:
+    """Credit the part of each held attendance that somebody else vouches for. The rest waits."""
+    own_words = find_own_witnesses([row["event"]["data"] for row in rows], context)
+    other_reasons = list_hold_reasons(list(map(held_attendance, rows)), context)
+    for row, own_word, other_reason in zip(rows, own_words, other_reasons, strict=True):
+        vouched = vouched_window(own_word)
+        if vouched is None or vouched == row.get("vouched") or other_reason:
+            continue
+        data = row["event"]["data"]
+        credit([{**row["event"], "data": {**data, "vouched": vouched}}])
+        # ``credit`` has ignored a revision that the ledger already has.
+        assign_credits([row["volunteer_id"]], context=context)
+        context.store.held_attendances.set_vouched(data, vouched)
 
 
 def release_held_hours(*, context: Context) -> None:

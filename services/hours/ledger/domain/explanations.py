@@ -26,6 +26,10 @@ _NOTES = {
         "zh": "场次结束后的 {after} 分钟不计",
         "en": "the {after} minutes after the shift ended do not count",
     },
+    "own_word": {
+        "zh": "其余时间只有本人证明，经他人核实后计入",
+        "en": "only the volunteer vouches for the rest, which counts once a colleague confirms it",
+    },
     "overlap": {
         "zh": "另有 {overlap} 分钟已计入较早签到的服务",
         "en": "{overlap} more {counts} towards an earlier check-in",
@@ -177,7 +181,11 @@ def _note_keys(credit: Journal, minutes: int, inside: int) -> list[str]:
     """Return the keys of the notes to append. ``inside`` is the window's length in minutes."""
     if credit["void"]:
         return ["void"]
-    notes = [] if inside else ["outside"]
+    notes = []
+    if "vouched" in credit:
+        notes.append("own_word")
+    elif not inside:
+        notes.append("outside")
     if credit["overlap"]:
         notes.append("overlap")
     if credit["short"]:

@@ -31,6 +31,14 @@ class Evidence(TypedDict):
     proof_sha256: str
 
 
+class EarlierTestimony(TypedDict):
+    """The part of a corrected attendance for which earlier witnesses vouch, as in its event."""
+
+    start: str
+    end: str
+    witness_ids: list[str]
+
+
 class AttendanceSnapshot(TypedDict):
     """The attendance details copied into each of its journals."""
 
@@ -58,6 +66,9 @@ class AttendanceSnapshot(TypedDict):
     day: int  # not a date: the shift's start on the day attended, in minutes since 1970
     rules: RulesSnapshot
     also_recorded_by: NotRequired[list[str]]  # other staff who recorded arrival or departure
+    witness_ids: NotRequired[list[str]]  # see witnesses.py; absent up to release 0.7
+    earlier_testimonies: NotRequired[list[EarlierTestimony]]
+    vouched: NotRequired[Window]  # limits ``window`` while only she vouches for the rest
     api_key: NotRequired[str]  # name of the API key that acted for ``recorded_by``
     evidence: NotRequired[Evidence]  # back-entries only
     merged_from: NotRequired[str]  # the volunteer it was first recorded for, after a merge

@@ -14,12 +14,19 @@ The key identifies a merge even if its list is empty.
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
-from typing import Any
+from typing import Any, NamedTuple
 
 from services.hours.ledger.domain.allocation import Posting
-from services.hours.ledger.domain.journal_types import AttendanceSnapshot, Journal, OptionalFields
+from services.hours.ledger.domain.journal_types import (
+    AttendanceSnapshot,
+    Journal,
+    OptionalFields,
+    Window,
+)
 from services.hours.ledger.domain.journals import entry_number, journal_id, minutes_of
 from services.hours.ledger.domain.stints import ZERO_COUNT, Stint
+
+_OPTIONAL_EVENT_FIELDS = ("api_key", "also_recorded_by", "witness_ids", "earlier_testimonies")
 
 
 def origin_of(record: Mapping[str, Any]) -> str:
@@ -75,17 +82,27 @@ def list_movable(journals: Iterable[Journal]) -> list[Journal]:
     return [last for last in lasts if last["kind"] == "credit" or is_withheld(last)]
 
 
+class Assignment(NamedTuple):
+    """The profile that should have an attendance's credit, and how much of it."""
+
+    last: Journal
+    holder_id: str | None  # None to withhold the credit
+    vouched: Window | None = None  # the part that counts, if the rest is withheld
+
+
 def list_moves(
-    lasts: Iterable[Journal], holder_id: str, *, must_withhold: Callable[[Journal], bool]
-) -> list[tuple[Journal, str | None]]:
-    """Return the last journal and the new holder (None to withhold) of each misplaced credit."""
+    lasts: Iterable[Journal], assign: Callable[[Journal], Assignment]
+) -> list[Assignment]:
+    """Return the assignment of each credit that is not as it should be, the earliest first."""
     moves = []
     for last in lasts:
-        present_holder = None if is_withheld(last) else last["volunteer_id"]
-        new_holder = None if must_withhold(last) else holder_id
-        if new_holder != present_holder:
-            moves.append((last, new_holder))
-    return sorted(moves, key=lambda move: (move[0]["check_in_at"], move[0]["_id"]))
+        if is_withheld(last):
+            present = Assignment(last, None)
+        else:
+            present = Assignment(last, last["volunteer_id"], last.get("vouched"))
+        if (assignment := assign(last)) != present:
+            moves.append(assignment)
+    return sorted(moves, key=lambda move: (move.last["check_in_at"], move.last["_id"]))
 
 
 def next_credit_entry(last: Journal) -> int:
@@ -119,12 +136,18 @@ def merge_fields(
     ``merged_ids`` maps each origin to itself and the records that it is merged into.
     """
     minutes = {post.attendance_id: post.counted.minutes for post in postings if post.credited}
+    limited = {
+        post.attendance_id
+        for post in postings
+        if post.credited and "vouched" in post.credited.record
+    }
     fields: dict[str, OptionalFields] = {}
     for key in {posting.attendance_id for posting in postings}:
         old = last[key]
         entry = next_credit_entry(last[key])
-        # A withheld attendance gets no new credit, so no certificate that lists it stays valid.
-        ids = merged_ids[origin_of(old)] if key in minutes else []
+        # No certificate stays valid that lists minutes which are now withheld.
+        is_withheld_now = key not in minutes or (key in limited and minutes[key] < minutes_of(old))
+        ids = [] if is_withheld_now else merged_ids[origin_of(old)]
         reversal: OptionalFields = {"merged_ids": ids}
         credit: OptionalFields = {"merged_ids": ids}
         if old["kind"] == "credit" and minutes.get(key) == minutes_of(old):
@@ -135,7 +158,7 @@ def merge_fields(
 
 
 def active_successor(key: str, chain: Iterable[Journal]) -> Journal | None:
-    """Return the credit with id ``key`` or, if a merge moved it, its replacement.
+    """Return the credit with id ``key`` or, if a merge moved it, its reassignment.
 
     Return None if it has been corrected or reversed.
 
@@ -151,7 +174,7 @@ def attendance_data(journal: Journal) -> dict[str, Any]:
     data = {
         name: value.isoformat() if isinstance(value, datetime) else value
         for name, value in journal.items()
-        if name in AttendanceSnapshot.__required_keys__ or name in ("api_key", "also_recorded_by")
+        if name in AttendanceSnapshot.__required_keys__ or name in _OPTIONAL_EVENT_FIELDS
     }
     return data | {
         "volunteer_id": origin_of(journal),

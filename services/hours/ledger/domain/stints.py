@@ -8,11 +8,11 @@ empty window.
 """
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime, tzinfo
 from typing import Any, NamedTuple
 
-from services.hours.ledger.domain.journal_types import AttendanceSnapshot
+from services.hours.ledger.domain.journal_types import AttendanceSnapshot, Window
 from services.hours.ledger.domain.times import (
     from_epoch_minute,
     parse_timestamp,
@@ -93,6 +93,7 @@ def build_stint(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Stint:
         _validate_times(check_in_at, check_out_at, shift_start, shift_end, void)
     rules = rules_for_record(data, begins, source, zone)
     start, end = rules.window(check_in, check_out, begins, ends)
+    start, end = _keep_vouched(start, end, data)
     if void:
         end = start
     day = session_start(check_in, begins)
@@ -127,6 +128,12 @@ def build_stint(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Stint:
     }
     if "also_recorded_by" in data:
         record["also_recorded_by"] = data["also_recorded_by"]
+    if "witness_ids" in data:
+        record["witness_ids"] = data["witness_ids"]
+    if "earlier_testimonies" in data:
+        record["earlier_testimonies"] = data["earlier_testimonies"]
+    if "vouched" in data:
+        record["vouched"] = data["vouched"]
     if "api_key" in data:
         record["api_key"] = data["api_key"]
     if "merged_from" in data:
@@ -144,6 +151,42 @@ def build_stint(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Stint:
         rules.terms,
         record,
     )
+
+
+def rebuild_stint(stint: Stint, source: Source, zone: tzinfo) -> Stint:
+    """Rebuild an active credit's stint under the rules of ``source``."""
+    record = stint.record
+    begins = to_epoch_minute(record["shift_start"])
+    ends = to_epoch_minute(record["shift_end"])
+    rules = rules_for_record(record, begins, source, zone)
+    check_out = to_epoch_minute(record["check_out_at"])
+    start, end = rules.window(stint.check_in, check_out, begins, ends)
+    start, end = _keep_vouched(start, end, record)
+    if stint.void:
+        end = start
+    needed = rules.required_minutes(begins, ends) if rules.minimum_share and not stint.void else 0
+    rules_snapshot = rules.to_snapshot(end - start, needed)
+    window: Window = {"start": from_epoch_minute(start), "end": from_epoch_minute(end)}
+    return replace(
+        stint,
+        start=start,
+        end=end,
+        needed=rules_snapshot["needed"],
+        terms=rules.terms,
+        record={**record, "window": window, "rules": rules_snapshot},
+        # The new stint has not been credited yet.
+        entry=-1,
+        count=ZERO_COUNT,
+    )
+
+
+def _keep_vouched(start: int, end: int, record: Mapping[str, Any]) -> tuple[int, int]:
+    """Cut a window down to the part that somebody else vouches for, if the record names one."""
+    if "vouched" not in record:
+        return start, end
+    first = min(max(start, to_epoch_minute(record["vouched"]["start"])), end)
+    last = max(min(end, to_epoch_minute(record["vouched"]["end"])), first)
+    return first, last
 
 
 def group_stints(stints: Iterable[Stint]) -> dict[str, dict[str, Stint]]:

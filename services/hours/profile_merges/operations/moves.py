@@ -3,8 +3,8 @@
 Undoing the merge moves them back. Each step reads the stored state and is safe to rerun.
 
 If A is merged into B and B into C, the origin A has the chain [B, C] and the holder C. After an
-undo the chain is empty. If a merge shows that she recorded or approved her own hours, the credit is
-withheld until a colleague confirms it. That rule (ledger/domain/witnesses.py) can take hours from
+undo the chain is empty. If a merge shows that only she vouches for some minutes, they are withheld
+until a colleague confirms them. That rule (ledger/domain/witnesses.py) can take hours from
 the kept profile as well as from the duplicate.
 
 ``merge.holders``, in the plural, lists every profile that may still have some of the origin's data,
@@ -28,11 +28,12 @@ from services.hours.ledger.domain import merges
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import stint_from_journal, unreversed_stints
-from services.hours.ledger.domain.stints import Stint, group_stints
+from services.hours.ledger.domain.stints import Stint, group_stints, rebuild_stint
 from services.hours.ledger.domain.witnesses import (
     People,
-    is_own_witness,
-    witness_ids,
+    check_attendance,
+    involved_ids,
+    vouched_window,
 )
 from services.hours.ledger.operations.posting import Changes, Entry, allocate_all, post_journals
 from services.hours.profile_merges.operations.own_approvals import update_findings
@@ -53,8 +54,7 @@ from shared.replicas.merges import Merge
 BATCH_SIZE = 200
 _MERGES_CHECKED_PER_RUN = 500
 
-Moves = Iterable[tuple[Journal, str | None]]
-"""Each attendance's last journal with the id of its new holder, or None to withhold the credit."""
+Moves = Iterable[merges.Assignment]
 
 
 def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> None:
@@ -125,7 +125,7 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
     merge = store.merges.lock(origin, session)
     journals = store.journals.list_for_volunteers(merge.holders, session)
     origins = set(map(merges.origin_of, journals))
-    witnesses = {key for journal in journals for key in witness_ids(journal)}
+    witnesses = {key for journal in journals for key in involved_ids(journal)}
     people = store.copies.people({merge.holder, *origins, *witnesses}, session)
     if merge.holder not in people:  # the holder's own event resumes the merge
         return False
@@ -144,20 +144,26 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
     lasts = [last for last in merges.list_movable(journals) if merges.origin_of(last) == origin]
     back_entries = find_uncounted_back_entries(lasts, store, session)
 
-    def must_withhold(last: Journal) -> bool:
+    def assign(last: Journal) -> merges.Assignment:
+        own_word = check_attendance(last, people)
+        vouched = vouched_window(own_word)
         if "evidence" in last:  # a back-entry waits for no confirmation or ID number
             key = last["attendance_id"]
-            return key in back_entries.own or key in back_entries.cancelled
-        return is_own_witness(last, people) or is_held(last)
+            must_withhold = key in back_entries.own or key in back_entries.cancelled
+        else:
+            must_withhold = (own_word is not None and vouched is None) or is_held(last)
+        if must_withhold:
+            return merges.Assignment(last, None)
+        return merges.Assignment(last, merge.holder, vouched)
 
-    moves = merges.list_moves(lasts, merge.holder, must_withhold=must_withhold)[:BATCH_SIZE]
+    moves = merges.list_moves(lasts, assign)[:BATCH_SIZE]
     if not moves:
         return False
 
     _hold_withheld(moves, people, context, session)
-    changes = _build_changes(moves)
-    credited = group_stints(unreversed_stints(journals))
     days = DailyLimits(store.rules.book(), context.zone)
+    changes = _build_changes(moves, days)
+    credited = group_stints(unreversed_stints(journals))
     allocations = allocate_all(changes, credited, days, store=store, session=session)
 
     last = merges.last_journals(journals)
@@ -170,8 +176,8 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
     )
     next_entries = {key: merges.next_credit_entry(journal) for key, journal in last.items()}
     # The kept profile, which has no chain, loses what her duplicate recorded or approved for her.
-    is_own_withheld = back_entries.own or any(is_own_witness(row, people) for row, _ in moves)
-    if all(merges.is_withheld(journal) for journal, _ in moves):
+    is_own_withheld = back_entries.own or any(check_attendance(move.last, people) for move in moves)
+    if all(map(_is_release, moves)):
         reason = RELEASED
     elif merge.chain or is_own_withheld:
         reason = MERGED
@@ -185,25 +191,39 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
     return True
 
 
+def _is_release(move: merges.Assignment) -> bool:
+    return merges.is_withheld(move.last) or ("vouched" in move.last and move.vouched is None)
+
+
 def _hold_withheld(moves: Moves, people: People, context: Context, session: ClientSession) -> None:
-    """Return attendances that get no holder to the held hours, to be credited again later."""
-    for journal, holder in moves:
+    """Return the attendances that are not credited in full to the held hours."""
+    for journal, holder_id, vouched in moves:
         # A back-entry gets a finding instead, in ``update_findings``.
-        if holder is None and "evidence" not in journal:
-            is_own = is_own_witness(journal, people)
-            attendance = merges.attendance_data(journal)
-            context.store.held_attendances.hold_again(attendance, session, is_own_witness=is_own)
+        if (holder_id is None or vouched) and "evidence" not in journal:
+            context.store.held_attendances.hold_again(
+                merges.attendance_data(journal),
+                session,
+                is_own_witness=check_attendance(journal, people) is not None,
+                vouched=vouched,
+            )
 
 
-def _build_changes(moves: Moves) -> Changes:
+def _build_changes(moves: Moves, days: DailyLimits) -> Changes:
     """Remove each stint from the profile that has its credit, and add it to its new holder."""
     changes: defaultdict[str, dict[str, Stint | None]] = defaultdict(dict)
-    for journal, holder in moves:
+    for journal, holder_id, vouched in moves:
         key = journal["attendance_id"]
         if journal["kind"] == "credit":
             changes[journal["volunteer_id"]][key] = None
-        if holder:
-            changes[holder][key] = merges.reassign(stint_from_journal(journal), holder)
+        if holder_id is None:
+            continue
+        stint = merges.reassign(stint_from_journal(journal), holder_id)
+        if vouched != journal.get("vouched"):
+            stint.record.pop("vouched", None)
+            if vouched:
+                stint.record["vouched"] = vouched
+            stint = rebuild_stint(stint, days.source, days.zone)
+        changes[holder_id][key] = stint
     return changes
 
 

@@ -1,4 +1,4 @@
-"""The task of deciding an attendance that its own volunteer recorded."""
+"""The task of deciding an attendance for which only its own volunteer vouches."""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -26,7 +26,7 @@ def build_own_witness_tasks(by: Identity, context: Context) -> Iterator[Task]:
         name = person.get("name") or t("（未知）", "(unknown)")
         yield kinds.OWN_WITNESS.task(
             row["_id"],
-            t(f"{name}给自己登记了考勤，请核实", f"{name} recorded her own attendance"),
+            t(f"{name}的考勤只有本人证明，请核实", f"Only {name} vouches for her attendance"),
             attendance["activity_title"],
             day(datetime.fromisoformat(attendance["check_in_at"])),
             t("%s暂未计入", "%s on hold") % minutes(row["minutes"]),

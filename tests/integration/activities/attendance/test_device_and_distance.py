@@ -27,7 +27,14 @@ def test_device_id_is_hashed_published_once_and_not_kept(service: ActivitiesServ
         scenario.people, (SHARED_DEVICE, SHARED_DEVICE, OTHER_DEVICE), strict=True
     ):
         assert check_in(scenario, volunteer_id, device=device).status_code == 200
-    assert set(scenario.row()["open"]) == {"attendance_id", "at", "by", "recorded_by", "device"}
+    assert set(scenario.row()["open"]) == {
+        "attendance_id",
+        "at",
+        "by",
+        "recorded_by",
+        "screen",
+        "device",
+    }
     scenario.advance(hours=1)
     for volunteer_id in scenario.people:
         scenario.check_out(volunteer_id)
@@ -42,7 +49,7 @@ def test_device_id_is_hashed_published_once_and_not_kept(service: ActivitiesServ
 def test_check_in_without_a_device_id_records_none(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service, 1)
     assert check_in(scenario, scenario.people[0]).status_code == 200
-    assert set(scenario.row()["open"]) == {"attendance_id", "at", "by", "recorded_by"}
+    assert set(scenario.row()["open"]) == {"attendance_id", "at", "by", "recorded_by", "screen"}
     scenario.check_out(scenario.people[0])
     [data] = events_by_volunteer(scenario).values()
     assert not {"device", "distance"} & set(data)

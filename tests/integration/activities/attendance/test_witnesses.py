@@ -7,8 +7,11 @@ from datetime import timedelta
 
 import pytest
 
+from services.activities.attendance.operations.corrections import accept_correction
 from services.activities.sign_ups.domain.intervals import record_back_entry
+from shared.messaging.outcomes import Done
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
+from tests.integration.activities.kiosks.builders import KioskScenario
 from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS, problem_type
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
 
@@ -118,3 +121,62 @@ def test_an_endings_preview_deducts_only_overlaps_that_the_ledger_counts(
     path = f"/activities/{scenario.activity_id}/end/preview"
     preview = scenario.service.request("POST", path, {}, by=scenario.organiser_headers())
     assert [line["minutes"] for line in preview.json["items"]] == [minutes]
+
+
+def last_witnesses(scenario):
+    return scenario.attendance_events()[-1]["data"]["witness_ids"]
+
+
+def test_whoever_set_up_a_kiosk_is_the_witness_of_its_scans(service):
+    scenario = KioskScenario(service)
+    scenario.code()  # a colleague's screen has no part in them
+    scenario.enter()
+    scenario.advance(hours=1)
+    scenario.enter()
+    assert last_witnesses(scenario) == [ORGANISER]
+
+
+def test_somebody_who_joins_at_the_door_has_the_presenter_as_her_witness(service):
+    scenario = ShiftScenario(service, people=0, places=1)
+    [volunteer_id] = service.put_volunteers(1)
+    scenario.advance(hours=49)
+    scenario.code()
+    body = {"token": scenario.code(by=service.organiser_headers())["url"]}
+    assert service.request("POST", "/check-ins/join", body, by=volunteer_id).status_code < 300
+    scenario.advance(hours=1)
+    post(scenario, "end", scenario.organiser_headers())
+    assert last_witnesses(scenario) == [ORGANISER, OTHER_ORGANISER]
+
+
+@pytest.mark.parametrize("decided_alone", [False, True])
+def test_an_accepted_request_rests_on_its_decider_unless_she_decided_alone(service, decided_alone):
+    scenario = ShiftScenario(service, people=1)
+    scenario.check_in(scenario.people[0])
+    scenario.advance(minutes=30)
+    attendance = scenario.check_out(scenario.people[0])
+    scenario.advance(hours=2)
+    data = {
+        "correction_id": "c" * 24,
+        "attendance_id": attendance["attendance_id"],
+        "check_in_at": attendance["check_in_at"],
+        "check_out_at": scenario.row()["end"].isoformat(),
+        "reason": "已核实",
+        "decided_by": scenario.people[0] if decided_alone else ORGANISER,
+        "decided_alone": decided_alone,
+    }
+    assert accept_correction([{"data": data}], context=service.context) == [Done()]
+    deciders = [] if decided_alone else [ORGANISER]
+    assert last_witnesses(scenario) == [OTHER_ORGANISER, *deciders]
+
+
+def test_the_page_names_the_part_that_somebody_else_vouches_for(service):
+    scenario = ShiftScenario(service, people=1)
+    scenario.check_in(scenario.people[0])
+    scenario.advance(minutes=30)
+    key = scenario.check_out(scenario.people[0])["attendance_id"]
+    scenario.advance(hours=2)
+    body = {"reason": "她留到了最后", "check_out_at": scenario.row()["end"].isoformat()}
+    service.request("POST", f"/attendances/{key}/correct", body, by=service.organiser_headers())
+    merge_into_organiser(scenario)
+    browser = browser_for(service, OTHER_ORGANISER, [("organiser", PATHS[COUNTY])], "en")
+    assert "Somebody else vouches for" in main_text(browser.get(f"/organise/attendances/{key}"))

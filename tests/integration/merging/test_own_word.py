@@ -1,0 +1,206 @@
+"""After a merge, the minutes for which only the volunteer vouches are held, and the others stay.
+
+``her`` is a coordinator of the town, and ``second`` her other profile. ``system`` is described in
+test_following_merges.py. Its "organiser" and "coordinator" are her colleagues.
+"""
+
+from datetime import datetime, timedelta
+
+import pytest
+
+REASON = "已对照签到表核对"
+
+
+class Shift:
+    """A shift that has just begun, in which ``second`` has a place."""
+
+    def __init__(self, system, hours=1):
+        self.system = system
+        self.her, self.second = system.register(2)
+        grant = {"volunteer_id": self.her, "role": "coordinator", "organisation_id": system.town}
+        system.call("volunteers", "POST /grants", "administrator", **grant)
+        system.clock.advance(days=1)
+        system.deliver()
+        self.id = system.shift(hours)
+        self.start = datetime.fromisoformat(system.activity["shifts"][0]["start"])
+        system.call("activities", f"POST /shifts/{self.id}/sign-ups", self.second)
+        system.clock.advance(hours=1)
+
+    def at(self, hours):
+        return (self.start + timedelta(hours=hours)).isoformat()
+
+    def show_code(self, presenter):
+        return self.system.call("activities", f"GET /shifts/{self.id}/code", presenter)
+
+    def scan(self, route, presenter, form="token"):
+        code = self.show_code(presenter)
+        proofs = {
+            "token": {"token": code["url"]},
+            "digits": {"shift_id": self.id, "digits": code["digits"]},
+        }
+        result = self.system.call("activities", f"POST /{route}", self.second, **proofs[form])
+        self.attendance_id = result["attendance_id"]
+
+    def serve(self, presenter, form="token", hours=1):
+        self.scan("check-ins", presenter, form)
+        self.system.clock.advance(hours=hours)
+        self.scan("check-outs", presenter, form)
+        self.system.clock.advance(hours=5)
+        self.system.deliver()
+
+    def correct(self, submitter, approver, *, end=1, **line):
+        """Correct the past shift, and approve that. Its last events are left undelivered."""
+        batch = self.system.call(
+            "activities",
+            "POST /attendances/corrections",
+            submitter,
+            shifts=[{"shift_id": self.id, "end": self.at(end)}],
+            lines=[{"attendance_id": self.attendance_id, **line}] if line else [],
+            reason=REASON,
+        )
+        self.system.deliver()
+        route = f"/back-entries/batches/{batch['batch_id']}"
+        proof = self.system.call("hours", f"GET {route}", approver)["proof_sha256"]
+        self.system.call("hours", f"POST {route}/approve", approver, proof_sha256=proof)
+
+    def revise(self, by, **body):
+        route = f"POST /attendances/{self.attendance_id}/correct"
+        self.system.call("activities", route, by, reason=REASON, **body)
+        self.system.deliver()
+
+    def merge(self, seed=None):
+        self._administer("merge", seed, into=self.her, documents_checked=True)
+
+    def undo_merge(self, seed=None):
+        self._administer("unmerge", seed)
+
+    def _administer(self, action, seed, **body):
+        """Act as the administrator, since only she may change a coordinator's account."""
+        self.system.clock.advance(seconds=2)
+        route = f"POST /volunteers/{self.second}/{action}"
+        self.system.call("volunteers", route, "administrator", reason="当面核对", **body)
+        self.system.deliver(seed)
+
+    def read_minutes(self):
+        """Return the minutes that are credited to both profiles together, and those held."""
+        profiles = (self.her, self.second)
+        held = self.system.contexts["hours"].store.held_attendances
+        return sum(self.system.minutes(*profiles)), held.minutes(*profiles)
+
+    def is_to_review(self):
+        tasks = self.system.call("hours", "GET /today/hours")["items"]
+        return any(self.attendance_id in task["href"] for task in tasks)
+
+
+@pytest.mark.parametrize("form", ["token", "digits"])
+def test_hours_scanned_from_her_own_screen_are_held_until_the_merge_is_undone(system, form):
+    shift = Shift(system)
+    shift.serve(shift.her, form)
+    assert shift.read_minutes() == (60, 0)
+    shift.merge()
+    assert shift.read_minutes() == (0, 60)
+    assert shift.is_to_review()
+    shift.undo_merge()
+    assert shift.read_minutes() == (60, 0)
+
+
+@pytest.mark.parametrize(("is_her_screen", "expected"), [(True, (0, 60)), (False, (60, 0))])
+def test_of_two_presenters_the_one_whose_screen_was_scanned_vouches(
+    system, is_her_screen, expected
+):
+    shift = Shift(system)
+    shift.show_code("organiser")
+    shift.show_code(shift.her)
+    shift.serve(shift.her if is_her_screen else "organiser")
+    shift.merge()
+    assert shift.read_minutes() == expected
+
+
+def test_showing_the_code_later_does_not_make_her_the_witness_of_typed_digits(system):
+    shift = Shift(system)
+    shift.scan("check-ins", "organiser", "digits")
+    system.clock.advance(hours=1)
+    shift.show_code(shift.her)
+    shift.scan("check-outs", "organiser")
+    shift.merge()
+    assert shift.read_minutes() == (60, 0)
+
+
+def test_merge_before_the_check_out_holds_an_arrival_by_her_own_code(system):
+    shift = Shift(system)
+    shift.scan("check-ins", shift.her)
+    shift.merge()
+    system.clock.advance(hours=1)
+    ending = f"POST /activities/{system.activity['activity_id']}/end"
+    system.call("activities", ending, "organiser")
+    system.deliver()
+    assert shift.read_minutes() == (0, 60)
+
+
+@pytest.mark.parametrize("seed", [None, 1, 2, 3])
+def test_of_a_correction_that_she_approved_only_the_added_hours_are_held(system, seed):
+    shift = Shift(system)
+    shift.serve("organiser")
+    shift.correct("organiser", shift.her, end=4, check_out_at=shift.at(4))
+    if seed is None:  # otherwise the merge and the approval arrive in any order
+        system.deliver()
+        assert shift.read_minutes() == (240, 0)
+    shift.merge(seed)
+    assert shift.read_minutes() == (60, 180)
+    assert shift.is_to_review()
+    assert system.verify() == []
+    shift.undo_merge(seed)
+    assert shift.read_minutes() == (240, 0)
+    assert not shift.is_to_review()
+
+
+@pytest.mark.parametrize(("decision", "minutes"), [("confirm", 240), ("cut", 60), ("void", 0)])
+def test_a_colleague_decides_the_added_hours(system, decision, minutes):
+    shift = Shift(system)
+    shift.serve("organiser")
+    shift.correct("organiser", shift.her, end=4, check_out_at=shift.at(4))
+    system.deliver()
+    certificate = system.certify(shift.second)
+    shift.merge()
+    assert system.states(certificate) != ["stands"]
+    body = {"check_out_at": shift.at(1)} if decision == "cut" else {decision: True}
+    shift.revise("organiser", **body)
+    assert shift.read_minutes() == (minutes, 0)
+    assert not shift.is_to_review()
+
+
+def test_a_correction_that_she_submitted_and_a_colleague_approved_stays(system):
+    shift = Shift(system)
+    shift.serve("organiser")
+    shift.correct(shift.her, "coordinator", end=4, check_out_at=shift.at(4))
+    shift.merge()
+    assert shift.read_minutes() == (240, 0)
+
+
+def test_minutes_that_count_only_because_she_lengthened_the_shift_are_held(system):
+    shift = Shift(system)
+    shift.serve("organiser", hours=1.5)
+    shift.correct("organiser", shift.her, end=2)
+    system.deliver()
+    assert shift.read_minutes() == (90, 0)
+    shift.merge()
+    assert shift.read_minutes() == (60, 30)
+
+
+def test_a_check_in_whose_restoration_she_approved_is_held(system):
+    shift = Shift(system)
+    shift.serve("organiser")
+    shift.revise("organiser", void=True)
+    shift.correct("organiser", shift.her, is_absent=False)
+    system.deliver()
+    assert shift.read_minutes() == (60, 0)
+    shift.merge()
+    assert shift.read_minutes() == (0, 60)
+
+
+def test_hours_that_she_only_shortened_stay(system):
+    shift = Shift(system)
+    shift.serve("organiser")
+    shift.revise(shift.her, check_out_at=shift.at(0.5))
+    shift.merge()
+    assert shift.read_minutes() == (30, 0)
