@@ -74,9 +74,9 @@ def organiser_attribution(
     The volunteer's message quotes the name, so there is none if it is left off shared lists.
     """
     organiser = store.people.get(volunteer_id)
-    name = organiser and name_for_volunteers(organiser, store.left_off_names.ids(), instead="")
+    left_off_ids = store.left_off_names.ids()
     attribution = {"done_by": "organiser"}
-    if name:
+    if organiser and (name := name_for_volunteers(organiser, left_off_ids, instead="")):
         attribution["done_by_name"] = name_with_key(name, key_name)
     return attribution
 
