@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
-from shared.contracts.envelope import Event
+from shared.contracts.event import Event
 
 _QUOTED_FIELDS = ("activity_title", "address", "role", "reason", "next_course", "overlaps")
 
