@@ -11,10 +11,9 @@ from typing import NamedTuple
 
 from services.activities.duties.domain.rotas import SKIP, Rota, question_key
 from services.activities.duties.domain.stored_rotas import list_turn_texts, load_reading
+from shared.parsing.personal_numbers import HIDDEN
 from shared.people.shared_text import Censor
-from shared.privacy.redaction import REDACTED
 from shared.rotas.records import Turn
-from shared.storage.names import normalise_name
 
 
 class Spelling(NamedTuple):
@@ -26,12 +25,12 @@ class Spelling(NamedTuple):
 
     @property
     def key(self) -> str:
-        return _comparable(self.text)
+        return spelling_key(self.text)
 
 
-def _comparable(text: str) -> str:
-    """Ignore spacing, case and symbols, unless a nickname has nothing but symbols."""
-    return normalise_name(text) or text
+def spelling_key(text: str) -> str:
+    """Return the text without spacing, case and symbols, unless it has nothing but symbols."""
+    return "".join(filter(str.isalnum, text.casefold())) or text
 
 
 def _list_question_keys(turn: Turn) -> list[str]:
@@ -54,7 +53,7 @@ def list_rota_spellings(rota: Rota, office_path: str) -> set[Spelling]:
     return {
         Spelling(turn.name, volunteer_id, office_path)
         for turn, volunteer_id in _list_owners(rota)
-        if volunteer_id and turn.name != REDACTED
+        if volunteer_id and turn.name != HIDDEN
     }
 
 
@@ -79,7 +78,7 @@ def erase_from_rota(
     owners = _list_owners(rota)
     her_positions = set()
     for position, (turn, owner_id) in enumerate(owners):
-        if owner_id in record_ids or (owner_id is None and _comparable(turn.name) in hers_alone):
+        if owner_id in record_ids or (owner_id is None and spelling_key(turn.name) in hers_alone):
             her_positions.add(position)
             hidden.add(turn.name)
         else:
@@ -98,12 +97,12 @@ def erase_from_rota(
         )
         if position in her_positions:
             # The hint is her village or the end of her phone number.
-            cleaned = replace(cleaned, name=REDACTED, hint="")
+            cleaned = replace(cleaned, name=HIDDEN, hint="")
             stored.pop("volunteer_id", None)
             # A question's key is a hash of her spelling. Nobody is asked who "***" is.
             for key in _list_question_keys(turn):
                 erased["answers"].pop(key, None)
-            erased["answers"][question_key("person", REDACTED, "")] = SKIP
+            erased["answers"][question_key("person", HIDDEN, "")] = SKIP
         stored["texts"] = list_turn_texts(cleaned)
     for note in erased.get("unused_text", ()):
         note["texts"] = [hide(text) for text in note["texts"]]
