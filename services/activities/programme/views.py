@@ -30,10 +30,11 @@ from services.activities.programme.domain.records import (
     SignUpForm,
     counter_id,
     fill_defaults,
+    required,
 )
 from services.activities.programme.domain.typed_texts import list_texts, rewrite_form, rewrite_texts
 from services.activities.programme.store.search import ActivityQuery, matches_text
-from services.activities.shared_texts.store import ActivityTexts, load_filters, load_left_off_filter
+from services.activities.shared_texts.store import ActivityTexts, load_filters
 from services.activities.store import Store
 from shared.pages.example_texts import stored_phrases
 from shared.pages.words import on_day, t, when, zone
@@ -92,24 +93,39 @@ def clean_activities(
     Each copy has a ``location``. A reader who ``has_place`` keeps most phone numbers.
     """
     located = _add_locations(rows, context.store)
-    left_off_filter = load_left_off_filter(context.store.database)
     cleaned = []
     for row, text_filter in zip(located, load_text_filters(located, context), strict=True):
         clean = text_filter.for_participants if has_place else text_filter.for_public
         copy = rewrite_texts(row, clean)
         if contact := row.get("contact"):
             copy["contact"] = clean_contact(contact, text_filter)
-        if form := copy.get("sign_up_form"):
-            copy["sign_up_form"] = rewrite_form(form, left_off_filter.for_participants)
         cleaned.append(copy)
+    with_forms = [copy for copy in cleaned if copy.get("sign_up_form")]
+    forms = _clean_forms([required(copy["sign_up_form"]) for copy in with_forms], context)
+    for copy, form in zip(with_forms, forms, strict=True):
+        copy["sign_up_form"] = form
     return cleaned
 
 
-def clean_form(form: SignUpForm, store: Store) -> SignUpForm:
+def clean_form(form: SignUpForm, context: Context) -> SignUpForm:
     """Return the form against which answers are checked: it has the options that were shown."""
-    if not form["questions"]:
-        return form
-    return rewrite_form(form, load_left_off_filter(store.database).for_participants)
+    return _clean_forms([form], context)[0] if form["questions"] else form
+
+
+def _clean_forms(forms: Sequence[SignUpForm], context: Context) -> list[SignUpForm]:
+    """Hide the left-off people and known minors of the whole county.
+
+    Answers refer to options by their wording, so it must be the same on all dates of a series.
+    """
+    texts = [
+        ActivityTexts("", "/", "", [text for row in form["questions"] for text in row["options"]])
+        for form in forms
+    ]
+    filters = load_filters(texts, database=context.store.database, today=context.today)
+    return [
+        rewrite_form(form, text_filter.for_participants)
+        for form, text_filter in zip(forms, filters, strict=True)
+    ]
 
 
 def clean_contact(contact: str, text_filter: TextFilter) -> str | None:

@@ -167,7 +167,7 @@ def save_responses(
         if row["status"] not in rules.ACTIVE_STATUSES or row["end"] <= context.clock():
             raise rules.NotLive()
         form = questions.get_form(store.activities.require(row["activity_id"], session))
-        fields = questions.revise_responses(clean_form(form, store), row, responses, parts)
+        fields = questions.revise_responses(clean_form(form, context), row, responses, parts)
         # Merged profiles may have brought further contacts. Hide those that she replaced or
         # removed.
         own = originals.drop_contacts(row, fields, responses.removed_contacts)

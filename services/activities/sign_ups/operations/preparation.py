@@ -37,7 +37,6 @@ from services.activities.sign_ups.operations.sign_up_request import (
 )
 from services.activities.sign_ups.operations.single_sign_up import prepare_one_sign_up
 from services.activities.sign_ups.store.bookings import Bookings
-from services.activities.store import Store
 from shared.ids import id_from
 from shared.refusal import Conflict, Forbidden
 
@@ -130,7 +129,7 @@ def _add_form_and_family(
     children = message.children
     fields: SignUpChanges = {}
     if not message.organiser:  # people added by an organiser can answer later
-        fields = _response_fields(message, activity, unsaved[0].old, context.store)
+        fields = _response_fields(message, activity, unsaved[0].old, context)
         _accept_agreement(message, activity, context, bookings)
     if children:
         fields |= {"guardian_id": message.volunteer_id, "signed_up_by": message.volunteer_id}
@@ -149,13 +148,13 @@ def _add_form_and_family(
 
 
 def _response_fields(
-    message: SignUpRequest, activity: Activity, old: SignUp | None, store: Store
+    message: SignUpRequest, activity: Activity, old: SignUp | None, context: Context
 ) -> SignUpChanges:
     """Validate the responses. A stand-in who was waiting or had applied keeps those given then."""
     is_waiting = old is not None and old["status"] in rules.ACTIVE_STATUSES
     if is_waiting and message.responses == questions.Responses():
         return {}
-    form = clean_form(questions.get_form(activity), store)
+    form = clean_form(questions.get_form(activity), context)
     return questions.validate_responses(form, message.responses)
 
 

@@ -118,7 +118,7 @@ def sign_up_for_series(
     shift = find_shift(activity, message.shift_id)
     role = eligibility.choose_role(shift, message.role_id)
     families.check_not_course(role)
-    form = clean_form(questions.get_form(activity), context.store)
+    form = clean_form(questions.get_form(activity), context)
     questions.validate_responses(form, message.responses)
     version = message.agreement_version
     accepted_text = None if version is None else agreements.require_current(activity, version).text

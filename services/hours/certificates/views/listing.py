@@ -83,7 +83,7 @@ def activities_to_certify(
     days.must_be_certifiable(today, has_imports=bool(imported))
     journals = context.store.certificates.credits.between(volunteer_id, *days.around(context.zone))
     activities: dict[str, dict[str, Any]] = {}
-    for credit in clean_records(list(active_credits(journals, days, context.zone)), context):
+    for credit in clean_records(active_credits(journals, days, context.zone), context):
         key = credit["activity_id"]
         line = activities.setdefault(
             key, {"activity_id": key, "day": date.min, "minutes": 0, "back_entry": False}
