@@ -10,6 +10,7 @@ from unittest.mock import patch
 from zlib import crc32
 
 from pymongo.uri_parser import parse_uri
+from werkzeug.test import TestResponse
 
 from shared.contracts.catalogue import SERVICES
 from shared.pages import cookies
@@ -176,24 +177,28 @@ class Matrix:
 
     def _send(self, probe: Probe, session: Session) -> Outcome:
         # A page refuses in JSON if asked to, which is several times faster.
-        headers, token = {"X-CSRF": _CSRF, "Accept": "application/json"}, self._tokens.get(session)
+        response = self.request(probe, session, accept="application/json")
+        status, text = response.status_code, _read_text(response)
+        is_empty_part = "/parts/" in probe.route and not text
+        is_sent_to_sign_in = (response.location or "").startswith("/sign-in?next=")
+        is_refused = status in (401, 403, 404) or is_empty_part or is_sent_to_sign_in
+        markers = frozenset(marker for marker in self._markers[session.caller] if marker in text)
+        return Outcome(status, is_refused, markers)
+
+    def request(self, probe: Probe, session: Session, accept: str) -> TestResponse:
+        """Send the request, and take back what it wrote unless it is a GET."""
+        headers, token = {"X-CSRF": _CSRF, "Accept": accept}, self._tokens.get(session)
         if probe.path.startswith("/api/"):
             headers |= {"Authorization": f"Bearer {token}"} if token else {}
         else:
             signed_in = f"; {cookies.SESSION}={token}" if token else ""
             headers["Cookie"] = f"{cookies.CSRF}={_CSRF}{signed_in}"
-        client = self._system.clients[probe.service]
-        with client.open(
-            probe.path, method=probe.method, headers=headers, **probe.options
-        ) as response:
-            status, text = response.status_code, _read_text(response)
-        is_empty_part = "/parts/" in probe.route and not text
-        is_sent_to_sign_in = (response.location or "").startswith("/sign-in?next=")
-        is_refused = status in (401, 403, 404) or is_empty_part or is_sent_to_sign_in
+        response = self._system.clients[probe.service].open(
+            probe.path, method=probe.method, headers=headers, buffered=True, **probe.options
+        )
         if probe.method != "GET":
             self._take_back_writes()
-        markers = frozenset(marker for marker in self._markers[session.caller] if marker in text)
-        return Outcome(status, is_refused, markers)
+        return response
 
     def _take_back_writes(self) -> None:
         system = self._system
@@ -217,7 +222,7 @@ def _read_text(response: Any) -> str:
 
 
 @contextmanager
-def open_matrix(mongo_uri: str) -> Iterator[Matrix]:
+def open_office(mongo_uri: str) -> Iterator[Office]:
     with ExitStack() as stack:
         stack.enter_context(only_reaching(parse_uri(mongo_uri)["nodelist"]))
         names = {name: stack.enter_context(borrowed_database(mongo_uri, name)) for name in SERVICES}
@@ -225,9 +230,9 @@ def open_matrix(mongo_uri: str) -> Iterator[Matrix]:
         office = build_office(system)
         # No token is revoked for longer than one request, so a reload would only cost time.
         stack.enter_context(patch("shared.web.revocation_cache.RELOAD_SECONDS", float("inf")))
-        yield Matrix(office)
+        yield office
 
 
-def measure_all(mongo_uri: str) -> list[Row]:
-    with open_matrix(mongo_uri) as matrix:
-        return [matrix.measure(probe) for probe in list(build_probes(matrix.office))]
+def measure_all(office: Office) -> list[Row]:
+    matrix = Matrix(office)
+    return [matrix.measure(probe) for probe in list(build_probes(office))]

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 from io import BytesIO
-from typing import Literal
+from typing import Any, Literal
 
 from PIL import Image
 
@@ -85,11 +85,15 @@ _ROLES = (
 
 @dataclass
 class Office:
-    """The county, its callers by column, and the records that requests name, by parameter."""
+    """The county, its callers by column, and the records that requests name, by parameter.
+
+    ``inputs`` replaces the generated query and body of the routes that it names.
+    """
 
     county: County
     callers: dict[str, Person] = field(default_factory=dict)
     ids: dict[str, str] = field(default_factory=dict)
+    inputs: dict[str, dict[str, Any]] = field(default_factory=dict)
 
     def token(self, caller: str, proof: Proof) -> str:
         """Return the access token that the volunteers service issues for this proof."""
@@ -119,7 +123,7 @@ def build_office(system: System) -> Office:
     for name in _SETUPS:
         for setup in features[name].setups:
             setup(county)
-            _settle(county)
+            settle(county)
     _play(county, *_ACTIONS)
     office.ids["block_id"] = county.db.registers["plans"].find_one()["blocks"][-1]["id"]
     row = county.db.registers["custom_rows"].find_one()
@@ -131,7 +135,7 @@ def build_office(system: System) -> Office:
     for step in (_add_callers, _give_powers, _hold_activity):
         step(office)
         county.expire_tokens()
-        _settle(county)
+        settle(county)
     return office
 
 
@@ -140,10 +144,10 @@ def _play(county: County, *names: str) -> None:
     for name in names:
         county.step_number += 1
         actions[name].run(county, Turn(dict(_CHOICES.get(name, {}))))
-        _settle(county)
+        settle(county)
 
 
-def _settle(county: County) -> None:
+def settle(county: County) -> None:
     county.bus.settle()
     for feature in load_features().values():
         for observer in feature.observers:
@@ -208,7 +212,7 @@ def _give_powers(office: Office) -> None:
     SCREENINGS.create(county, Turn({}), sun, volunteer_id=helper.id, **check)
     pairing = {"volunteer_id": helper.id, "family_id": family_id, "guardian_consent": True}
     PAIRINGS.create(county, Turn({}), sun, **pairing)
-    _settle(county)
+    settle(county)
     _play(county, "visits.record_own_visit", "pairings.pause")
 
 

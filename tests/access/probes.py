@@ -82,12 +82,17 @@ class Probe:
         return f"{self.method} {self.route}"
 
 
+def name_route(rule: Rule) -> str:
+    """Return the rule's path as the matrix writes it, such as "/teams/{team_id}"."""
+    return _PARAMETER.sub(r"{\1}", rule.rule)
+
+
 def list_routes(clients: dict[str, Any]) -> dict[tuple[str, str], tuple[str, Rule]]:
     """Return each route with its service. A shared one belongs to the service that nginx asks."""
     routes = {}
     for service, client in clients.items():
         for rule in client.application.url_map.iter_rules():
-            route = _PARAMETER.sub(r"{\1}", rule.rule)
+            route = name_route(rule)
             for method in rule.methods - {"HEAD", "OPTIONS"}:
                 if (route, method) not in routes or _is_routed_to(service, route):
                     routes[route, method] = (service, rule)
@@ -108,7 +113,7 @@ def build_probes(office: Office) -> Iterator[Probe]:
         values = {name: inputs[service].parameter(rule, route, name) for name in rule.arguments}
         path = route.format(**{name: value or _UNKNOWN_ID for name, value in values.items()})
         policy = policy_of(clients[service].application, rule.endpoint, method)
-        options = inputs[service].options(method, route)
+        options = office.inputs.get(f"{method} {route}") or inputs[service].options(method, route)
         yield Probe(method, route, service, policy, path, all(values.values()), options)
 
 
@@ -123,6 +128,8 @@ class _Inputs:
         self._values = _VALUES | {"year": int(day[:4]), "day": day}
 
     def parameter(self, rule: Rule, route: str, name: str) -> Any:
+        if name in self._ids:
+            return self._ids[name]
         converter = rule._converters.get(name)
         if isinstance(converter, AnyConverter):
             return min(converter.items)

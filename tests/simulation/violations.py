@@ -28,6 +28,7 @@ Property = Literal[
     "Round trip",
     "The receiver agrees",
     "One answer",
+    "Hidden stays hidden",
 ]
 
 

@@ -1,0 +1,143 @@
+"""Hidden stays hidden: send every route's request as those who must not learn a hidden name.
+
+Links and redirects are followed, so a page is also seen with the ids that a reader is given.
+"""
+
+import html
+import re
+from collections import Counter, deque
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from typing import Any
+from unittest.mock import patch
+
+from PIL.ImageDraw import ImageDraw
+from werkzeug.exceptions import HTTPException
+from werkzeug.test import TestResponse
+
+from tests.access.hidden_people import HIDDEN, READERS, add_hidden_people
+from tests.access.matrix import SIGNED_OUT, Matrix, Session
+from tests.access.office import Office
+from tests.access.probes import Probe, build_probes, name_route
+from tests.simulation.laws.hidden import find_markers, read_announcements, read_messages
+from tests.simulation.system import service_of_path
+from tests.support.readable_text import readable_text
+
+_LINK = re.compile(r'(?:href|src|content)="(?:http://kindhours\.test)?(/(?!/)[^"#]*)')
+_LINKS_PER_ROUTE = 6
+_VOLUNTEERS = tuple(map(Session, READERS))
+
+
+@dataclass
+class Survey:
+    """``leaks`` has, for each route, who saw what. ``served`` are the routes that succeeded."""
+
+    leaks: dict[str, set[str]] = field(default_factory=dict)
+    served: set[str] = field(default_factory=set)
+
+    def __str__(self) -> str:
+        lines = []
+        for route, sightings in sorted(self.leaks.items()):
+            lines += [route, *(f"    {sighting}" for sighting in sorted(sightings))]
+        return "\n".join(lines)
+
+
+def survey_hidden_names(office: Office) -> Survey:
+    """Add the hidden people to the office, and look for them everywhere."""
+    scenes = add_hidden_people(office)
+    probes = {repr(probe): probe for scene in scenes for probe in build_probes(scene)}
+    surveyor = _Surveyor(office, list(probes.values()))
+    for session in (SIGNED_OUT, *_VOLUNTEERS):
+        surveyor.visit_all(session)
+    for label in READERS:
+        for kind, text in read_messages(office.county, office.callers[label]):
+            surveyor.inspect(f"the message {kind}", label, text)
+            surveyor.survey.served.add(f"the message {kind}")
+    for text in read_announcements(office.county):
+        surveyor.inspect("a WeCom announcement", "the group", text)
+        surveyor.survey.served.add("a WeCom announcement")
+    return surveyor.survey
+
+
+class _Surveyor:
+    def __init__(self, office: Office, probes: list[Probe]) -> None:
+        self.survey = Survey()
+        self._system, self._matrix, self._probes = office.county.system, Matrix(office), probes
+        self._routes = {probe.name: probe for probe in probes}
+        self._hidden = [office.county.person(label) for label in HIDDEN]
+
+    def inspect(self, place: str, reader: str, text: str) -> None:
+        for sighting in find_markers(text, self._hidden):
+            self.survey.leaks.setdefault(place, set()).add(f"{reader} sees {sighting}")
+
+    def visit_all(self, session: Session) -> None:
+        """Send the session's share of the requests, and follow the links in their responses."""
+        queue = deque(self._choose_probes(session))
+        seen = {probe.path for probe in queue if probe.method == "GET" and not probe.options}
+        followed: Counter[str] = Counter()
+        while queue:
+            for link in _list_links(self._visit(queue.popleft(), session)):
+                probe = None if link in seen else self._probe_of(link)
+                seen.add(link)
+                if probe and probe.policy and followed[probe.name] < _LINKS_PER_ROUTE:
+                    followed[probe.name] += 1
+                    queue.append(probe)
+
+    def _choose_probes(self, session: Session) -> list[Probe]:
+        """Return the requests whose views the session reaches.
+
+        ``allow`` stops a volunteer before a staff route's view, so one request to each is enough.
+        """
+        if session == SIGNED_OUT:
+            return [probe for probe in self._probes if probe.policy in (None, "public")]
+        probes = [probe for probe in self._probes if probe.policy in ("public", "volunteer")]
+        if session.caller == "stranger":
+            others = self._routes.values()
+            probes += [row for row in others if row.policy not in (None, "public", "volunteer")]
+        return probes
+
+    def _visit(self, probe: Probe, session: Session) -> TestResponse:
+        is_open = probe.policy in ("public", "volunteer")
+        accept = "text/html" if is_open else "application/json"
+        with _recording_drawn_text() as drawn:
+            response = self._matrix.request(probe, session, accept)
+        assert response.status_code != 500, f"{probe.name} fails for {session.caller}"
+        parts = [str(response.headers).encode(), response.get_data()]
+        text = "\n".join([*map(readable_text, parts), "".join(drawn)])
+        self.inspect(probe.name, session.caller or "a visitor", text)
+        if response.status_code < 400:
+            self.survey.served.add(probe.name)
+        return response
+
+    def _probe_of(self, link: str) -> Probe | None:
+        """Return the request for a link, or None if no service answers it."""
+        path = link.partition("?")[0]
+        try:
+            service = service_of_path(path)
+            routes = self._system.clients[service].application.url_map.bind("")
+            rule, _ = routes.match(path, "GET", return_rule=True)
+        except (HTTPException, LookupError):
+            return None
+        probe = self._routes[f"GET {name_route(rule)}"]
+        return replace(probe, service=service, path=link, options={})
+
+
+def _list_links(response: TestResponse) -> list[str]:
+    page = response.text if response.mimetype == "text/html" else ""
+    links = [html.unescape(link) for link in _LINK.findall(page)]
+    return [response.location, *links] if (response.location or "").startswith("/") else links
+
+
+@contextmanager
+def _recording_drawn_text() -> Iterator[list[str]]:
+    """Yield the texts that are drawn into pictures, since a picture cannot be searched."""
+    drawn: list[str] = []
+    draw = ImageDraw.text
+
+    def record(canvas: ImageDraw, position: Any, text: str, *args: Any, **options: Any) -> None:
+        drawn.append(text)
+        draw(canvas, position, text, *args, **options)
+
+    with patch.object(ImageDraw, "text", record):
+        yield drawn

@@ -1,0 +1,282 @@
+"""Put people who may not be named into the office, wherever a name could surface.
+
+The cadre is in charge of activities and records hours. The member serves, and offers her place.
+Both names are left off shared lists. Staff type all names and numbers into every free text.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import datetime, timedelta
+from io import BytesIO
+from typing import Any
+
+from PIL import Image
+
+from tests.access.office import Office, settle
+from tests.integration.activities.duties.office import DUTY
+from tests.simulation.cast import Person
+from tests.simulation.county import County
+from tests.simulation.feature import Turn
+from tests.simulation.features.attendance import serve
+from tests.simulation.features.field_values import today
+from tests.simulation.features.founding import register
+from tests.simulation.features.kiosks import add_kiosk
+from tests.simulation.features.ledger import upload
+from tests.simulation.features.plans import VENUES
+from tests.simulation.features.programme import build_shift, publish
+
+HIDDEN = ("hidden cadre", "hidden member", "child")
+"""The labels of the people whose names and numbers are markers."""
+
+READERS = ("stranger", "fellow", "latecomer")
+"""Volunteers without a power. The stranger has no place, the fellow has one in every shift, and
+the latecomer waits at the door. Each of them holds the forwarded code."""
+
+_NEWCOMERS = {
+    "hidden cadre": "澹台蘅",
+    "hidden member": "闻人菡",
+    "stranger": "钟离海",
+    "fellow": "宇文兰",
+    "latecomer": "长孙晴",
+}
+_OWN_RECORDS = [f"GET /api/v1/{name}" for name in ("evaluations", "honours", "trainings")]
+_WEEK_MINUTES = 7 * 24 * 60
+
+
+def add_hidden_people(office: Office) -> list[Office]:
+    """Add the people and their records. Return the office once for each activity to look at."""
+    stage = _Stage(office)
+    stage.leave_names_off()
+    stage.furnish_village()
+    scenes = [stage.hold_past_activity(), stage.staff_duty(), stage.cancel_activity()]
+    scenes += [stage.offer_place(), *stage.open_doors()]
+    office.county.bus.settle(all_jobs=True)
+    return scenes
+
+
+def _blank_pdf() -> bytes:
+    file = BytesIO()
+    Image.new("RGB", (8, 8)).save(file, "PDF")
+    return file.getvalue()
+
+
+class _Stage:
+    """Hill Village with the hidden people and their readers."""
+
+    def __init__(self, office: Office) -> None:
+        self.office = office
+        self.county: County = office.county
+        self.hill = self.county.organisation("Hill Village")
+        self.sun = self.county.person("Hill coordinator Sun")
+        for index, (label, name) in enumerate(_NEWCOMERS.items()):
+            person = Person(label, name, "1983-05-17", "Hill Village", phone=f"1376666481{index}")
+            register(self.county, person)
+            self.county.people.append(person)
+        self.cadre, self.member, self.child = map(self.county.person, HIDDEN)
+        self.stranger, self.fellow, self.latecomer = map(self.county.person, READERS)
+        office.callers = {label: self.county.person(label) for label in READERS}
+        office.ids["volunteer_id"] = self.member.id
+        grant = {"role": "coordinator", "organisation_id": self.hill.id}
+        administrator = self.county.administrator
+        self.call(administrator, "POST grants", volunteer_id=self.cadre.id, **grant)
+
+    def call(self, person: Person, route: str, **body: Any) -> Any:
+        data = self.county.call(person, route, **body)
+        self.county.bus.settle()
+        return data
+
+    def text(self, field: str) -> str:
+        """Return a text with every marker. It starts with ``field``, which traces a leak."""
+        people = (self.cadre, self.member, self.child)
+        return f"{field}:" + "".join(f"{person.name}{person.phone}，" for person in people)
+
+    def short_text(self, field: str) -> str:
+        return f"{field}:{self.cadre.name}{self.cadre.phone}，{self.child.name}"
+
+    def activity_fields(self) -> dict[str, Any]:
+        long = ("title", "description", "risks", "insurance", "bring", "address")
+        fields: dict[str, Any] = {name: self.text(name) for name in long}
+        return fields | {
+            "contact": self.short_text("contact"),
+            "co_hosts": [self.short_text("co-host").replace("，", "")],
+            "person_in_charge_id": self.cadre.id,
+        }
+
+    def shift(self, start: datetime, places: int = 20) -> dict[str, Any]:
+        return build_shift(start, places=places, name=self.short_text("role"))
+
+    def scene(self, activity: dict[str, Any], **ids: str) -> Office:
+        """Return the office in which requests name this activity, and the fellow's place in it."""
+        shift_id = activity["shifts"][0]["shift_id"]
+        ids |= {"activity_id": activity["activity_id"], "shift_id": shift_id}
+        query = {"shift_id": shift_id, "volunteer_id": self.fellow.id}
+        ids["sign_up_id"] = self.county.db.activities["sign_ups"].find_one(query)["_id"]
+        return replace(self.office, ids=self.office.ids | ids, inputs=dict(self.office.inputs))
+
+    def leave_names_off(self) -> None:
+        duty = DUTY | {"organisation_id": self.hill.id, "person_in_charge_id": self.cadre.id}
+        duty |= {name: self.text(f"duty-{name}") for name in ("address", "risks")}
+        duty |= {"title": self.short_text("duty-title"), "places": 3}
+        duty_id = self.call(self.cadre, "POST schedule/duties", **duty)["duty_id"]
+        self.office.ids["duty_id"] = duty_id
+        path = f"schedule/duties/{duty_id}"
+        people = (self.cadre, self.member, self.fellow)
+        self.call(self.sun, f"POST {path}/people", volunteer_ids=[row.id for row in people])
+        self.month = f"{path}/months/{today(self.county, 31)[:7]}"
+        for person in (self.cadre, self.member):
+            route = f"POST {self.month}/sheet-names"
+            self.call(self.sun, route, volunteer_id=person.id, is_named=False)
+
+    def furnish_village(self) -> None:
+        """Add what belongs to no activity: a chat group, a team, a venue and honours."""
+        county, ids, home = self.county, self.office.ids, {"organisation_id": self.hill.id}
+        group = f"PUT messages/groups/{county.organisation('East Town').id}"
+        self.call(county.administrator, group, key="bot", language="zh")
+
+        team = {"name": "春晖服务队", "leader_ids": [self.cadre.id, self.member.id]}
+        ids["team_id"] = self.call(self.sun, "POST teams", **team, **home)["team_id"]
+        for person in (self.member, self.child, self.fellow):
+            self.call(self.cadre, f"PUT teams/{ids['team_id']}/members/{person.id}")
+
+        self.call(self.cadre, f"GET volunteers/{self.fellow.id}")  # enters the access log
+        self.call(self.cadre, "POST volunteers/messages", title="通知", text="周六开会")
+
+        venue = {name: self.text(f"venue-{name}") for name in ("title", "address", "hours")}
+        venue |= {"keeper_id": self.cadre.id, "level": None, "map": None}
+        ids["places"] = VENUES.create(county, Turn({}), self.sun, **venue, **home).id
+        settle(county)
+
+        honour = {"title": "三八红旗手", "date": today(county), "level": "village"}
+        self.call(self.sun, "POST honours", volunteer_id=self.member.id, **honour)
+        self.call(self.cadre, "POST honours", volunteer_id=self.fellow.id, **honour)
+        training = {"title": "急救", "content": "心肺复苏", "minutes": 90, "date": today(county)}
+        trainee_ids = [self.member.id, self.fellow.id]
+        self.call(self.cadre, "POST trainings", volunteer_ids=trainee_ids, **training, **home)
+
+    def hold_past_activity(self) -> Office:
+        """The cadre records hours, which reach the public notice, a certificate and the news."""
+        county = self.county
+        people = (self.member, county.person("guardian"), self.child, self.fellow)
+        activity = serve(county, self.cadre, self.hill, people, **self.activity_fields())
+        assert len(activity["attendances"]) == len(people)
+        county.bus.settle(all_jobs=True)
+        self.correct_hours(activity["shifts"][0])
+        activity_id = activity["activity_id"]
+        path = f"activities/{activity_id}"
+        self.call(self.cadre, f"PUT {path}/summary", summary=self.text("summary"))
+        evaluation = {"activity_id": activity_id, "kind": "organiser", "score": 5, "text": "认真"}
+        self.call(self.cadre, "POST evaluations", volunteer_id=self.fellow.id, **evaluation)
+        draft = self.call(self.cadre, "POST activities/bulletins", activity_ids=[activity_id])
+        bulletin = f"activities/bulletins/{draft['bulletin_id']}"
+        self.call(self.cadre, f"PATCH {bulletin}", headline=self.text("headline"))
+        self.call(self.cadre, f"PUT {bulletin}/news", photo_id=None)
+        news = {"title": self.short_text("news-title"), "text": self.text("news")}
+        county.post_page(county.administrator, "/office/front/news", news)
+
+        period = {"from": today(county, -30), "to": today(county)}
+        (certificate,) = self.call(self.fellow, "POST certificates", **period)["items"]
+        code = {"query_string": {"c": certificate["code"]}}
+        self.office.ids["number"] = certificate["number"]
+        self.office.inputs |= {
+            "GET /certificates/{number}": code,
+            "GET /api/v1/certificates/{number}/check": code,
+            "POST /api/v1/certificates/preview": {"json": period},
+            **{key: {"query_string": {"volunteer_id": self.fellow.id}} for key in _OWN_RECORDS},
+            "POST /api/v1/certificates": {"json": period},
+            "GET /api/v1/notices": {"query_string": {"organisation_id": self.hill.id}},
+        }
+        journal = county.db.hours["journals"].find_one({"volunteer_id": self.member.id})
+        return self.scene(activity, journal_id=journal["_id"], volunteer_id=self.fellow.id)
+
+    def correct_hours(self, shift: dict[str, Any]) -> None:
+        """The cadre back-enters the latecomer's hours, and checks the fellow's correction."""
+        ids = self.office.ids
+        late = datetime.fromisoformat(shift["start"]) + timedelta(minutes=30)
+        claim = {"check_in_at": late.isoformat(), "check_out_at": shift["end"]}
+        entry = {"shift_id": shift["shift_id"], "volunteer_id": self.latecomer.id}
+        created = self.call(self.cadre, "POST back-entries", reason="手机没电", **entry, **claim)
+        ids["back_entries"] = created["back_entry_id"]
+        path = f"back-entries/{ids['back_entries']}"
+        stored = upload(self.county, self.cadre, f"{path}/proof", "proof.pdf", _blank_pdf())
+        self.call(self.sun, f"POST {path}/approve", proof_sha256=stored["proof"]["sha256"])
+
+        journal = self.county.db.hours["journals"].find_one({"volunteer_id": self.fellow.id})
+        request = {"journal_id": journal["_id"], "text": "时间记错了"}
+        created = self.call(self.fellow, "POST corrections", **request, **claim)
+        ids["corrections"] = created["correction_id"]
+        self.call(self.cadre, f"POST corrections/{ids['corrections']}/check", finding="属实")
+
+    def staff_duty(self) -> Office:
+        shift_id = self.call(self.sun, f"GET {self.month}")["shifts"][0]["shift_id"]
+        for person in (self.cadre, self.member, self.fellow):
+            route = f"POST {self.month}/assignments"
+            self.call(self.sun, route, shift_id=shift_id, volunteer_id=person.id)
+        version = self.call(self.sun, f"GET {self.month}")["version"]
+        self.call(self.cadre, f"POST {self.month}/confirm", version=version)
+        day = self.county.db.activities["activities"].find_one({"shifts.shift_id": shift_id})
+        return self.scene(self.call(self.sun, f"GET activities/{day['_id']}"))
+
+    def publish(self, start: datetime, places: int = 20, **fields: Any) -> dict[str, Any]:
+        """Publish an activity, for which the member and the fellow sign up."""
+        fields = self.activity_fields() | {"shifts": [self.shift(start, places)]} | fields
+        activity = publish(self.county, self.cadre, self.hill, **fields)
+        for person in (self.member, self.fellow):
+            self.call(person, f"POST shifts/{activity['shifts'][0]['shift_id']}/sign-ups")
+        return activity
+
+    def cancel_activity(self) -> Office:
+        activity = self.publish(self.county.from_now(days=2))
+        route = f"POST activities/{activity['activity_id']}/cancel"
+        self.call(self.cadre, route, reason=self.text("cancellation"))
+        return self.scene(activity)
+
+    def offer_place(self) -> Office:
+        """In a weekly activity with questions and an agreement, the member offers her place."""
+        county = self.county
+        activity = self.publish(county.from_now(days=5), withdrawal_minutes=_WEEK_MINUTES)
+        path, shift_id = f"activities/{activity['activity_id']}", activity["shifts"][0]["shift_id"]
+        guardian = county.person("guardian")
+        self.call(guardian, f"POST shifts/{shift_id}/sign-ups", child_ids=[self.child.id])
+        self.call(self.cadre, f"POST {path}/repeat", times=1, publish=True)
+        invitation = {"volunteer_ids": [self.stranger.id], "note": self.text("invitation")}
+        self.call(self.cadre, f"POST shifts/{shift_id}/invitations", **invitation)
+        self.call(self.cadre, f"POST {path}/messages", text="请准时到场")
+        question = {"text": self.text("question"), "options": [self.short_text("option"), "否"]}
+        form = {"emergency_contact": "optional", "questions": [question]}
+        self.call(self.cadre, f"PUT {path}/sign-up-form", **form)
+        self.call(self.cadre, f"PUT {path}/agreement", text=self.text("agreement"))
+
+        county.wait_until(county.from_now(hours=1))
+        query = {"shift_id": shift_id, "volunteer_id": self.member.id}
+        sign_up_id = county.db.activities["sign_ups"].find_one(query)["_id"]
+        self.call(self.member, f"POST sign-ups/{sign_up_id}/stand-in-offer")
+        offer = county.db.activities["sign_ups"].find_one(query)["stand_in_offer"]
+        return self.scene(activity, offer_id=offer["offer_id"])
+
+    def open_doors(self) -> Iterator[Office]:
+        """A full shift is running at a venue with a kiosk, and its code has been forwarded."""
+        county, place_id = self.county, self.office.ids["places"]
+        activity = self.publish(county.from_now(minutes=5), places=2, place_id=place_id)
+        (shift,) = activity["shifts"]
+        county.wait_until(county.from_now(minutes=6))
+        arrival = {"action": "in", "volunteer_id": self.member.id}
+        self.call(self.cadre, f"POST shifts/{shift['shift_id']}/roll-call", rows=[arrival])
+        kiosk = add_kiosk(county, self.cadre, place_id)
+        own_code = self.call(self.fellow, f"POST kiosks/codes/{self.fellow.id}")["code"]
+        feed = self.call(self.fellow, "GET sign-ups/mine/calendar-link")
+        code = self.call(self.cadre, f"GET shifts/{shift['shift_id']}/code")
+        joining = {"token": code["url"], "role_id": shift["roles"][0]["role_id"]}
+        waiting = self.call(self.latecomer, "POST check-ins/join", **joining)
+
+        scene = self.scene(activity, token=code["url"].rpartition("/")[2])
+        scene.inputs |= {
+            "POST /api/v1/check-ins": {"json": {"token": code["url"]}},
+            "POST /api/v1/check-ins/join": {"json": joining},
+            "POST /c/{way}": {"data": {"digits": code["digits"]}},
+            "POST /api/v1/kiosks/scans": {
+                "json": {"token": kiosk.facts["token"], "code": own_code}
+            },
+            "GET /my/shifts/calendar.ics": {"query_string": feed["url"].partition("?")[2]},
+        }
+        yield scene
+        yield replace(scene, ids=scene.ids | {"sign_up_id": waiting["sign_up_id"]})
