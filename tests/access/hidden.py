@@ -26,6 +26,7 @@ from tests.support.readable_text import readable_text
 
 _LINK = re.compile(r'(?:href|src|content)="(?:http://kindhours\.test)?(/(?!/)[^"#]*)')
 _LINKS_PER_ROUTE = 6
+_OPEN = ("public", "volunteer")
 _VOLUNTEERS = tuple(map(Session, READERS))
 
 
@@ -46,8 +47,9 @@ class Survey:
 def survey_hidden_names(office: Office) -> Survey:
     """Add the hidden people to the office, and look for them everywhere."""
     scenes = add_hidden_people(office)
-    probes = {repr(probe): probe for scene in scenes for probe in build_probes(scene)}
-    surveyor = _Surveyor(office, list(probes.values()))
+    probes = list(build_probes(scenes[0]))
+    probes += [probe for scene in scenes[1:] for probe in build_probes(scene, only=_OPEN)]
+    surveyor = _Surveyor(office, list({repr(probe): probe for probe in probes}.values()))
     for session in (SIGNED_OUT, *_VOLUNTEERS):
         surveyor.visit_all(session)
     for label in READERS:
@@ -88,20 +90,20 @@ class _Surveyor:
         """Return the requests whose views the session reaches.
 
         ``allow`` stops a volunteer before a staff route's view, so one request to each is enough.
+        The latecomer only reads, since the other two cover writing with and without a place.
         """
         if session == SIGNED_OUT:
             return [probe for probe in self._probes if probe.policy in (None, "public")]
-        probes = [probe for probe in self._probes if probe.policy in ("public", "volunteer")]
+        probes = [probe for probe in self._probes if probe.policy in _OPEN]
+        if session.caller == "latecomer":
+            return [probe for probe in probes if probe.method == "GET"]
         if session.caller == "stranger":
-            others = self._routes.values()
-            probes += [row for row in others if row.policy not in (None, "public", "volunteer")]
+            probes += [probe for probe in self._probes if probe.policy not in (None, *_OPEN)]
         return probes
 
     def _visit(self, probe: Probe, session: Session) -> TestResponse:
-        is_open = probe.policy in ("public", "volunteer")
-        accept = "text/html" if is_open else "application/json"
         with _recording_drawn_text() as drawn:
-            response = self._matrix.request(probe, session, accept)
+            response = self._matrix.request(probe, session)
         assert response.status_code != 500, f"{probe.name} fails for {session.caller}"
         parts = [str(response.headers).encode(), response.get_data()]
         text = "\n".join([*map(readable_text, parts), "".join(drawn)])

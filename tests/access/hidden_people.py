@@ -46,6 +46,7 @@ _WEEK_MINUTES = 7 * 24 * 60
 def add_hidden_people(office: Office) -> list[Office]:
     """Add the people and their records. Return the office once for each activity to look at."""
     stage = _Stage(office)
+    stage.introduce_child()
     stage.leave_names_off()
     stage.furnish_village()
     scenes = [stage.hold_past_activity(), stage.staff_duty(), stage.cancel_activity()]
@@ -112,6 +113,11 @@ class _Stage:
         query = {"shift_id": shift_id, "volunteer_id": self.fellow.id}
         ids["sign_up_id"] = self.county.db.activities["sign_ups"].find_one(query)["_id"]
         return replace(self.office, ids=self.office.ids | ids, inputs=dict(self.office.inputs))
+
+    def introduce_child(self) -> None:
+        """The child serves once. A minor who has merely registered is hidden in fewer texts."""
+        serve(self.county, self.sun, self.hill, [self.county.person("guardian"), self.child])
+        self.county.bus.settle()
 
     def leave_names_off(self) -> None:
         duty = DUTY | {"organisation_id": self.hill.id, "person_in_charge_id": self.cadre.id}

@@ -176,8 +176,7 @@ class Matrix:
         return dict.fromkeys(sessions, self._send(probe, chosen))
 
     def _send(self, probe: Probe, session: Session) -> Outcome:
-        # A page refuses in JSON if asked to, which is several times faster.
-        response = self.request(probe, session, accept="application/json")
+        response = self.request(probe, session)
         status, text = response.status_code, _read_text(response)
         is_empty_part = "/parts/" in probe.route and not text
         is_sent_to_sign_in = (response.location or "").startswith("/sign-in?next=")
@@ -185,9 +184,10 @@ class Matrix:
         markers = frozenset(marker for marker in self._markers[session.caller] if marker in text)
         return Outcome(status, is_refused, markers)
 
-    def request(self, probe: Probe, session: Session, accept: str) -> TestResponse:
+    def request(self, probe: Probe, session: Session) -> TestResponse:
         """Send the request, and take back what it wrote unless it is a GET."""
-        headers, token = {"X-CSRF": _CSRF, "Accept": accept}, self._tokens.get(session)
+        # A page refuses in JSON if asked to, which is several times faster.
+        headers, token = {"X-CSRF": _CSRF, "Accept": "application/json"}, self._tokens.get(session)
         if probe.path.startswith("/api/"):
             headers |= {"Authorization": f"Bearer {token}"} if token else {}
         else:

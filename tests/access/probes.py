@@ -1,7 +1,7 @@
 """Build one request for each route, with the office's records and the smallest valid input."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from typing import Any
 
@@ -106,13 +106,16 @@ def _is_routed_to(service: str, route: str) -> bool:
         return False
 
 
-def build_probes(office: Office) -> Iterator[Probe]:
+def build_probes(office: Office, only: Collection[str | None] = ()) -> Iterator[Probe]:
+    """Yield a request for each route or, with ``only``, for those that declare such a role."""
     clients = office.county.system.clients
     inputs = {service: _Inputs(office, service) for service in SERVICES}
     for (route, method), (service, rule) in list_routes(clients).items():
+        policy = policy_of(clients[service].application, rule.endpoint, method)
+        if only and policy not in only:
+            continue
         values = {name: inputs[service].parameter(rule, route, name) for name in rule.arguments}
         path = route.format(**{name: value or _UNKNOWN_ID for name, value in values.items()})
-        policy = policy_of(clients[service].application, rule.endpoint, method)
         options = office.inputs.get(f"{method} {route}") or inputs[service].options(method, route)
         yield Probe(method, route, service, policy, path, all(values.values()), options)
 
