@@ -90,13 +90,13 @@ class _Surveyor:
         """Return the requests whose views the session reaches.
 
         ``allow`` stops a volunteer before a staff route's view, so one request to each is enough.
-        The latecomer only reads, since the other two cover writing with and without a place.
+        The latecomer writes only at the door, since the other two send all remaining writes.
         """
         if session == SIGNED_OUT:
             return [probe for probe in self._probes if probe.policy in (None, "public")]
         probes = [probe for probe in self._probes if probe.policy in _OPEN]
         if session.caller == "latecomer":
-            return [probe for probe in probes if probe.method == "GET"]
+            return [row for row in probes if row.method == "GET" or row.path.startswith("/c/")]
         if session.caller == "stranger":
             probes += [probe for probe in self._probes if probe.policy not in (None, *_OPEN)]
         return probes

@@ -109,9 +109,9 @@ def bring_child(county: County, turn: Turn) -> None:
     county.people.append(child)
     link_mother(county, child)
     county.bus.settle()
-    served = serve(county, organiser, hill, [county.person("Fang"), child])
+    serve(county, organiser, hill, [county.person("Fang"), child])
     county.bus.settle()
-    if any(row["volunteer_id"] == child.id for row in served["attendances"]):
+    if county.db.hours["journals"].find_one({"volunteer_id": child.id}):
         county.notes(_Notes).hidden.append(child.label)
 
 
