@@ -3,6 +3,9 @@
 Not her own witness: no minute is credited whose arrival or departure she recorded herself, under
 any profile that is now hers, until a colleague confirms it. The model notes who recorded each time
 when it first appears, so it does not depend on what an attendance remembers later.
+
+An approved correction rests on its approver instead. ``own_word`` checks those, and the minutes
+that still count of a corrected attendance.
 """
 
 from dataclasses import dataclass, field
@@ -43,6 +46,24 @@ class Witnesses:
     confirmers: dict[str, str] = field(default_factory=dict)
 
 
+def _rests_on_recorder(county, interval: dict, side: str) -> bool:
+    """Return whether staff recorded the time, other than by an approval or by cutting it down."""
+    method = interval[f"checked_{side}_by"]
+    if method not in _BY_STAFF or interval["void"]:
+        return False
+    if method != "correction":
+        return True
+    approved = {"corrects.attendance_id": interval["attendance_id"], "state": "approved"}
+    if county.db.activities["attendance_marks"].find_one(approved):
+        return False
+    time = interval[f"check_{side}_at"].replace(second=0, microsecond=0)
+    return not any(
+        past["check_in_at"].replace(second=0, microsecond=0) <= time <= past["check_out_at"]
+        for past in interval["history"]
+        if past[f"check_{side}_at"] != interval[f"check_{side}_at"] and not past["void"]
+    )
+
+
 @feature.observer
 def note_recorders(county):
     recorders = county.notes(Witnesses).recorders
@@ -51,7 +72,7 @@ def note_recorders(county):
             recorders.setdefault((row["shift_id"], row["open"]["at"]), row["open"]["recorded_by"])
         for interval in row["intervals"]:
             for side in ("in", "out"):
-                if interval[f"checked_{side}_by"] in _BY_STAFF and not interval["void"]:
+                if _rests_on_recorder(county, interval, side):
                     key = (row["shift_id"], interval[f"check_{side}_at"])
                     recorders.setdefault(key, interval["recorded_by"])
 
@@ -143,6 +164,9 @@ def nobody_is_her_own_witness(county):
             continue
         for side, word in (("in", "arrival"), ("out", "departure")):
             if credit[f"checked_{side}_by"] not in _BY_STAFF:
+                continue
+            is_held = "vouched" in credit.row and credit[f"checked_{side}_by"] == "correction"
+            if is_held:  # the credit stops short of the time that she corrected
                 continue
             recorder = notes.recorders.get((credit["shift_id"], credit[f"check_{side}_at"]))
             witness = notes.confirmers.get(credit["attendance_id"], recorder)
