@@ -159,6 +159,7 @@ _OFFICE_EVENTS: tuple[type[Contract], ...] = (
     registers.DeskChanged,
     registers.DeskAccountChanged,
     registers.DeskWorkDue,
+    registers.DeskVacated,
 )
 
 KEY_USES: dict[str, type[Contract]] = {

@@ -186,6 +186,26 @@ class DeskAccountChanged(Contract):
     number = text(metadata={"description": "The volunteer number of the changed account."})
 
 
+class DeskVacated(Contract):
+    """A desk needs a member, whom this coordinator can appoint. It says nothing of any content.
+
+    Published by a scheduled job. The cases that exclude the recipient do not count.
+    """
+
+    type = "registers.desk_vacated"
+    volunteer_id = text()
+    organisation = text(metadata={"description": "The name of the desk's organisation."})
+    state = fields.String(
+        required=True,
+        validate=validate.OneOf(("empty", "waiting", "waiting_until", "due")),
+        metadata={
+            "description": "`empty`: the desk has no member. Otherwise cases wait that nobody can "
+            "read: without a deadline, before the day of the first, or on or after it."
+        },
+    )
+    due = fields.String(metadata={"description": "The day of the first deadline, YYYY-MM-DD."})
+
+
 class DeskWorkCounts(Schema):
     new = integer()
     due_soon = integer()

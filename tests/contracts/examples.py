@@ -523,6 +523,12 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "revision": 1,
     },
     "registers.desk_account_changed": {"volunteer_id": "v1", "number": "V0000002"},
+    "registers.desk_vacated": {
+        "volunteer_id": "v1",
+        "organisation": "东镇妇联",
+        "state": "waiting_until",
+        "due": "2026-11-21",
+    },
     "registers.desk_work_due": {
         "volunteer_id": "v1",
         "counts": {"new": 2, "due_soon": 1, "overdue": 0, "offered": 0, "overdue_elsewhere": 0},

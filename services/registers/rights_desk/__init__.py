@@ -8,6 +8,8 @@
 - An *exclusion* hides a case from a person or organisation for good. A member is *eligible* for a
   case unless it excludes them. If no member is, the desk above *inherits* the case. A case's
   ``keep_from`` is free text on who must not know: members and advisers named in it are excluded.
+- A case is *unattended* if no desk can inherit it. Its desk then has a *vacancy*, as has an empty
+  desk with none above it.
 - A case's *chain* is its handling desk and the desks above it. To *escalate* is to alert the next.
 - An *adviser* is an outsider, such as a lawyer, who is invited to one case until a set date.
 - A *receipt* is the secret 16-digit code with which a sender without an account returns to a

@@ -134,7 +134,7 @@ INVENTORY = Inventory(
             "权益岗任职记录",
             "Desk appointments",
             "pseudonymous",
-            hidden=("notices",),
+            hidden=("notices", "_vacancy_notices"),
             on_merge="stay",
         ),
         # A pairing stays with its profile. The kept one may use it after "confirm_merged".

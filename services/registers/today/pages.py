@@ -20,6 +20,7 @@ from services.registers.today.cases.regrants import list_regrant_tasks
 from services.registers.today.cases.returns import list_return_tasks
 from services.registers.today.cases.reviews import list_review_tasks
 from services.registers.today.cases.rights_desk import list_desk_tasks
+from services.registers.today.cases.vacancies import list_vacancy_tasks
 from services.registers.work_reports.domain.outline import due_on
 from services.registers.work_reports.pages.report import report_url
 from shared.office.task_pages import task_fragment
@@ -38,6 +39,7 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
         return []
     sources = (
         list_desk_tasks,
+        list_vacancy_tasks,
         list_care_tasks,
         list_regrant_tasks,
         list_return_tasks,

@@ -57,6 +57,17 @@ def _can_serve(county, person, organisation_id):
     return not scopes.isdisjoint(above(county, organisation_id))
 
 
+def appointers(county, organisation_id):
+    """Return the people who can appoint a member to an organisation's desk or to one above it."""
+    path = _organisation(county, organisation_id)["path"]
+    open_ids = {key for key in path.strip("/").split("/") if is_open(county, key)}
+    return [
+        person
+        for person in county.people
+        if open_ids & scopes_of(county, person, "coordinator", "administrator")
+    ]
+
+
 def seated_people(county):
     return [county.person(row["volunteer_id"]) for row in county.notes(Ties).seats]
 
@@ -106,6 +117,16 @@ def propose_member(county, turn):
     nominee = turn.pick("nominee", staff)
     actor = turn.pick("actor", [person for person in staff if person is not nominee])
     _propose(county, turn, actor, nominee, organisation)
+
+
+@feature.action()
+def empty_desk(county, turn):
+    """End all the seats of one desk, which single steps seldom do."""
+    staffed = [row for row in county.organisations if members(county, row.id)]
+    organisation = turn.pick("desk", staffed)
+    turn.say(f"{county.administrator} removes every member of the desk of {organisation}")
+    for seat in SEATS.records(county, "active", organisation_id=organisation.id):
+        county.call(county.administrator, f"POST desk-members/{seat['_id']}/end")
 
 
 @feature.observer

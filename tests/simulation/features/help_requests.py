@@ -1,6 +1,7 @@
 """People ask for help and report incidents, and the desks handle, hand over and export the cases.
 
-Every text is private. Each open case must be listed for a member who may act on it.
+Every text is private. Each open case must be listed for a member who may act on it. If there is
+none, everyone who could appoint one must know that it waits, and nobody whom it excludes.
 """
 
 import re
@@ -11,7 +12,7 @@ from tests.simulation.cast import Person
 from tests.simulation.county import Refused, Reply
 from tests.simulation.feature import Feature, Turn
 from tests.simulation.features import exclusions
-from tests.simulation.features.desks import members, seated_people
+from tests.simulation.features.desks import appointers, members, seated_people
 from tests.simulation.features.exclusions import DeskCases, access_to, handlers
 from tests.simulation.features.field_values import today
 from tests.simulation.violations import Violation, crash
@@ -177,3 +178,54 @@ def open_from_above(county, turn):
     url, reason = f"{cases.path}/{case['_id']}", cases.text(county, actor, case["_id"])
     county.call(actor, f"POST {url}/request-access", reason=reason)
     county.call(actor, f"GET {url}")
+
+
+def _list_unattended(county):
+    """Return the open cases that no member of any desk may read."""
+    return [
+        case
+        for cases in (REQUESTS, INCIDENTS)
+        for case in cases.records(county, locked_at=None)
+        if not cases.type.is_final(case["status"]) and not handlers(county, case)
+    ]
+
+
+def _desks_said_to_wait(county, person):
+    """Return the ids of the desks at which the person's Today says that requests wait."""
+    tasks = county.call(person, "GET today/registers")["items"]
+    vacancies = [task for task in tasks if task["kind"] == "desk_vacancy"]
+    return {task["subject_id"] for task in vacancies if task["urgency"] == "urgent"}
+
+
+def _has_message_of_waiting(county, person):
+    events = [row for row in county.bus.published if row["type"] == "registers.desk_vacated"]
+    own = [row["data"] for row in events if row["data"]["volunteer_id"] == person.id]
+    inbox = county.call(person, "GET messages?limit=200")["items"]
+    is_delivered = any(message["kind"] == "desk_vacated" for message in inbox)
+    return is_delivered and any(data["state"] != "empty" for data in own)
+
+
+@feature.check
+def unattended_cases_are_known_to_those_who_can_staff_a_desk(county):
+    if not (unattended := _list_unattended(county)):
+        return
+    county.expire_tokens()  # they may be older than somebody's role
+    for person in county.staff():
+        if not ((identity := county.identity(person)) and identity.opens_powers):
+            continue
+        expected = {
+            case["organisation_id"]
+            for case in unattended
+            if person in appointers(county, case["organisation_id"])
+            and not exclusions.is_excluded(county, case, person)
+        }
+        shown = _desks_said_to_wait(county, person)
+        if expected - shown:
+            kind = "a case that nobody can read gives no task to somebody who can staff a desk"
+            yield Violation("No orphan", kind, str(person))
+        if expected and not _has_message_of_waiting(county, person):
+            kind = "a case that nobody can read sends no message to somebody who can staff a desk"
+            yield Violation("No orphan", kind, str(person))
+        if shown - expected:
+            kind = "a task tells of waiting cases that its reader must not know of"
+            yield Violation("Private", kind, str(person))

@@ -159,6 +159,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
             "desk_work_due": _kind("每日待办", "Daily digest", _OFFICE_TASKS),
             "work_arrived": _kind("新的待办", "New work", _CASE),
             "desk_changed": _kind("成员变动", "Membership changes", _CASE),
+            "desk_vacated": _kind("权益岗需要补人", "A desk needs a member", _DESK),
             "desk_account_changed": _kind("成员或协办人账号变动", "Account changes", _DESK),
             "paused_volunteer_returned": _kind("被暂停人员账号变动", "Paused volunteers", _CASE),
             "pause_moved_up": _kind("转来的暂停记录", "Pauses passed to your desk", _CASE),

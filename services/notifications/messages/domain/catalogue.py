@@ -132,7 +132,7 @@ POWER_KINDS = (
     *("stand_in_changed", "cover_changed"),
     *("back_entry_declined", "correction_requested", "record_due"),
     *("family_duplicated", "grant_repeated", "grant_stopped"),
-    *("desk_work_due", "work_arrived", "desk_changed", "desk_account_changed"),
+    *("desk_work_due", "work_arrived", "desk_changed", "desk_account_changed", "desk_vacated"),
     *("paused_volunteer_returned", "pause_moved_up", "adviser_invited", "case_opened"),
     *("hand_over_offered", "hand_over_declined"),
     *("danger_reported", "alert_unanswered", "incident_reported"),

@@ -75,6 +75,50 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         ),
         "en": MessageTemplate("Desk member left", "{number} has left the desk of {organisation}."),
     },
+    "desk_vacated": {
+        "zh": MessageTemplate(
+            "权益岗无人在岗", "{organisation}权益岗已无人在岗，不能接收求助。请尽快提名成员。"
+        ),
+        "en": MessageTemplate(
+            "A rights desk has no member",
+            "The desk of {organisation} has no member and cannot take requests. Appoint one.",
+        ),
+    },
+    "desk_vacated.waiting": {
+        "zh": MessageTemplate(
+            "有求助无人办理",
+            "{organisation}权益岗有求助等待办理，目前无人能查看。请尽快提名成员，并注意保密。",
+        ),
+        "en": MessageTemplate(
+            "Requests wait that nobody can read",
+            "Requests wait at the desk of {organisation}. Appoint a member, and keep this "
+            "confidential.",
+        ),
+    },
+    "desk_vacated.waiting_until": {
+        "zh": MessageTemplate(
+            "有求助无人办理",
+            "{organisation}权益岗有求助等待办理，最早一件于{due}到期，目前无人能查看。"
+            "请尽快提名成员，并注意保密。",
+        ),
+        "en": MessageTemplate(
+            "Requests wait that nobody can read",
+            "Requests wait at the desk of {organisation}, and the first is due on {due}. "
+            "Appoint a member, and keep this confidential.",
+        ),
+    },
+    "desk_vacated.due": {
+        "zh": MessageTemplate(
+            "有求助已到期，无人办理",
+            "{organisation}权益岗有求助已到办理期限，最早一件于{due}到期，目前无人能查看。"
+            "请立即提名成员，并注意保密。",
+        ),
+        "en": MessageTemplate(
+            "Requests are due and nobody can read them",
+            "Requests have fallen due at the desk of {organisation}, the first on {due}. "
+            "Appoint a member now, and keep this confidential.",
+        ),
+    },
     "desk_account_changed": {
         "zh": MessageTemplate(
             "权益岗成员或协办人的账号有变动",

@@ -20,6 +20,14 @@ _VARIANT_FLAGS = (
     "has_only_moves",
     "is_undone",
 )
+# By kind, the event field whose value names the variant.
+_VARIANT_FIELDS = {
+    "desk_changed": "change",
+    "desk_vacated": "state",
+    "stand_in_changed": "change",
+    "cover_changed": "change",
+    "organisation_reorganised": "change",
+}
 
 
 def template_variant(kind: str, data: Mapping[str, Any]) -> str:
@@ -42,8 +50,8 @@ def template_variant(kind: str, data: Mapping[str, Any]) -> str:
         return "void" if data["void"] else "again"
     if kind == "earlier_hours_credited" and data["star"]:
         return "star"
-    if kind in ("desk_changed", "stand_in_changed", "cover_changed", "organisation_reorganised"):
-        return str(data["change"])
+    if kind in _VARIANT_FIELDS:
+        return str(data[_VARIANT_FIELDS[kind]])
     if kind == "sign_up_declined":
         return "had_place" if data.get("was") in _HAD_PLACE else ""
     # ``done_by`` is the cause of a change, such as "organiser", "suspension" or "leaving".

@@ -98,9 +98,14 @@ def announce_work(
 
 
 def needs_announcing(case: CaseRecord, tree: DeskTree) -> bool:
-    """Return whether an unfinished case has work of which no present member of its desk knows."""
+    """Return whether an unfinished case has work of which no present member of its desk knows.
+
+    A case that nobody can read must forget who knew of it, so that a member who returns is told.
+    """
     if "announced" not in case:
         return True
+    if not tree.handling(case):
+        return any(row["kind"] == "case" for row in case["announced"])
     return not all(_find(work, case["announced"], case) for work in _waiting_work(case, tree))
 
 

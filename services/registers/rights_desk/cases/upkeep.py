@@ -29,8 +29,9 @@ from services.registers.rights_desk.cases.policy import (
     own_desks,
 )
 from services.registers.rights_desk.cases.routing import inherit_case
+from services.registers.rights_desk.cases.vacancies import announce_vacancies
 from services.registers.rights_desk.domain.alerts import AlertDelivery, newly_undelivered
-from services.registers.rights_desk.domain.desks import DeskTree, NoDesk
+from services.registers.rights_desk.domain.desks import DeskTree, NoDesk, ids_on_path
 from shared.cases import SYSTEM, CaseRepository, CaseType
 from shared.cases.context import Filter
 from shared.contracts.envelope import Event
@@ -104,11 +105,12 @@ def _escalate_undelivered(case_id: str, context: Context, session: ClientSession
 
 
 def maintain_desks(*, context: Context) -> None:
-    """Move up the cases that nobody can read, announce work and send digests. Safe to rerun."""
+    """Move up unreadable cases, announce work and vacancies, and send digests. Safe to rerun."""
     tree = context.store.desks.tree()
     for case_type in desk_types():
         _move_unattended(CaseRepository(case_type, context), tree)
     announce_waiting_work(context=context)
+    announce_vacancies(context=context)
     now = context.clock()
     # ``is_trusted`` is false while the server's clock is in doubt.
     if now.astimezone(context.zone).hour >= DIGEST_HOUR and is_trusted(context.store.database, now):
@@ -154,6 +156,39 @@ def report_account_changes(events: Iterable[Event], *, context: Context) -> None
             data = {"volunteer_id": recipient_id, "number": number}
             notice = outbox_entry(DeskAccountChanged, person_id, data, at=context.clock())
             store.desks.notify_once(recipient_id, event["id"], [notice])
+        _report_to_coordinators(event, tree, recipients, context)
+
+
+def _report_to_coordinators(
+    event: Event, tree: DeskTree, notified_ids: set[str], context: Context
+) -> None:
+    """Tell those who can staff a desk if the account of its only possible reader has changed.
+
+    The account may be in other hands or unable to open cases, and no other member would notice.
+    """
+    store = context.store
+    member_id = event["data"]["volunteer_id"]
+    organisation_ids = {
+        key
+        for desk in tree.of_member(member_id)
+        if all(row.eligible_ids() == [member_id] for row in tree.chain(desk.path))
+        for key in ids_on_path(store.copies.known_organisation(desk.id)["path"])
+    }
+    if not organisation_ids:
+        return
+    number = (store.copies.person(member_id) or {})["number"]
+    notices = [
+        outbox_entry(
+            DeskAccountChanged,
+            member_id,
+            {"volunteer_id": person.id, "number": number},
+            at=context.clock(),
+        )
+        for person in store.desks.coordinators(sorted(organisation_ids))
+        if person.id not in {member_id, *notified_ids}
+    ]
+    # A coordinator may have no appointment, so the member's own stores the key.
+    store.desks.notify_once(member_id, event["id"], notices)
 
 
 def desk_types() -> list[CaseType]:

@@ -13,6 +13,7 @@ from services.registers.rights_desk.cases.members import (
     waive_self_appointment,
 )
 from services.registers.rights_desk.cases.policy import own_desks
+from services.registers.rights_desk.cases.vacancies import list_vacancies
 from services.registers.rights_desk.domain.errors import SelfAppointment
 from shared.cases import CaseField, DetailRow
 from shared.cases.pages import CasePages
@@ -34,8 +35,10 @@ class DeskMemberPages(CasePages):
         store = self.context.store
         user = current()
         desks = store.desks.tree().by_id.values()
+        vacancies = list_vacancies(user, self.context)
         return {
             "desks": [desk for desk in desks if user.reaches("coordinator", desk.path)],
+            "unattended": [vacancy for vacancy in vacancies if vacancy.cases],
             "has_key": store.data_keys.available,
         }
 

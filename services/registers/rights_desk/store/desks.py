@@ -3,14 +3,16 @@
 desk_members  a case per appointment: volunteer_id, organisation_id, status; ``active``: its
               confirmation; ``make_head``: when the member was last made head; ``set_contact``: the
               desk's public phone and hours as this member entered them (the latest count);
-              ``notices``: the keys of the latest notices, on a person's first appointment
+              ``notices``: the keys of the latest notices, on a person's first appointment;
+              ``_vacancy_notices``: by coordinator, a fingerprint of what she was told of the
+              desk's vacancy, on the desk's first confirmed appointment
 
 A notice's key is the day of a digest or the id of an event, and prevents sending that message
 twice. domain/ties.py explains ties, which decide the exclusions that apply to a person.
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from pymongo.client_session import ClientSession
 
@@ -36,6 +38,7 @@ from shared.storage.read_cache import cacheable
 _SEAT_FIELDS = ("volunteer_id", "organisation_id", "status", "set_contact", "active", "ended")
 _PROPOSED_OR_CONFIRMED = {"$in": ["open", "active"]}
 _NOTICES_REMEMBERED = 100
+_VACANCY_NOTICES = "_vacancy_notices"  # the underscore keeps it out of the appointment's views
 _HEAD_FIRST = [("make_head.at", -1), ("active.at", 1), ("_id", 1)]
 
 
@@ -160,6 +163,36 @@ class Desks:
 
     def notified_of(self, key: str) -> set[str]:
         return set(self._appointments.distinct("volunteer_id", {"notices": key}))
+
+    @cacheable
+    def coordinators(self, organisation_ids: Sequence[str]) -> list[Person]:
+        """Return the active coordinators and administrators of these organisations."""
+        role = {"role": {"$ne": "organiser"}, "organisation_id": {"$in": organisation_ids}}
+        query = {"roles": {"$elemMatch": role}, "status": "active"}
+        ids = self._replicas.kept["people"].rows.distinct("_id", query)
+        return list(self._people(ids, Accounts(self._replicas, ids)).values())
+
+    def vacancy_notices(self) -> dict[str, dict[str, str]]:
+        """Return by desk, and then by coordinator, what she was last told of its vacancy."""
+        rows = self._appointments.find(
+            {_VACANCY_NOTICES: {"$ne": None}}, ["organisation_id", _VACANCY_NOTICES]
+        )
+        return {row["organisation_id"]: row[_VACANCY_NOTICES] for row in rows}
+
+    def replace_vacancy_notices(
+        self, desk_id: str, before: dict[str, str], after: dict[str, str], events: list[OutboxEntry]
+    ) -> None:
+        """Store a desk's notices and publish their events, unless another worker just did."""
+        confirmed = {"organisation_id": desk_id, "active": {"$ne": None}}
+        first = min(
+            self._appointments.find(confirmed, ["active"]),
+            key=lambda row: (row["active"]["at"], row["_id"]),
+        )
+        change: Document = {"$set": {_VACANCY_NOTICES: after or None}}
+        if events:
+            change["$push"] = {FIELD: {"$each": events}}
+        unchanged = {"_id": first["_id"], _VACANCY_NOTICES: before or None}
+        self._appointments.update_one(unchanged, change)
 
     def _holders(
         self, appointments: Iterable[Document]
