@@ -134,6 +134,14 @@ class Replicas(volunteers.Replicas):
         query = {"roles": {"$elemMatch": role}, "status": "active"}
         return self.kept["people"].rows.distinct("_id", query)
 
+    def without_coordinator(self, organisation_ids: Sequence[str]) -> list[str]:
+        """Return those of the organisations that have no active coordinator of their own."""
+        role = {"role": "coordinator", "organisation_id": {"$in": organisation_ids}}
+        query = {"roles": {"$elemMatch": role}, "status": "active"}
+        roles = self.kept["people"].rows.distinct("roles", query)
+        staffed = {row["organisation_id"] for row in roles if row["role"] == "coordinator"}
+        return [key for key in organisation_ids if key not in staffed]
+
     def county_paths(self, limit: int) -> list[str]:
         query = {"level": "county", "status": "active"}
         return [row["path"] for row in self.kept["organisations"].rows.find(query, limit=limit)]

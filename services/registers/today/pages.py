@@ -20,6 +20,7 @@ from services.registers.today.cases.regrants import list_regrant_tasks
 from services.registers.today.cases.returns import list_return_tasks
 from services.registers.today.cases.reviews import list_review_tasks
 from services.registers.today.cases.rights_desk import list_desk_tasks
+from services.registers.today.cases.unread_families import list_unread_family_tasks
 from services.registers.today.cases.vacancies import list_vacancy_tasks
 from services.registers.work_reports.domain.outline import due_on
 from services.registers.work_reports.pages.report import report_url
@@ -41,6 +42,7 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
         list_desk_tasks,
         list_vacancy_tasks,
         list_care_tasks,
+        list_unread_family_tasks,
         list_regrant_tasks,
         list_return_tasks,
         list_review_tasks,
