@@ -59,8 +59,9 @@ def _can_serve(county, person, organisation_id):
 
 def appointers(county, organisation_id):
     """Return the people who can appoint a member to an organisation's desk or to one above it."""
-    path = _organisation(county, organisation_id)["path"]
-    open_ids = {key for key in path.strip("/").split("/") if is_open(county, key)}
+    tree = county.db.volunteers["organisations"]  # appointments do not wait for a hold to end
+    ids = tree.find_one({"_id": organisation_id})["path"].strip("/").split("/")
+    open_ids = set(tree.distinct("_id", {"_id": {"$in": ids}, "status": "active"}))
     return [
         person
         for person in county.people

@@ -99,10 +99,13 @@ def _find_vacancies(context: Context) -> Iterator[Vacancy]:
         is_deserted = not tree.chain(desk.path)
         if not (cases or is_deserted):
             continue
-        ids = ids_on_path(copies.known_organisation(desk.id)["path"])
+        # While a move is on hold, ``desk.path`` is the former path. Roles follow the present one.
+        path = copies.known_organisation(desk.id)["path"]
+        ids = ids_on_path(path)
         rows = copies.organisations(ids)
         open_organisations = [rows[key] for key in ids if rows[key]["status"] == "active"]
-        refuses_requests = is_deserted and rows[desk.id]["status"] == "active"
+        is_open = rows[desk.id]["status"] == "active"
+        refuses_requests = is_deserted and is_open and not tree.chain(path)
         if cases or refuses_requests:
             yield Vacancy(desk, refuses_requests, cases, open_organisations)
 

@@ -34,10 +34,16 @@ class DeskMemberPages(CasePages):
     def list_context(self, page: CasePage) -> dict[str, Any]:
         store = self.context.store
         user = current()
-        desks = store.desks.tree().by_id.values()
+        desks = store.desks.tree().by_id
+        # While a move is on hold, a desk's own path is the former one.
+        organisations = store.copies.organisations(desks)
         vacancies = list_vacancies(user, self.context)
         return {
-            "desks": [desk for desk in desks if user.reaches("coordinator", desk.path)],
+            "desks": [
+                desk
+                for key, desk in desks.items()
+                if user.reaches("coordinator", organisations[key]["path"])
+            ],
             "unattended": [vacancy for vacancy in vacancies if vacancy.cases],
             "has_key": store.data_keys.available,
         }
