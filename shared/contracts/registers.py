@@ -203,7 +203,7 @@ class DeskVacated(Contract):
             "read: without a deadline, before the day of the first, or on or after it."
         },
     )
-    due = fields.String(metadata={"description": "The day of the first deadline, YYYY-MM-DD."})
+    last_day = fields.String(metadata={"description": "The first deadline, YYYY-MM-DD."})
 
 
 class DeskWorkCounts(Schema):

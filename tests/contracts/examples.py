@@ -527,7 +527,7 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "volunteer_id": "v1",
         "organisation": "东镇妇联",
         "state": "waiting_until",
-        "due": "2026-11-21",
+        "last_day": "2026-11-21",
     },
     "registers.desk_work_due": {
         "volunteer_id": "v1",

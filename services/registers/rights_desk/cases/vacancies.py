@@ -154,7 +154,7 @@ def _build_message(person_id: str, vacancy: Vacancy, context: Context) -> Outbox
     data = {"volunteer_id": person_id, "organisation": vacancy.desk.name}
     if days := vacancy.due_days(context.zone):
         data["state"] = "due" if days[0] <= context.today else "waiting_until"
-        data["due"] = days[0].isoformat()
+        data["last_day"] = days[0].isoformat()
     else:
         data["state"] = "waiting" if vacancy.cases else "empty"
     return outbox_entry(DeskVacated, vacancy.desk.id, data, at=context.clock())

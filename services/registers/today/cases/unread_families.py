@@ -1,6 +1,6 @@
 """A coordinator's task to staff the organisations below her whose families nobody can read.
 
-Only an organisation's own coordinators read its families. Without one, their visits fall due unseen.
+Only an organisation's own coordinators read its families. Without one, visits fall due unseen.
 """
 
 from collections.abc import Iterator

@@ -26,7 +26,7 @@ def messages(office, user):
     """Run the desks' job twice, and return the state and day of all the user's messages."""
     for _ in range(2):
         maintain_desks(context=office.context)
-    return [(data["state"], data.get("due")) for data in office.messages(user, "desk_vacated")]
+    return [(data["state"], data.get("last_day")) for data in office.messages(user, "desk_vacated")]
 
 
 def tasks(office, user):
