@@ -217,3 +217,19 @@ def test_a_change_to_the_only_readers_account_is_reported_to_those_who_can_repla
     [notice] = office.messages(office.administrator, "desk_account_changed")
     assert notice["number"] == office.town.number
     assert office.messages(office.town, "desk_account_changed") == []
+
+
+def test_the_only_coordinator_left_staffs_the_desk_from_the_task(office):
+    case = office.record(office.town)
+    alone = office.administrator
+    office.database.people.update_many(
+        {"_id": {"$ne": alone.volunteer_id}}, {"$set": {"roles": []}}
+    )
+    [task, *_] = tasks(office, alone)
+    page = office.browser(alone).get(task["href"]).click("Staff it myself")
+    form = next(form for form in page.forms.values() if "alone_reason" in form.fields)
+    form["alone_reason"] = "The only cadre has left"
+    form.submit(status=303)
+    assert messages(office, alone) == []
+    assert (tasks(office, alone), office.access(alone, case)) == ([], "content")
+    assert len(office.messages(alone, "work_arrived")) == 1
