@@ -134,11 +134,13 @@ class Replicas(volunteers.Replicas):
         query = {"roles": {"$elemMatch": role}, "status": "active"}
         return self.kept["people"].rows.distinct("_id", query)
 
+    @cacheable
     def without_coordinator(self, organisation_ids: Sequence[str]) -> list[str]:
         """Return those of the organisations that have no active coordinator of their own."""
         role = {"role": "coordinator", "organisation_id": {"$in": organisation_ids}}
         query = {"roles": {"$elemMatch": role}, "status": "active"}
-        roles = self.kept["people"].rows.distinct("roles", query)
+        people = self.kept["people"].rows.find(query, ["roles"]).to_list()
+        roles = (row for person in people for row in person["roles"])
         staffed = {row["organisation_id"] for row in roles if row["role"] == "coordinator"}
         return [key for key in organisation_ids if key not in staffed]
 

@@ -53,10 +53,14 @@ class Vacancy:
 
 def list_vacancies(by: Identity, context: Context) -> list[Vacancy]:
     """List the vacancies that the caller can fill, as far as she may know of them."""
-    if not by.holder_id:
+    desks = context.store.desks
+    tree = desks.tree()
+    # Every Today asks, so the cases are read only if a desk is deserted or the job found a vacancy.
+    is_all_staffed = all(tree.chain(desk.path) for desk in tree.by_id.values())
+    if not by.holder_id or (is_all_staffed and not desks.vacancy_notices()):
         return []
     known = (
-        vacancy.as_known_to(context.store.desks.person(by.holder_id))
+        vacancy.as_known_to(desks.person(by.holder_id))
         for vacancy in _find_vacancies(context)
         if any(by.reaches("coordinator", row["path"]) for row in vacancy.open_organisations)
     )

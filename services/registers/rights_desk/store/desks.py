@@ -172,11 +172,12 @@ class Desks:
         ids = self._replicas.kept["people"].rows.distinct("_id", query)
         return list(self._people(ids, Accounts(self._replicas, ids)).values())
 
+    @cacheable
     def vacancy_notices(self) -> dict[str, dict[str, str]]:
         """Return by desk, and then by coordinator, what she was last told of its vacancy."""
         rows = self._appointments.find(
             {_VACANCY_NOTICES: {"$ne": None}}, ["organisation_id", _VACANCY_NOTICES]
-        )
+        ).to_list()
         return {row["organisation_id"]: row[_VACANCY_NOTICES] for row in rows}
 
     def replace_vacancy_notices(

@@ -26,12 +26,9 @@ UNREAD = TaskKind(
 def list_unread_family_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
     """Yield one task for all such families. It uses only what a higher level may see of them."""
     families = CaseRepository(FAMILIES, context)
-    due: Filter = {"next_due": {"$lte": context.clock() + SOON}}
-    # Often none is due, which this finds out without reading the organisations.
-    if not families.exists(due, by=SYSTEM) or not (ids := _without_reader(by, context)):
-        return
-    where = {**due, "organisation_id": {"$in": ids}}
-    if not families.exists(where, by=SYSTEM):
+    ids = _without_reader(by, context)
+    where: Filter = {"organisation_id": {"$in": ids}, "next_due": {"$lte": context.clock() + SOON}}
+    if not ids or not families.exists(where, by=SYSTEM):
         return
     for first in families.page(by=by, where=where, order="due", limit=1)["items"]:
         count = families.count(where, by=by)
