@@ -202,6 +202,7 @@ def test_the_search_for_vacancies_reads_no_more_when_more_requests_are_in_hand(o
         for _ in range(requests):
             office.record(office.head)
         announce = partial(announce_vacancies, context=office.context)
+        announce()  # fills the read cache
         return count_examined(office.database, announce).documents
 
     assert count_documents(3) == count_documents(20)
