@@ -194,6 +194,8 @@ def note_who_is_hidden(county: County) -> None:
         *volunteers["teams"].distinct("leader_ids"),
         *activities["activities"].distinct("person_in_charge_id"),
     }
+    # A team without leaders yields None, which would match everybody without merged profiles.
+    notes.entitled_ids = set(filter(None, notes.entitled_ids))
 
 
 def _judge(county: County, place: str, reader: object, text: str) -> Iterator[Violation]:
