@@ -11,8 +11,8 @@ from services.hours.access.views import COORDINATOR, log_read
 from services.hours.context import Context
 from services.hours.extra_hours.domain import NoSuchLongDay
 from services.hours.ledger.domain.approval_types import Approval
-from services.hours.ledger.shared_texts import clean_records
 from services.hours.ledger.store.approvals import approver_paths, day_key
+from services.hours.ledger.views import clean_records
 from services.hours.replicas.views import with_organisations, with_people
 from shared.conditions import hours_conditions
 from shared.replicas.conditions import kept_profile

@@ -2,8 +2,9 @@
 
 import re
 from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, tzinfo
-from typing import Any, NamedTuple, TypedDict
+from typing import Any, NamedTuple, TypedDict, TypeVar, cast
 
 from services.hours.context import Context
 from services.hours.ledger.domain.account_types import Account
@@ -15,6 +16,14 @@ from services.hours.ledger.store.totals import MonthTotal
 from services.hours.rules.domain.stars import current_star, has_custom_star_rules, star_for_minutes
 from services.hours.store import Store
 from shared.pages.words import minutes, t
+from shared.people.replica_censor import build_replica_censor
+from shared.people.shared_names import name_for_volunteers
+from shared.people.shared_text import Censor
+from shared.people.text_filter import TextFilter
+
+Record = TypeVar("Record", bound=Mapping[str, Any])
+
+_TYPED_FIELDS = ("activity_title", "role")
 
 _MONTHS_A_YEAR = 12
 _EARLIEST = 1990
@@ -232,3 +241,42 @@ def _restate(match: re.Match[str]) -> str:
         return minutes(int(match[2]))
     count = int(match[1])
     return minutes(count) if count >= 60 else match[0]
+
+
+def build_censor(texts: Iterable[str], context: Context) -> Censor:
+    """Return a filter for the names that are left off, and those of the known minors."""
+    store = context.store
+    return build_replica_censor(
+        texts,
+        store.copies,
+        store.left_off_names.ids(),
+        has_served=lambda volunteer_id: bool(store.accounts.find_for_volunteer(volunteer_id)),
+        today=context.today,
+    )
+
+
+def clean_records(records: Sequence[Record], context: Context) -> list[Record]:
+    """Return the records with their activity's title and role as a volunteer may read them.
+
+    The ledger keeps them as typed, so a name that is left off later leaves earlier entries too.
+    """
+    texts = {record[name] for record in records for name in _TYPED_FIELDS if record.get(name)}
+    if not texts:
+        return list(records)
+    text_filter = TextFilter(build_censor(texts, context), frozenset())
+    cleaned = {text: text_filter.for_public(text) for text in texts}
+
+    def clean(record: Record) -> Record:
+        names = [name for name in _TYPED_FIELDS if record.get(name) in cleaned]
+        return cast("Record", {**record, **{name: cleaned[record[name]] for name in names}})
+
+    return list(map(clean, records))
+
+
+def name_people(volunteer_ids: Iterable[str], context: Context) -> dict[str, str]:
+    """Return the names of staff, by id, as a volunteer may read them. Unknown ids are left out."""
+    left_off_ids = context.store.left_off_names.ids()
+    return {
+        key: name_for_volunteers(person, left_off_ids)
+        for key, person in context.store.copies.people(volunteer_ids).items()
+    }

@@ -16,8 +16,7 @@ from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.merges import active_successor, origin_field
 from services.hours.ledger.domain.refusals import NoSuchJournal
 from services.hours.ledger.operations.reversal import reverse_in_transaction
-from services.hours.ledger.shared_texts import clean_records
-from services.hours.ledger.views import restate_durations, serialise_entry
+from services.hours.ledger.views import clean_records, restate_durations, serialise_entry
 from services.hours.public_notices.domain import (
     NeedsAnotherPerson,
     NoSuchObjection,

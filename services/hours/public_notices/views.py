@@ -12,8 +12,7 @@ from services.hours.context import Context
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.merges import noticed_id
 from services.hours.ledger.domain.visits import is_visit
-from services.hours.ledger.shared_texts import clean_records
-from services.hours.ledger.views import FINAL, HELD, NOTICE, NoticeState
+from services.hours.ledger.views import FINAL, HELD, NOTICE, NoticeState, clean_records
 from services.hours.public_notices.domain import NotInNotice, NotOfTheOrganisation, weighted_minutes
 from services.hours.replicas.domain import NoSuchOrganisation
 from services.hours.store import Store

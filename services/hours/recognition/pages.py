@@ -10,8 +10,7 @@ from urllib.parse import urlencode
 from flask import Response, abort, redirect, request
 
 from services.hours.context import Context
-from services.hours.ledger.shared_texts import clean_records
-from services.hours.ledger.views import get_balance, get_star_rating
+from services.hours.ledger.views import clean_records, get_balance, get_star_rating
 from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.page_components.pages.office import OfficeContext
 from services.hours.recognition.cases import RECORDS

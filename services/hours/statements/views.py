@@ -19,8 +19,7 @@ from services.hours.ledger.domain.journal_types import Evidence
 from services.hours.ledger.domain.journals import entry_number
 from services.hours.ledger.domain.merges import origin_of
 from services.hours.ledger.domain.refusals import NoSuchJournal
-from services.hours.ledger.shared_texts import clean_records, name_people
-from services.hours.ledger.views import StatementEntry, serialise_entry
+from services.hours.ledger.views import StatementEntry, clean_records, name_people, serialise_entry
 from services.hours.public_notices.views import get_notice_states
 from services.hours.store import Store
 from shared.language.stored_texts import MERGED, UNMERGED, localise

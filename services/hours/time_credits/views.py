@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from services.hours.context import Context
 from services.hours.ledger.domain.journal_types import Journal
-from services.hours.ledger.shared_texts import clean_records
+from services.hours.ledger.views import clean_records
 from services.hours.replicas.domain import NoSuchOrganisation
 from services.hours.store import Store
 from services.hours.time_credits.domain.explanations import (

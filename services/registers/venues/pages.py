@@ -15,8 +15,7 @@ from services.registers.figures.store.subjects import next_shift
 from services.registers.venues.cases.types import type_options
 from services.registers.venues.cases.venues import STANDARD, VENUES, list_open_venues, position_of
 from services.registers.venues.domain import PRESETS
-from services.registers.venues.shared_texts import hide_names_in
-from services.registers.venues.views import USAGE_FIGURES, venue_usage
+from services.registers.venues.views import USAGE_FIGURES, hide_names_in, venue_usage
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseView, DetailRow, Principal, Record
 from shared.cases.dates import format_day
 from shared.cases.pages import CasePages

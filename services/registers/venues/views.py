@@ -1,7 +1,8 @@
 """An organisation's own types of venue, and each venue's use by all organising bodies."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, MutableMapping, Sequence
 from datetime import timedelta
+from typing import Any
 
 from pymongo.client_session import ClientSession
 
@@ -15,7 +16,11 @@ from services.registers.venues.store import types_defined_by
 from shared.cases import Cell, Record, TimelineEvent
 from shared.contracts.envelope import format_instant
 from shared.office.overview.measures import year_before
+from shared.people.replica_censor import build_replica_censor
+from shared.people.text_filter import TextFilter
 from shared.security.auth import Identity
+
+_TYPED_FIELDS = ("title", "address", "hours")
 
 USAGE_FIGURES = {name: TARGETS[name] for name in ("sessions", "people")}
 
@@ -53,3 +58,19 @@ def venue_events(venue: Record, by: Identity, context: Context) -> list[Timeline
     area = copies.known_organisation(home.split("/")[depth])
     period = Period(period_of(year - 1).first, period_of(year).last)
     return activity_events(venue["_id"], FigureScope(area, period, by, context))
+
+
+def hide_names_in(records: Iterable[MutableMapping[str, Any]], context: Context) -> None:
+    """Clean the typed texts of venues, or of the activities at one, in place."""
+    store = context.store
+    typed = [(record, name) for record in records for name in _TYPED_FIELDS if record.get(name)]
+    censor = build_replica_censor(
+        [record[name] for record, name in typed],
+        store.copies,
+        store.left_off_names.ids(),
+        has_served=lambda volunteer_id: bool(store.histories.of_people([volunteer_id])),
+        today=context.today,
+    )
+    text_filter = TextFilter(censor, frozenset())
+    for record, name in typed:
+        record[name] = text_filter.for_public(record[name])

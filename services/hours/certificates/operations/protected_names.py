@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from services.hours.certificates.domain.certificate import Certificate
 from services.hours.certificates.domain.lines import ServiceLine
 from services.hours.context import Context
-from services.hours.ledger.shared_texts import build_censor
+from services.hours.ledger.views import build_censor
 from services.hours.store import Store
 from shared.parsing.text import clean_text
 from shared.people.shared_names import load_left_off_people

@@ -20,7 +20,7 @@ from services.hours.context import Context
 from services.hours.ledger.domain.imported import imported_minutes
 from services.hours.ledger.domain.journals import imported_part, minutes_of
 from services.hours.ledger.domain.times import to_local_time
-from services.hours.ledger.shared_texts import clean_records
+from services.hours.ledger.views import clean_records
 
 _COPIED_FIELDS = (
     "language",

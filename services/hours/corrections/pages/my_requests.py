@@ -24,7 +24,7 @@ from services.hours.corrections.views.submissions import (
     read_submission,
 )
 from services.hours.corrections.web import as_download
-from services.hours.ledger.shared_texts import clean_records
+from services.hours.ledger.views import clean_records
 from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.page_components.pages.office import get_denial_message
 from shared.pages import Form, Pages, done, show, t

@@ -11,8 +11,7 @@ from services.hours.corrections.domain.refusals import EitherLineOrShift, NoSuch
 from services.hours.corrections.store.submissions import Submissions
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.refusals import NoSuchJournal
-from services.hours.ledger.shared_texts import clean_records, name_people
-from services.hours.ledger.views import StatementEntry, serialise_entry
+from services.hours.ledger.views import StatementEntry, clean_records, name_people, serialise_entry
 from services.hours.replicas.views import with_organisations, with_people
 from services.hours.store import Store
 from shared.security.auth import Identity

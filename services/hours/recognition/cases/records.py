@@ -8,7 +8,7 @@ from typing import Any
 
 from services.hours.access.views import authorise_read
 from services.hours.context import Context
-from services.hours.ledger.shared_texts import clean_records
+from services.hours.ledger.views import clean_records
 from services.hours.recognition.domain import (
     AboutOneself,
     AlreadyRevoked,
