@@ -27,15 +27,17 @@ from services.activities.programme.domain import courses
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.payloads import format_timestamp
 from services.activities.programme.domain.records import Activity, Role, Shift, counter_id
+from services.activities.programme.domain.typed_texts import list_texts, rewrite_texts
 from services.activities.programme.operations import get_managed_activity_by_shift
-from services.activities.programme.views import clean_activities, load_text_filters
 from services.activities.replicas.domain import VolunteerReplica
+from services.activities.shared_texts.store import ActivityTexts, load_filters
 from services.activities.sign_ups.domain import eligibility
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES, AlreadySignedUp
 from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.whereabouts import log_look_up
 from shared.contracts.activities_invitations import InvitationSent
 from shared.ids import command_id, id_from
+from shared.people.text_filter import TextFilter
 from shared.security.auth import Identity
 from shared.storage.outbox import OutboxEntry, outbox_entry
 
@@ -288,10 +290,8 @@ def invite_people(
             )
             for person in people
         ]
-        public = _clean_vacancy(vacancy, context)
-        [text_filter] = load_text_filters(
-            [vacancy.activity], context, [row["note"] for row in rows]
-        )
+        text_filter = _load_filter(vacancy, [row["note"] for row in rows], context)
+        public = replace(vacancy, activity=rewrite_texts(vacancy.activity, text_filter.for_public))
         clean_note = text_filter.for_participants
         events = [_build_event(row, public, clean_note(row["note"])) for row in rows]
         store.invitations.insert(list(zip(rows, events, strict=True)), session)
@@ -304,9 +304,16 @@ def invite_people(
     return result
 
 
-def _clean_vacancy(vacancy: Vacancy, context: Context) -> Vacancy:
-    """Return the vacancy as the people who are invited may read it."""
-    return replace(vacancy, activity=clean_activities([vacancy.activity], context)[0])
+def _load_filter(vacancy: Vacancy, notes: list[str], context: Context) -> TextFilter:
+    """Return the filter for what the people who are invited read."""
+    activity = vacancy.activity
+    texts = ActivityTexts(
+        activity["_id"],
+        activity["organisation_path"],
+        activity["person_in_charge_id"],
+        [*list_texts(activity), *notes],
+    )
+    return load_filters([texts], database=context.store.database, today=context.today)[0]
 
 
 def _build_event(invitation: Invitation, vacancy: Vacancy, note: str) -> OutboxEntry:

@@ -27,14 +27,13 @@ from services.activities.programme.domain.records import (
     Shift,
     ShiftBase,
     ShiftView,
-    SignUpForm,
     counter_id,
     fill_defaults,
     required,
 )
-from services.activities.programme.domain.typed_texts import list_texts, rewrite_form, rewrite_texts
+from services.activities.programme.domain.typed_texts import list_texts, rewrite_texts
 from services.activities.programme.store.search import ActivityQuery, matches_text
-from services.activities.shared_texts.store import ActivityTexts, load_filters
+from services.activities.shared_texts.store import ActivityTexts, clean_forms, load_filters
 from services.activities.store import Store
 from shared.pages.example_texts import stored_phrases
 from shared.pages.words import on_day, t, when, zone
@@ -101,31 +100,11 @@ def clean_activities(
             copy["contact"] = clean_contact(contact, text_filter)
         cleaned.append(copy)
     with_forms = [copy for copy in cleaned if copy.get("sign_up_form")]
-    forms = _clean_forms([required(copy["sign_up_form"]) for copy in with_forms], context)
+    typed_forms = [required(copy["sign_up_form"]) for copy in with_forms]
+    forms = clean_forms(typed_forms, context.store.database, context.today)
     for copy, form in zip(with_forms, forms, strict=True):
         copy["sign_up_form"] = form
     return cleaned
-
-
-def clean_form(form: SignUpForm, context: Context) -> SignUpForm:
-    """Return the form against which answers are checked: it has the options that were shown."""
-    return _clean_forms([form], context)[0] if form["questions"] else form
-
-
-def _clean_forms(forms: Sequence[SignUpForm], context: Context) -> list[SignUpForm]:
-    """Hide the left-off people and known minors of the whole county.
-
-    Answers refer to options by their wording, so it must be the same on all dates of a series.
-    """
-    texts = [
-        ActivityTexts("", "/", "", [text for row in form["questions"] for text in row["options"]])
-        for form in forms
-    ]
-    filters = load_filters(texts, database=context.store.database, today=context.today)
-    return [
-        rewrite_form(form, text_filter.for_participants)
-        for form, text_filter in zip(forms, filters, strict=True)
-    ]
 
 
 def clean_contact(contact: str, text_filter: TextFilter) -> str | None:

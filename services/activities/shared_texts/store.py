@@ -15,6 +15,8 @@ from collections.abc import Collection, Iterable, Sequence, Set
 from datetime import date
 from typing import NamedTuple, cast
 
+from services.activities.programme.domain.records import SignUpForm
+from services.activities.programme.domain.typed_texts import rewrite_form
 from services.activities.replicas.domain import VolunteerReplica, names_of
 from services.activities.replicas.store.people import People
 from shared.parsing.text import clean_text
@@ -312,3 +314,24 @@ def clean_texts(
     """Return texts about these activities as the office at ``path`` may share them."""
     censor = MentionedPeople(activity_ids, path, database=database, today=today).build_censor(texts)
     return [censor.clean(text) for text in texts]
+
+
+def clean_form(form: SignUpForm, database: Db, today: date) -> SignUpForm:
+    """Return the form against which answers are checked: it has the options that were shown."""
+    return clean_forms([form], database, today)[0] if form["questions"] else form
+
+
+def clean_forms(forms: Sequence[SignUpForm], database: Db, today: date) -> list[SignUpForm]:
+    """Hide the left-off people and known minors of the whole county.
+
+    Answers refer to options by their wording, so it must be the same on all dates of a series.
+    """
+    texts = [
+        ActivityTexts("", "/", "", [text for row in form["questions"] for text in row["options"]])
+        for form in forms
+    ]
+    filters = load_filters(texts, database=database, today=today)
+    return [
+        rewrite_form(form, text_filter.for_participants)
+        for form, text_filter in zip(forms, filters, strict=True)
+    ]

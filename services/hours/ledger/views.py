@@ -16,9 +16,7 @@ from services.hours.ledger.store.totals import MonthTotal
 from services.hours.rules.domain.stars import current_star, has_custom_star_rules, star_for_minutes
 from services.hours.store import Store
 from shared.pages.words import minutes, t
-from shared.people.replica_censor import build_replica_censor
 from shared.people.shared_names import name_for_volunteers
-from shared.people.shared_text import Censor
 from shared.people.text_filter import TextFilter
 
 Record = TypeVar("Record", bound=Mapping[str, Any])
@@ -243,18 +241,6 @@ def _restate(match: re.Match[str]) -> str:
     return minutes(count) if count >= 60 else match[0]
 
 
-def build_censor(texts: Iterable[str], context: Context) -> Censor:
-    """Return a filter for the names that are left off, and those of the known minors."""
-    store = context.store
-    return build_replica_censor(
-        texts,
-        store.copies,
-        store.left_off_names.ids(),
-        has_served=lambda volunteer_id: bool(store.accounts.find_for_volunteer(volunteer_id)),
-        today=context.today,
-    )
-
-
 def clean_records(records: Sequence[Record], context: Context) -> list[Record]:
     """Return the records with their activity's title and role as a volunteer may read them.
 
@@ -263,7 +249,7 @@ def clean_records(records: Sequence[Record], context: Context) -> list[Record]:
     texts = {record[name] for record in records for name in _TYPED_FIELDS if record.get(name)}
     if not texts:
         return list(records)
-    text_filter = TextFilter(build_censor(texts, context), frozenset())
+    text_filter = TextFilter(context.store.build_censor(texts, context.today), frozenset())
     cleaned = {text: text_filter.for_public(text) for text in texts}
 
     def clean(record: Record) -> Record:

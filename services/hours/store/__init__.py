@@ -1,6 +1,7 @@
 """The ``Store``, which assembles the features' repositories, and the collections with an outbox."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
+from datetime import date
 from typing import TypeVar
 
 from pymongo.client_session import ClientSession
@@ -50,6 +51,8 @@ from services.hours.store.inventory import INVENTORY
 from services.hours.time_credits import store as time_credits_store
 from services.hours.time_credits.store import TimeCreditJournals, Wallets
 from services.hours.working_days.store import Calendar
+from shared.people.replica_censor import build_replica_censor
+from shared.people.shared_text import Censor
 from shared.replicas import api_keys, counting_rules, identity_rule, usage
 from shared.replicas.left_off_names import LeftOffNames
 from shared.replicas.merges import Merges
@@ -164,6 +167,16 @@ class Store:
         """Publish the reply to another service's request, unless it already has one."""
         change = {"$setOnInsert": {"outbox": [reply]}}
         self.database[DATA_REPLIES].update_one({"_id": request_id}, change, upsert=True)
+
+    def build_censor(self, texts: Iterable[str], today: date) -> Censor:
+        """Return a filter for the names that are left off, and those of the known minors."""
+        return build_replica_censor(
+            texts,
+            self.copies,
+            self.left_off_names.ids(),
+            has_served=lambda volunteer_id: bool(self.accounts.find_for_volunteer(volunteer_id)),
+            today=today,
+        )
 
     def prepare(self) -> None:
         """Migrate the database to this release's format. Safe to rerun."""

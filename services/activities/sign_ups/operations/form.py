@@ -19,7 +19,7 @@ from services.activities.programme.operations import (
     can_manage_activity,
     require_managed_activity,
 )
-from services.activities.programme.views import clean_form
+from services.activities.shared_texts.store import clean_form
 from services.activities.sign_ups.domain import (
     agreements,
     guardian_responses,
@@ -167,7 +167,9 @@ def save_responses(
         if row["status"] not in rules.ACTIVE_STATUSES or row["end"] <= context.clock():
             raise rules.NotLive()
         form = questions.get_form(store.activities.require(row["activity_id"], session))
-        fields = questions.revise_responses(clean_form(form, context), row, responses, parts)
+        fields = questions.revise_responses(
+            clean_form(form, context.store.database, context.today), row, responses, parts
+        )
         # Merged profiles may have brought further contacts. Hide those that she replaced or
         # removed.
         own = originals.drop_contacts(row, fields, responses.removed_contacts)

@@ -13,7 +13,7 @@ from services.activities.programme.domain import courses, records
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.not_found import NoSuchShift
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.views import clean_form
+from services.activities.shared_texts.store import clean_form
 from services.activities.sign_ups.domain import (
     agreements,
     eligibility,
@@ -154,7 +154,7 @@ def _response_fields(
     is_waiting = old is not None and old["status"] in rules.ACTIVE_STATUSES
     if is_waiting and message.responses == questions.Responses():
         return {}
-    form = clean_form(questions.get_form(activity), context)
+    form = clean_form(questions.get_form(activity), context.store.database, context.today)
     return questions.validate_responses(form, message.responses)
 
 

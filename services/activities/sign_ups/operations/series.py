@@ -17,7 +17,7 @@ from services.activities.context import Context
 from services.activities.programme.domain import counterparts
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Activity, Role, Shift
-from services.activities.programme.views import clean_form
+from services.activities.shared_texts.store import clean_form
 from services.activities.sign_ups.domain import agreements, eligibility, families, questions, rules
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.terminations import VOLUNTEER, Termination, is_restorable
@@ -118,7 +118,7 @@ def sign_up_for_series(
     shift = find_shift(activity, message.shift_id)
     role = eligibility.choose_role(shift, message.role_id)
     families.check_not_course(role)
-    form = clean_form(questions.get_form(activity), context)
+    form = clean_form(questions.get_form(activity), context.store.database, context.today)
     questions.validate_responses(form, message.responses)
     version = message.agreement_version
     accepted_text = None if version is None else agreements.require_current(activity, version).text

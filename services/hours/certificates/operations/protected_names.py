@@ -9,7 +9,6 @@ from collections.abc import Sequence
 from services.hours.certificates.domain.certificate import Certificate
 from services.hours.certificates.domain.lines import ServiceLine
 from services.hours.context import Context
-from services.hours.ledger.views import build_censor
 from services.hours.store import Store
 from shared.parsing.text import clean_text
 from shared.people.shared_names import load_left_off_people
@@ -25,7 +24,7 @@ def hide_in_lines(lines: Sequence[ServiceLine], context: Context) -> None:
     journal_ids = [line["journals"][0] for line in lines] if left_off else []
     in_charge_ids = context.store.certificates.names.people_in_charge(journal_ids)
     texts = {line[name] for line in lines for name in _TYPED_FIELDS if line[name]}
-    censor = build_censor(texts, context)
+    censor = context.store.build_censor(texts, context.today)
     for line in lines:
         in_charge_id = in_charge_ids.get(line["journals"][0])
         if line["in_charge"] and (line["in_charge"] in left_off_names or in_charge_id in left_off):
