@@ -34,7 +34,12 @@ _WRITTEN_BY_REFUSALS = {
 # These refusals end the session or use up the code that was sent with the request.
 _SPENDING_REFUSALS = ("session-over", "code-opens-no-account")
 # A refused line tells the caller something about its person, which is logged as a read.
-_LOGGED_REFUSALS = ("POST attendances/batches", "POST activities/held")
+_LOGGED_REFUSALS = (
+    "POST attendances/batches",
+    "POST activities/held",
+    "POST attendances/corrections",
+    "POST attendances/corrections/preview",
+)
 _RANKS = {"organiser": 1, "coordinator": 2, "administrator": 3}
 
 
