@@ -195,6 +195,9 @@ def _store(
     path = _find_path(proposal)
     # The hours service decides it, also for an office of one if the ledger must change.
     is_sent = bool(statements) or needs_approval(proposal, context)
+    # An office of one lengthens an empty shift at once. The hours service only logs her decision.
+    is_only_logged = not is_sent and _opens_time_for_check_ins(proposal, context)
+    may_decide = bool(statements) or is_only_logged
     shift_ids = {statement["shift_id"] for statement in statements} | {
         move["shift_id"] for move in proposal.moves
     }
@@ -206,7 +209,7 @@ def _store(
         "at": now,
         "present": sum(statement["kind"] == "present" for statement in statements),
         "absent": sum(statement["kind"] == "absent" for statement in statements),
-        "decides_alone": bool(statements) and decides_alone(proposal, context),
+        "decides_alone": may_decide and decides_alone(proposal, context),
         "status": SENT if is_sent else "approved",
         "revision": 0,
         "moved_shifts": proposal.moves,
@@ -214,13 +217,14 @@ def _store(
     }
     if proposal.guests is not None:
         batch["previous_guests"] = _save_guests(proposal, proposal.guests, context, session)
+    events = []
+    if is_sent or is_only_logged:
+        data = _build_event(batch, path, statements, proposal)
+        events.append(outbox_entry(BackEntriesSubmitted, batch_id, data, at=now))
+    context.store.back_entries.add_batch(batch, events, session)
     if not is_sent:
-        context.store.back_entries.add_batch(batch, [], session)
         move_shifts(batch, context, session)
         return batch
-    data = _build_event(batch, path, statements, proposal)
-    event = outbox_entry(BackEntriesSubmitted, batch_id, data, at=now)
-    context.store.back_entries.add_batch(batch, [event], session)
     context.store.back_entries.add_statements(statements, session)
     update_sign_ups(statements, context, session)
     return batch

@@ -19,6 +19,7 @@ from services.hours.corrections.operations.batch_decisions import Approval, appr
 from services.hours.corrections.operations.batch_review import BatchReview
 from services.hours.corrections.operations.batch_state import refresh_batch
 from services.hours.corrections.operations.corrected_credits import with_origin
+from services.hours.corrections.operations.move_decisions import approve_moves
 from services.hours.corrections.operations.sheet_photos import proof_of_lines, take_photos
 from shared.contracts.envelope import Event
 from shared.language.stored_texts import FROM_ACTIVITY_PHOTOS, FROM_PAPER_SHEET
@@ -74,6 +75,9 @@ def _store(event: Event, context: Context, session: ClientSession) -> None:
     entries = [with_origin(entry, store, session) for entry in entries]
     store.batches.add(batch, session)
     store.back_entries.add_many(entries, session)
+    if sole_decider and not entries:  # she has lengthened a shift at which nobody is recorded
+        approve_moves(batch, sole_decider, context, session)
+        return
     # Derive ``status`` and ``waiting`` from the stored lines, and publish them.
     batch = refresh_batch(batch["_id"], context, session)
     if sole_decider:

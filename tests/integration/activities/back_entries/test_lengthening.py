@@ -150,6 +150,15 @@ def test_an_office_of_one_lengthens_at_once(town):
     assert town.minutes(town.lan) == 300
 
 
+def test_an_office_of_one_is_logged_as_deciding_alone(town):
+    batch = Sweeping(town).correct(end=at(31, 21))
+
+    [decision] = town.call("GET sole-decisions/hours")["items"]
+    assert decision["record_id"] == batch["batch_id"]
+    assert town.call(f"GET {route_of(batch)}")["status"] == "approved"
+    town.verify()
+
+
 @pytest.mark.parametrize(
     "times",
     [
