@@ -1,36 +1,15 @@
-"""Find the spellings that staff have linked to a volunteer, and remove hers from a rota.
-
-A *spelling* is any text by which a list or a rota names her, such as 燕子, 黄晓燕 or xiaoyan for
-黄小燕. It is linked to her within one office, so another office's 燕子 is somebody else.
-"""
+"""Find the spellings that staff have linked to a volunteer, and remove hers from a rota."""
 
 from collections.abc import Collection, Iterable
 from copy import deepcopy
 from dataclasses import replace
-from typing import NamedTuple
 
 from services.activities.duties.domain.rotas import SKIP, Rota, question_key
 from services.activities.duties.domain.stored_rotas import list_turn_texts, load_reading
+from services.activities.shared_texts.domain import Spelling, spelling_key
 from shared.parsing.personal_numbers import HIDDEN
 from shared.people.shared_text import Censor
 from shared.rotas.records import Turn
-
-
-class Spelling(NamedTuple):
-    """A text that means this volunteer at the office with this path."""
-
-    text: str
-    volunteer_id: str
-    office_path: str
-
-    @property
-    def key(self) -> str:
-        return spelling_key(self.text)
-
-
-def spelling_key(text: str) -> str:
-    """Return the text without spacing, case and symbols, unless it has nothing but symbols."""
-    return "".join(filter(str.isalnum, text.casefold())) or text
 
 
 def _list_question_keys(turn: Turn) -> list[str]:

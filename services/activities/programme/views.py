@@ -96,6 +96,8 @@ def clean_activities(
     for row, text_filter in zip(located, load_text_filters(located, context), strict=True):
         clean = text_filter.for_participants if has_place else text_filter.for_public
         copy = rewrite_texts(row, clean)
+        if row.get("qualifications"):
+            copy["typed_qualifications"] = row["qualifications"]
         if contact := row.get("contact"):
             copy["contact"] = clean_contact(contact, text_filter)
         cleaned.append(copy)
@@ -105,6 +107,18 @@ def clean_activities(
     for copy, form in zip(with_forms, forms, strict=True):
         copy["sign_up_form"] = form
     return cleaned
+
+
+def list_public_kinds(context: Context, now: datetime) -> list[str]:
+    """Return the categories of upcoming activities, without those that have a protected name."""
+    kinds = context.store.programme.kinds(now)
+    texts = [ActivityTexts("", "/", "", [kind]) for kind in kinds]
+    filters = load_filters(texts, database=context.store.database, today=context.today)
+    return [
+        kind
+        for kind, text_filter in zip(kinds, filters, strict=True)
+        if text_filter.for_public(kind) == kind
+    ]
 
 
 def clean_contact(contact: str, text_filter: TextFilter) -> str | None:
@@ -173,6 +187,8 @@ def search_activities(
 
 def _is_still_found(stored: Activity, copy: Activity, query: ActivityQuery) -> bool:
     """Return whether the search matches what is shown. A hidden name must find no activity."""
+    if query.kind and copy["kind"] != stored["kind"]:
+        return False
     is_unchanged = copy["title"] == stored["title"] and copy["address"] == stored["address"]
     if not query.text or is_unchanged:
         return True

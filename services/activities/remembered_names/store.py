@@ -10,7 +10,7 @@ from shared.ids import id_from
 from shared.storage.mongo import Db
 
 COLLECTION = "remembered_names"
-INDEXES = {COLLECTION: [IndexModel("volunteer_id")]}
+INDEXES = {COLLECTION: [IndexModel("volunteer_id"), IndexModel("name")]}
 
 
 class RememberedName(TypedDict):

@@ -6,7 +6,8 @@
 | Under the organisation that shares the text | Her name is left off shared lists |
 | Likewise | She is a minor whom the office knows, and no known adult there has her name |
 
-A person is hidden under every name that she has had, also in profiles merged with hers.
+A person is hidden under every name that she has had, also in profiles merged with hers. So is
+a nickname that an office has linked to her, where ``domain.means_owner`` finds that it means her.
 """
 
 import re
@@ -18,7 +19,14 @@ from typing import NamedTuple, cast
 from services.activities.programme.domain.records import SignUpForm
 from services.activities.programme.domain.typed_texts import rewrite_form
 from services.activities.replicas.domain import VolunteerReplica, names_of
+from services.activities.replicas.store.organisations import Replicas
 from services.activities.replicas.store.people import People
+from services.activities.shared_texts.domain import (
+    Spelling,
+    is_distinctive,
+    means_owner,
+    spelling_key,
+)
 from shared.parsing.text import clean_text
 from shared.people.known_people import KnownPeople
 from shared.people.profiles import merged_profile_ids
@@ -29,6 +37,8 @@ from shared.replicas.left_off_names import LeftOffNames
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
+from shared.time.births import age_of
+from shared.time.dates import ADULT_AGE
 
 _LINK_FIELDS = ["person_in_charge_id", "duty_id", "shifts.shift_id"]
 _MAX_PATTERN_CHARACTERS = 4_000  # MongoDB limits the length of a pattern
@@ -49,6 +59,21 @@ class ActivityTexts(NamedTuple):
     path: str
     person_in_charge_id: str
     texts: Sequence[str]
+
+
+def _match_letters_of(texts: Iterable[str]) -> Document | None:
+    """Return the condition that a name has only these texts' letters, or None if it is too long."""
+    characters = set("".join(map(clean_text, texts)))
+    if len(characters) > _MAX_PATTERN_CHARACTERS:
+        return None
+    letters = re.escape("".join(sorted(characters)))
+    return {"$regex": rf"^[{letters}\P{{L}}]+$", "$options": "i"}
+
+
+def find_office_path(organisation_id: str, database: Db) -> str:
+    """Return the office's present path. A merged office's spellings pass to its successor."""
+    office = Replicas(database).final_successor(organisation_id)
+    return office["path"] if office else f"/{organisation_id}/"
 
 
 class Mentions:
@@ -123,18 +148,31 @@ class Mentions:
         The database keeps a person if each letter of her name occurs somewhere in the texts, or if
         she has had other names or profiles. Of a thousand who signed up, that leaves a few.
         """
-        characters = set("".join(map(clean_text, texts)))
-        if len(characters) > _MAX_PATTERN_CHARACTERS:
+        has_letters = _match_letters_of(texts)
+        if has_letters is None:
             return set(volunteer_ids)
-        letters = re.escape("".join(sorted(characters)))
         conditions = [
-            {"name": {"$regex": rf"^[{letters}\P{{L}}]+$", "$options": "i"}},
+            {"name": has_letters},
             {"known_names.0": {"$exists": True}},
             {"merged_ids.0": {"$exists": True}},
             {"merged_into": {"$type": "string"}},
         ]
         query = {"_id": {"$in": [*volunteer_ids]}, "$or": conditions}
         return {row["_id"] for row in self._database["people"].find(query, ["_id"])}
+
+    def list_spellings_in(self, texts: Collection[str]) -> list[Spelling]:
+        """Return the remembered nicknames and misspellings that occur in the texts."""
+        has_letters = _match_letters_of(texts)
+        query = {"name": has_letters} if has_letters else {}
+        folded = fold_text("\n".join(texts))
+        candidates = self._database["remembered_names"].find(query)
+        rows = [row for row in candidates if fold_text(row["name"]) in folded]
+        office_ids = {row["organisation_id"] for row in rows}
+        paths = {key: find_office_path(key, self._database) for key in office_ids}
+        return [
+            Spelling(row["name"], row["volunteer_id"], paths[row["organisation_id"]])
+            for row in rows
+        ]
 
     def has_attended(self, volunteer_ids: Collection[str]) -> bool:
         """Return whether attendance was recorded, or submitted, for any of these profiles."""
@@ -163,6 +201,7 @@ class MentionedPeople:
         only_in: Collection[str] | None = None,
     ) -> None:
         self._mentions = Mentions(database)
+        self._people = People(database)
         self._today = today
         self._path = path
         self.links = self._mentions.list_links(activity_ids)
@@ -170,7 +209,7 @@ class MentionedPeople:
         if only_in is not None:
             connected_ids = self._mentions.narrow_to_mentioned(connected_ids, only_in)
         self._left_off_ids = LeftOffNames(database).ids()
-        self.profiles = People(database).get_with_merged(connected_ids | self._left_off_ids)
+        self.profiles = self._people.get_with_merged(connected_ids | self._left_off_ids)
         self._connected_ids = set(map(self._kept_id, connected_ids))
 
     def _kept_id(self, volunteer_id: str) -> str:
@@ -197,18 +236,23 @@ class MentionedPeople:
 
     def build_censor(self, texts: Iterable[str]) -> Censor:
         """Return the filter for these texts."""
+        texts = list(texts)
         named = self._mentions.list_named_in(texts, self._path)
-        return self._build_censor(self._connected_ids | self._find_nearby_ids(self._path), named)
+        spellings = self._load_spellings(texts)
+        nicknames = self._choose_nicknames(spellings, named, self._connected_ids, self._path)
+        kept_ids = self._connected_ids | self._find_nearby_ids(self._path)
+        return self._build_censor(kept_ids, named, nicknames)
 
     def build_filters(self, activities: Sequence[ActivityTexts]) -> list[TextFilter]:
         """Return a filter for each activity, which hides what its own ``build_censor`` would."""
+        spellings = self._load_spellings(_collect_texts(activities))
         connected_ids: dict[str, set[str]] = defaultdict(set)
         for link in self.links:
             connected_ids[link.activity_id].add(self._kept_id(link.volunteer_id))
         paths = {activity.path for activity in activities}
         nearby_ids = {path: self._find_nearby_ids(path) for path in paths}
         named = self._mentions.list_named_in(_collect_texts(activities), *paths)
-        spellings = {
+        names = {
             (self._kept_id(key), fold_text(name))
             for key, profile in self.profiles.items()
             for name in names_of(profile)
@@ -221,17 +265,20 @@ class MentionedPeople:
         filters = []
         for activity in activities:
             text = fold_text("\n".join(activity.texts))
-            ids = connected_ids[activity.activity_id] | nearby_ids[activity.path]
-            ids.add(self._kept_id(activity.person_in_charge_id))
-            mentioned_ids = frozenset(key for key, name in spellings if key in ids and name in text)
+            own_ids = connected_ids[activity.activity_id]
+            own_ids = own_ids | {self._kept_id(activity.person_in_charge_id)}
+            ids = own_ids | nearby_ids[activity.path]
+            mentioned_ids = frozenset(key for key, name in names if key in ids and name in text)
             others = [
                 person
                 for person in named
                 if person["name"] in text and person["organisation_path"].startswith(activity.path)
             ]
-            people = (mentioned_ids, frozenset(person["_id"] for person in others))
+            used = [row for row in spellings if fold_text(row.text) in text]
+            nicknames = self._choose_nicknames(used, others, own_ids, activity.path)
+            people = (mentioned_ids, frozenset(person["_id"] for person in others), nicknames)
             if people not in by_people:
-                censor = self._build_censor(mentioned_ids, others)
+                censor = self._build_censor(mentioned_ids, others, nicknames)
                 mentioned = [*filter(None, map(self.get, mentioned_ids)), *others]
                 hidden_phones = to_digits(
                     row["phone"] for row in mentioned if censor.hides(row["name"])
@@ -239,6 +286,50 @@ class MentionedPeople:
                 by_people[people] = TextFilter(censor, phones | hidden_phones)
             filters.append(by_people[people])
         return filters
+
+    def _load_spellings(self, texts: Collection[str]) -> list[Spelling]:
+        """Return the spellings in the texts, and add their owners to ``profiles``."""
+        spellings = self._mentions.list_spellings_in(texts)
+        if missing_ids := {row.volunteer_id for row in spellings} - self.profiles.keys():
+            self.profiles = self.profiles | self._people.get_with_merged(missing_ids)
+        return [
+            row._replace(volunteer_id=self._kept_id(row.volunteer_id))
+            for row in spellings
+            if self.get(row.volunteer_id)
+        ]
+
+    def _choose_nicknames(
+        self,
+        spellings: Sequence[Spelling],
+        named: Sequence[VolunteerReplica],
+        connected_ids: Set[str],
+        path: str,
+    ) -> frozenset[str]:
+        """Return the spellings that mean a hidden person. Only someone who is shown is a rival."""
+        hidden = [row for row in spellings if self._is_hidden(row.volunteer_id, connected_ids)]
+        keys = {row.key for row in hidden}
+        rivals = [row for row in spellings if row not in hidden]
+        rivals += [
+            Spelling(person["name"], person["_id"], person["organisation_path"])
+            for person in named
+            if spelling_key(person["name"]) in keys
+            and may_be_named(person, self._left_off_ids, self._today)
+            and self._mentions.known_people.includes(person)
+        ]
+        return frozenset(
+            row.text
+            for row in hidden
+            if means_owner(
+                row, [rival for rival in rivals if rival.key == row.key], connected_ids, path
+            )
+        )
+
+    def _is_hidden(self, kept_id: str, connected_ids: Set[str]) -> bool:
+        """Return whether a text hides this person, whom staff have picked and therefore know."""
+        if kept_id in connected_ids:
+            return not self.may_name(kept_id)
+        is_minor = age_of(self.profiles[kept_id], self._today).is_under(ADULT_AGE)
+        return is_minor or self._is_left_off(kept_id)
 
     def _find_nearby_ids(self, path: str) -> set[str]:
         """Return the people under ``path`` who are left off shared lists."""
@@ -252,9 +343,11 @@ class MentionedPeople:
         profiles = filter(None, (self.profiles[volunteer_id], self.get(volunteer_id)))
         return any(is_left_off(profile, self._left_off_ids) for profile in profiles)
 
-    def _build_censor(self, kept_ids: Set[str], named: list[VolunteerReplica]) -> Censor:
+    def _build_censor(
+        self, kept_ids: Set[str], named: list[VolunteerReplica], nicknames: Set[str]
+    ) -> Censor:
         """Hide those of ``kept_ids`` who may not be named, and the minors among ``named``."""
-        hidden: set[str] = set()
+        hidden = set(nicknames)
         nameable: list[VolunteerReplica] = []
         for key, profile in self.profiles.items():
             if self._kept_id(key) in kept_ids:
@@ -292,20 +385,24 @@ def load_filters(
 
 def load_left_off_filter(database: Db) -> TextFilter:
     """Return a filter for everyone who is left off shared lists, wherever she belongs."""
-    people = People(database).get_with_merged(LeftOffNames(database).ids()).values()
-    censor = Censor(name for person in people for name in names_of(person))
-    return TextFilter(censor, to_digits(person["phone"] for person in people))
+    people = People(database).get_with_merged(LeftOffNames(database).ids())
+    names = {name for person in people.values() for name in names_of(person)}
+    if people:
+        query = {"volunteer_id": {"$in": [*people]}}
+        names.update(filter(is_distinctive, database["remembered_names"].distinct("name", query)))
+    return TextFilter(Censor(names), to_digits(person["phone"] for person in people.values()))
 
 
 def may_need_filter(texts: Collection[str], paths: Collection[str], database: Db) -> bool:
-    """Return whether short texts name someone who is left off, or anybody under ``paths``.
+    """Return whether short texts name someone left off or under ``paths``, or have a nickname.
 
     Sign-ups are read often, and this quick test spares most of them the whole filter.
     """
     quick = load_left_off_filter(database)
     if any(quick.for_participants(text) != text for text in texts):
         return True
-    return bool(Mentions(database).list_named_in(texts, *paths))
+    mentions = Mentions(database)
+    return bool(mentions.list_named_in(texts, *paths) or mentions.list_spellings_in(texts))
 
 
 def clean_texts(

@@ -20,10 +20,12 @@ from services.activities.programme.domain.records import (
     fill_defaults,
 )
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
+from services.activities.programme.domain.typed_texts import SIGN_UP_TEXTS
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
-from services.activities.shared_texts.store import load_left_off_filter, may_need_filter
+from services.activities.shared_texts.store import may_need_filter
 from services.activities.sign_ups.domain import agreements, enrolment, rules
 from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.operations.whereabouts import clean_clash
 from services.activities.store import Store
 from shared.people.shared_names import ANONYMOUS_NAME, name_for_volunteers
 from shared.refusal import Refusal
@@ -96,14 +98,10 @@ def serialise_sign_ups(
 def clean_sign_ups(rows: Sequence[SignUp], context: Context) -> list[SignUp]:
     """Return copies for the volunteer's pages, whose texts have no protected names.
 
-    A sign-up repeats its activity's title and address, its role's name and the reason for a
-    cancellation. Never save a copy.
+    A sign-up repeats its activity's title, category and address, its role's name and the reason
+    for a cancellation. Never save a copy.
     """
-    texts = {
-        text
-        for row in rows
-        for text in (row["activity_title"], row["address"], row["role"], row["reason"] or "")
-    }
+    texts = {text for row in rows for text in _get_copied_texts(row).values()}
     paths = {row["organisation_path"] for row in rows}
     if not rows or not may_need_filter(texts, paths, context.store.database):
         return list(rows)
@@ -113,16 +111,13 @@ def clean_sign_ups(rows: Sequence[SignUp], context: Context) -> list[SignUp]:
     cleaned: list[SignUp] = []
     for row in rows:
         clean = filters_by_activity[row["activity_id"]].for_participants
-        cleaned.append(
-            {
-                **row,
-                "activity_title": clean(row["activity_title"]),
-                "address": clean(row["address"]),
-                "role": clean(row["role"]),
-                "reason": row["reason"] and clean(row["reason"]),
-            }
-        )
+        copies = {name: clean(text) for name, text in _get_copied_texts(row).items()}
+        cleaned.append(cast(SignUp, {**row, **copies}))
     return cleaned
+
+
+def _get_copied_texts(row: Mapping[str, Any]) -> dict[str, str]:
+    return {name: row[name] for name in SIGN_UP_TEXTS if row.get(name)}
 
 
 def clean_sign_up(row: SignUp, context: Context) -> SignUp:
@@ -149,12 +144,9 @@ def _deadline_and_conflict(
     until = rules.withdraw_until(activity, row, context.settings.withdrawal_grace, busy)
     live = row["status"] == "accepted" and row["end"] > now
     clash = rules.find_clash(busy, row) if live and not rules.has_left(row) else None
-    if clash:
-        text_filter = load_left_off_filter(context.store.database)
-        clash = {**clash, "title": text_filter.for_participants(clash["title"])}
     return {
         "withdraw_until": until if until is not None and until >= now else None,
-        "overlaps": clash,
+        "overlaps": clean_clash(clash, context) if clash else None,
     }
 
 

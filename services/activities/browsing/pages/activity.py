@@ -121,7 +121,7 @@ def _render(activity_id: str, form: Form, context: Context) -> Response:
         refusals={
             shift["shift_id"]: refusal.text(language())
             for shift in upcoming
-            if not viewer.has_booked(shift) and (refusal := viewer.find_refusal(stored, shift))
+            if not viewer.has_booked(shift) and (refusal := viewer.find_refusal(public, shift))
         },
     )
     own = (shift["mine"] for shift in upcoming)

@@ -12,6 +12,7 @@ from services.activities.news import views as news_views
 from services.activities.news.domain import DEFAULT_ILLUSTRATION
 from services.activities.programme.domain.case_links import to_coordinates
 from services.activities.programme.domain.records import Activity
+from services.activities.programme.views import list_public_kinds
 from services.activities.sign_ups.pages.next_step import NextStep, find_next_step
 from services.activities.sign_ups.views import clean_own_activity, clean_sign_ups
 from shared.pages import Form, Pages, show, t
@@ -51,7 +52,7 @@ def pages(context: Context) -> Pages:
             suggestion=suggestion,
             search=Form(),
             cards=add_card_pictures(cards, store=store),
-            kinds=store.programme.kinds(now)[:_MAX_KINDS],
+            kinds=list_public_kinds(context, now)[:_MAX_KINDS],
             picture=None if caller else banner,
             link_preview=_preview_home(banner, context),
             news=news_views.list_published_news(store=store, now=now, limit=_MAX_NEWS),

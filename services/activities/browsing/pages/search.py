@@ -68,7 +68,7 @@ def pages(context: Context) -> Pages:
             form=Form(filters),
             place=_public_venue(filters["place"], context.store),
             periods=periods.items(),
-            kinds=[(kind, kind) for kind in context.store.programme.kinds(now)],
+            kinds=[(kind, kind) for kind in programme_views.list_public_kinds(context, now)],
             districts=[(row["organisation_id"], row["name"]) for row in districts],
             **_pagination_links(filters, page["next_cursor"]),
         )

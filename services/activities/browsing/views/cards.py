@@ -74,7 +74,7 @@ def list_upcoming_cards(
     by_id = {row["_id"]: row for row in rows}
     cleaned = clean_activities([by_id[card["activity_id"]] for card in cards], context)
     return [
-        card | {"title": row["title"], "address": row["location"]}
+        card | {"title": row["title"], "kind": row["kind"], "address": row["location"]}
         for card, row in zip(cards, cleaned, strict=True)
     ]
 

@@ -162,6 +162,7 @@ class ActivityBase(TypedDict, total=False):
     revision: int  # increases with every change; the ETag
 
     location: str  # the venue's name and the address; only in a copy for readers, never stored
+    typed_qualifications: list[str]  # likewise; people's qualifications are compared with these
 
     # Optional: absent until first set, or in documents from earlier releases.
     bring: str

@@ -1,7 +1,7 @@
 """The one list of an activity's typed texts that visitors and volunteers can read.
 
-The category and the qualifications are left alone, because filters and rules refer to them by their
-wording. So does an answer to its question's option, which only ``rewrite_form`` rewrites.
+Both the cleaning for readers and an erasure use it. Answers refer to an option by its wording, so
+the options are rewritten only on request.
 """
 
 from collections.abc import Callable, Iterable
@@ -12,17 +12,24 @@ from shared.contracts.activity_fields import DETAIL_FIELDS
 
 Rewrite = Callable[[str], str]
 
-ACTIVITY_TEXTS = (
+_PLAIN_TEXTS = (
     *("title", "description", "risks", "bring", "insurance", "address", "co_hosts", "reason"),
+    *("kind", "qualifications", "agreements", "location"),
     *(field.name for field in DETAIL_FIELDS if field.kind in ("text", "prose", "texts")),
 )
 """The fields that hold a text or a list of texts."""
 
+TEXT_HOLDERS = (*_PLAIN_TEXTS, "shifts", "sign_up_form", "course", "voided")
+"""All fields that ``rewrite_texts`` may change."""
 
-def rewrite_texts(activity: Activity, rewrite: Rewrite) -> Activity:
+SIGN_UP_TEXTS = ("activity_title", "kind", "address", "role", "reason")
+"""The fields in which a sign-up repeats one of these texts."""
+
+
+def rewrite_texts(activity: Activity, rewrite: Rewrite, *, with_options: bool = False) -> Activity:
     """Return a copy of the activity, or of some of its fields, with each typed text rewritten."""
     copy: dict[str, Any] = dict(activity)
-    for name in (*ACTIVITY_TEXTS, "location", "agreements"):
+    for name in _PLAIN_TEXTS:
         value = copy.get(name)
         if isinstance(value, list):
             copy[name] = [rewrite(text) for text in value]
@@ -31,7 +38,12 @@ def rewrite_texts(activity: Activity, rewrite: Rewrite) -> Activity:
     if "shifts" in activity:
         copy["shifts"] = [_rewrite_shift(shift, rewrite) for shift in activity["shifts"]]
     if form := activity.get("sign_up_form"):
-        copy["sign_up_form"] = _rewrite_questions(form, rewrite)
+        rewrite_parts = rewrite_form if with_options else _rewrite_questions
+        copy["sign_up_form"] = rewrite_parts(form, rewrite)
+    if (course := activity.get("course")) and course.get("qualification"):
+        copy["course"] = {**course, "qualification": rewrite(course["qualification"])}
+    if before_voiding := activity.get("voided"):
+        copy["voided"] = rewrite_texts(before_voiding, rewrite)
     return cast(Activity, copy)
 
 

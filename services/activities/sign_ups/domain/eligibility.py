@@ -7,7 +7,7 @@ An error's ``for_staff`` is its Chinese and English wording for an organiser who
 volunteer.
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from datetime import datetime, timedelta, tzinfo
 
@@ -200,6 +200,7 @@ class Requirements:
     zone: tzinfo
     youngest: int
     dissolved_teams: frozenset[str] = frozenset()  # these stay in their members' records
+    clean_texts: Callable[[list[str]], list[str]] = list  # hides protected names in a refusal
 
     def is_in_team(self, person: VolunteerReplica) -> bool:
         teams = {*self.activity["team_ids"]}
@@ -216,6 +217,9 @@ class Requirements:
         """
         check_active(person)
         for refusal in self._refusals(person, row):
+            if isinstance(refusal, QualificationMissing):
+                missing = self.missing_qualifications(person, row)
+                raise QualificationMissing(missing=self.clean_texts(missing))
             raise refusal
 
     def are_met(self, person: VolunteerReplica, row: SignUp) -> bool:
@@ -240,7 +244,9 @@ class Requirements:
         self, person: VolunteerReplica, shift: ShiftBase | SignUp
     ) -> list[str]:
         held = qualifications_on(person, shift["start"].astimezone(self.zone).date())
-        return [name for name in self.activity["qualifications"] if name not in held]
+        shown = self.activity["qualifications"]
+        typed = self.activity.get("typed_qualifications", shown)
+        return [name for name, key in zip(shown, typed, strict=True) if key not in held]
 
     def _refusals(self, person: VolunteerReplica, row: SignUp) -> Iterator[Refusal]:
         if not self.is_in_team(person) and not is_team_waived(row):

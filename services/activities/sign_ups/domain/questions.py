@@ -8,7 +8,7 @@ L. The volunteer *settles* it by giving one.
 """
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import Final
 
@@ -73,6 +73,19 @@ class Responses:
     emergency_contact: EmergencyContact | None = None
     settled_ids: Collection[str] = ()
     removed_contacts: Collection[str] = ()
+
+    def as_shown(self, typed: SignUpForm, shown: SignUpForm) -> "Responses":
+        """Return the responses with each option that was sent as typed in its cleaned wording.
+
+        A program may have stored 陈丽华的车, which volunteers read as 一名志愿者的车.
+        """
+        answers = dict(self.answers)
+        for question, cleaned in zip(typed["questions"], shown["questions"], strict=True):
+            key = question["question_id"]
+            wordings = dict(zip(question["options"], cleaned["options"], strict=True))
+            if answers.get(key) in wordings and answers[key] not in cleaned["options"]:
+                answers[key] = wordings[answers[key]]
+        return replace(self, answers=answers)
 
     def limited_to(self, form: SignUpForm) -> "Responses":
         """Return the part that ``form`` asks for, as the dates of a series may differ."""

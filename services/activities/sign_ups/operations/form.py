@@ -167,9 +167,8 @@ def save_responses(
         if row["status"] not in rules.ACTIVE_STATUSES or row["end"] <= context.clock():
             raise rules.NotLive()
         form = questions.get_form(store.activities.require(row["activity_id"], session))
-        fields = questions.revise_responses(
-            clean_form(form, context.store.database, context.today), row, responses, parts
-        )
+        shown = clean_form(form, context.store.database, context.today)
+        fields = questions.revise_responses(shown, row, responses.as_shown(form, shown), parts)
         # Merged profiles may have brought further contacts. Hide those that she replaced or
         # removed.
         own = originals.drop_contacts(row, fields, responses.removed_contacts)

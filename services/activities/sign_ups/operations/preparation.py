@@ -154,8 +154,9 @@ def _response_fields(
     is_waiting = old is not None and old["status"] in rules.ACTIVE_STATUSES
     if is_waiting and message.responses == questions.Responses():
         return {}
-    form = clean_form(questions.get_form(activity), context.store.database, context.today)
-    return questions.validate_responses(form, message.responses)
+    form = questions.get_form(activity)
+    shown = clean_form(form, context.store.database, context.today)
+    return questions.validate_responses(shown, message.responses.as_shown(form, shown))
 
 
 def _accept_agreement(

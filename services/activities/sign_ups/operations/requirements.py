@@ -2,6 +2,7 @@
 
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity
+from services.activities.shared_texts.store import clean_texts
 from services.activities.sign_ups.domain.eligibility import Requirements
 from services.activities.sign_ups.operations.transaction import TransactionContext
 
@@ -10,4 +11,13 @@ def load_requirements(activity: Activity, context: Context | TransactionContext)
     """Return the requirements. Only an activity for team members needs a query."""
     teams = context.store.copies.teams(activity["team_ids"]) if activity["team_ids"] else {}
     dissolved = frozenset(key for key, team in teams.items() if team["status"] != "active")
-    return Requirements(activity, context.settings.zone, context.settings.youngest_age, dissolved)
+    settings = context.settings
+
+    def clean(texts: list[str]) -> list[str]:
+        path = activity["organisation_path"]
+        now = context.now if isinstance(context, TransactionContext) else context.clock()
+        today = now.astimezone(settings.zone).date()
+        database = context.store.database
+        return clean_texts(texts, [activity["_id"]], path, database=database, today=today)
+
+    return Requirements(activity, settings.zone, settings.youngest_age, dissolved, clean)

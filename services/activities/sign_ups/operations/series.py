@@ -118,8 +118,9 @@ def sign_up_for_series(
     shift = find_shift(activity, message.shift_id)
     role = eligibility.choose_role(shift, message.role_id)
     families.check_not_course(role)
-    form = clean_form(questions.get_form(activity), context.store.database, context.today)
-    questions.validate_responses(form, message.responses)
+    form = questions.get_form(activity)
+    shown = clean_form(form, context.store.database, context.today)
+    questions.validate_responses(shown, message.responses.as_shown(form, shown))
     version = message.agreement_version
     accepted_text = None if version is None else agreements.require_current(activity, version).text
     dates = _choose_dates(activity, shift, shift_ids, context)

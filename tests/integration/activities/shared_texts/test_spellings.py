@@ -1,7 +1,10 @@
 """An erasure removes the nicknames and other spellings that an office has linked to her."""
 
+import pytest
+
 from services.activities.store.format import STEPS
 from shared.privacy.reports import IMPORT_JOBS, NameRedactor
+from tests.integration.activities.browsers import browser_for
 from tests.integration.activities.commands import series
 from tests.integration.activities.duties.rota_office import RotaOffice
 from tests.integration.activities.scenario import ShiftScenario
@@ -150,3 +153,35 @@ def test_the_upgrade_removes_what_an_earlier_erasure_left_in_a_rota(service, off
 
     assert NICKNAME not in str(list(rotas.find()))
     assert "春暖花开" in str(list(rotas.find()))
+
+
+@pytest.mark.parametrize("is_child", [False, True])
+def test_a_hidden_persons_nickname_is_hidden_like_her_name(service, office, is_child):
+    her = service.put_volunteer(name="陈丽华")
+    link_in_list(service, NICKNAME, her)
+    activity_id = service.publish_activity(title=f"{NICKNAME}带队")["activity_id"]
+    held_id = office.hold(f"{NICKNAME}为老人理发。")
+    assert NICKNAME in browser_for(service).get(f"/activities/{activity_id}").text
+
+    if is_child:
+        service.put_volunteer(her, name="陈丽华", birth_date=office.child_born, revision=2)
+    else:
+        office.leave_off(her)
+
+    assert NICKNAME not in browser_for(service).get(f"/activities/{activity_id}").text
+    assert "一名志愿者为老人理发" in office.read_bulletin(held_id)["text"]
+
+
+def test_a_short_nickname_is_hidden_only_where_an_erasure_would_remove_it(service, office):
+    her = service.put_volunteer(name="陈丽华")
+    link_in_list(service, "平安", her)
+    hers = office.hold("平安和顾平安理发。", her, service.put_volunteer(name="顾平安"))
+    unconnected = office.hold("宣传平安建设。")
+    service.clock.advance(days=1)
+    shared = office.hold("平安理发。", her, service.put_volunteer(name="平安"))
+
+    office.leave_off(her)
+
+    assert "一名志愿者和顾平安理发。" in office.read_bulletin(hers)["text"]
+    assert "宣传平安建设。" in office.read_bulletin(unconnected)["text"]
+    assert "平安理发。" in office.read_bulletin(shared)["text"]
