@@ -33,7 +33,12 @@ from services.activities.programme.domain.records import (
 )
 from services.activities.programme.domain.typed_texts import list_texts, rewrite_texts
 from services.activities.programme.store.search import ActivityQuery, matches_text
-from services.activities.shared_texts.store import ActivityTexts, clean_forms, load_filters
+from services.activities.shared_texts.store import (
+    ActivityTexts,
+    clean_forms,
+    load_filters,
+    may_need_filter,
+)
 from services.activities.store import Store
 from shared.pages.example_texts import stored_phrases
 from shared.pages.words import on_day, t, when, zone
@@ -112,6 +117,8 @@ def clean_activities(
 def list_public_kinds(context: Context, now: datetime) -> list[str]:
     """Return the categories of upcoming activities, without those that have a protected name."""
     kinds = context.store.programme.kinds(now)
+    if not kinds or not may_need_filter(kinds, ["/"], context.store.database):
+        return kinds
     texts = [ActivityTexts("", "/", "", [kind]) for kind in kinds]
     filters = load_filters(texts, database=context.store.database, today=context.today)
     return [

@@ -61,6 +61,19 @@ class ActivityTexts(NamedTuple):
     texts: Sequence[str]
 
 
+class Found(NamedTuple):
+    """The people whom some texts name, and the remembered spellings in those texts."""
+
+    people: list[VolunteerReplica]
+    spellings: list[Spelling]
+
+
+def _add_rows(collection: str, query: Document, projection: Document) -> Document:
+    """Return the stage that adds another collection's rows, which saves a query."""
+    pipeline = [{"$match": query}, {"$project": projection}]
+    return {"$unionWith": {"coll": collection, "pipeline": pipeline}}
+
+
 def _match_letters_of(texts: Iterable[str]) -> Document | None:
     """Return the condition that a name has only these texts' letters, or None if it is too long."""
     characters = set("".join(map(clean_text, texts)))
@@ -99,24 +112,29 @@ class Mentions:
         ids = {"$in": [*activity_ids]}
         activities = list(self._database["activities"].find({"_id": ids}, _LINK_FIELDS))
         links = [Link(row["_id"], row["person_in_charge_id"]) for row in activities]
-        fields = ["activity_id", "volunteer_id", "status"]
-        links += [
-            Link(row["activity_id"], row["volunteer_id"], row["status"] == "accepted")
-            for row in self._database["sign_ups"].find({"activity_id": ids}, fields)
-        ]
         return links + self._list_shift_links(activities) + self._list_duty_links(activities)
 
     def _list_shift_links(self, activities: Sequence[Document]) -> list[Link]:
+        """Return the links of sign-ups, back-entries and invitations."""
         activity_ids = {
             shift["shift_id"]: activity["_id"]
             for activity in activities
             for shift in activity["shifts"]
         }
-        query = {"shift_id": {"$in": [*activity_ids]}}
+        on_shifts = {"shift_id": {"$in": [*activity_ids]}}
+        pipeline: list[Document] = [
+            {"$match": {"activity_id": {"$in": [row["_id"] for row in activities]}}},
+            {"$project": {"activity_id": 1, "volunteer_id": 1, "status": 1}},
+            _add_rows("attendance_marks", on_shifts, {"shift_id": 1, "volunteer_id": 1, "kind": 1}),
+            _add_rows("invitations", on_shifts, {"shift_id": 1, "volunteer_id": 1}),
+        ]
         return [
-            Link(activity_ids[row["shift_id"]], row["volunteer_id"], row.get("kind") == "present")
-            for collection in ("attendance_marks", "invitations")
-            for row in self._database[collection].find(query, ["shift_id", "volunteer_id", "kind"])
+            Link(
+                row.get("activity_id") or activity_ids[row["shift_id"]],
+                row["volunteer_id"],
+                row.get("status") == "accepted" or row.get("kind") == "present",
+            )
+            for row in aggregate_in_memory(self._database["sign_ups"], pipeline)
         ]
 
     def _list_duty_links(self, activities: Sequence[Document]) -> list[Link]:
@@ -133,14 +151,28 @@ class Mentions:
         planned = defaultdict(list, {group["_id"]: group["ids"] for group in groups})
         return [Link(day_id, key) for day_id, duty_id in days.items() for key in planned[duty_id]]
 
-    def list_named_in(self, texts: Iterable[str], *paths: str) -> list[VolunteerReplica]:
-        """Return the people under ``paths`` whose Chinese names occur in the texts."""
-        people: list[VolunteerReplica] = []
+    def find_in(self, texts: Collection[str], *paths: str) -> Found:
+        """Return the Chinese names under ``paths``, and all spellings, that occur in the texts."""
+        has_letters = _match_letters_of(texts)
+        pipeline: list[Document] = [
+            {"$match": {"name": has_letters} if has_letters else {}},
+            {"$set": {"is_spelling": True}},
+        ]
         for names in batch_possible_names(texts):
             query = {**in_subtrees("organisation_path", paths), "name": {"$in": names}}
-            rows = self._database["people"].find(query, {"outbox": 0})
-            people += cast(Iterable[VolunteerReplica], rows)
-        return people
+            pipeline.append(_add_rows("people", query, {"outbox": 0}))
+        rows = list(aggregate_in_memory(self._database["remembered_names"], pipeline))
+        people = [cast(VolunteerReplica, row) for row in rows if "is_spelling" not in row]
+
+        folded = fold_text("\n".join(texts))
+        used = [row for row in rows if "is_spelling" in row and fold_text(row["name"]) in folded]
+        office_ids = {row["organisation_id"] for row in used}
+        office_paths = {key: find_office_path(key, self._database) for key in office_ids}
+        spellings = [
+            Spelling(row["name"], row["volunteer_id"], office_paths[row["organisation_id"]])
+            for row in used
+        ]
+        return Found(people, spellings)
 
     def narrow_to_mentioned(self, volunteer_ids: Set[str], texts: Iterable[str]) -> set[str]:
         """Return those of these people whom the texts may name, without loading the others.
@@ -159,20 +191,6 @@ class Mentions:
         ]
         query = {"_id": {"$in": [*volunteer_ids]}, "$or": conditions}
         return {row["_id"] for row in self._database["people"].find(query, ["_id"])}
-
-    def list_spellings_in(self, texts: Collection[str]) -> list[Spelling]:
-        """Return the remembered nicknames and misspellings that occur in the texts."""
-        has_letters = _match_letters_of(texts)
-        query = {"name": has_letters} if has_letters else {}
-        folded = fold_text("\n".join(texts))
-        candidates = self._database["remembered_names"].find(query)
-        rows = [row for row in candidates if fold_text(row["name"]) in folded]
-        office_ids = {row["organisation_id"] for row in rows}
-        paths = {key: find_office_path(key, self._database) for key in office_ids}
-        return [
-            Spelling(row["name"], row["volunteer_id"], paths[row["organisation_id"]])
-            for row in rows
-        ]
 
     def has_attended(self, volunteer_ids: Collection[str]) -> bool:
         """Return whether attendance was recorded, or submitted, for any of these profiles."""
@@ -236,22 +254,21 @@ class MentionedPeople:
 
     def build_censor(self, texts: Iterable[str]) -> Censor:
         """Return the filter for these texts."""
-        texts = list(texts)
-        named = self._mentions.list_named_in(texts, self._path)
-        spellings = self._load_spellings(texts)
+        named, spellings = self._mentions.find_in(list(texts), self._path)
+        spellings = self._load_owners(spellings)
         nicknames = self._choose_nicknames(spellings, named, self._connected_ids, self._path)
         kept_ids = self._connected_ids | self._find_nearby_ids(self._path)
         return self._build_censor(kept_ids, named, nicknames)
 
     def build_filters(self, activities: Sequence[ActivityTexts]) -> list[TextFilter]:
         """Return a filter for each activity, which hides what its own ``build_censor`` would."""
-        spellings = self._load_spellings(_collect_texts(activities))
+        paths = {activity.path for activity in activities}
+        named, spellings = self._mentions.find_in(_collect_texts(activities), *paths)
+        spellings = self._load_owners(spellings)
         connected_ids: dict[str, set[str]] = defaultdict(set)
         for link in self.links:
             connected_ids[link.activity_id].add(self._kept_id(link.volunteer_id))
-        paths = {activity.path for activity in activities}
         nearby_ids = {path: self._find_nearby_ids(path) for path in paths}
-        named = self._mentions.list_named_in(_collect_texts(activities), *paths)
         names = {
             (self._kept_id(key), fold_text(name))
             for key, profile in self.profiles.items()
@@ -287,9 +304,8 @@ class MentionedPeople:
             filters.append(by_people[people])
         return filters
 
-    def _load_spellings(self, texts: Collection[str]) -> list[Spelling]:
-        """Return the spellings in the texts, and add their owners to ``profiles``."""
-        spellings = self._mentions.list_spellings_in(texts)
+    def _load_owners(self, spellings: Sequence[Spelling]) -> list[Spelling]:
+        """Add the owners to ``profiles``, and return the spellings with their kept profiles."""
         if missing_ids := {row.volunteer_id for row in spellings} - self.profiles.keys():
             self.profiles = self.profiles | self._people.get_with_merged(missing_ids)
         return [
@@ -401,8 +417,7 @@ def may_need_filter(texts: Collection[str], paths: Collection[str], database: Db
     quick = load_left_off_filter(database)
     if any(quick.for_participants(text) != text for text in texts):
         return True
-    mentions = Mentions(database)
-    return bool(mentions.list_named_in(texts, *paths) or mentions.list_spellings_in(texts))
+    return any(Mentions(database).find_in(texts, *paths))
 
 
 def clean_texts(

@@ -3,6 +3,7 @@
 import pytest
 
 from tests.integration.activities.browsers import browser_for
+from tests.integration.activities.duties.rota_office import RotaOffice
 from tests.integration.activities.samples import shift_id_of
 from tests.integration.activities.shared_texts.office import collections_with
 
@@ -58,6 +59,14 @@ def test_erasure_reaches_the_reason_for_a_cancelled_shift(service, office, her_i
     office.erase(her_id)
 
     assert office.stored(key)["shifts"][0]["cancelled"] == "一名志愿者生病"
+
+
+def test_erasure_reaches_the_duty_from_which_further_days_are_created(service, office, her_id):
+    RotaOffice(service, title="陈丽华工作室值班")
+
+    office.erase(her_id)
+
+    assert service.store.database["duties"].distinct("title") == ["一名志愿者工作室值班"]
 
 
 def test_option_can_be_chosen_as_it_was_typed(service, office, her_id):
