@@ -18,7 +18,7 @@ from typing import NamedTuple, cast
 
 from services.activities.programme.domain.records import SignUpForm
 from services.activities.programme.domain.typed_texts import rewrite_form
-from services.activities.replicas.domain import VolunteerReplica, names_of
+from services.activities.replicas.domain import BusyTime, VolunteerReplica, names_of
 from services.activities.replicas.store.organisations import Replicas
 from services.activities.replicas.store.people import People
 from services.activities.shared_texts.domain import (
@@ -426,6 +426,17 @@ def clean_texts(
     """Return texts about these activities as the office at ``path`` may share them."""
     censor = MentionedPeople(activity_ids, path, database=database, today=today).build_censor(texts)
     return [censor.clean(text) for text in texts]
+
+
+def clean_clash(clash: BusyTime, database: Db, today: date) -> BusyTime:
+    """Return a clashing shift with its activity's present title, as a volunteer may read it."""
+    query = {"shifts.shift_id": clash["shift_id"]}
+    activity = database["activities"].find_one(query, ["title", "organisation_path"])
+    typed = activity["title"] if activity else clash["title"]
+    activity_ids = [activity["_id"]] if activity else []
+    path = activity["organisation_path"] if activity else "/"
+    [title] = clean_texts([typed], activity_ids, path, database=database, today=today)
+    return {**clash, "title": title}
 
 
 def clean_form(form: SignUpForm, database: Db, today: date) -> SignUpForm:

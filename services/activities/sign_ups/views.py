@@ -22,10 +22,9 @@ from services.activities.programme.domain.records import (
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.programme.domain.typed_texts import SIGN_UP_TEXTS
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
-from services.activities.shared_texts.store import may_need_filter
+from services.activities.shared_texts.store import clean_clash, may_need_filter
 from services.activities.sign_ups.domain import agreements, enrolment, rules
 from services.activities.sign_ups.domain.records import SignUp
-from services.activities.sign_ups.operations.whereabouts import clean_clash
 from services.activities.store import Store
 from shared.people.shared_names import ANONYMOUS_NAME, name_for_volunteers
 from shared.refusal import Refusal
@@ -144,9 +143,11 @@ def _deadline_and_conflict(
     until = rules.withdraw_until(activity, row, context.settings.withdrawal_grace, busy)
     live = row["status"] == "accepted" and row["end"] > now
     clash = rules.find_clash(busy, row) if live and not rules.has_left(row) else None
+    if clash:
+        clash = clean_clash(clash, context.store.database, context.today)
     return {
         "withdraw_until": until if until is not None and until >= now else None,
-        "overlaps": clean_clash(clash, context) if clash else None,
+        "overlaps": clash,
     }
 
 

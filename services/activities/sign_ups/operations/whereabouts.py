@@ -17,7 +17,7 @@ from services.activities.programme.operations import (
     require_activity_manager,
 )
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
-from services.activities.shared_texts.store import clean_texts
+from services.activities.shared_texts.store import clean_clash
 from services.activities.sign_ups.domain import rules
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.form import list_children
@@ -57,17 +57,6 @@ def can_see_clash(caller: Identity, volunteer_id: str, clash: BusyTime, context:
     return bool(person and activity and can_see_shift(caller, person, activity, context))
 
 
-def clean_clash(clash: BusyTime, context: Context) -> BusyTime:
-    """Return a clashing shift with its activity's present title, as a volunteer may read it."""
-    store = context.store
-    activity = store.activities.get_by_shift(clash["shift_id"])
-    typed = activity["title"] if activity else clash["title"]
-    activity_ids = [activity["_id"]] if activity else []
-    path = activity["organisation_path"] if activity else "/"
-    [title] = clean_texts([typed], activity_ids, path, database=store.database, today=context.today)
-    return {**clash, "title": title}
-
-
 def reserve_time(
     busy: Sequence[BusyTime], row: SignUp, organiser: Identity | None, context: Context
 ) -> list[BusyTime]:
@@ -86,8 +75,8 @@ def reserve_time(
         busy = rules.remove_busy_time(busy, other)
     if clash and organiser and not can_see_clash(organiser, row["volunteer_id"], clash, context):
         raise rules.NotFree()
-    if clash:
-        busy = [clean_clash(clash, context)]  # the refusal quotes its title
+    if clash:  # the refusal quotes its title
+        busy = [clean_clash(clash, context.store.database, context.today)]
     return rules.reserve_busy_time(busy, row, context.clock(), context.zone)
 
 
