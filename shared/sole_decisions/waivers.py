@@ -76,7 +76,7 @@ class Colleagues(NamedTuple):
     """An actor's present and recent colleagues around one organisation."""
 
     local_ids: list[str]
-    """The colleagues at or below the organisation."""
+    """The colleagues at or below the organisation, and those who took over its records."""
     waiting_ends: datetime | None
     """When the actor could act alone, had she removed them all. None if she has no colleague."""
 
@@ -143,10 +143,13 @@ def waive(
     return Waiver(refusal, by, organisation_id, office, needs_reason=not for_others)
 
 
-def find_colleagues(actor_id: str, path: str, office: Office) -> Colleagues:
+def find_colleagues(
+    actor_id: str, path: str, office: Office, heir_ids: Collection[str] = ()
+) -> Colleagues:
     """Return the colleagues whom the actor must not bypass when she reorganises ``path``.
 
     Those above and below count, as for every decision that opens confidential records.
+    ``heir_ids`` are the organisations that have taken over its records.
     """
     now = office.clock()
     subtree_ids, moved_ids = _list_offices(path, office)
@@ -160,7 +163,7 @@ def find_colleagues(actor_id: str, path: str, office: Office) -> Colleagues:
 
     everybody = list_recent([*path.strip("/").split("/"), *subtree_ids, *moved_ids])
     return Colleagues(
-        local_ids=sorted({key for key, _ in list_recent(subtree_ids)}),
+        local_ids=sorted({key for key, _ in list_recent([*subtree_ids, *heir_ids])}),
         waiting_ends=max((end for _, end in everybody), default=None),
     )
 

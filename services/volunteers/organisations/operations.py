@@ -249,11 +249,13 @@ def begin_reorganisation(
 ) -> Reorganisation | None:
     """Tell the present and recent coordinators at and below the node that it is reorganised.
 
-    Return the reorganisation, or None if the administrator has no colleague to wait for. Call this
-    before the tree changes.
+    Those who took over a closed node's records are told too. Return the reorganisation, or None if
+    the administrator has no colleague to wait for. Call this before the tree changes.
     """
     at = context.clock()
-    colleagues = find_colleagues(actor_id, node["path"], context)
+    colleagues = find_colleagues(
+        actor_id, node["path"], context, _list_heirs(node, context, session)
+    )
     data = {"organisation": node["name"], "change": change}
     notices = [
         outbox_entry(OrganisationReorganised, key, {**data, "volunteer_id": key}, at=at)
@@ -270,6 +272,18 @@ def begin_reorganisation(
         at=at,
         until=colleagues.waiting_ends,
     )
+
+
+def _list_heirs(node: Organisation, context: Context, session: ClientSession) -> list[str]:
+    """Return the organisations above a closed one, up to the first that is open.
+
+    Their coordinators read its records. A merged organisation lies under its successor.
+    """
+    heir_ids = []
+    while node["status"] == "closed" and node["parent_id"]:
+        node = context.store.organisations.get(node["parent_id"], session)
+        heir_ids.append(node["_id"])
+    return heir_ids
 
 
 def save_with_subtree(
