@@ -26,6 +26,7 @@ FIRST_VALUES = "_first_values"
 FROM_EARLIER_RELEASE = "_earlier_release"
 """Marks a record from a release whose import read fewer columns."""
 _FLAGGED_ON = "_duplicate_on"
+_DURING_HOLD = "hold"
 MAX_PAIRS = 50
 
 
@@ -38,7 +39,7 @@ class DuplicateFamily(Conflict):
 
 
 class DuplicatePair(TypedDict):
-    """A record that a higher level added, and the one that it may repeat."""
+    """A record that was added without a check for duplicates, and the one that it may repeat."""
 
     family_id: str
     number: str
@@ -78,6 +79,9 @@ def check_duplicates(families: CaseRepository, change: CaseChange) -> None:
     """Refuse or flag a new duplicate. One that was there before does not block an edit."""
     record = change.record
     before = change.before
+    if not before and _awaits_records(record["organisation_id"], change.context):
+        # Flagged without a comparison, so that it shows nothing before the hold ends.
+        record[_FLAGGED_ON] = _DURING_HOLD
     for other in find_duplicates(families, record, change.context):
         if before.get("status") == "open" and is_duplicate(before, other):
             continue
@@ -86,6 +90,12 @@ def check_duplicates(families: CaseRepository, change: CaseChange) -> None:
         families.log_match(other, by=change.by)
         _flag(families, change)
         return
+
+
+def _awaits_records(organisation_id: str, context: Context) -> bool:
+    """Return whether a merger on hold may bring the organisation more families."""
+    merged = (row for row in context.store.copies.list_held() if row.get("successor_id"))
+    return any(f"/{organisation_id}/" in row["path"] for row in merged)
 
 
 def _flag(families: CaseRepository, change: CaseChange) -> None:
