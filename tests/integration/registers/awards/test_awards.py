@@ -81,6 +81,23 @@ def test_no_award_during_the_notice_period_or_while_an_objection_is_open(office,
     assert office.post(f"{path}/award")["awarded_on"] == "2026-10-13"
 
 
+def test_the_objections_of_a_merged_town_reach_its_successor_after_the_hold(office, store):
+    office.open_round(organisation_id=TOWN, level="town")
+    office.post(objections_of(office.published()), {"text": MARKER}, None)
+
+    def readers():
+        people = ("chair", "neighbour")
+        return [name for name in people if office.get("award-objections", name)["items"]]
+
+    until = "2026-10-06T02:00:00+00:00"
+    hold = {"path": PATHS[TOWN], "status": "active", "successor_id": None, "until": until}
+    merged = {"path": f"{PATHS[ELSEWHERE]}{TOWN}/", "status": "closed", "successor_id": ELSEWHERE}
+    store.database.organisations.update_one({"_id": TOWN}, {"$set": {**merged, "hold": hold}})
+    assert readers() == ["chair"]
+    store.database.organisations.update_one({"_id": TOWN}, {"$set": {"hold": None}})
+    assert readers() == ["chair", "neighbour"]
+
+
 def report_minutes(store, deliver, path, minutes):
     """Answer the nomination's latest request for hours, as the hours service would."""
     stored = store.database.nominations.find_one({"_id": path.rpartition("/")[2]})
