@@ -57,15 +57,21 @@ def _can_serve(county, person, organisation_id):
     return not scopes.isdisjoint(above(county, organisation_id))
 
 
-def appointers(county, organisation_id):
-    """Return the people who can appoint a member to an organisation's desk or to one above it."""
+def rescuers(county, organisation_id):
+    """Return the people who can give an organisation's cases a reader.
+
+    They can appoint a member to its desk or to one above it, or confirm its move or merger.
+    """
     tree = county.db.volunteers["organisations"]  # appointments do not wait for a hold to end
-    ids = tree.find_one({"_id": organisation_id})["path"].strip("/").split("/")
-    open_ids = set(tree.distinct("_id", {"_id": {"$in": ids}, "status": "active"}))
+    node = tree.find_one({"_id": organisation_id})
+    ids = node["path"].strip("/").split("/")
+    office_ids = set(tree.distinct("_id", {"_id": {"$in": ids}, "status": "active"}))
+    if node.get("hold") and node["hold"]["path"] != node["path"]:
+        office_ids |= {*ids, *node["hold"]["path"].strip("/").split("/")}
     return [
         person
         for person in county.people
-        if open_ids & scopes_of(county, person, "coordinator", "administrator")
+        if office_ids & scopes_of(county, person, "coordinator", "administrator")
     ]
 
 

@@ -12,7 +12,7 @@ from tests.simulation.cast import Person
 from tests.simulation.county import Refused, Reply
 from tests.simulation.feature import Feature, Turn
 from tests.simulation.features import exclusions
-from tests.simulation.features.desks import appointers, members, seated_people
+from tests.simulation.features.desks import members, rescuers, seated_people
 from tests.simulation.features.exclusions import DeskCases, access_to, handlers
 from tests.simulation.features.field_values import today
 from tests.simulation.violations import Violation, crash
@@ -216,7 +216,7 @@ def unattended_cases_are_known_to_those_who_can_staff_a_desk(county):
         expected = {
             case["organisation_id"]
             for case in unattended
-            if person in appointers(county, case["organisation_id"])
+            if person in rescuers(county, case["organisation_id"])
             and not exclusions.is_excluded(county, case, person)
         }
         shown = _desks_said_to_wait(county, person)

@@ -87,11 +87,11 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "desk_vacated.waiting": {
         "zh": MessageTemplate(
             "有求助无人办理",
-            "{organisation}权益岗有求助等待办理，目前无人能查看。请尽快提名成员，并注意保密。",
+            "{organisation}权益岗有求助等待办理，目前无人能查看。请尽快到“今日”处理，并注意保密。",
         ),
         "en": MessageTemplate(
             "Requests wait that nobody can read",
-            "Requests wait at the desk of {organisation}. Appoint a member, and keep this "
+            "Requests wait at the desk of {organisation}. Follow the task on Today, and keep this "
             "confidential.",
         ),
     },
@@ -99,24 +99,24 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         "zh": MessageTemplate(
             "有求助无人办理",
             "{organisation}权益岗有求助等待办理，最早一件于{last_day}到期，目前无人能查看。"
-            "请尽快提名成员，并注意保密。",
+            "请尽快到“今日”处理，并注意保密。",
         ),
         "en": MessageTemplate(
             "Requests wait that nobody can read",
             "Requests wait at the desk of {organisation}, and the first is due on {last_day}. "
-            "Appoint a member, and keep this confidential.",
+            "Follow the task on Today, and keep this confidential.",
         ),
     },
     "desk_vacated.due": {
         "zh": MessageTemplate(
             "有求助已到期，无人办理",
             "{organisation}权益岗有求助已到办理期限，最早一件于{last_day}到期，目前无人能查看。"
-            "请立即提名成员，并注意保密。",
+            "请立即到“今日”处理，并注意保密。",
         ),
         "en": MessageTemplate(
             "Requests are due and nobody can read them",
             "Requests have fallen due at the desk of {organisation}, the first on {last_day}. "
-            "Appoint a member now, and keep this confidential.",
+            "Follow the task on Today now, and keep this confidential.",
         ),
     },
     "desk_account_changed": {

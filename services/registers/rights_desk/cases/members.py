@@ -15,6 +15,7 @@ from services.registers.rights_desk.cases.exclusions import exclude_where_named
 from services.registers.rights_desk.cases.fields import KEEP_FROM
 from services.registers.rights_desk.cases.upkeep import desk_types
 from services.registers.rights_desk.domain import errors
+from services.registers.rights_desk.domain.desks import ids_on_path
 from shared.cases import (
     SYSTEM,
     CaseChange,
@@ -138,7 +139,10 @@ def _check_can_end(appointment: Record, user: Identity, context: Context) -> Non
 
 
 def _notify_desk(change: CaseChange) -> None:
-    """Notify the person and the desk. For a new desk, notify those directly above and below."""
+    """Notify the person and the desk. For a new desk, notify those directly above and below.
+
+    With no desk above, nobody reads its cases meanwhile, so also tell those who can confirm.
+    """
     record = change.record
     store = change.context.store
     if change.transition == "set_contact":
@@ -151,6 +155,8 @@ def _notify_desk(change: CaseChange) -> None:
         below = (desk for desk in tree.staffed if desk.path.startswith(path))
         neighbours = [above, *(desk for desk in below if tree.above(desk) == above)]
         members = [key for desk in neighbours if desk for key in desk.eligible_ids()]
+        if record["status"] == "open" and not above:
+            members += [person.id for person in store.desks.coordinators(ids_on_path(path))]
     for recipient_id in sorted({*members, record["volunteer_id"]} - {actor_id(change.principal)}):
         change.publish(
             DeskChanged,

@@ -7,6 +7,9 @@ may read it. Both follow from the present state, whatever led to it.
 Each coordinator is told what she would be told if the cases that exclude her did not exist. For
 example, the county's desk is empty, and its only request excludes Zhou. Wu learns that requests
 wait, and the day on which the first is due. Zhou learns only that the desk is empty.
+
+While a move or merger is on hold, the desks of the new position cannot read the cases. Confirming
+the hand-over lets them, so the coordinators of the former position are told too.
 """
 
 from collections import defaultdict
@@ -37,7 +40,19 @@ class Vacancy:
     """Whether the desk's organisation is open, and no desk at or above it has a member."""
     cases: Sequence[CaseView]
     open_organisations: Sequence[OrganisationReplica]
-    """The organisations at and above the desk in which a member can be appointed, nearest first."""
+    """The open organisations in which a new member would end the vacancy, nearest first."""
+    hand_over_organisations: Sequence[OrganisationReplica]
+    """While a move or merger keeps cases on hold: the others at and above either position."""
+
+    @property
+    def offices(self) -> list[OrganisationReplica]:
+        """The organisations whose coordinators are told. A hand-over matters only for cases."""
+        if not self.cases:
+            return [*self.open_organisations]
+        return [*self.open_organisations, *self.hand_over_organisations]
+
+    def can_be_filled_by(self, user: Identity) -> bool:
+        return any(user.reaches("coordinator", row["path"]) for row in self.open_organisations)
 
     def as_known_to(self, person: Person) -> "Vacancy | None":
         """Leave out the cases that the person must not know of. Return None if nothing remains."""
@@ -52,7 +67,7 @@ class Vacancy:
 
 
 def list_vacancies(by: Identity, context: Context) -> list[Vacancy]:
-    """List the vacancies that the caller can fill, as far as she may know of them."""
+    """List the vacancies that concern the caller, as far as she may know of them."""
     desks = context.store.desks
     tree = desks.tree()
     # Every Today asks, so the cases are read only if a desk is deserted or the job found a vacancy.
@@ -60,11 +75,13 @@ def list_vacancies(by: Identity, context: Context) -> list[Vacancy]:
     if not by.holder_id or (is_all_staffed and not desks.vacancy_notices()):
         return []
     known = (
-        vacancy.as_known_to(desks.person(by.holder_id))
-        for vacancy in _find_vacancies(context)
-        if any(by.reaches("coordinator", row["path"]) for row in vacancy.open_organisations)
+        vacancy.as_known_to(desks.person(by.holder_id)) for vacancy in _find_vacancies(context)
     )
-    return [vacancy for vacancy in known if vacancy]
+    return [
+        vacancy
+        for vacancy in known
+        if vacancy and any(by.reaches("coordinator", row["path"]) for row in vacancy.offices)
+    ]
 
 
 def announce_vacancies(*, context: Context) -> None:
@@ -84,8 +101,10 @@ def _announce(vacancy: Vacancy, before: dict[str, str], context: Context) -> Non
     desks = context.store.desks
     after = {}
     events = []
-    for person in desks.coordinators([row["_id"] for row in vacancy.open_organisations]):
-        if known := vacancy.as_known_to(person):
+    office_ids = {key for row in vacancy.offices for key in ids_on_path(row["path"])}
+    for person in desks.coordinators(sorted(office_ids)):
+        known = vacancy.as_known_to(person)
+        if known and any(person.can_serve(row["path"]) for row in known.offices):
             after[person.id] = _fingerprint(known, context)
             if person.id not in before or (known.cases and after[person.id] != before[person.id]):
                 events.append(_build_message(person.id, known, context))
@@ -106,12 +125,20 @@ def _find_vacancies(context: Context) -> Iterator[Vacancy]:
         # While a move is on hold, ``desk.path`` is the former path. Roles follow the present one.
         path = copies.known_organisation(desk.id)["path"]
         ids = ids_on_path(path)
-        rows = copies.organisations(ids)
-        open_organisations = [rows[key] for key in ids if rows[key]["status"] == "active"]
+        former_ids = ids_on_path(desk.path)
+        rows = copies.organisations({*ids, *former_ids})
+        open_ids = [key for key in ids if key in former_ids and rows[key]["status"] == "active"]
+        hand_over_ids = [] if path == desk.path else sorted(rows.keys() - set(open_ids))
         is_open = rows[desk.id]["status"] == "active"
         refuses_requests = is_deserted and is_open and not tree.chain(path)
         if cases or refuses_requests:
-            yield Vacancy(desk, refuses_requests, cases, open_organisations)
+            yield Vacancy(
+                desk,
+                refuses_requests,
+                cases,
+                [rows[key] for key in open_ids],
+                [rows[key] for key in hand_over_ids],
+            )
 
 
 def _find_unattended(tree: DeskTree, context: Context) -> Iterator[CaseView]:

@@ -37,14 +37,15 @@ class DeskMemberPages(CasePages):
         desks = store.desks.tree().by_id
         # While a move is on hold, a desk's own path is the former one.
         organisations = store.copies.organisations(desks)
-        vacancies = list_vacancies(user, self.context)
+        vacancies = [vacancy for vacancy in list_vacancies(user, self.context) if vacancy.cases]
         return {
             "desks": [
                 desk
                 for key, desk in desks.items()
                 if user.reaches("coordinator", organisations[key]["path"])
             ],
-            "unattended": [vacancy for vacancy in vacancies if vacancy.cases],
+            "unattended": [vacancy for vacancy in vacancies if vacancy.can_be_filled_by(user)],
+            "on_hold": [vacancy for vacancy in vacancies if vacancy.hand_over_organisations],
             "has_key": store.data_keys.available,
         }
 

@@ -148,6 +148,11 @@ class Desks:
         }
         return self._appointments.find_one(query, session=session) is not None
 
+    def proposals(self, organisation_ids: Sequence[str]) -> list[Document]:
+        """Return the appointments to these desks that await confirmation, oldest first."""
+        query = {"organisation_id": {"$in": organisation_ids}, "status": "open"}
+        return self._appointments.find(query, _SEAT_FIELDS, sort=[("at", 1), ("_id", 1)]).to_list()
+
     def notify_once(self, member_id: str, key: str, events: list[OutboxEntry]) -> None:
         """Publish events for a member, unless that was already done under this key."""
         first = min(

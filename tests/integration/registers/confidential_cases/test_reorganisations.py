@@ -5,6 +5,7 @@ administrator reorganises. ``head`` is a county coordinator, and sits on the cou
 """
 
 from datetime import timedelta
+from functools import partial
 
 import pytest
 
@@ -104,6 +105,11 @@ def test_adding_a_namesake_does_not_show_whom_the_merged_village_lists(federatio
         successor, "families", organisation_id=federation.other_village, **values
     )
     assert federation.reads(successor, f"families/{family['family_id']}")
+    duplicates = partial(federation.office.ok, federation.user(successor), "families/duplicates")
+    assert duplicates()["items"] == []
+    confirm(federation, federation.head, *holds(federation, federation.head))
+    federation.deliver()
+    assert [pair["family_id"] for pair in duplicates()["items"]] == [family["family_id"]]
 
 
 def test_neither_the_administrator_nor_her_new_appointee_confirms(federation):
@@ -190,3 +196,48 @@ def test_a_merger_of_an_earlier_release_has_no_hold(federation):
     federation.deliver()
     federation.office.database.organisations.update_many({}, {"$unset": {"hold": ""}})
     assert records.access(federation.head) == READS_BOTH
+
+
+def vacancy_links(federation, person_id):
+    """Return where the buttons lead of the person's tasks about requests that nobody can read."""
+    federation.deliver()
+    maintain_desks(context=federation.office.context)
+    tasks = federation.office.ok(federation.user(person_id), "today/registers")["items"]
+    urgent = [
+        task for task in tasks if (task["kind"], task["urgency"]) == ("desk_vacancy", "urgent")
+    ]
+    return [action["href"] for task in urgent for action in task["actions"]]
+
+
+def test_requests_that_wait_for_a_hand_over_lead_to_its_confirmation(federation):
+    records = Records(federation, federation.town)
+    colleague = federation.add_coordinator(office_id=federation.town)
+    successor = federation.add_member(desk_id=federation.other_town)
+    federation.revoke(federation.head, federation.county)
+    federation.merge_organisation(federation.town, federation.other_town)
+    federation.revoke(records.keeper, federation.town)
+    # Only a desk that was above the town before the merger would read the request at once.
+    assert vacancy_links(federation, federation.clerk) == ["/desk/members"]
+    for person_id in (colleague, successor):
+        assert vacancy_links(federation, person_id) == ["/office/organisations/holds"]
+        assert federation.messages(person_id, "desk_vacated")[-1]["state"] == "waiting_until"
+    page = federation.office.browser(federation.user(successor)).get("/desk/members")
+    assert "Appoint a member for" not in page.text
+    assert "/office/organisations/holds" in page.text
+    confirm(federation, colleague, *holds(federation, colleague))
+    assert vacancy_links(federation, successor) == []
+    assert records.access(successor) == READS_BOTH
+
+
+@pytest.mark.parametrize("way", ["merged", "closed"])
+def test_whoever_took_over_a_village_is_told_when_it_is_taken_from_her(federation, way):
+    heir = federation.add_coordinator(office_id=federation.town)
+    if way == "merged":
+        federation.merge_organisation(federation.village, federation.town)
+    else:
+        change(federation, federation.village, status="closed")
+    wait(federation, days=7)
+    federation.merge_organisation(federation.village, federation.other_town, revision=2)
+    events = federation.volunteers_app.events("organisations")
+    told = [row["data"]["volunteer_id"] for row in events if row["type"].endswith("reorganised")]
+    assert told == [heir]

@@ -70,6 +70,7 @@ def test_everyone_above_a_lone_member_is_told_once_when_she_goes(office, profile
         [task] = tasks(office, user)
         assert (task["title"], task["urgency"]) == ("Requests wait at the desk of Town 2", "urgent")
         assert task["due"].startswith("2026-11-27")
+        assert "27 Nov" in task["detail"]
     for user in (neighbour, organiser, office.town):
         assert messages(office, user) == []
     assert tasks(office, neighbour) == []
@@ -97,6 +98,19 @@ def test_the_task_leads_to_the_appointment_and_ends_with_it(office):
     assert len(office.messages(office.head, "work_arrived")) == 1
     office.ok(office.head, f"{seat}/end", {})
     assert messages(office, office.administrator) == [WAITING, WAITING]
+
+
+def test_those_who_can_confirm_the_first_member_are_led_to_the_proposal(office):
+    office.record(office.head)
+    set_seats(office, COUNTY, "ended")
+    seat = office.propose(office.deputy, office.head, COUNTY)
+    [task] = tasks(office, office.administrator)
+    assert task["href"] == f"/desk/members/{seat.rpartition('/')[2]}"
+    assert "Confirm member" in office.browser(office.administrator).get(task["href"]).text
+    [message] = office.messages(office.administrator, "desk_changed")
+    assert message["case_url"] == task["href"]
+    office.ok(office.administrator, f"{seat}/reject", {})
+    assert [task["href"] for task in tasks(office, office.administrator)] == ["/desk/members"]
 
 
 def test_a_coordinator_who_is_appointed_later_is_told_too(office):
