@@ -64,7 +64,9 @@ def blueprint(context: Context) -> Blueprint:
     def teams(args: JsonDict) -> CursorPage[TeamView]:
         """List the teams of an organisation and its sub-organisations."""
         paths = current().paths("organiser") if current().key else ["/"]
-        return teams_views.list_teams(context.store, **args, paths=paths)
+        page = teams_views.list_teams(context.store, **args, paths=paths)
+        page["items"] = teams_views.clean_teams(page["items"], current(), context.store)
+        return page
 
     def load(team_id: str) -> Team:
         return context.store.teams.get(team_id)
@@ -80,7 +82,9 @@ def blueprint(context: Context) -> Blueprint:
         team = load(team_id)
         if current().is_outside_key(team["organisation_path"]):
             raise OutOfScope
-        return teams_views.serialise_team(team), etag(team)
+        view = teams_views.serialise_team(team)
+        [shown] = teams_views.clean_teams([view], current(), context.store)
+        return shown, etag(team)
 
     @routes.post("")
     @allow("coordinator")

@@ -5,7 +5,10 @@ from typing import TypedDict
 
 from services.volunteers.records.domain.types import Team
 from services.volunteers.store import Store
+from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import name_for_volunteers
+from shared.people.shared_text import Censor
+from shared.security.auth import Identity
 from shared.storage.paging import CursorPage
 
 
@@ -33,6 +36,27 @@ def serialise_team(team: Team) -> TeamView:
     }
 
 
+def _load_censor(store: Store) -> Censor:
+    """Return a filter for teams' names, which often have their founder's: 陈丽华服务队."""
+    left_off_ids = store.left_off_names.ids()
+    if not left_off_ids:
+        return Censor()
+    people = store.people.find_many(left_off_ids, "merged_ids", "merge_chain")
+    profile_ids = {key for person in people for key in merged_profile_ids(person)}
+    return Censor(store.people.names(profile_ids).values())
+
+
+def clean_teams(teams: Sequence[TeamView], reader: Identity, store: Store) -> list[TeamView]:
+    """Hide the names that are left off shared lists, except from each team's own office."""
+    censor = _load_censor(store)
+    return [
+        team
+        if reader.reaches("organiser", team["organisation_path"])
+        else {**team, "name": censor.hide_names(team["name"])}
+        for team in teams
+    ]
+
+
 class OwnTeam(TypedDict):
     """A team as its member sees it."""
 
@@ -51,10 +75,11 @@ def list_own_teams(volunteer_id: str, store: Store) -> list[OwnTeam]:
         leader["_id"]: name_for_volunteers(leader, left_off_ids)
         for leader in store.people.find_many(leader_ids, "name", "merged_ids")
     }
+    censor = _load_censor(store)
     return [
         {
             "team_id": team["_id"],
-            "name": team["name"],
+            "name": censor.hide_names(team["name"]),
             "leader_names": [names[key] for key in team["leader_ids"] if key in names],
             "is_leader": volunteer_id in team["leader_ids"],
         }

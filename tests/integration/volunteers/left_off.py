@@ -1,0 +1,13 @@
+"""Tell the volunteers service whose names are left off shared lists."""
+
+from services.volunteers.consumers import handlers
+from shared.contracts.activities_names import LeftOffNamesChanged
+from shared.messaging.batch import process_events
+from shared.replicas.left_off_names import LIST_ID
+from tests.unit.notifications.events import event
+
+
+def leave_off(service, *volunteer_ids, revision=1):
+    listed = {"list_id": LIST_ID, "volunteer_ids": [*volunteer_ids], "revision": revision}
+    name = "volunteers.keep_left_off_names"
+    process_events(name, handlers(service.context)[name], [event(LeftOffNamesChanged, **listed)])
