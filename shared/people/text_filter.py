@@ -9,6 +9,8 @@ from shared.parsing.text import clean_text
 from shared.people.shared_text import Censor
 
 _PHONE_DIGITS = 11
+_SEPARATORS = " /、,，;；或"  # between the numbers of a contact line
+_DIALABLE = re.compile(r"\d{4}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,6 +36,18 @@ class TextFilter:
         cleaned = ID_NUMBER.sub(HIDDEN, clean_text(text))
         cleaned = replace_mobile_numbers(cleaned, self._hide_protected_phone)
         return _unless_unchanged(self.censor.hide_names(cleaned), text)
+
+    def for_contact(self, contact: str) -> str | None:
+        """Clean a contact line. Return None if it has lost its only number.
+
+        >>> TextFilter(Censor(), {"13912345678"}).for_contact("0575-85123456 / 13912345678")
+        '0575-85123456'
+        """
+        cleaned = self.for_participants(contact)
+        if cleaned == contact or HIDDEN not in cleaned:
+            return cleaned
+        parts = (part.strip(_SEPARATORS) for part in cleaned.split(HIDDEN))
+        return " / ".join(filter(_DIALABLE.search, parts)) or None
 
     def _hide_protected_phone(self, match: re.Match[str]) -> str:
         # One match may be several numbers that were pasted without anything between them.

@@ -104,7 +104,7 @@ def clean_activities(
         if row.get("qualifications"):
             copy["typed_qualifications"] = row["qualifications"]
         if contact := row.get("contact"):
-            copy["contact"] = clean_contact(contact, text_filter)
+            copy["contact"] = text_filter.for_contact(contact)
         cleaned.append(copy)
     with_forms = [copy for copy in cleaned if copy.get("sign_up_form")]
     typed_forms = [required(copy["sign_up_form"]) for copy in with_forms]
@@ -126,12 +126,6 @@ def list_public_kinds(context: Context, now: datetime) -> list[str]:
         for kind, text_filter in zip(kinds, filters, strict=True)
         if text_filter.for_public(kind) == kind
     ]
-
-
-def clean_contact(contact: str, text_filter: TextFilter) -> str | None:
-    """Return the number that was entered to be public, unless its owner is left off."""
-    cleaned = text_filter.for_participants(contact)
-    return None if HIDDEN in cleaned and cleaned != contact else cleaned
 
 
 def load_text_filters(
@@ -163,7 +157,10 @@ def list_cleaned_lines(activity: Activity, context: Context) -> list[str]:
     """Return the lines that visitors read differently from how they were typed, as they read."""
     [text_filter] = load_text_filters([activity], context)
     typed = (line for text in list_texts(activity) for line in text.splitlines())
-    lines = (cleaned for line in typed if (cleaned := text_filter.for_public(line)) != line)
+    lines = [cleaned for line in typed if (cleaned := text_filter.for_public(line)) != line]
+    contact = activity.get("contact") or ""
+    if (shown := text_filter.for_contact(contact)) != contact:
+        lines.append(t("联系电话：", "Contact phone: ") + (shown or HIDDEN))
     return list(dict.fromkeys(lines))
 
 
