@@ -5,6 +5,7 @@
 | Connected with the activities | She may not be named, or has deleted her account |
 | Under the organisation that shares the text | Her name is left off shared lists |
 | Likewise | She is a minor whom the office knows, and no known adult there has her name |
+| Anywhere else | Her name is left off shared lists, and nobody known and nameable there has it |
 
 A person is hidden under every name that she has had, also in profiles merged with hers. So is
 a nickname that an office has linked to her, where ``domain.means_owner`` finds that it means her.
@@ -16,7 +17,7 @@ from collections.abc import Collection, Iterable, Sequence, Set
 from datetime import date
 from typing import NamedTuple, cast
 
-from services.activities.programme.domain.records import SignUpForm
+from services.activities.programme.domain.records import Activity, SignUpForm
 from services.activities.programme.domain.typed_texts import rewrite_form
 from services.activities.replicas.domain import BusyTime, VolunteerReplica, names_of
 from services.activities.replicas.store.organisations import Replicas
@@ -362,8 +363,12 @@ class MentionedPeople:
     def _build_censor(
         self, kept_ids: Set[str], named: list[VolunteerReplica], nicknames: Set[str]
     ) -> Censor:
-        """Hide those of ``kept_ids`` who may not be named, and the minors among ``named``."""
+        """Hide those of ``kept_ids`` who may not be named, and the minors among ``named``.
+
+        Whoever else is left off is hidden too, since she may be a guest or have moved away.
+        """
         hidden = set(nicknames)
+        left_off_elsewhere: set[str] = set()
         nameable: list[VolunteerReplica] = []
         for key, profile in self.profiles.items():
             if self._kept_id(key) in kept_ids:
@@ -371,9 +376,18 @@ class MentionedPeople:
                     nameable.append(profile)
                 else:
                     hidden.update(names_of(profile))
+            elif self._is_left_off(key):
+                left_off_elsewhere.update(names_of(profile))
         others = nameable + named
         known_people = self._mentions.known_people
         hidden |= known_people.find_minors_names(others, self._today)
+        hidden |= left_off_elsewhere - {
+            person["name"]
+            for person in others
+            if person["name"] in left_off_elsewhere
+            and may_be_named(person, self._left_off_ids, self._today)
+            and known_people.includes(person)
+        }
         return known_people.build_censor(hidden, others)
 
 
@@ -418,6 +432,24 @@ def may_need_filter(texts: Collection[str], paths: Collection[str], database: Db
     if any(quick.for_participants(text) != text for text in texts):
         return True
     return any(Mentions(database).find_in(texts, *paths))
+
+
+def load_contacts(
+    activities: Collection[Activity], *, database: Db, today: date
+) -> dict[str, dict[str, str]]:
+    """Return whom a volunteer may ring about each activity, with a cleaned contact line."""
+    texts = [
+        ActivityTexts(row["_id"], row["organisation_path"], row["person_in_charge_id"], [contact])
+        for row in activities
+        if (contact := row.get("contact"))
+    ]
+    by_id = {row["_id"]: row for row in activities}
+    if texts and may_need_filter(_collect_texts(texts), {row.path for row in texts}, database):
+        filters = load_filters(texts, database=database, today=today)
+        for row, text_filter in zip(texts, filters, strict=True):
+            contact = text_filter.for_contact(row.texts[0])
+            by_id[row.activity_id] = {**by_id[row.activity_id], "contact": contact}
+    return People(database).contacts_by_activity(by_id.values())
 
 
 def clean_texts(

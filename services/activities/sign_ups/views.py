@@ -22,7 +22,7 @@ from services.activities.programme.domain.records import (
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.programme.domain.typed_texts import SIGN_UP_TEXTS
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
-from services.activities.shared_texts.store import clean_clash, may_need_filter
+from services.activities.shared_texts.store import clean_clash, load_contacts, may_need_filter
 from services.activities.sign_ups.domain import agreements, enrolment, rules
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.store import Store
@@ -77,7 +77,9 @@ def serialise_sign_ups(
     if not rows:
         return []
     activities = context.store.activities.get_many({row["activity_id"] for row in rows})
-    contacts = context.store.people.contacts_by_activity(activities.values())
+    contacts = load_contacts(
+        activities.values(), database=context.store.database, today=context.today
+    )
     accepted_ids = {row["volunteer_id"] for row in rows if row["status"] == "accepted"}
     people = context.store.people.get_many(accepted_ids) if accepted_ids else {}
     return [

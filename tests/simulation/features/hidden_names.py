@@ -29,7 +29,7 @@ from tests.support.readable_text import readable_text
 feature = Feature(needs=["sign_ups", "attendance"])
 
 _RARE_CHARACTERS = "璎珞瑾瑜琬琰璇玑珂玥"
-_FIELDS = ("title", "address", "description", "risks", "bring")
+_FIELDS = ("title", "address", "description", "risks", "bring", "contact")
 _PUBLIC_ROUTES = ("GET /", "GET /activities", "GET activities")
 _OWN_ROUTES = (
     *("GET /my/shifts", "GET /me/teams", "GET sign-ups/mine", "GET notices"),
@@ -181,9 +181,9 @@ def note_who_is_hidden(county: County) -> None:
         profile = county.profile(person)
         is_same = (profile["name"], profile["birth_date"]) == (person.name, person.born)
         is_merged = profile.get("merged_into") or profile.get("merged_ids")
-        is_there = profile["organisation_id"] == hill_id and not profile.get("closed")
-        is_protected = person.guardian or person.id in left_off_ids
-        if is_merged or not (is_same and is_there and is_protected):
+        is_local_child = person.guardian and profile["organisation_id"] == hill_id
+        is_protected = is_local_child or person.id in left_off_ids
+        if is_merged or profile.get("closed") or not (is_same and is_protected):
             notes.hidden.remove(person.label)
         guardian_ids = [link["guardian_id"] for link in profile.get("guardian_links", ())]
         notes.entitled_ids |= {person.id, *guardian_ids}

@@ -17,15 +17,12 @@ from services.activities.replicas.domain import (
     CalendarFetch,
     ChargedActivity,
     VolunteerReplica,
-    names_of,
 )
 from shared.context import command_key
 from shared.contracts.volunteer_fields import MERGE_FIELDS, ON_ROSTER
 from shared.parsing.personal_numbers import has_mobile_number
 from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off, may_be_named
-from shared.people.shared_text import Censor
-from shared.people.text_filter import TextFilter, to_digits
 from shared.replicas.left_off_names import LeftOffNames
 from shared.replicas.replica import State, TypedReplica
 from shared.sole_decisions.staff import STAFF_FIELDS
@@ -229,35 +226,25 @@ class People(TypedReplica[VolunteerReplica]):
 
         The name and personal phone are withheld if she has left, is suspended, is in charge no
         longer, or has her name left off shared lists. A missing or withheld phone is "—".
-        The activity's own contact line loses the names and phones of everyone who is left off.
         """
         rows = list(activities)
         contacts = {}
         people = self.get_many({row["person_in_charge_id"] for row in rows})
         left_off_ids = self._left_off_names.ids() if rows else frozenset()
-        has_contacts = any(row["contact"] for row in rows)
-        text_filter = self.load_filter(left_off_ids if has_contacts else ())
         for row in rows:
-            contact = row["contact"] and text_filter.for_contact(row["contact"])
             person = people.get(row["person_in_charge_id"], {"name": "", "phone": None})
             name = person["name"]
             # ``contact`` is the activity's public number, which stays unless it is her own.
-            phone = contact or person["phone"]
+            phone = row["contact"] or person["phone"]
             is_gone = person.get("status", "active") != "active" or row.get("charge_ended")
             if is_gone or ("_id" in person and is_left_off(person, left_off_ids)):
-                is_personal = _has_phone(contact, person["phone"])
+                is_personal = _has_phone(row["contact"], person["phone"])
                 # An erasure deletes her phone, after which any mobile number may be hers.
                 is_personal |= person.get("closed") == "erased" and has_mobile_number(phone or "")
                 name = ""
-                phone = None if is_personal else contact
+                phone = None if is_personal else row["contact"]
             contacts[row["_id"]] = {"name": name, "phone": phone or "—"}
         return contacts
-
-    def load_filter(self, volunteer_ids: Collection[str]) -> TextFilter:
-        """Return a filter for the names and phones of these people and their merged profiles."""
-        people = [*self.get_with_merged(volunteer_ids).values()] if volunteer_ids else []
-        censor = Censor(name for person in people for name in names_of(person))
-        return TextFilter(censor, to_digits(person["phone"] for person in people))
 
     def insert_if_missing(self, state: Mapping[str, Any], session: ClientSession) -> bool:
         """Create a replica ahead of the volunteers service's event. Return False if it exists."""
@@ -358,6 +345,12 @@ class People(TypedReplica[VolunteerReplica]):
             writes.append(UpdateOne(query, {"$push": {"busy": dict(entry)}, "$inc": {"turn": 1}}))
         if writes:
             self.rows.bulk_write(writes, ordered=False)
+
+    def retitle_busy_time(self, volunteer_id: str, sign_up_id: str, title: str) -> None:
+        self.rows.update_one(
+            {"_id": volunteer_id, "busy.sign_up_id": sign_up_id},
+            {"$set": {"busy.$.title": title}, "$inc": {"turn": 1}},
+        )
 
     def replace_busy_times(
         self, moves: Iterable[tuple[VolunteerReplica, Sequence[BusyTime]]]

@@ -26,6 +26,7 @@ from services.activities.programme.operations import (
     can_manage_activity,
     organiser_attribution,
 )
+from services.activities.shared_texts.store import load_contacts
 from services.activities.sign_ups.domain import enrolment, rules
 from services.activities.sign_ups.domain.intervals import close_interval_early
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
@@ -171,7 +172,8 @@ def check_deadline(
     """Check the cancellation deadline. Raises NotLive, HasAttendance, TooLateToWithdraw."""
     store = transaction.store
     session = transaction.session
-    in_charge = store.people.contacts_by_activity([activity])[activity["_id"]]
+    today = transaction.now.astimezone(zone).date()
+    in_charge = load_contacts([activity], database=store.database, today=today)[activity["_id"]]
     if not in_charge["name"]:
         organisation = store.copies.organisation(activity["organisation_id"]) or {"name": ""}
         in_charge["name"] = organisation["name"]

@@ -67,3 +67,15 @@ def test_volunteer_can_ring_the_office_of_an_organiser_who_is_left_off(service, 
     service.sign_up(shift_id_of(activity), volunteer_id)
     [sign_up] = service.request("GET", "/sign-ups/mine", by=volunteer_id).json["items"]
     assert sign_up["contact"]["phone"] == "一名志愿者 0575-85123456"
+
+
+def test_refusal_to_cancel_late_does_not_give_her_phone(service):
+    activity = service.publish_activity(contact=f"陈丽华 {HER_PHONE}")
+    volunteer_id = service.put_volunteer()
+    sign_up_id = service.sign_up(shift_id_of(activity), volunteer_id).json["sign_up_id"]
+    starts_at = service.store.activities.get(activity["activity_id"])["starts_at"]
+    service.clock.advance(seconds=(starts_at - service.clock.now).total_seconds() - 60)
+    refusal = service.request("POST", f"/sign-ups/{sign_up_id}/withdraw", {}, by=volunteer_id)
+    assert refusal.status_code == 409
+    assert "陈丽华" not in refusal.json["detail"]
+    assert HER_PHONE not in refusal.json["detail"]
