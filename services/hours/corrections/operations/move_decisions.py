@@ -7,7 +7,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.corrections.domain.records import Batch, Step
-from services.hours.corrections.domain.refusals import NeedsSecondPerson
+from services.hours.corrections.domain.refusals import NeedsSecondPerson, NotTakenPlace
 from services.hours.corrections.operations.batch_state import SOLE_DECISION, refresh_batch
 from services.hours.corrections.operations.conditions import must_await_review
 from shared.contracts.hours_people import BackEntryDeclined
@@ -28,15 +28,17 @@ def can_decide_moves(batch: Batch, by: Identity, context: Context) -> bool:
 
 
 def approve_moves(batch: Batch, by: Identity, context: Context, session: ClientSession) -> Batch:
-    """Approve and return the batch. Raises OutOfScope, Settled, NeedsSecondPerson."""
+    """Approve and return the batch. Raises NotTakenPlace, and as ``_authorise`` does."""
     step = _record_decision(batch, None, by, context, session)
+    if context.store.copies.lock_void_reason(batch["activity_id"], session) is not None:
+        raise NotTakenPlace
     return refresh_batch(batch["_id"], context, session, {"status": "approved", "decision": step})
 
 
 def decline_moves(
     batch: Batch, reason: str, by: Identity, context: Context, session: ClientSession
 ) -> Batch:
-    """Reject and return the batch, and tell its submitter. Raises as ``approve_moves`` does."""
+    """Reject and return the batch, and tell its submitter. Raises as ``_authorise`` does."""
     step = _record_decision(batch, reason, by, context, session)
     move = batch["moved_shifts"][0]
     data = {
@@ -66,7 +68,10 @@ def _record_decision(
 
 
 def _authorise(batch: Batch, by: Identity, context: Context) -> Waiver | None:
-    """Return a waiver if the caller submitted the batch, and has no colleague left to decide it."""
+    """Return a waiver if the caller submitted the batch, and has no colleague left to decide it.
+
+    Raises OutOfScope, Settled, NeedsSecondPerson.
+    """
     copies = context.store.copies
     path = copies.path_of(batch)
     by.must_reach("coordinator", path)
