@@ -65,6 +65,10 @@ def _apply_to_holder(credit: Credit, context: Context) -> None:
         raise Hold(f"attendance {credit.attendance_id} is being moved")
 
 
+def _is_reversal(event: Event) -> bool:
+    return int(event["data"]["journal_id"].rpartition("-")[2]) % 2 == 1
+
+
 def _is_reversed_or_void(event: Event) -> bool:
     """Return whether a correction removes the attendance, and not only its minutes.
 
@@ -74,8 +78,7 @@ def _is_reversed_or_void(event: Event) -> bool:
     data = event["data"]
     if event["type"] != HoursCorrected.type or data["minutes"]:
         return False
-    is_reversal = int(data["journal_id"].rpartition("-")[2]) % 2 == 1
-    return is_reversal or bool(data.get("void", True))
+    return _is_reversal(event) or bool(data.get("void", True))
 
 
 def _parse_credit(event: Event) -> Credit:
@@ -94,6 +97,7 @@ def _parse_credit(event: Event) -> Credit:
         check_out_at=check_out,
         stands=not _is_reversed_or_void(event),
         explanation=data["explanation"] if data["minutes"] != attended else None,
+        is_withheld=_is_reversal(event) and "merged_ids" in data,
     )
 
 

@@ -92,8 +92,8 @@ def _build_credit_write(credit: Credit) -> UpdateOne:
     }
     fields = {"credited": credit.minutes, "journal_id": credit.journal_id}
     change: Document = {"$set": {f"intervals.$[it].{key}": value for key, value in fields.items()}}
-    if credit.explanation:
-        change["$set"]["intervals.$[it].explanation"] = credit.explanation
-    else:
-        change["$unset"] = {"intervals.$[it].explanation": ""}
+    optional = {"explanation": credit.explanation, "is_withheld": credit.is_withheld}
+    for key, value in optional.items():
+        operator = "$set" if value else "$unset"
+        change.setdefault(operator, {})[f"intervals.$[it].{key}"] = value or ""
     return UpdateOne({"_id": _sign_up_id(credit)}, change, array_filters=[outdated])

@@ -8,20 +8,25 @@ from datetime import datetime, timedelta
 
 import pytest
 
+from tests.integration.volunteers.claimants import add_listed
+
 REASON = "已对照签到表核对"
+VENUE = {"latitude": 38.0428, "longitude": 114.5149}
 
 
 class Shift:
     """A shift that has just begun, in which ``second`` has a place."""
 
-    def __init__(self, system, hours=1):
+    def __init__(self, system, hours=1, *, is_in_charge=False, **fields):
         self.system = system
         self.her, self.second = system.register(2)
         grant = {"volunteer_id": self.her, "role": "coordinator", "organisation_id": system.town}
         system.call("volunteers", "POST /grants", "administrator", **grant)
         system.clock.advance(days=1)
         system.deliver()
-        self.id = system.shift(hours)
+        if is_in_charge:
+            fields["person_in_charge_id"] = self.her
+        self.id = system.shift(hours, **fields)
         self.start = datetime.fromisoformat(system.activity["shifts"][0]["start"])
         system.call("activities", f"POST /shifts/{self.id}/sign-ups", self.second)
         system.clock.advance(hours=1)
@@ -66,6 +71,11 @@ class Shift:
     def revise(self, by, **body):
         route = f"POST /attendances/{self.attendance_id}/correct"
         self.system.call("activities", route, by, reason=REASON, **body)
+        self.system.deliver()
+
+    def change_activity(self, action, by="coordinator", **body):
+        route = f"POST /activities/{self.system.activity['activity_id']}/{action}"
+        self.system.call("activities", route, by, **body)
         self.system.deliver()
 
     def merge(self, seed=None):
@@ -204,3 +214,123 @@ def test_hours_that_she_only_shortened_stay(system):
     shift.revise(shift.her, check_out_at=shift.at(0.5))
     shift.merge()
     assert shift.read_minutes() == (30, 0)
+
+
+@pytest.mark.parametrize(("is_in_charge", "expected"), [(True, (0, 60)), (False, (60, 0))])
+def test_a_check_in_by_location_rests_on_the_person_in_charge(system, is_in_charge, expected):
+    by_location = {"places": 100, "point": VENUE, "check_in": {"location": True, "radius": 200}}
+    shift = Shift(system, is_in_charge=is_in_charge, **by_location)
+    system.call("activities", "POST /check-ins", shift.second, shift_id=shift.id, **VENUE)
+    system.clock.advance(hours=1)
+    system.call("activities", "POST /check-outs", shift.second, shift_id=shift.id, **VENUE)
+    system.deliver()
+    assert shift.read_minutes() == (60, 0)
+    shift.merge()
+    assert shift.read_minutes() == expected
+
+
+def test_hours_are_held_only_while_a_chain_of_merges_reaches_their_witness(system):
+    shift = Shift(system)
+    shift.serve(shift.her)
+    [third] = system.register(1)
+    system.merge(shift.second, third)
+    system.deliver()
+    assert system.minutes(third) == [60]
+    shift.second = third
+    shift.merge()
+    assert system.minutes(shift.her, third) == [0, 0]
+    assert shift.is_to_review()
+    shift.undo_merge()
+    assert system.minutes(shift.her, third) == [0, 60]
+    assert not shift.is_to_review()
+
+
+def test_hours_that_she_recorded_for_a_listed_record_are_held_once_she_claims_it(system):
+    record = add_listed(system.volunteers, "沈月琴", "13905750188", born="1970")
+    her = system.volunteers.register(name="沈月琴", phone="13905750188").json["volunteer_id"]
+    grant = {"volunteer_id": her, "role": "organiser", "organisation_id": system.town}
+    system.call("volunteers", "POST /grants", "administrator", **grant)
+    system.clock.advance(days=1)
+    system.deliver()
+    shift_id = system.shift(1)
+    for action in ("in", "out"):
+        system.clock.advance(hours=1)
+        row = {"action": action, "volunteer_id": record, "walk_in": action == "in"}
+        system.call("activities", f"POST /shifts/{shift_id}/roll-call", her, rows=[row])
+    system.deliver()
+    assert system.minutes(her, record) == [0, 60]
+    [claim] = system.call("volunteers", "GET /volunteers/claims")["items"]
+    accept = f"POST /volunteers/claims/{claim['claim_id']}/accept"
+    system.call("volunteers", accept, "administrator", documents_checked=True)
+    system.deliver()
+    assert system.minutes(her, record) == [0, 0]
+    assert system.contexts["hours"].store.held_attendances.minutes(her, record) == 60
+
+
+@pytest.mark.parametrize("release", ["confirmation", "undone merge"])
+def test_held_hours_wait_again_once_their_voided_activity_is_restored(system, release):
+    shift = Shift(system)
+    shift.serve(shift.her)
+    shift.merge()
+    shift.change_activity("void", reason=REASON)
+    assert shift.read_minutes() == (0, 0)
+    shift.change_activity("restore", reason=REASON)
+    assert shift.read_minutes() == (0, 60)
+    assert shift.is_to_review()
+    if release == "confirmation":
+        shift.revise("organiser", confirm=True)
+    else:
+        shift.undo_merge()
+    assert shift.read_minutes() == (60, 0)
+
+
+def test_held_hours_return_if_the_merge_was_undone_while_their_activity_was_voided(system):
+    shift = Shift(system)
+    shift.serve(shift.her)
+    shift.merge()
+    shift.change_activity("void", reason=REASON)
+    shift.undo_merge()
+    assert shift.read_minutes() == (0, 0)
+    shift.change_activity("restore", reason=REASON)
+    assert shift.read_minutes() == (60, 0)
+
+
+def test_held_hours_follow_a_shortened_shift(system):
+    shift = Shift(system)
+    shift.serve(shift.her)
+    shift.merge()
+    shift.correct("organiser", "coordinator", end=0.5)
+    system.deliver()
+    assert shift.read_minutes() == (0, 30)
+    shift.undo_merge()
+    assert shift.read_minutes() == (30, 0)
+
+
+def test_held_hours_follow_an_ending_that_is_undone(system):
+    shift = Shift(system, hours=2)
+    shift.scan("check-ins", shift.her)
+    system.clock.advance(hours=1)
+    shift.change_activity("end", "organiser")
+    shift.merge()
+    assert shift.read_minutes() == (0, 60)
+    shift.change_activity("end/undo", "organiser")
+    assert shift.read_minutes() == (0, 0)
+    system.clock.advance(hours=1)
+    shift.change_activity("end", "organiser")
+    assert shift.read_minutes() == (0, 120)
+
+
+def test_a_longer_shift_is_approved_only_while_its_activity_stands(system):
+    shift = Shift(system)
+    system.clock.advance(hours=6)
+    longer = [{"shift_id": shift.id, "end": shift.at(4)}]
+    batch = system.call("activities", "POST /attendances/corrections", "organiser", shifts=longer)
+    shift.change_activity("void", reason=REASON)
+    route = f"/back-entries/batches/{batch['batch_id']}"
+    proof = {"proof_sha256": system.call("hours", f"GET {route}")["proof_sha256"]}
+    refused = system.clients["hours"].post(
+        f"/api/v1{route}/approve", json=proof, headers=system.headers("coordinator")
+    )
+    assert refused.status_code == 409
+    shift.change_activity("restore", reason=REASON)
+    assert system.call("hours", f"POST {route}/approve", **proof)["status"] == "approved"

@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
 
-from services.activities.sign_ups.domain.intervals import is_reversed
+from services.hours.ledger.domain.merges import is_withheld, last_journals
 from tests.simulation.cast import Person
 from tests.simulation.county import County, Reply
 from tests.simulation.features.duties import responsible
@@ -58,10 +58,16 @@ def _read_activity(county: County, request: Request) -> Snapshot:
 
 
 def _read_voiding(county: County, request: Request) -> Snapshot:
-    """Also note whether a credit is reversed: restoring leaves that attendance void, by design."""
+    """Also note whether a credit is reversed: restoring leaves that attendance void, by design.
+
+    A credit that a merge holds back is not reversed in this sense.
+    """
     rows = county.db.activities["sign_ups"].find({"activity_id": request.ids["activity_id"]})
-    intervals = [item for row in rows for item in row["intervals"] if not item["void"]]
-    return _read_activity(county, request) | {"has_reversal": any(map(is_reversed, intervals))}
+    keys = [item["attendance_id"] for row in rows for item in row["intervals"] if not item["void"]]
+    query = {"attendance_id": {"$in": keys}, "kind": {"$in": ["credit", "reversal"]}}
+    lasts = last_journals(county.db.hours["journals"].find(query)).values()
+    has_reversal = any(last["kind"] == "reversal" and not is_withheld(last) for last in lasts)
+    return _read_activity(county, request) | {"has_reversal": has_reversal}
 
 
 def _is_published(_request: Request, before: Snapshot) -> bool:

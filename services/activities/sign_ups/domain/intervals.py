@@ -344,8 +344,12 @@ def journal_number(interval: Interval) -> int:
 
 
 def is_reversed(interval: Interval) -> bool:
-    """Return whether a coordinator reversed the credit; see ``journal_id`` in the hours events."""
-    return journal_number(interval) % 2 == 1
+    """Return whether a coordinator reversed the credit; see ``journal_id`` in the hours events.
+
+    A merge also reverses a credit, to hold it for a colleague. That attendance stands, so it must
+    follow a corrected shift, an undone ending and a restored activity like any other.
+    """
+    return journal_number(interval) % 2 == 1 and not interval.get("is_withheld")
 
 
 def first_check_in_time(row: SignUp, intervals: Iterable[Interval]) -> datetime | None:
