@@ -51,9 +51,32 @@ class TextFilter:
 
     def _hide_protected_phone(self, match: re.Match[str]) -> str:
         # One match may be several numbers that were pasted without anything between them.
-        digits = "".join(str(int(digit)) for digit in filter(str.isdecimal, match[0]))
+        digits = _digits_of(match[0])
         is_protected = any(phone in digits for phone in self.hidden_phones)
         return HIDDEN if is_protected else match[0]
+
+
+def _digits_of(text: str) -> str:
+    return "".join(str(int(digit)) for digit in filter(str.isdecimal, text))
+
+
+def find_possible_phones(texts: Iterable[str]) -> set[str]:
+    """Return the phone numbers that a filter could find in the texts, as ``to_digits`` would.
+
+    >>> find_possible_phones(["司机139 1234 5678", "9点集合"])
+    {'13912345678'}
+    """
+    phones: set[str] = set()
+
+    def collect(match: re.Match[str]) -> str:
+        digits = _digits_of(match[0])
+        starts = range(len(digits) - _PHONE_DIGITS + 1)
+        phones.update(digits[start : start + _PHONE_DIGITS] for start in starts)
+        return match[0]
+
+    for text in texts:
+        replace_mobile_numbers(ID_NUMBER.sub(HIDDEN, clean_text(text)), collect)
+    return phones
 
 
 def _unless_unchanged(cleaned: str, typed: str) -> str:

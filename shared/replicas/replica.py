@@ -55,12 +55,16 @@ class TypedReplica(Generic[Row]):
 
     def _insert(self, states: Sequence[State]) -> bool:
         """Insert records, at a fifth of the cost of upserts. Return False if one already exists."""
-        rows = [{"_id": state[self._key], **self._own, **self._copy(state)} for state in states]
+        rows = [{"_id": state[self._key], **self._new_row(state)} for state in states]
         try:
             self.rows.insert_many(rows)
         except BulkWriteError:
             return False
         return True
+
+    def _new_row(self, state: State) -> Document:
+        """Return the fields of a record that is inserted, without its id."""
+        return {**self._own, **self._copy(state)}
 
     def _copy(self, state: State) -> Document:
         return {name: state[name] for name in self._fields if name in state}

@@ -8,7 +8,7 @@ from services.activities.news.domain import TEXT_FIELDS, NoSuchNews, choose_illu
 from services.activities.news.store import FRONT
 from services.activities.programme.domain.not_found import NoSuchActivity
 from services.activities.programme.views import require_visible
-from services.activities.shared_texts.store import load_left_off_filter
+from services.activities.shared_texts.store import MentionedPeople
 from services.activities.store import Store
 from shared.json_types import JsonDict
 from shared.pictures.canvas import THEMES, WIDTH, Canvas, Theme
@@ -81,7 +81,8 @@ def _clean_again(items: list[Document], store: Store, now: datetime) -> list[Doc
     """
     if not items:
         return items
-    quick = load_left_off_filter(store.database).censor
+    people = MentionedPeople((), "/", database=store.database, today=now.date())
+    quick = people.build_left_off_censor([item[name] for item in items for name in TEXT_FIELDS])
     return [
         store.news.clean(item, now.date())
         if any(quick.clean(item[name]) != item[name] for name in TEXT_FIELDS)

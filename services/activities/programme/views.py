@@ -37,7 +37,6 @@ from services.activities.shared_texts.store import (
     ActivityTexts,
     clean_forms,
     load_filters,
-    may_need_filter,
 )
 from services.activities.store import Store
 from shared.pages.example_texts import stored_phrases
@@ -117,8 +116,6 @@ def clean_activities(
 def list_public_kinds(context: Context, now: datetime) -> list[str]:
     """Return the categories of upcoming activities, without those that have a protected name."""
     kinds = context.store.programme.kinds(now)
-    if not kinds or not may_need_filter(kinds, ["/"], context.store.database):
-        return kinds
     texts = [ActivityTexts("", "/", "", [kind]) for kind in kinds]
     filters = load_filters(texts, database=context.store.database, today=context.today)
     return [

@@ -7,16 +7,18 @@ from typing import TypedDict, cast
 from pymongo import IndexModel
 
 from shared.ids import id_from
+from shared.people.shared_text import name_start
 from shared.storage.mongo import Db
 
 COLLECTION = "remembered_names"
-INDEXES = {COLLECTION: [IndexModel("volunteer_id"), IndexModel("name")]}
+INDEXES = {COLLECTION: [IndexModel("volunteer_id"), IndexModel("name_start")]}
 
 
 class RememberedName(TypedDict):
     _id: str  # derived from the office and the written name's key
     organisation_id: str
     name: str
+    name_start: str  # the index key by which a shared text finds the name
     volunteer_id: str
     at: datetime
 
@@ -38,6 +40,7 @@ class RememberedNames:
             _id=id_from(organisation_id, key),
             organisation_id=organisation_id,
             name=name,
+            name_start=name_start(name),
             volunteer_id=volunteer_id,
             at=at,
         )

@@ -96,6 +96,7 @@ class VolunteerReplica(TypedDict, total=False):
     calendar_command: str  # the command that last rotated it
     calendar_fetch: CalendarFetch
     known_names: list[str]  # once she was renamed, all her names; read it with ``names_of``
+    name_starts: list[str]  # the index keys of those names; see ``list_name_starts``
     cleaned_summaries: dict[str, int]  # after an erasure: activity id -> its ``summary_revision``
     earned: list[dict[str, Any]]  # course results; see courses/store.py
 

@@ -11,7 +11,6 @@ A person is hidden under every name that she has had, also in profiles merged wi
 a nickname that an office has linked to her, where ``domain.means_owner`` finds that it means her.
 """
 
-import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence, Set
 from datetime import date
@@ -28,21 +27,23 @@ from services.activities.shared_texts.domain import (
     means_owner,
     spelling_key,
 )
+from shared.parsing.personal_numbers import hide_personal_numbers
 from shared.parsing.text import clean_text
 from shared.people.known_people import KnownPeople
 from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off, may_be_named
-from shared.people.shared_text import Censor, batch_possible_names, fold_text
-from shared.people.text_filter import TextFilter, to_digits
+from shared.people.shared_text import Censor, batch_name_starts, batch_possible_names, fold_text
+from shared.people.text_filter import TextFilter, find_possible_phones, to_digits
 from shared.replicas.left_off_names import LeftOffNames
 from shared.storage.aggregation import aggregate_in_memory
+from shared.storage.joint_reads import find, read_together
 from shared.storage.mongo import Db, Document
-from shared.storage.subtrees import in_subtrees
 from shared.time.births import age_of
 from shared.time.dates import ADULT_AGE
 
 _LINK_FIELDS = ["person_in_charge_id", "duty_id", "shifts.shift_id"]
-_MAX_PATTERN_CHARACTERS = 4_000  # MongoDB limits the length of a pattern
+# A German mobile number, for example, looks like a Chinese one without its country code.
+_FOREIGN_PHONES = [{"phone": {"$gt": "", "$lt": "+86"}}, {"phone": {"$gte": "+87"}}]
 
 
 class Link(NamedTuple):
@@ -75,15 +76,6 @@ def _add_rows(collection: str, query: Document, projection: Document) -> Documen
     return {"$unionWith": {"coll": collection, "pipeline": pipeline}}
 
 
-def _match_letters_of(texts: Iterable[str]) -> Document | None:
-    """Return the condition that a name has only these texts' letters, or None if it is too long."""
-    characters = set("".join(map(clean_text, texts)))
-    if len(characters) > _MAX_PATTERN_CHARACTERS:
-        return None
-    letters = re.escape("".join(sorted(characters)))
-    return {"$regex": rf"^[{letters}\P{{L}}]+$", "$options": "i"}
-
-
 def find_office_path(organisation_id: str, database: Db) -> str:
     """Return the office's present path. A merged office's spellings pass to its successor."""
     office = Replicas(database).final_successor(organisation_id)
@@ -102,8 +94,10 @@ class Mentions:
             has_attended=lambda person: self.has_attended(merged_profile_ids(person)),
         )
 
-    def list_links(self, activity_ids: Collection[str]) -> list[Link]:
-        """Return everyone who is connected with these activities.
+    def list_links(
+        self, activity_ids: Collection[str], among: Collection[str] | None = None
+    ) -> list[Link]:
+        """Return everyone who is connected with these activities, or only those ``among`` some.
 
         That is whoever is in charge, signed up, was invited, is on a batch of back-entries or is
         planned for the duty. A withdrawal or a rejection does not end the connection.
@@ -112,19 +106,25 @@ class Mentions:
             return []
         ids = {"$in": [*activity_ids]}
         activities = list(self._database["activities"].find({"_id": ids}, _LINK_FIELDS))
-        links = [Link(row["_id"], row["person_in_charge_id"]) for row in activities]
-        return links + self._list_shift_links(activities) + self._list_duty_links(activities)
+        links = [
+            Link(row["_id"], row["person_in_charge_id"])
+            for row in activities
+            if among is None or row["person_in_charge_id"] in among
+        ]
+        whose: Document = {} if among is None else {"volunteer_id": {"$in": [*among]}}
+        links += self._list_shift_links(activities, whose)
+        return links + self._list_duty_links(activities, whose)
 
-    def _list_shift_links(self, activities: Sequence[Document]) -> list[Link]:
+    def _list_shift_links(self, activities: Sequence[Document], whose: Document) -> list[Link]:
         """Return the links of sign-ups, back-entries and invitations."""
         activity_ids = {
             shift["shift_id"]: activity["_id"]
             for activity in activities
             for shift in activity["shifts"]
         }
-        on_shifts = {"shift_id": {"$in": [*activity_ids]}}
+        on_shifts = {"shift_id": {"$in": [*activity_ids]}, **whose}
         pipeline: list[Document] = [
-            {"$match": {"activity_id": {"$in": [row["_id"] for row in activities]}}},
+            {"$match": {"activity_id": {"$in": [row["_id"] for row in activities]}, **whose}},
             {"$project": {"activity_id": 1, "volunteer_id": 1, "status": 1}},
             _add_rows("attendance_marks", on_shifts, {"shift_id": 1, "volunteer_id": 1, "kind": 1}),
             _add_rows("invitations", on_shifts, {"shift_id": 1, "volunteer_id": 1}),
@@ -138,60 +138,56 @@ class Mentions:
             for row in aggregate_in_memory(self._database["sign_ups"], pipeline)
         ]
 
-    def _list_duty_links(self, activities: Sequence[Document]) -> list[Link]:
+    def _list_duty_links(self, activities: Sequence[Document], whose: Document) -> list[Link]:
         days = {row["_id"]: row["duty_id"] for row in activities if "duty_id" in row}
         if not days:
             return []
         groups = aggregate_in_memory(
             self._database["duty_entries"],
             [
-                {"$match": {"duty_id": {"$in": [*{*days.values()}]}}},
+                {"$match": {"duty_id": {"$in": [*{*days.values()}]}, **whose}},
                 {"$group": {"_id": "$duty_id", "ids": {"$addToSet": "$volunteer_id"}}},
             ],
         )
         planned = defaultdict(list, {group["_id"]: group["ids"] for group in groups})
         return [Link(day_id, key) for day_id, duty_id in days.items() for key in planned[duty_id]]
 
-    def find_in(self, texts: Collection[str], *paths: str) -> Found:
-        """Return the Chinese names under ``paths``, and all spellings, that occur in the texts."""
-        has_letters = _match_letters_of(texts)
-        pipeline: list[Document] = [
-            {"$match": {"name": has_letters} if has_letters else {}},
-            {"$set": {"is_spelling": True}},
-        ]
-        for names in batch_possible_names(texts):
-            query = {**in_subtrees("organisation_path", paths), "name": {"$in": names}}
-            pipeline.append(_add_rows("people", query, {"outbox": 0}))
-        rows = list(aggregate_in_memory(self._database["remembered_names"], pipeline))
-        people = [cast(VolunteerReplica, row) for row in rows if "is_spelling" not in row]
+    def find_in(self, texts: Collection[str]) -> Found:
+        """Return the people, by any of their names, and the spellings that occur in the texts."""
+        people: dict[str, VolunteerReplica] = {}
+        answers: dict[str, Document] = {}
+        for starts in batch_name_starts(texts):
+            reads = [
+                find("people", {"name_starts": {"$in": starts}}, {"outbox": 0}),
+                find("remembered_names", {"name_start": {"$in": starts}}),
+            ]
+            person_rows, answer_rows = read_together(self._database, reads)
+            people |= {row["_id"]: cast(VolunteerReplica, row) for row in person_rows}
+            answers |= {row["_id"]: row for row in answer_rows}
 
         folded = fold_text("\n".join(texts))
-        used = [row for row in rows if "is_spelling" in row and fold_text(row["name"]) in folded]
+        named = [
+            person
+            for person in people.values()
+            if any(fold_text(name) in folded for name in names_of(person))
+        ]
+        used = [row for row in answers.values() if fold_text(row["name"]) in folded]
         office_ids = {row["organisation_id"] for row in used}
         office_paths = {key: find_office_path(key, self._database) for key in office_ids}
         spellings = [
             Spelling(row["name"], row["volunteer_id"], office_paths[row["organisation_id"]])
             for row in used
         ]
-        return Found(people, spellings)
+        return Found(named, spellings)
 
-    def narrow_to_mentioned(self, volunteer_ids: Set[str], texts: Iterable[str]) -> set[str]:
-        """Return those of these people whom the texts may name, without loading the others.
-
-        The database keeps a person if each letter of her name occurs somewhere in the texts, or if
-        she has had other names or profiles. Of a thousand who signed up, that leaves a few.
-        """
-        has_letters = _match_letters_of(texts)
-        if has_letters is None:
-            return set(volunteer_ids)
-        conditions = [
-            {"name": has_letters},
-            {"known_names.0": {"$exists": True}},
-            {"merged_ids.0": {"$exists": True}},
-            {"merged_into": {"$type": "string"}},
-        ]
-        query = {"_id": {"$in": [*volunteer_ids]}, "$or": conditions}
-        return {row["_id"] for row in self._database["people"].find(query, ["_id"])}
+    def find_phone_owners(self, texts: Collection[str]) -> set[str]:
+        """Return the ids of the people whose phone numbers occur in the texts."""
+        phones = find_possible_phones(texts)
+        if not phones:
+            return set()
+        chinese = {"phone": {"$in": [f"+86{digits}" for digits in phones]}}
+        rows = self._database["people"].find({"$or": [chinese, *_FOREIGN_PHONES]}, ["phone"])
+        return {row["_id"] for row in rows if to_digits([row["phone"]]) & phones}
 
     def has_attended(self, volunteer_ids: Collection[str]) -> bool:
         """Return whether attendance was recorded, or submitted, for any of these profiles."""
@@ -205,8 +201,8 @@ class Mentions:
 class MentionedPeople:
     """The people whom a text about these activities, shared by the office at ``path``, may name.
 
-    ``other_ids`` are connected in another way, as the text's writer is. With ``only_in``, the
-    people whom those texts cannot name are not loaded.
+    ``other_ids`` are connected in another way, as the text's writer is. A filter loads only the
+    people whom its texts name, so it suits no other text, and a crowded activity costs no more.
     """
 
     def __init__(
@@ -217,19 +213,66 @@ class MentionedPeople:
         *,
         database: Db,
         today: date,
-        only_in: Collection[str] | None = None,
     ) -> None:
         self._mentions = Mentions(database)
         self._people = People(database)
         self._today = today
+        self._activity_ids = activity_ids
         self._path = path
-        self.links = self._mentions.list_links(activity_ids)
-        connected_ids = {*other_ids, *(link.volunteer_id for link in self.links)}
-        if only_in is not None:
-            connected_ids = self._mentions.narrow_to_mentioned(connected_ids, only_in)
+        self._other_ids = set(other_ids)
         self._left_off_ids = LeftOffNames(database).ids()
-        self.profiles = self._people.get_with_merged(connected_ids | self._left_off_ids)
-        self._connected_ids = set(map(self._kept_id, connected_ids))
+        self.links: list[Link] = []
+        self.profiles: dict[str, VolunteerReplica] = {}
+
+    def load_everyone(self) -> None:
+        """Load all who are connected or left off, for a caller that asks about unnamed people."""
+        self.links = self._mentions.list_links(self._activity_ids)
+        linked_ids = {link.volunteer_id for link in self.links}
+        self._load_profiles(linked_ids | self._other_ids | self._left_off_ids)
+
+    def _load_profiles(self, volunteer_ids: Set[str]) -> None:
+        """Add these profiles and all that are merged with them, however often."""
+        asked_ids = set(self.profiles)
+        while missing_ids := volunteer_ids - asked_ids:
+            found = self._people.get_with_merged(missing_ids)
+            self.profiles = self.profiles | found
+            asked_ids |= {*missing_ids, *found}
+            volunteer_ids = {key for row in found.values() for key in merged_profile_ids(row)}
+
+    def _load_mentioned(self, texts: Collection[str]) -> Found:
+        """Load the profiles and links of the people whom the texts may mean.
+
+        Return those whose present Chinese name occurs, and the spellings with their kept profiles.
+        """
+        people, spellings = self._mentions.find_in(texts)
+        if not people and not spellings:
+            return Found([], [])
+        loaded_ids = set(self.profiles)
+        self._load_profiles(
+            {row["_id"] for row in people} | {row.volunteer_id for row in spellings}
+        )
+        if new_ids := self.profiles.keys() - loaded_ids:
+            self.links = self.links + self._mentions.list_links(self._activity_ids, new_ids)
+        chinese_names = {name for names in batch_possible_names(texts) for name in names}
+        return Found(
+            [person for person in people if person["name"] in chinese_names],
+            [
+                row._replace(volunteer_id=self._kept_id(row.volunteer_id))
+                for row in spellings
+                if self.get(row.volunteer_id)
+            ],
+        )
+
+    def _find_left_off_phones(self, texts: Collection[str]) -> set[str]:
+        """Return the numbers in the texts that belong to people who are left off shared lists.
+
+        Call it after ``_load_mentioned``, because it loads profiles without their links.
+        """
+        if self._left_off_ids:
+            self._load_profiles(self._mentions.find_phone_owners(texts))
+        return to_digits(
+            row["phone"] for key, row in self.profiles.items() if self._is_left_off(key)
+        )
 
     def _kept_id(self, volunteer_id: str) -> str:
         """Return the id of the profile that a duplicate was finally merged into, or its own."""
@@ -255,17 +298,29 @@ class MentionedPeople:
 
     def build_censor(self, texts: Iterable[str]) -> Censor:
         """Return the filter for these texts."""
-        named, spellings = self._mentions.find_in(list(texts), self._path)
-        spellings = self._load_owners(spellings)
-        nicknames = self._choose_nicknames(spellings, named, self._connected_ids, self._path)
-        kept_ids = self._connected_ids | self._find_nearby_ids(self._path)
+        people, spellings = self._load_mentioned(list(texts))
+        named = [person for person in people if person["organisation_path"].startswith(self._path)]
+        linked_ids = {link.volunteer_id for link in self.links}
+        connected_ids = set(map(self._kept_id, linked_ids | self._other_ids))
+        nicknames = self._choose_nicknames(spellings, named, connected_ids, self._path)
+        kept_ids = connected_ids | self._find_nearby_ids(self._path)
         return self._build_censor(kept_ids, named, nicknames)
+
+    def build_left_off_censor(self, texts: Collection[str]) -> Censor:
+        """Return a filter for these texts that hides only the people who are left off."""
+        if not self._left_off_ids:
+            return Censor()
+        spellings = self._load_mentioned(texts).spellings
+        left_off_ids = set(filter(self._is_left_off, self.profiles))
+        names = {name for key in left_off_ids for name in names_of(self.profiles[key])}
+        nicknames = [row.text for row in spellings if row.volunteer_id in left_off_ids]
+        return Censor([*names, *filter(is_distinctive, nicknames)])
 
     def build_filters(self, activities: Sequence[ActivityTexts]) -> list[TextFilter]:
         """Return a filter for each activity, which hides what its own ``build_censor`` would."""
         paths = {activity.path for activity in activities}
-        named, spellings = self._mentions.find_in(_collect_texts(activities), *paths)
-        spellings = self._load_owners(spellings)
+        texts = {text for activity in activities for text in activity.texts}
+        named, spellings = self._load_mentioned(texts)
         connected_ids: dict[str, set[str]] = defaultdict(set)
         for link in self.links:
             connected_ids[link.activity_id].add(self._kept_id(link.volunteer_id))
@@ -275,9 +330,7 @@ class MentionedPeople:
             for key, profile in self.profiles.items()
             for name in names_of(profile)
         }
-        phones = to_digits(
-            row["phone"] for key, row in self.profiles.items() if self._is_left_off(key)
-        )
+        phones = self._find_left_off_phones(texts)
         # Most activities name nobody, and the dates of a series name the same people.
         by_people: dict[tuple[frozenset[str], ...], TextFilter] = {}
         filters = []
@@ -304,16 +357,6 @@ class MentionedPeople:
                 by_people[people] = TextFilter(censor, phones | hidden_phones)
             filters.append(by_people[people])
         return filters
-
-    def _load_owners(self, spellings: Sequence[Spelling]) -> list[Spelling]:
-        """Add the owners to ``profiles``, and return the spellings with their kept profiles."""
-        if missing_ids := {row.volunteer_id for row in spellings} - self.profiles.keys():
-            self.profiles = self.profiles | self._people.get_with_merged(missing_ids)
-        return [
-            row._replace(volunteer_id=self._kept_id(row.volunteer_id))
-            for row in spellings
-            if self.get(row.volunteer_id)
-        ]
 
     def _choose_nicknames(
         self,
@@ -391,47 +434,24 @@ class MentionedPeople:
         return known_people.build_censor(hidden, others)
 
 
-def _collect_texts(activities: Iterable[ActivityTexts]) -> set[str]:
-    return {text for activity in activities for text in activity.texts}
-
-
 def load_filters(
     activities: Sequence[ActivityTexts], *, database: Db, today: date
 ) -> list[TextFilter]:
     """Return each activity's filter. A long list takes the same queries as a single activity."""
     if not activities:
         return []
-    people = MentionedPeople(
-        {activity.activity_id for activity in activities},
-        "/",
-        # An activity that is being saved may have a person in charge who is not stored yet.
-        {activity.person_in_charge_id for activity in activities},
-        database=database,
-        today=today,
-        only_in=_collect_texts(activities),
-    )
+    activity_ids = {activity.activity_id for activity in activities}
+    people = MentionedPeople(activity_ids, "/", database=database, today=today)
     return people.build_filters(activities)
 
 
-def load_left_off_filter(database: Db) -> TextFilter:
-    """Return a filter for everyone who is left off shared lists, wherever she belongs."""
-    people = People(database).get_with_merged(LeftOffNames(database).ids())
-    names = {name for person in people.values() for name in names_of(person)}
-    if people:
-        query = {"volunteer_id": {"$in": [*people]}}
-        names.update(filter(is_distinctive, database["remembered_names"].distinct("name", query)))
-    return TextFilter(Censor(names), to_digits(person["phone"] for person in people.values()))
+def may_need_filter(texts: Collection[str], database: Db) -> bool:
+    """Return whether texts have a personal number, or anybody's name or nickname.
 
-
-def may_need_filter(texts: Collection[str], paths: Collection[str], database: Db) -> bool:
-    """Return whether short texts name someone left off or under ``paths``, or have a nickname.
-
-    Sign-ups are read often, and this quick test spares most of them the whole filter.
+    Sign-ups are read often, and this one query spares most of them the loading of their activities.
     """
-    quick = load_left_off_filter(database)
-    if any(quick.for_participants(text) != text for text in texts):
-        return True
-    return any(Mentions(database).find_in(texts, *paths))
+    has_number = any(hide_personal_numbers(text) != text for text in map(clean_text, texts))
+    return has_number or any(Mentions(database).find_in(texts))
 
 
 def load_contacts(
@@ -444,11 +464,10 @@ def load_contacts(
         if (contact := row.get("contact"))
     ]
     by_id = {row["_id"]: row for row in activities}
-    if texts and may_need_filter(_collect_texts(texts), {row.path for row in texts}, database):
-        filters = load_filters(texts, database=database, today=today)
-        for row, text_filter in zip(texts, filters, strict=True):
-            contact = text_filter.for_contact(row.texts[0])
-            by_id[row.activity_id] = {**by_id[row.activity_id], "contact": contact}
+    filters = load_filters(texts, database=database, today=today)
+    for row, text_filter in zip(texts, filters, strict=True):
+        contact = text_filter.for_contact(row.texts[0])
+        by_id[row.activity_id] = {**by_id[row.activity_id], "contact": contact}
     return People(database).contacts_by_activity(by_id.values())
 
 

@@ -103,8 +103,7 @@ def clean_sign_ups(rows: Sequence[SignUp], context: Context) -> list[SignUp]:
     for a cancellation. Never save a copy.
     """
     texts = {text for row in rows for text in _get_copied_texts(row).values()}
-    paths = {row["organisation_path"] for row in rows}
-    if not rows or not may_need_filter(texts, paths, context.store.database):
+    if not may_need_filter(texts, context.store.database):
         return list(rows)
     activities = context.store.activities.get_many({row["activity_id"] for row in rows})
     filters = programme_views.load_text_filters([*activities.values()], context, [*texts])

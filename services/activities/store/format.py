@@ -46,6 +46,7 @@ from services.activities.turnout import store as turnout_store
 from shared.contracts.activities import ActivityClosed
 from shared.health import bus_store
 from shared.imports import jobs
+from shared.people.shared_text import name_start
 from shared.privacy.past_erasures import past_erasures_migration
 from shared.replicas import api_keys, left_off_names, powers, usage, volunteers
 from shared.replicas.moves import catch_up_migration
@@ -105,6 +106,21 @@ def _publish_left_off_names(database: Db, _: Progress) -> None:
         PublishedLeftOffNames(database).publish(latest["at"])
 
 
+def _index_names(database: Db, progress: Progress) -> None:
+    rewrite(
+        database[people.COLLECTION],
+        {"name_starts": {"$exists": False}},
+        lambda person: {"$set": {"name_starts": people.list_name_starts(person)}},
+        progress,
+    )
+    rewrite(
+        database[remembered_names_store.COLLECTION],
+        {"name_start": {"$exists": False}},
+        lambda row: {"$set": {"name_start": name_start(row["name"])}},
+        progress,
+    )
+
+
 STEPS = (
     Migration(2, "items of the plan have a year", _add_plan_item_years),
     Migration(3, "photos are attachments", closing_store.move_images_to_attachments),
@@ -121,6 +137,7 @@ STEPS = (
     Migration(14, "duty drafts and leave know what they changed", record_causes),
     Migration(15, "back-entered duty days count as held", note_back_entered_days),
     Migration(16, "rotas lose the spellings of erased people", erase_past_spellings),
+    Migration(17, "shared texts find names by index", _index_names),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(

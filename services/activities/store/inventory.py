@@ -99,9 +99,15 @@ INVENTORY = Inventory(
                 "qualification_expiry",
                 "calendar_fetch",
                 "known_names",
+                "name_starts",
             ),
             owner=("_id",),
-            hidden=("claimant_ids", "deleted_sign_up_revision", "agreement_requests"),
+            hidden=(
+                "claimant_ids",
+                "deleted_sign_up_revision",
+                "agreement_requests",
+                "name_starts",
+            ),
             on_merge="stay",
         ),
         Personal(
@@ -154,6 +160,7 @@ INVENTORY = Inventory(
             "名单中的昵称和其他写法",
             "Nicknames and other spellings in lists",
             "delete",
+            hidden=("name_start",),
             on_merge="stay",  # reading follows a merge, so its undo has nothing to move back
         ),
         Personal(

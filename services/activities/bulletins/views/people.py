@@ -19,6 +19,7 @@ class People(MentionedPeople):
         super().__init__(
             activity_ids, path, [writer_id], database=store.database, today=context.today
         )
+        self.load_everyone()
         paths = {person["organisation_path"] for person in self.profiles.values()}
         units = store.copies.organisations({key for own in paths for key in own.split("/") if key})
         self._villages = {

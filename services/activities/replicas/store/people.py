@@ -17,12 +17,14 @@ from services.activities.replicas.domain import (
     CalendarFetch,
     ChargedActivity,
     VolunteerReplica,
+    names_of,
 )
 from shared.context import command_key
 from shared.contracts.volunteer_fields import MERGE_FIELDS, ON_ROSTER
 from shared.parsing.personal_numbers import has_mobile_number
 from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off, may_be_named
+from shared.people.shared_text import name_start
 from shared.replicas.left_off_names import LeftOffNames
 from shared.replicas.replica import State, TypedReplica
 from shared.sole_decisions.staff import STAFF_FIELDS
@@ -35,6 +37,7 @@ _PAIRS = "pairs"
 INDEXES = [
     IndexModel([("number", ASCENDING)]),
     IndexModel([("organisation_path", ASCENDING), ("name", ASCENDING)]),
+    IndexModel("name_starts", sparse=True),
     IndexModel([("phone", ASCENDING)]),
     IndexModel([("team_ids", ASCENDING)]),
     IndexModel("roles.organisation_id", name="role_holders", sparse=True),
@@ -80,6 +83,11 @@ _LOCAL_DEFAULTS = {"busy": [], "turn": 0}
 _MAX_PRESENTED_SHIFTS = 200
 
 
+def list_name_starts(person: State) -> list[str]:
+    """Return the keys by which a shared text finds her under her present and former names."""
+    return sorted(set(map(name_start, names_of(cast(VolunteerReplica, person)))))
+
+
 class People(TypedReplica[VolunteerReplica]):
     """Repository of volunteer replicas and their busy times."""
 
@@ -87,21 +95,35 @@ class People(TypedReplica[VolunteerReplica]):
         super().__init__(database, COLLECTION, "volunteer_id", _FIELDS, _LOCAL_DEFAULTS)
         self._left_off_names = LeftOffNames(database)
 
+    def _new_row(self, state: State) -> Document:
+        return {**super()._new_row(state), "name_starts": list_name_starts(state)}
+
     def _stages_before_copy(self, state: State) -> list[Document]:
         """Remember both names if they differ, whichever event is the later one.
 
         The names outlast the event that says she is erased, until her erasure has removed them from
         the texts. The undo of an import has no such second step.
         """
+        starts = {"$literal": list_name_starts(state)}
+        is_newer = {"$gt": [state["revision"], {"$ifNull": ["$revision", -1]}]}
         if state.get("undone"):
-            return [{"$unset": "known_names"}]
+            return [
+                {"$unset": "known_names"},
+                {"$set": {"name_starts": {"$cond": [is_newer, starts, "$name_starts"]}}},
+            ]
         name = {"$literal": state["name"]}
         is_renamed = {"$ne": [{"$ifNull": ["$name", name]}, name]}
         # A late event must not bring a name back. A duplicate's may even follow the erasure.
         awaits_erasure = {"$eq": [{"$type": "$cleaned_summaries"}, "missing"]}
         is_recorded = {"$and": [is_renamed, {"$ne": ["$closed", "erased"]}, awaits_erasure]}
         names = {"$setUnion": [{"$ifNull": ["$known_names", []]}, ["$name", name]]}
-        return [{"$set": {"known_names": {"$cond": [is_recorded, names, "$known_names"]}}}]
+        all_starts = {"$setUnion": [{"$ifNull": ["$name_starts", []]}, starts]}
+        is_stored = {"$or": [is_newer, is_recorded]}
+        fields = {
+            "known_names": {"$cond": [is_recorded, names, "$known_names"]},
+            "name_starts": {"$cond": [is_stored, all_starts, "$name_starts"]},
+        }
+        return [{"$set": fields}]
 
     def note_cleaned_summaries(
         self, record_ids: Sequence[str], revisions: Mapping[str, int]
@@ -248,10 +270,9 @@ class People(TypedReplica[VolunteerReplica]):
 
     def insert_if_missing(self, state: Mapping[str, Any], session: ClientSession) -> bool:
         """Create a replica ahead of the volunteers service's event. Return False if it exists."""
-        replica = {name: state[name] for name in (*_FIELDS, "revision") if name in state}
         result = self.rows.update_one(
             {"_id": state["volunteer_id"]},
-            {"$setOnInsert": {**replica, **_LOCAL_DEFAULTS}},
+            {"$setOnInsert": self._new_row(state)},
             upsert=True,
             session=session,
         )

@@ -15,6 +15,7 @@ from tests.integration.activities.browsers import browser_for, main_text
 from tests.integration.activities.bulletins.commands import BULLETINS, cadre, log_activity, start
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import ORGANISER, PATHS, TOWN
+from tests.integration.activities.scenario import ShiftScenario
 
 ERASED_REVISION = 9
 
@@ -24,6 +25,15 @@ def collections_with(service: ActivitiesService, name: str) -> list[str]:
     stored = {key: list(database[key].find()) for key in database.list_collection_names()}
     stored[outbox.HISTORY] = [decode_body(row["body"]) for row in stored[outbox.HISTORY]]
     return [key for key, rows in stored.items() if name in str(rows)]
+
+
+def link_in_list(service: ActivitiesService, spelling: str, volunteer_id: str) -> None:
+    scenario = ShiftScenario(service, people=0, places=20)
+    choices = [{"row": 0, "volunteer_id": volunteer_id}]
+    body = {"text": f"1. {spelling}", "word": "接龙", "adults": True, "choices": choices}
+    path = f"/shifts/{scenario.shift_id}/pasted-list"
+    service.request("POST", path, body, by=scenario.organiser_headers())
+    assert spelling in service.store.remembered_names.rows.distinct("name")
 
 
 class Office:

@@ -7,8 +7,7 @@ from shared.privacy.reports import IMPORT_JOBS, NameRedactor
 from tests.integration.activities.browsers import browser_for
 from tests.integration.activities.commands import series
 from tests.integration.activities.duties.rota_office import RotaOffice
-from tests.integration.activities.scenario import ShiftScenario
-from tests.integration.activities.shared_texts.office import collections_with
+from tests.integration.activities.shared_texts.office import collections_with, link_in_list
 
 NICKNAME = "岁月如歌"
 
@@ -16,15 +15,6 @@ NICKNAME = "岁月如歌"
 def link_in_rota(duty, text, volunteer_id):
     """Paste a rota with one unknown name, and say who is meant."""
     return duty.answer(duty.paste(text), "person", value=volunteer_id)
-
-
-def link_in_list(service, spelling, volunteer_id):
-    scenario = ShiftScenario(service, people=0, places=20)
-    choices = [{"row": 0, "volunteer_id": volunteer_id}]
-    body = {"text": f"1. {spelling}", "word": "接龙", "adults": True, "choices": choices}
-    path = f"/shifts/{scenario.shift_id}/pasted-list"
-    service.request("POST", path, body, by=scenario.organiser_headers())
-    assert spelling in service.store.remembered_names.rows.distinct("name")
 
 
 def test_her_nickname_leaves_every_rota_and_is_not_asked_about(service, office):
