@@ -602,6 +602,8 @@ def preview_past_correction(service: ActivitiesService) -> Call:
 
 def undo_past_correction(service: ActivitiesService) -> Call:
     call = correct_past_shift(service)
+    # A shorter shift needs no approval, so its correction can be undone at once.
+    call.body["shifts"][0]["start"] = service.from_now(minutes=-90).isoformat()
     batch = service.request("POST", call.path, call.body, by=call.by).json
     return Call(f"{call.path}/{batch['batch_id']}/undo", None, call.by)
 
