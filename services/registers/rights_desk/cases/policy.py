@@ -86,12 +86,11 @@ class DeskPolicy(Policy):
         if not (own := self.desks(caller)):
             return rules
         tree = self.tree(caller)
-        below = [desk for desk in tree.by_id.values() if tree.above(desk) in own]
-        inherited = [desk for desk in below if not desk.members]
+        staffed_below = [desk for desk in tree.below(own) if desk.members]
         return replace(
             rules,
-            content=[*desk_filters("organisation_id", own + inherited), *rules.content],
-            on_request=desk_filters("organisation_id", [desk for desk in below if desk.members]),
+            content=[*desk_filters("organisation_id", tree.with_inherited(own)), *rules.content],
+            on_request=desk_filters("organisation_id", staffed_below),
             metadata=desk_filters("offered_to", own),
         )
 

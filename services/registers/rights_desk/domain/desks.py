@@ -114,6 +114,14 @@ class DeskTree:
     def above(self, desk: Desk, case: CaseRecord | None = None) -> Desk | None:
         return self.nearest(desk.path.removesuffix(f"{desk.id}/"), case)
 
+    def below(self, desks: Sequence[Desk]) -> list[Desk]:
+        """Return the desks whose next staffed desk above is one of ``desks``."""
+        return [desk for desk in self.by_id.values() if self.above(desk) in desks]
+
+    def with_inherited(self, desks: Sequence[Desk]) -> list[Desk]:
+        """Return ``desks``, and the empty desks below whose cases they have inherited."""
+        return [*desks, *(desk for desk in self.below(desks) if not desk.members)]
+
     def handling(self, case: CaseRecord) -> Desk | None:
         """Return the desk that is responsible for a stored case."""
         desk = self.by_id.get(case["organisation_id"])

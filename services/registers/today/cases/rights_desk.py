@@ -19,12 +19,25 @@ _MAX_CASES = 50
 
 
 def list_desk_tasks(by: Identity, *, context: Context) -> list[Task]:
-    own = [desk.id for desk in own_desks(by, context)]
-    case_types = desk_types() if own else []
-    return [task for case_type in case_types for task in _type_tasks(case_type, own, by, context)]
+    if not by.has("coordinator"):
+        return []
+    tree = context.store.desks.tree()
+    desks = own_desks(by, context, tree)
+    if not desks:
+        return []
+    own = [desk.id for desk in desks]
+    # An inherited case stays at its empty desk until a background job moves it.
+    handled = [desk.id for desk in tree.with_inherited(desks)]
+    return [
+        task
+        for case_type in desk_types()
+        for task in _type_tasks(case_type, own, handled, by, context)
+    ]
 
 
-def _type_tasks(case_type: CaseType, own: list[str], by: Identity, context: Context) -> list[Task]:
+def _type_tasks(
+    case_type: CaseType, own: list[str], handled: list[str], by: Identity, context: Context
+) -> list[Task]:
     cases = CaseRepository(case_type, context)
     url = REGISTERED[case_type.name].url
     zh, en = case_type.title
@@ -34,7 +47,7 @@ def _type_tasks(case_type: CaseType, own: list[str], by: Identity, context: Cont
 
     def build(kind: TaskKind, case: CaseView) -> Task:
         due = case.get("next_due")
-        is_own = case.get("organisation_id") in own
+        is_own = case.get("organisation_id") in handled
         is_offered = case.get("offered_to") in own
         is_due = due and due.astimezone(context.zone).date() <= context.today
         is_urgent = is_offered or (is_own and (is_due or case["status"] in new_states))
@@ -48,14 +61,14 @@ def _type_tasks(case_type: CaseType, own: list[str], by: Identity, context: Cont
             urgency="urgent" if is_urgent else None,
         )
 
-    at_desk: Filter = {"organisation_id": {"$in": own}}
+    at_desk: Filter = {"organisation_id": {"$in": handled}}
     queries: list[tuple[Filter, Literal["newest", "due"]]] = [
         ({**at_desk, "status": {"$in": new_states}}, "newest"),
         ({"offered_to": {"$in": own}}, "newest"),
         ({**at_desk, "next_due": {"$type": "date"}}, "due"),
     ]
     overdue: Filter = {
-        "organisation_id": {"$nin": own},
+        "organisation_id": {"$nin": handled},
         "offered_to": {"$nin": own},
         "next_due": {"$lte": now},
     }
