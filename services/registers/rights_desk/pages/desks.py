@@ -22,6 +22,7 @@ from shared.pages import Form, Pages, done, fragment, show, t
 from shared.pages.menu import RIGHTS_DESK
 from shared.pages.rendering import empty_fragment
 from shared.security.auth import Identity
+from shared.sole_decisions.waivers import Waiver
 from shared.web import allow, current
 
 
@@ -49,15 +50,27 @@ class DeskMemberPages(CasePages):
             "has_key": store.data_keys.available,
         }
 
+    def initial_values(self) -> dict[str, Any]:
+        """Choose the desk that needs a member, if there is only one."""
+        values = super().initial_values()
+        user = current()
+        vacant_ids = {
+            vacancy.open_organisations[0]["_id"]
+            for vacancy in list_vacancies(user, self.context)
+            if vacancy.can_be_filled_by(user)
+        }
+        if len(vacant_ids) == 1 and not values["organisation_id"]:
+            values["organisation_id"] = vacant_ids.pop()
+        return values
+
     def new_page(self) -> Response:
         return self._own_seat_page() if "own" in request.args else super().new_page()
 
     def _own_seat_page(self) -> Response:
         """Let an office's only coordinator staff its desk by giving one reason."""
         user = current()
-        path = min(user.paths("coordinator"), key=len)
         try:
-            organisation_id = waive_self_appointment(user, path, self.context).organisation_id
+            organisation_id = _waive_own_seat(user, self.context).organisation_id
         except SelfAppointment as refusal:
             zh = "本级、上级或下级还有其他妇联干部，请由她提名您，或由您提名她。"
             en = "There is another coordinator, so one of you must propose the other."
@@ -120,6 +133,11 @@ class DeskMemberPages(CasePages):
         return ("make_head", "end")
 
 
+def _waive_own_seat(user: Identity, context: Context) -> Waiver:
+    """Return a waiver for the desk of the user's highest office. Raises SelfAppointment."""
+    return waive_self_appointment(user, min(user.paths("coordinator"), key=len), context)
+
+
 def blueprints(context: Context) -> list[Pages]:
     parts = Pages("desk_parts", __name__, url_prefix="/registers/parts")
 
@@ -137,11 +155,20 @@ def blueprints(context: Context) -> list[Pages]:
 
 
 def _entrance(context: Context) -> Pages:
-    """Return the menu entry's route, and let the section's tabs find out who is a desk member."""
+    """Return the menu entry's route, and let pages find out who is or can become a member."""
     routes = Pages("desk_entrance", __name__)
 
     def is_member(user: Identity) -> bool:
         return bool(own_desks(user, context))
+
+    @routes.app_template_global()
+    def is_only_coordinator() -> bool:
+        """Return whether the caller may seat herself, at once or after a waiting period."""
+        try:
+            _waive_own_seat(current(), context)
+        except SelfAppointment as refusal:
+            return any(refusal.note)  # the note says when the waiting period ends
+        return True
 
     routes.record_once(lambda state: state.app.extensions.update(is_desk_member=is_member))
 

@@ -35,3 +35,10 @@ def test_she_takes_charge_from_the_request_form_with_one_reason(office):
     assert form.submit(status=303).follow().html.select("[name=story]")
     assert [seat["status"] for seat in office.database.desk_members.find()] == ["active"]
     assert len(office.ok(her, "sole-decisions/registers")["items"]) == 2
+
+
+def test_a_coordinator_with_colleagues_is_not_offered_her_own_seat(office):
+    office.database.desk_members.delete_many({})
+    browser = office.browser(office.administrator)
+    for url in ("/desk/members", "/desk/requests/new", "/desk/incidents/new"):
+        assert "own=1" not in browser.get(url).text

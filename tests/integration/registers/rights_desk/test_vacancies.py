@@ -248,3 +248,29 @@ def test_the_only_coordinator_left_staffs_the_desk_from_the_task(office):
     assert messages(office, alone) == []
     assert (tasks(office, alone), office.access(alone, case)) == ([], "content")
     assert len(office.messages(alone, "work_arrived")) == 1
+
+
+def test_an_inherited_request_is_on_today_before_the_job_moves_it(office):
+    def requests_on_today(user):
+        items = office.ok(user, "today/registers")["items"]
+        return [(task["href"], task["urgency"]) for task in items if task["kind"] == "help_request"]
+
+    office.record(office.town)
+    [task] = requests_on_today(office.town)
+    assert requests_on_today(office.head) == []
+    set_seats(office, TOWN, "ended")
+    assert requests_on_today(office.head) == [task]
+    assert requests_on_today(office.administrator) == []
+
+
+def test_the_appointment_form_starts_with_the_desk_that_needs_a_member(office):
+    def chosen(url="/desk/members/new"):
+        page = office.browser(office.administrator).get(url)
+        options = page.html.select("[name=organisation_id] option[selected]")
+        return "".join(option["value"] for option in options)
+
+    assert chosen() == ""
+    office.record(office.head)
+    set_seats(office, COUNTY, "ended")
+    assert chosen() == COUNTY
+    assert chosen(f"/desk/members/new?organisation_id={TOWN}") == TOWN
