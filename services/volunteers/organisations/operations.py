@@ -31,6 +31,7 @@ from services.volunteers.organisations.domain.tree import (
     check_placement,
     parse_area_code,
     record_move,
+    split_path,
 )
 from services.volunteers.organisations.store.districts import is_district
 from services.volunteers.organisations.store.queries import changed_fields
@@ -277,12 +278,18 @@ def begin_reorganisation(
 def _list_heirs(node: Organisation, context: Context, session: ClientSession) -> list[str]:
     """Return the organisations above a closed one, up to the first that is open.
 
-    Their coordinators read its records. A merged organisation lies under its successor.
+    Their coordinators read its records. A merged organisation lies under its successor. Positions
+    on hold count too: after a merger is revoked, the former successor still has the records.
     """
+    positions = [holds.position_of(node), *(hold["position"] for hold in node.get("holds", ()))]
     heir_ids = []
-    while node["status"] == "closed" and node["parent_id"]:
-        node = context.store.organisations.get(node["parent_id"], session)
-        heir_ids.append(node["_id"])
+    for position in positions:
+        if position["status"] != "closed":
+            continue
+        for ancestor_id in reversed(split_path(position["path"])[:-1]):
+            heir_ids.append(ancestor_id)
+            if context.store.organisations.get(ancestor_id, session)["status"] != "closed":
+                break
     return heir_ids
 
 

@@ -241,3 +241,15 @@ def test_whoever_took_over_a_village_is_told_when_it_is_taken_from_her(federatio
     events = federation.volunteers_app.events("organisations")
     told = [row["data"]["volunteer_id"] for row in events if row["type"].endswith("reorganised")]
     assert told == [heir]
+
+
+def test_whoever_keeps_a_village_after_its_merger_is_revoked_is_told_of_the_next(federation):
+    heir = federation.add_coordinator(office_id=federation.town)
+    federation.merge_organisation(federation.village, federation.town)
+    wait(federation, days=7)
+    federation.merge_organisation(federation.village, None, revision=2)
+    federation.merge_organisation(federation.village, federation.other_town, revision=3)
+    events = federation.volunteers_app.events("organisations")
+    notices = [row["data"] for row in events if row["type"].endswith("reorganised")]
+    told = [notice["change"] for notice in notices if notice["volunteer_id"] == heir]
+    assert told == ["restored", "merged"]
