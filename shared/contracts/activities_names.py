@@ -13,4 +13,10 @@ class LeftOffNamesChanged(Contract):
     volunteer_ids = fields.List(
         fields.String(), required=True, metadata={"description": "Everyone who is left off now."}
     )
+    name_digests = fields.List(
+        fields.String(), metadata={"description": "Digests of their names and nicknames."}
+    )
+    erased_digests = fields.List(
+        fields.String(), metadata={"description": "The same for deleted accounts."}
+    )
     revision = integer()

@@ -4,27 +4,28 @@ Such a service does not know who is connected with an activity. It hides everyon
 off shared lists, and the minors whom the office knows.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection
 from datetime import date
 
 from shared.people.known_people import KnownPeople
 from shared.people.shared_names import load_left_off_people
 from shared.people.shared_text import Censor, batch_possible_names
+from shared.replicas.left_off_names import LeftOff
 from shared.replicas.volunteers import Replicas
 from shared.storage.mongo import Document
 
 
 def build_replica_censor(
-    texts: Iterable[str],
+    texts: Collection[str],
     replicas: Replicas,
-    left_off_ids: frozenset[str],
+    left_off: LeftOff,
     *,
     has_served: Callable[[str], bool],
     today: date,
 ) -> Censor:
     """Return the filter for these texts. ``has_served`` is asked with a volunteer's id."""
-    people = list(load_left_off_people(left_off_ids, replicas.people).values())
-    hidden = {person["name"] for person in people}
+    people = list(load_left_off_people(left_off.ids, replicas.people).values())
+    hidden = {person["name"] for person in people} | left_off.find_names(texts)
     for names in batch_possible_names(texts):
         people += replicas.people_called(names)
     known_people = KnownPeople[Document](

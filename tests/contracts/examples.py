@@ -198,6 +198,8 @@ EXAMPLES: dict[str, dict[str, Any]] = {
     },
     "activities.left_off_names_changed": {
         "list_id": "left_off_names",
+        "name_digests": [],
+        "erased_digests": [],
         "volunteer_ids": ["v1"],
         "revision": 1,
     },

@@ -6,13 +6,14 @@ organisation's later lists recognise her. Its *predecessors* are the organisatio
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, partial
 
 from services.activities.context import Context
 from shared.people.details import PersonDetails
 from shared.people.directory import Directory
 from shared.people.matching import Match
 from shared.people.names import is_form_of_address, is_full_name
+from shared.people.shared_names import is_left_off
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
 
@@ -85,6 +86,14 @@ class OfficeMemory:
                 volunteer_id,
                 self._context.clock(),
             )
+            self._publish_if_left_off(written, volunteer_id)
+
+    def _publish_if_left_off(self, written: WrittenName, volunteer_id: str) -> None:
+        store = self._context.store
+        left_off_ids = store.left_off_names.ids()
+        if left_off_ids and is_left_off(store.people.require(volunteer_id), left_off_ids):
+            add_nickname = store.left_off_names.add_nickname
+            store.transaction(partial(add_nickname, written.text, self._context.clock()))
 
     def forget(self, written: WrittenName) -> None:
         self._context.store.remembered_names.delete(self._office_ids, written.key)

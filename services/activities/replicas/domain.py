@@ -96,6 +96,7 @@ class VolunteerReplica(TypedDict, total=False):
     calendar_command: str  # the command that last rotated it
     calendar_fetch: CalendarFetch
     known_names: list[str]  # once she was renamed, all her names; read it with ``names_of``
+    known_phones: list[str | None]  # the same for her numbers; read it with ``phones_of``
     name_starts: list[str]  # the index keys of those names; see ``list_name_starts``
     cleaned_summaries: dict[str, int]  # after an erasure: activity id -> its ``summary_revision``
     earned: list[dict[str, Any]]  # course results; see courses/store.py
@@ -113,6 +114,11 @@ class ChargedActivity(TypedDict, total=False):
 def names_of(person: VolunteerReplica) -> set[str]:
     """Return a profile's present and earlier names. The label of an erased one is no name."""
     return {person["name"], *person.get("known_names", ())} - {ERASED_NAME}
+
+
+def phones_of(person: VolunteerReplica) -> set[str]:
+    """Return a profile's present and earlier phone numbers."""
+    return {phone for phone in (person["phone"], *person.get("known_phones", ())) if phone}
 
 
 def with_year(case: Mapping[str, Any]) -> Mapping[str, Any]:

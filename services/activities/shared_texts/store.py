@@ -7,6 +7,9 @@
 | Likewise | She is a minor whom the office knows, and no known adult there has her name |
 | Anywhere else | Her name is left off shared lists, and nobody known and nameable there has it |
 
+Anybody can register as a child called 文化礼堂. So a person whom the office does not know is not
+hidden if her name is a place in the activity's address.
+
 A person is hidden under every name that she has had, also in profiles merged with hers. So is
 a nickname that an office has linked to her, where ``domain.means_owner`` finds that it means her.
 """
@@ -16,14 +19,16 @@ from collections.abc import Collection, Iterable, Sequence, Set
 from datetime import date
 from typing import NamedTuple, cast
 
+from services.activities.programme.domain.case_links import join_location
 from services.activities.programme.domain.records import Activity, SignUpForm
 from services.activities.programme.domain.typed_texts import rewrite_form
-from services.activities.replicas.domain import BusyTime, VolunteerReplica, names_of
+from services.activities.replicas.domain import BusyTime, VolunteerReplica, names_of, phones_of
 from services.activities.replicas.store.organisations import Replicas
 from services.activities.replicas.store.people import People
 from services.activities.shared_texts.domain import (
     Spelling,
     is_distinctive,
+    is_place_in,
     means_owner,
     spelling_key,
 )
@@ -180,14 +185,28 @@ class Mentions:
         ]
         return Found(named, spellings)
 
-    def find_phone_owners(self, texts: Collection[str]) -> set[str]:
-        """Return the ids of the people whose phone numbers occur in the texts."""
+    def find_phone_owners(self, texts: Collection[str], left_off_ids: Set[str]) -> set[str]:
+        """Return whose numbers occur in the texts. Earlier ones count for ``left_off_ids``."""
         phones = find_possible_phones(texts)
         if not phones:
             return set()
         chinese = {"phone": {"$in": [f"+86{digits}" for digits in phones]}}
-        rows = self._database["people"].find({"$or": [chinese, *_FOREIGN_PHONES]}, ["phone"])
-        return {row["_id"] for row in rows if to_digits([row["phone"]]) & phones}
+        earlier = {"_id": {"$in": [*left_off_ids]}, "known_phones": {"$exists": True}}
+        query = {"$or": [chinese, earlier, *_FOREIGN_PHONES]}
+        rows = self._database["people"].find(query, ["phone", "known_phones"])
+        return {
+            row["_id"] for row in rows if to_digits(phones_of(cast(VolunteerReplica, row))) & phones
+        }
+
+    def load_locations(self, activity_ids: Collection[str]) -> dict[str, str]:
+        """Return each activity's address, with the name of its venue."""
+        query = {"_id": {"$in": [*activity_ids]}}
+        rows = list(self._database["activities"].find(query, ["address", "place_id"]))
+        venues = Replicas(self._database).cases(filter(None, (row.get("place_id") for row in rows)))
+        return {
+            row["_id"]: join_location(venues.get(row.get("place_id") or ""), row["address"])
+            for row in rows
+        }
 
     def has_attended(self, volunteer_ids: Collection[str]) -> bool:
         """Return whether attendance was recorded, or submitted, for any of these profiles."""
@@ -269,10 +288,32 @@ class MentionedPeople:
         Call it after ``_load_mentioned``, because it loads profiles without their links.
         """
         if self._left_off_ids:
-            self._load_profiles(self._mentions.find_phone_owners(texts))
+            self._load_profiles(self._mentions.find_phone_owners(texts, self._left_off_ids))
         return to_digits(
-            row["phone"] for key, row in self.profiles.items() if self._is_left_off(key)
+            phone
+            for key, row in self.profiles.items()
+            if self._is_left_off(key)
+            for phone in phones_of(row)
         )
+
+    def _find_strangers_named_as_places(self) -> dict[str, set[str]]:
+        """Return, by activity, the unknown people who would otherwise blank its address."""
+        strangers = [
+            person
+            for key, person in self.profiles.items()
+            if key == self._kept_id(key)
+            and not (self.may_name(key) or self.is_erased(key) or self._is_left_off(key))
+            and not self._mentions.known_people.includes(person)
+        ]
+        locations = self._mentions.load_locations(self._activity_ids) if strangers else {}
+        return {
+            activity_id: {
+                person["_id"]
+                for person in strangers
+                if any(is_place_in(location, name) for name in names_of(person))
+            }
+            for activity_id, location in locations.items()
+        }
 
     def _kept_id(self, volunteer_id: str) -> str:
         """Return the id of the profile that a duplicate was finally merged into, or its own."""
@@ -304,7 +345,10 @@ class MentionedPeople:
         connected_ids = set(map(self._kept_id, linked_ids | self._other_ids))
         nicknames = self._choose_nicknames(spellings, named, connected_ids, self._path)
         kept_ids = connected_ids | self._find_nearby_ids(self._path)
-        return self._build_censor(kept_ids, named, nicknames)
+        strangers = self._find_strangers_named_as_places()
+        ignored_ids = {key for ids in strangers.values() for key in ids}
+        named = [person for person in named if person["_id"] not in ignored_ids]
+        return self._build_censor(kept_ids - ignored_ids, named, nicknames)
 
     def build_left_off_censor(self, texts: Collection[str]) -> Censor:
         """Return a filter for these texts that hides only the people who are left off."""
@@ -330,6 +374,7 @@ class MentionedPeople:
             for key, profile in self.profiles.items()
             for name in names_of(profile)
         }
+        strangers = self._find_strangers_named_as_places()
         phones = self._find_left_off_phones(texts)
         # Most activities name nobody, and the dates of a series name the same people.
         by_people: dict[tuple[frozenset[str], ...], TextFilter] = {}
@@ -338,12 +383,15 @@ class MentionedPeople:
             text = fold_text("\n".join(activity.texts))
             own_ids = connected_ids[activity.activity_id]
             own_ids = own_ids | {self._kept_id(activity.person_in_charge_id)}
-            ids = own_ids | nearby_ids[activity.path]
+            ignored_ids = strangers.get(activity.activity_id, set())
+            ids = (own_ids | nearby_ids[activity.path]) - ignored_ids
             mentioned_ids = frozenset(key for key, name in names if key in ids and name in text)
             others = [
                 person
                 for person in named
-                if person["name"] in text and person["organisation_path"].startswith(activity.path)
+                if person["name"] in text
+                and person["organisation_path"].startswith(activity.path)
+                and person["_id"] not in ignored_ids
             ]
             used = [row for row in spellings if fold_text(row.text) in text]
             nicknames = self._choose_nicknames(used, others, own_ids, activity.path)

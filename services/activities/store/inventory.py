@@ -99,6 +99,7 @@ INVENTORY = Inventory(
                 "qualification_expiry",
                 "calendar_fetch",
                 "known_names",
+                "known_phones",
                 "name_starts",
             ),
             owner=("_id",),

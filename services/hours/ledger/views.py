@@ -21,7 +21,7 @@ from shared.people.text_filter import TextFilter
 
 Record = TypeVar("Record", bound=Mapping[str, Any])
 
-_TYPED_FIELDS = ("activity_title", "role")
+_TYPED_FIELDS = ("activity_title", "role", "title", "content", "unit")
 
 _MONTHS_A_YEAR = 12
 _EARLIEST = 1990
@@ -242,7 +242,7 @@ def _restate(match: re.Match[str]) -> str:
 
 
 def clean_records(records: Sequence[Record], context: Context) -> list[Record]:
-    """Return the records with their activity's title and role as a volunteer may read them.
+    """Return the records with their titles and other typed texts as a volunteer may read them.
 
     The ledger keeps them as typed, so a name that is left off later leaves earlier entries too.
     """

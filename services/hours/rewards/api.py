@@ -216,7 +216,7 @@ def reservations_blueprint(context: Context) -> Blueprint:
     @routes.response(200, Reservations())
     def get_my_reservations(args: dict[str, Any]) -> dict[str, Any]:
         """List your reservations with their collection codes."""
-        return list_own_reservations(current(), **args, store=context.store)
+        return list_own_reservations(current(), **args, context=context)
 
     @routes.post("/<string:reservation_id>/hand-over")
     @allow("organiser")

@@ -1,5 +1,6 @@
 """List and read rewards and reservations, for volunteers and for staff at the counter."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from services.hours.access.views import get_authorised_organisation
@@ -10,6 +11,7 @@ from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 _MAX_MATCHES = 20
+_TYPED_FIELDS = ("title", "description", "place")
 READER = "organiser"
 
 
@@ -19,7 +21,19 @@ def list_available_offers(
     """Return a page of the rewards available from the lineage of the caller's organisation."""
     person = context.store.copies.person(by.volunteer_id) or {"organisation_path": "/"}
     organisation_ids = context.store.copies.lineage([person["organisation_path"]])
-    return context.store.offers.page_available(organisation_ids, context.clock(), cursor, limit)
+    page = context.store.offers.page_available(organisation_ids, context.clock(), cursor, limit)
+    _hide_names_in(page["items"], context)
+    return page
+
+
+def _hide_names_in(rows: Sequence[Document], context: Context) -> None:
+    """Clean the texts of rewards or reservations in place. A shop's phone number stays."""
+    typed = [(row, name) for row in rows for name in _TYPED_FIELDS if row.get(name)]
+    if not typed:
+        return
+    censor = context.store.build_censor([row[name] for row, name in typed], context.today)
+    for row, name in typed:
+        row[name] = censor.hide_names(row[name])
 
 
 def list_organisation_offers(
@@ -35,10 +49,12 @@ def list_organisation_offers(
 
 
 def list_own_reservations(
-    by: Identity, cursor: str | None, limit: int, *, store: Store
+    by: Identity, cursor: str | None, limit: int, *, context: Context
 ) -> dict[str, Any]:
     """Return a page of the caller's reservations, with their collection codes."""
-    return store.reservations.page_for_volunteer(by.volunteer_id, None, cursor, limit)
+    page = context.store.reservations.page_for_volunteer(by.volunteer_id, None, cursor, limit)
+    _hide_names_in(page["items"], context)
+    return page
 
 
 def list_organisation_reservations(

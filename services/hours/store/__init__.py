@@ -171,9 +171,9 @@ class Store:
     def build_censor(self, texts: Iterable[str], today: date) -> Censor:
         """Return a filter for the names that are left off, and those of the known minors."""
         return build_replica_censor(
-            texts,
+            list(texts),
             self.copies,
-            self.left_off_names.ids(),
+            self.left_off_names.load(),
             has_served=lambda volunteer_id: bool(self.accounts.find_for_volunteer(volunteer_id)),
             today=today,
         )

@@ -35,6 +35,7 @@ from services.hours.time_credits.domain.refusals import (
     NotAMember,
     ToOneself,
 )
+from shared.people.shared_text import Censor
 from shared.refusal import NotYet
 from shared.replicas.records import TeamReplica
 from shared.security.auth import Identity
@@ -111,7 +112,11 @@ def organisation_wallets(organisation_id: str, by: Identity, *, store: Store) ->
 
 def _team_wallets(team_ids: list[str], volunteer_id: str, store: Store) -> list[dict[str, Any]]:
     teams = sorted(store.copies.teams(team_ids).values(), key=itemgetter("name"))
-    wallets = store.wallets.get_many([team_wallet(team["_id"]) for team in teams]) if teams else {}
+    if not teams:
+        return []
+    censor = Censor(store.left_off_names.load().find_names(team["name"] for team in teams))
+    teams = [{**team, "name": censor.hide_names(team["name"])} for team in teams]
+    wallets = store.wallets.get_many([team_wallet(team["_id"]) for team in teams])
     return [
         _serialise_team_wallet(team, wallets.get(team_wallet(team["_id"]), {}), volunteer_id)
         for team in teams

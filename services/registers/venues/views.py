@@ -67,7 +67,7 @@ def hide_names_in(records: Iterable[MutableMapping[str, Any]], context: Context)
     censor = build_replica_censor(
         [record[name] for record, name in typed],
         store.copies,
-        store.left_off_names.ids(),
+        store.left_off_names.load(),
         has_served=lambda volunteer_id: bool(store.histories.of_people([volunteer_id])),
         today=context.today,
     )

@@ -46,6 +46,7 @@ from shared.pages import Form, Pages, done, show, t
 from shared.pages.maps import map_url
 from shared.pages.rendering import show_visitors_site_of
 from shared.pages.words import dial
+from shared.people.shared_text import Censor
 from shared.web import allow, current, current_or_none
 from shared.web.problems import language
 
@@ -203,4 +204,8 @@ def _other_dates(activity: Activity, now: datetime, store: Store) -> list[Activi
 
 
 def _team_names(team_ids: list[str], store: Store) -> list[str]:
-    return [team["name"] for team in store.copies.teams(team_ids).values()] if team_ids else []
+    if not team_ids:
+        return []
+    names = [team["name"] for team in store.copies.teams(team_ids).values()]
+    censor = Censor(store.left_off_names.load().find_names(names))
+    return list(map(censor.hide_names, names))

@@ -99,7 +99,7 @@ class People(TypedReplica[VolunteerReplica]):
         return {**super()._new_row(state), "name_starts": list_name_starts(state)}
 
     def _stages_before_copy(self, state: State) -> list[Document]:
-        """Remember both names if they differ, whichever event is the later one.
+        """Remember both names or phones if they differ, whichever event is the later one.
 
         The names outlast the event that says she is erased, until her erasure has removed them from
         the texts. The undo of an import has no such second step.
@@ -108,19 +108,24 @@ class People(TypedReplica[VolunteerReplica]):
         is_newer = {"$gt": [state["revision"], {"$ifNull": ["$revision", -1]}]}
         if state.get("undone"):
             return [
-                {"$unset": "known_names"},
+                {"$unset": ["known_names", "known_phones"]},
                 {"$set": {"name_starts": {"$cond": [is_newer, starts, "$name_starts"]}}},
             ]
         name = {"$literal": state["name"]}
         is_renamed = {"$ne": [{"$ifNull": ["$name", name]}, name]}
         # A late event must not bring a name back. A duplicate's may even follow the erasure.
         awaits_erasure = {"$eq": [{"$type": "$cleaned_summaries"}, "missing"]}
-        is_recorded = {"$and": [is_renamed, {"$ne": ["$closed", "erased"]}, awaits_erasure]}
+        may_record = {"$and": [{"$ne": ["$closed", "erased"]}, awaits_erasure]}
+        is_recorded = {"$and": [is_renamed, may_record]}
+        phone = {"$literal": state.get("phone")}
+        has_new_phone = {"$and": [{"$ne": [{"$ifNull": ["$phone", phone]}, phone]}, may_record]}
+        phones = {"$setUnion": [{"$ifNull": ["$known_phones", []]}, ["$phone", phone]]}
         names = {"$setUnion": [{"$ifNull": ["$known_names", []]}, ["$name", name]]}
         all_starts = {"$setUnion": [{"$ifNull": ["$name_starts", []]}, starts]}
         is_stored = {"$or": [is_newer, is_recorded]}
         fields = {
             "known_names": {"$cond": [is_recorded, names, "$known_names"]},
+            "known_phones": {"$cond": [has_new_phone, phones, "$known_phones"]},
             "name_starts": {"$cond": [is_stored, all_starts, "$name_starts"]},
         }
         return [{"$set": fields}]

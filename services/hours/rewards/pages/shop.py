@@ -11,7 +11,6 @@ from services.hours.rewards.domain import RESERVED
 from services.hours.rewards.operations.reservations import refund_reservation, reserve_offer
 from services.hours.rewards.schemas import ReserveBody
 from services.hours.rewards.views import list_available_offers, list_own_reservations
-from services.hours.store import Store
 from services.hours.time_credits.views import read_wallet
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
@@ -34,7 +33,7 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def list_my_reservations() -> Response:
         """List the caller's reservations, newest first."""
-        return _render_reservations(Form(), context.store)
+        return _render_reservations(Form(), context)
 
     @routes.post("/<string:offer_id>/reserve")
     @allow("volunteer")
@@ -67,7 +66,7 @@ def pages(context: Context) -> Pages:
                 "已退回，时间币已回到您的账户。",
                 "Reservation cancelled. Your time credits have been refunded.",
             )
-        return _render_reservations(form, context.store)
+        return _render_reservations(form, context)
 
     return routes
 
@@ -97,8 +96,8 @@ def _render_rewards(form: Form, context: Context) -> Response:
     )
 
 
-def _render_reservations(form: Form, store: Store) -> Response:
-    page = list_own_reservations(current(), cursor(), PAGE_SIZE, store=store)
+def _render_reservations(form: Form, context: Context) -> Response:
+    page = list_own_reservations(current(), cursor(), PAGE_SIZE, context=context)
     return show(
         "rewards/my_reservations.html",
         title=t("我的兑换", "My reservations"),

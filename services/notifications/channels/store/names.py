@@ -13,7 +13,7 @@ from shared.people.known_people import KnownPeople
 from shared.people.shared_names import load_left_off_people
 from shared.people.shared_text import batch_possible_names
 from shared.people.text_filter import TextFilter, to_digits
-from shared.replicas.left_off_names import LeftOffNames
+from shared.replicas.left_off_names import LeftOff, LeftOffNames
 from shared.replicas.replica import Replica
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
@@ -49,9 +49,11 @@ class Names(Replica):
         ]
         rows = aggregate_in_memory(self.rows, pipeline)
         named = [row for row in rows if "name" in row]
-        left_off_ids = {key for row in rows for key in row.get("volunteer_ids", ())}
-        left_off = [*load_left_off_people(left_off_ids, self.get_many).values()]
+        listed = LeftOff.from_row(next((row for row in rows if "volunteer_ids" in row), {}))
+        left_off = [*load_left_off_people(listed.ids, self.get_many).values()]
         hidden = {person["name"] for person in left_off} - {ERASED_NAME}
+        # An erasure rewrites the activities' texts, so a later address may have her name again.
+        hidden |= listed.find_names(texts, with_erased=False)
         hidden |= self._known_people.find_minors_names(named, today)
         phones = to_digits(row["phone"] for row in (*left_off, *named) if row["name"] in hidden)
         return TextFilter(self._known_people.build_censor(hidden, named), phones)

@@ -1,4 +1,4 @@
-"""Clean the texts that an event quotes from an activity, before any channel words a message."""
+"""Clean the texts that an event quotes, before any channel words a message."""
 
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
@@ -6,13 +6,17 @@ from typing import Any
 from shared.contracts.event import Event
 
 _QUOTED_FIELDS = ("activity_title", "address", "role", "reason", "next_course", "overlaps")
+# The events that quote no activity, by the field that they have and the text that they quote.
+_OTHER_TEXTS = {"team_name": "team_name", "honour_id": "title", "training_id": "title"}
 
 
 def clean_event(event: Event, clean: Callable[[str], str]) -> Event:
-    """Return a copy of an event about an activity with each quoted text cleaned."""
-    if "activity_title" not in event["data"]:
-        return event
-    return {**event, "data": _clean_fields(event["data"], clean)}
+    """Return a copy of an event with each quoted text cleaned."""
+    data = event["data"]
+    if "activity_title" in data:
+        return {**event, "data": _clean_fields(data, clean)}
+    names = {name for key, name in _OTHER_TEXTS.items() if key in data and data.get(name)}
+    return {**event, "data": {**data, **{name: clean(data[name]) for name in names}}}
 
 
 def _clean_fields(data: Mapping[str, Any], clean: Callable[[str], str]) -> dict[str, Any]:

@@ -8,6 +8,7 @@ from services.volunteers.people.pages import labels
 from services.volunteers.people.views import Profile
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.store import Store
+from services.volunteers.teams import views as teams_views
 from shared.contracts.volunteer_fields import FIELDS
 from shared.pages import t
 from shared.pages.words import full_date
@@ -33,7 +34,7 @@ def describe_birth_date(person: Volunteer) -> str:
     return full_date(date.fromisoformat(born))
 
 
-def profile_context(person: Profile, store: Store) -> dict[str, Any]:
+def profile_context(person: Profile, store: Store, *, is_own: bool = False) -> dict[str, Any]:
     """Build a profile's template context: organisation, team and role names, and labels."""
     role_organisation_ids = [
         entry["organisation_id"] for entry in (*person["roles"], *person["role_history"])
@@ -44,6 +45,9 @@ def profile_context(person: Profile, store: Store) -> dict[str, Any]:
     )
     trails = organisations_views.build_breadcrumbs(store, list(nodes.values()))
     names = store.teams.names(person["team_ids"])
+    if names and is_own:
+        censor = teams_views.load_censor(names.values(), store)
+        names = {team_id: censor.hide_names(name) for team_id, name in names.items()}
     return {
         "organisation": trails.get(person["organisation_id"], ""),
         "teams": [names[team_id] for team_id in person["team_ids"] if team_id in names],

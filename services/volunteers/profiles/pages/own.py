@@ -115,7 +115,7 @@ def me_pages(context: Context) -> Pages:
             codes=codes,
             account=_build_notices(context),
             settings=context.settings,
-            **profile_context(person, context.store),
+            **profile_context(person, context.store, is_own=True),
         )
 
     @routes.get("/accesses")

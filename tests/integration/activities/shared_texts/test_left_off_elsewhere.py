@@ -49,3 +49,54 @@ def test_erasure_reaches_the_busy_times_of_the_others(service, office, her_id):
     service.sign_up(shift_id_of(activity), service.put_volunteer())
     office.erase(her_id)
     assert "people" not in collections_with(service, "陈丽华带队")
+
+
+def test_erasure_leaves_each_sign_up_at_its_published_revision(service, office, her_id):
+    activity = service.publish_activity(title="陈丽华带队义诊")
+    service.sign_up(shift_id_of(activity), service.put_volunteer())
+    sign_ups = service.store.database["sign_ups"]
+    revision = sign_ups.find_one()["revision"]
+    office.erase(her_id)
+    sign_up = sign_ups.find_one()
+    assert (sign_up["activity_title"], sign_up["revision"]) == ("一名志愿者带队义诊", revision)
+
+
+def read_contact(service, activity):
+    return service.request("GET", f"/activities/{activity['activity_id']}").json["contact"]
+
+
+def test_erasure_does_not_uncover_her_in_the_contact_line(service, office, her_id):
+    activity = service.publish_activity(contact="陈丽华 0575-85123456")
+    office.erase(her_id)
+    assert read_contact(service, activity) == "一名志愿者 0575-85123456"
+
+
+def test_her_earlier_number_is_no_contact(service, office, her_id):
+    service.put_volunteer(her_id, name="陈丽华", phone="+8613912345678", revision=2)
+    activity = service.publish_activity(contact="0575-85123456 / 13912345678")
+    service.put_volunteer(her_id, name="陈丽华", phone="+8613700001111", revision=3)
+    assert read_contact(service, activity) == "0575-85123456"
+    office.erase(her_id)
+    assert "people" not in collections_with(service, "13912345678")
+
+
+def test_other_services_learn_to_hide_her_erased_name(service, office, her_id):
+    office.erase(her_id)
+    left_off = service.store.left_off_names.load()
+    assert left_off.find_names(["陈 丽华带队"]) == {"陈丽华"}
+    assert left_off.find_names(["陈丽华带队"], with_erased=False) == set()
+    assert "left_off_names" not in collections_with(service, "陈丽华")
+
+
+def test_the_published_list_knows_her_earlier_name_and_nickname(service):
+    her_id = service.put_volunteer(name="陈丽华")
+    service.put_volunteer(her_id, name="陈静", revision=2)
+    database = service.store.database
+    database["duty_entries"].insert_one({"kind": "unnamed", "volunteer_id": her_id})
+    for nickname in ("岁月如歌", "平安"):
+        database["remembered_names"].insert_one(
+            {"_id": nickname, "name": nickname, "volunteer_id": her_id}
+        )
+    service.store.left_off_names.publish(service.context.clock())
+    found = service.store.left_off_names.load().find_names(["陈丽华、岁月如歌平安巡逻"])
+    assert found == {"陈丽华", "岁月如歌"}

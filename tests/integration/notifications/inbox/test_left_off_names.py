@@ -5,7 +5,7 @@ import pytest
 from shared.contracts import activities_sign_ups, hours, volunteers
 from shared.contracts.activities_names import LeftOffNamesChanged
 from shared.messaging.outcomes import Done
-from shared.replicas.left_off_names import LIST_ID
+from shared.replicas.left_off_names import LIST_ID, digest_names
 from shared.time.clock import system_clock
 from tests.unit.notifications.events import event
 
@@ -42,3 +42,18 @@ def test_title_hides_a_child_whom_the_office_knows(store, notify, entered, is_hi
 
     [message] = store.database["messages"].find()
     assert ("孙小雨" not in str(message["texts"])) == is_hidden
+
+
+@pytest.mark.parametrize(
+    ("kind", "field"),
+    [(volunteers.TeamMemberAdded, "team_name"), (hours.HoursCredited, "activity_title")],
+)
+def test_a_message_hides_her_nickname(store, notify, kind, field):
+    digests = digest_names(["岁月如歌"])
+    chosen = event(LeftOffNamesChanged, list_id=LIST_ID, name_digests=digests)
+    assert notify(chosen, name="notifications.keep_left_off_names") == [Done()]
+
+    notify(event(kind, **{field: "岁月如歌服务队"}))
+
+    [message] = store.database["messages"].find()
+    assert "一名志愿者服务队" in str(message["texts"])
