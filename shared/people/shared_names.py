@@ -37,7 +37,9 @@ def name_for_volunteers(
     Anybody can register and sign up, so a place in her activity does not uncover her name. Staff
     need not state their age, so an unknown one hides nobody here.
     """
-    return instead if is_left_off(person, left_off_ids) else str(person["name"])
+    if is_left_off(person, left_off_ids):
+        return instead
+    return str(person.get("name", ""))  # an erased profile has none
 
 
 def load_left_off_people(
