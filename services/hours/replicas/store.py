@@ -3,7 +3,8 @@
 people         _id = volunteer_id, number, name, sex, birth_date, phone, language, organisation_id,
                organisation_path, team_ids, status, closed, died_on, revision, identified (False if
                known only by name; absent in older documents), listed (on the office's list)
-organisations  _id = organisation_id, name, level, code, parent_id, path, status, revision
+organisations  _id = organisation_id, name, level, code, parent_id, path, status, revision,
+               merge_locks (see ``lock_organisations``)
 teams          _id = team_id, name, organisation_id, organisation_path, leader_ids, status, revision
 activities     _id = activity_id, title, kind, organisation_id, organisation_path,
                person_in_charge_id, address, status, shifts: [{shift_id, start, end}], start, end
@@ -153,6 +154,11 @@ class Replicas(volunteers.Replicas):
         """Keep a merge of these profiles from being stored until the transaction commits."""
         query = {"_id": {"$in": [*volunteer_ids]}}
         self.kept["people"].rows.update_many(query, {"$inc": {"merge_locks": 1}}, session=session)
+
+    def lock_organisations(self, organisation_ids: Iterable[str], session: ClientSession) -> None:
+        """Make another merger of these organisations wait until the transaction commits."""
+        query = {"_id": {"$in": [*organisation_ids]}}
+        self._organisations.update_many(query, {"$inc": {"merge_locks": 1}}, session=session)
 
     def list_unchecked_merges(self, limit: int) -> list[str]:
         """Return the ids of duplicates whose hours are still to be checked for her own word."""

@@ -48,8 +48,11 @@ def _prepare_merger(change: CaseChange) -> None:
     successors = store.custody.successors(change.session)
     if from_id in successors:
         raise HasSuccessor
-    if final_successor(to_id, successors) == from_id:
+    final_id = final_successor(to_id, successors)
+    if final_id == from_id:
         raise InACircle
+    # A simultaneous merger that would close a circle starts at ``final_id``, so the two conflict.
+    store.copies.lock_organisations([from_id, final_id], change.session)
     change.record |= {"to_path": successor["path"]}
     change.record["decision"] |= {"by": change.by.volunteer_id, "at": change.at}
     if change.record.get("hands_over") and not _can_merge_into(successor, predecessor):

@@ -8,13 +8,19 @@ OTHER usually acts as staff. ``issuer(service, recorder)`` returns the organisat
 certifies VOLUNTEER's hours recorded by ``recorder``, by default EAST.
 """
 
+from concurrent.futures import ThreadPoolExecutor
+from threading import Barrier
 from typing import Any
 
 import pytest
 from flask.testing import FlaskClient
 
 from services.hours.certificates.operations.issuers import find_issuer
+from services.hours.organisation_transfers.cases.mergers import MERGERS
+from services.hours.organisation_transfers.domain import InACircle
+from shared.cases import CaseRepository
 from shared.contracts import volunteers
+from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events
 from tests.integration.hours.access_matrix.callers import OTHER, VOLUNTEER
 from tests.integration.hours.service import HoursService, organisation
@@ -84,6 +90,38 @@ def test_mzbf_2015_149_the_successor_certifies(post: Any, service: HoursService)
     assert circle.json["type"].endswith("in-a-circle")
     again = post("/successions", OTHER, "administrator", **between(EAST, NEW), reason="合并")
     assert again.json["type"].endswith("has-successor")
+
+
+@pytest.mark.parametrize(
+    ("earlier", "at_once"),
+    [([], [(EAST, WEST), (WEST, EAST)]), ([(EAST, WEST)], [(WEST, NEW), (NEW, EAST)])],
+)
+def test_two_mergers_at_once_cannot_form_a_circle(post, service, monkeypatch, earlier, at_once):
+    for start, end in earlier:
+        post("/successions", OTHER, "administrator", **between(start, end), reason="合并")
+    context = service.context
+    administrator = Identity(OTHER, "", (Grant("administrator", f"/{ROOT}/"),))
+    read_successors = context.store.custody.successors
+    both_have_looked = Barrier(2, timeout=20)
+    waiting_sessions = []
+
+    def read_then_wait(session):
+        successors = read_successors(session)
+        if len(waiting_sessions) < 2:  # a retry does not wait
+            waiting_sessions.append(session)
+            both_have_looked.wait()
+        return successors
+
+    def attempt(pair):
+        values = {"from_id": pair[0], "to_id": pair[1], "decision": {"reason": "合并"}}
+        try:
+            return CaseRepository(MERGERS, context).create(values, by=administrator)["status"]
+        except InACircle:
+            return "refused"
+
+    monkeypatch.setattr(context.store.custody, "successors", read_then_wait)
+    with ThreadPoolExecutor(2) as pool:
+        assert sorted(pool.map(attempt, at_once)) == ["accepted", "refused"]
 
 
 def test_invalid_destinations_and_deciding_own_transfer_are_refused(
