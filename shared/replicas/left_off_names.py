@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from hashlib import sha256
 from typing import Any, TypedDict
 
-from shared.people.shared_text import fold_text
+from shared.parsing.name_keys import fold_text
 from shared.replicas.replica import TypedReplica
 from shared.storage.mongo import Db
 

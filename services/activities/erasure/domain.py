@@ -6,7 +6,8 @@ from dataclasses import replace
 
 from services.activities.duties.domain.rotas import SKIP, Rota, question_key
 from services.activities.duties.domain.stored_rotas import list_turn_texts, load_reading
-from services.activities.shared_texts.domain import Spelling, spelling_key
+from services.activities.replicas.domain import spelling_key
+from services.activities.shared_texts.domain import Spelling
 from shared.parsing.personal_numbers import HIDDEN
 from shared.people.shared_text import Censor
 from shared.rotas.records import Turn

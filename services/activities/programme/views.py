@@ -12,7 +12,7 @@ from typing import Any
 
 from services.activities.context import Context
 from services.activities.programme.domain import courses
-from services.activities.programme.domain.case_links import join_location, to_coordinates
+from services.activities.programme.domain.case_links import to_coordinates
 from services.activities.programme.domain.charge import charge_holder_id
 from services.activities.programme.domain.held_dates import DAY_PART_LABELS, get_held_dates
 from services.activities.programme.domain.location import Point
@@ -33,9 +33,10 @@ from services.activities.programme.domain.records import (
 )
 from services.activities.programme.domain.typed_texts import list_texts, rewrite_texts
 from services.activities.programme.store.search import ActivityQuery, matches_text
+from services.activities.programme.store.shown_texts import clean_forms
+from services.activities.replicas.domain import join_location
 from services.activities.shared_texts.store import (
     ActivityTexts,
-    clean_forms,
     load_filters,
 )
 from services.activities.store import Store

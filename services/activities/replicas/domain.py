@@ -4,11 +4,15 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any, NotRequired, TypedDict
 
+from shared.contracts.activity_fields import is_withheld
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.time.births import StatedAge
 
 TASK = "task"
 """The kind of a replicated case that is a plan item."""
+
+# A shorter nickname, such as 平安 (safety) or 阳光 (sunshine), is often an ordinary word.
+_MIN_DISTINCTIVE_LENGTH = 3
 
 
 class CaseReplica(TypedDict):
@@ -127,3 +131,19 @@ def with_year(case: Mapping[str, Any]) -> Mapping[str, Any]:
         return case
     # Such a title is like "2026 家庭教育".
     return {**case, "year": int(case["title"][:4]), "title": case["title"][5:]}
+
+
+def spelling_key(text: str) -> str:
+    """Return the text without spacing, case and symbols, unless it has nothing but symbols."""
+    return "".join(filter(str.isalnum, text.casefold())) or text
+
+
+def is_distinctive(text: str) -> bool:
+    return len(spelling_key(text)) >= _MIN_DISTINCTIVE_LENGTH
+
+
+def join_location(venue: Mapping[str, Any] | None, address: str) -> str:
+    """Put the name of a venue, but not of a shelter, before an address that lacks it."""
+    if venue is None or is_withheld(venue) or venue["title"] in address:
+        return address
+    return " · ".join(filter(None, (venue["title"], address)))

@@ -8,10 +8,8 @@ import re
 from collections.abc import Collection, Set
 from typing import NamedTuple
 
+from services.activities.replicas.domain import is_distinctive, spelling_key
 from shared.people.shared_text import name_pattern
-
-# A shorter nickname, such as 平安 (safety) or 阳光 (sunshine), is often an ordinary word.
-_MIN_DISTINCTIVE_LENGTH = 3
 
 
 class Spelling(NamedTuple):
@@ -24,15 +22,6 @@ class Spelling(NamedTuple):
     @property
     def key(self) -> str:
         return spelling_key(self.text)
-
-
-def spelling_key(text: str) -> str:
-    """Return the text without spacing, case and symbols, unless it has nothing but symbols."""
-    return "".join(filter(str.isalnum, text.casefold())) or text
-
-
-def is_distinctive(text: str) -> bool:
-    return len(spelling_key(text)) >= _MIN_DISTINCTIVE_LENGTH
 
 
 def means_owner(

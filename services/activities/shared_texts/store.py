@@ -19,25 +19,29 @@ from collections.abc import Collection, Iterable, Sequence, Set
 from datetime import date
 from typing import NamedTuple, cast
 
-from services.activities.programme.domain.case_links import join_location
-from services.activities.programme.domain.records import Activity, SignUpForm
-from services.activities.programme.domain.typed_texts import rewrite_form
-from services.activities.replicas.domain import BusyTime, VolunteerReplica, names_of, phones_of
+from services.activities.replicas.domain import (
+    BusyTime,
+    VolunteerReplica,
+    is_distinctive,
+    join_location,
+    names_of,
+    phones_of,
+    spelling_key,
+)
 from services.activities.replicas.store.organisations import Replicas
 from services.activities.replicas.store.people import People
 from services.activities.shared_texts.domain import (
     Spelling,
-    is_distinctive,
     is_place_in,
     means_owner,
-    spelling_key,
 )
+from shared.parsing.name_keys import fold_text
 from shared.parsing.personal_numbers import hide_personal_numbers
 from shared.parsing.text import clean_text
 from shared.people.known_people import KnownPeople
 from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off, may_be_named
-from shared.people.shared_text import Censor, batch_name_starts, batch_possible_names, fold_text
+from shared.people.shared_text import Censor, batch_name_starts, batch_possible_names
 from shared.people.text_filter import TextFilter, find_possible_phones, to_digits
 from shared.replicas.left_off_names import LeftOffNames
 from shared.storage.aggregation import aggregate_in_memory
@@ -502,23 +506,6 @@ def may_need_filter(texts: Collection[str], database: Db) -> bool:
     return has_number or any(Mentions(database).find_in(texts))
 
 
-def load_contacts(
-    activities: Collection[Activity], *, database: Db, today: date
-) -> dict[str, dict[str, str]]:
-    """Return whom a volunteer may ring about each activity, with a cleaned contact line."""
-    texts = [
-        ActivityTexts(row["_id"], row["organisation_path"], row["person_in_charge_id"], [contact])
-        for row in activities
-        if (contact := row.get("contact"))
-    ]
-    by_id = {row["_id"]: row for row in activities}
-    filters = load_filters(texts, database=database, today=today)
-    for row, text_filter in zip(texts, filters, strict=True):
-        contact = text_filter.for_contact(row.texts[0])
-        by_id[row.activity_id] = {**by_id[row.activity_id], "contact": contact}
-    return People(database).contacts_by_activity(by_id.values())
-
-
 def clean_texts(
     texts: Sequence[str], activity_ids: Collection[str], path: str, *, database: Db, today: date
 ) -> list[str]:
@@ -536,24 +523,3 @@ def clean_clash(clash: BusyTime, database: Db, today: date) -> BusyTime:
     path = activity["organisation_path"] if activity else "/"
     [title] = clean_texts([typed], activity_ids, path, database=database, today=today)
     return {**clash, "title": title}
-
-
-def clean_form(form: SignUpForm, database: Db, today: date) -> SignUpForm:
-    """Return the form against which answers are checked: it has the options that were shown."""
-    return clean_forms([form], database, today)[0] if form["questions"] else form
-
-
-def clean_forms(forms: Sequence[SignUpForm], database: Db, today: date) -> list[SignUpForm]:
-    """Hide the left-off people and known minors of the whole county.
-
-    Answers refer to options by their wording, so it must be the same on all dates of a series.
-    """
-    texts = [
-        ActivityTexts("", "/", "", [text for row in form["questions"] for text in row["options"]])
-        for form in forms
-    ]
-    filters = load_filters(texts, database=database, today=today)
-    return [
-        rewrite_form(form, text_filter.for_participants)
-        for form, text_filter in zip(forms, filters, strict=True)
-    ]

@@ -21,8 +21,9 @@ from services.activities.programme.domain.records import (
 )
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.programme.domain.typed_texts import SIGN_UP_TEXTS
+from services.activities.programme.store.shown_texts import load_contacts
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
-from services.activities.shared_texts.store import clean_clash, load_contacts, may_need_filter
+from services.activities.shared_texts.store import clean_clash, may_need_filter
 from services.activities.sign_ups.domain import agreements, enrolment, rules
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.store import Store

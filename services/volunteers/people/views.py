@@ -4,7 +4,7 @@ An access log entry has ``by`` (the reader's id), ``about`` (the ids of the peop
 ``what`` (such as "list", "details" or "change"), ``at`` and, for a program, ``api_key``.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 from typing import Any, TypedDict
 from zoneinfo import ZoneInfo
@@ -30,7 +30,9 @@ from services.volunteers.records.domain.types import (
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
 from shared.parsing.phones import mask_phone
+from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off, name_for_volunteers
+from shared.people.shared_text import Censor
 from shared.security.auth import name_with_key
 from shared.storage.mongo import Document
 from shared.storage.paging import CountedPage
@@ -261,3 +263,14 @@ def list_with_volunteer_counts(store: Store, paths: Sequence[str]) -> list[Organ
         {**node, "people": store.people.count(Search(paths=[node["path"]], status="active"))}
         for node in nodes
     ]
+
+
+def load_team_censor(team_names: Iterable[str], store: Store) -> Censor:
+    """Return a filter for teams' names, which often have their founder's: 陈丽华服务队."""
+    left_off = store.left_off_names.load()
+    hidden = left_off.find_names(team_names)
+    if not left_off.ids:
+        return Censor(hidden)
+    people = store.people.find_many(left_off.ids, "merged_ids", "merge_chain")
+    profile_ids = {key for person in people for key in merged_profile_ids(person)}
+    return Censor({*hidden, *store.people.names(profile_ids).values()})

@@ -1,13 +1,12 @@
 """List, search and serialise teams."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from typing import TypedDict
 
+from services.volunteers.people.views import load_team_censor
 from services.volunteers.records.domain.types import Team
 from services.volunteers.store import Store
-from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import name_for_volunteers
-from shared.people.shared_text import Censor
 from shared.security.auth import Identity
 from shared.storage.paging import CursorPage
 
@@ -36,20 +35,9 @@ def serialise_team(team: Team) -> TeamView:
     }
 
 
-def load_censor(team_names: Iterable[str], store: Store) -> Censor:
-    """Return a filter for teams' names, which often have their founder's: 陈丽华服务队."""
-    left_off = store.left_off_names.load()
-    hidden = left_off.find_names(team_names)
-    if not left_off.ids:
-        return Censor(hidden)
-    people = store.people.find_many(left_off.ids, "merged_ids", "merge_chain")
-    profile_ids = {key for person in people for key in merged_profile_ids(person)}
-    return Censor({*hidden, *store.people.names(profile_ids).values()})
-
-
 def clean_teams(teams: Sequence[TeamView], reader: Identity, store: Store) -> list[TeamView]:
     """Hide the names that are left off shared lists, except from each team's own office."""
-    censor = load_censor([team["name"] for team in teams], store)
+    censor = load_team_censor([team["name"] for team in teams], store)
     return [
         team
         if reader.reaches("organiser", team["organisation_path"])
@@ -76,7 +64,7 @@ def list_own_teams(volunteer_id: str, store: Store) -> list[OwnTeam]:
         leader["_id"]: name_for_volunteers(leader, left_off_ids)
         for leader in store.people.find_many(leader_ids, "name", "merged_ids")
     }
-    censor = load_censor([team["name"] for team in teams], store)
+    censor = load_team_censor([team["name"] for team in teams], store)
     return [
         {
             "team_id": team["_id"],

@@ -9,7 +9,7 @@ from typing import Any
 
 from services.activities.programme.domain.records import Activity, ActivityChanges, GeoPoint, Record
 from services.activities.replicas.domain import TASK
-from shared.contracts.activity_fields import WITHHELD_ADDRESS, is_withheld
+from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.refusal import Invalid
 
 PROJECT = "project"
@@ -45,13 +45,6 @@ def check_case(
     is_below = case["organisation_path"].startswith(tuple(paths))
     if not is_below and case["organisation_id"] not in lineage:
         raise UnknownCase(field=field)
-
-
-def join_location(venue: Record | None, address: str) -> str:
-    """Put the name of a venue, but not of a shelter, before an address that lacks it."""
-    if venue is None or is_withheld(venue) or venue["title"] in address:
-        return address
-    return " · ".join(filter(None, (venue["title"], address)))
 
 
 def apply_venue(venue: Record, fields: Record, before: Activity) -> dict[str, Any]:

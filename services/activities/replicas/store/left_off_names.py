@@ -9,8 +9,7 @@ from typing import cast
 
 from pymongo.client_session import ClientSession
 
-from services.activities.replicas.domain import VolunteerReplica, names_of
-from services.activities.shared_texts.domain import is_distinctive
+from services.activities.replicas.domain import VolunteerReplica, is_distinctive, names_of
 from shared.context import request_id
 from shared.contracts.activities_names import LeftOffNamesChanged
 from shared.contracts.envelope import new_event

@@ -19,7 +19,7 @@ from services.activities.programme.operations import (
     can_manage_activity,
     require_managed_activity,
 )
-from services.activities.shared_texts.store import clean_form
+from services.activities.programme.store.shown_texts import clean_form
 from services.activities.sign_ups.domain import (
     agreements,
     guardian_responses,

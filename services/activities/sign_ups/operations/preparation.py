@@ -13,7 +13,7 @@ from services.activities.programme.domain import courses, records
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.not_found import NoSuchShift
 from services.activities.programme.domain.records import Activity
-from services.activities.shared_texts.store import clean_form
+from services.activities.programme.store.shown_texts import clean_form
 from services.activities.sign_ups.domain import (
     agreements,
     eligibility,

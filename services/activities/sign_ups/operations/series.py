@@ -17,7 +17,7 @@ from services.activities.context import Context
 from services.activities.programme.domain import counterparts
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Activity, Role, Shift
-from services.activities.shared_texts.store import clean_form
+from services.activities.programme.store.shown_texts import clean_form
 from services.activities.sign_ups.domain import agreements, eligibility, families, questions, rules
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.terminations import VOLUNTEER, Termination, is_restorable

@@ -26,7 +26,7 @@ from services.activities.programme.operations import (
     can_manage_activity,
     organiser_attribution,
 )
-from services.activities.shared_texts.store import load_contacts
+from services.activities.programme.store.shown_texts import load_contacts
 from services.activities.sign_ups.domain import enrolment, rules
 from services.activities.sign_ups.domain.intervals import close_interval_early
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges

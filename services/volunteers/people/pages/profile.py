@@ -5,10 +5,9 @@ from typing import Any
 
 from services.volunteers.organisations import views as organisations_views
 from services.volunteers.people.pages import labels
-from services.volunteers.people.views import Profile
+from services.volunteers.people.views import Profile, load_team_censor
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.store import Store
-from services.volunteers.teams import views as teams_views
 from shared.contracts.volunteer_fields import FIELDS
 from shared.pages import t
 from shared.pages.words import full_date
@@ -46,7 +45,7 @@ def profile_context(person: Profile, store: Store, *, is_own: bool = False) -> d
     trails = organisations_views.build_breadcrumbs(store, list(nodes.values()))
     names = store.teams.names(person["team_ids"])
     if names and is_own:
-        censor = teams_views.load_censor(names.values(), store)
+        censor = load_team_censor(names.values(), store)
         names = {team_id: censor.hide_names(name) for team_id, name in names.items()}
     return {
         "organisation": trails.get(person["organisation_id"], ""),
