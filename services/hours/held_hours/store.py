@@ -110,6 +110,9 @@ class Unidentified:
         if older:
             self._rows.delete_many({"$or": older})
 
+    def find(self, attendance_id: str, session: ClientSession) -> Document | None:
+        return self._rows.find_one({"_id": attendance_id}, session=session)
+
     def list_for_volunteers(self, volunteer_ids: Iterable[str]) -> list[Document]:
         """Return these volunteers' held attendances."""
         return list(self._rows.find({"volunteer_id": {"$in": list(volunteer_ids)}}))

@@ -15,7 +15,7 @@ from services.hours.corrections.domain.batches import earns_credit
 from services.hours.corrections.domain.records import Submission
 from services.hours.corrections.domain.refusals import CorrectedEntryGone
 from services.hours.ledger.domain.journals import minutes_of
-from services.hours.ledger.domain.merges import last_journals
+from services.hours.ledger.domain.merges import last_journals, origin_of
 from services.hours.ledger.operations.reversal import reverse_credits
 from services.hours.store import Store
 from shared.conditions import Unmet
@@ -75,8 +75,19 @@ def reverse_corrected(
 
 
 def with_origin(line: Submission, store: Store, session: ClientSession) -> Submission:
-    """Keep a corrected back-entry with the profile that it returns to if a merge is undone."""
+    """Keep a correction's line with the profile that it returns to if a merge is undone."""
     if "corrects" not in line:
         return line
-    corrected = store.back_entries.find(line["corrects"]["attendance_id"], session) or {}
-    return line | {"merged_from": corrected["merged_from"]} if "merged_from" in corrected else line
+    return line | origin_fields(line["corrects"]["attendance_id"], line, store, session)
+
+
+def origin_fields(
+    attendance_id: str, successor: Submission, store: Store, session: ClientSession
+) -> Submission:
+    """Return the field that gives a back-entry the origin of the attendance that it replaces."""
+    last = last_journals(store.journals.chains([attendance_id], session)).get(attendance_id)
+    # An attendance that has always been held has no journal.
+    replaced = last or store.held_attendances.find(attendance_id, session)
+    if replaced is None or origin_of(replaced) == successor["volunteer_id"]:
+        return {}
+    return {"merged_from": origin_of(replaced)}

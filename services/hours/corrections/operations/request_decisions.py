@@ -44,6 +44,7 @@ from services.hours.corrections.operations.conditions import (
     must_be_uninvolved,
     rules_for_shift,
 )
+from services.hours.corrections.operations.corrected_credits import origin_fields
 from services.hours.corrections.operations.requests import last_journal
 from services.hours.held_hours.operations import close_findings
 from services.hours.ledger.domain.merges import is_withheld
@@ -201,17 +202,20 @@ def _apply_correction(
     key = request["attendance_id"]
     last = last_journal(key, context.store, session) if key else None
     is_credited = last is not None and last["kind"] == "credit"
-    old_times = (last["check_in_at"], last["check_out_at"]) if last and is_credited else ()
+    # Only a back-entry has ``evidence``. A check-in that a merge holds still stands on the roster.
+    is_check_in = last is not None and "evidence" not in last and (is_credited or is_withheld(last))
+    is_standing = is_credited or is_check_in
+    old_times = (last["check_in_at"], last["check_out_at"]) if last and is_standing else ()
     rules = rules_for_shift(request, context)
     must_be_within_shift(
         request, rules, now=transaction.at, zone=context.zone, original_times=old_times
     )
     require(correction_conditions(request, context, session))
-    if last and is_credited:
+    if last and is_standing:
         must_differ(request, last)
-        # Only a back-entry has ``evidence``, so this attendance was checked in.
-        if "evidence" not in last:
-            return None
+    if is_check_in:
+        return None
+    if last and is_credited:
         reverse_in_transaction(session, last, reason, context=context, at=transaction.at)
     elif last and is_withheld(last):
         # Undoing the merge must not bring the old times back beside the corrected ones.
@@ -268,6 +272,8 @@ def enter_correction(
     }
     if check.get("decided_alone"):
         entry["decided_alone"] = True
+    if replaced_id := request["attendance_id"]:
+        entry |= origin_fields(replaced_id, entry, context.store, session)
     context.store.back_entries.add(entry, session)
     credit_back_entries([entry], context=context, session=session, at=at)
     return entry
