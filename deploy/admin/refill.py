@@ -16,19 +16,27 @@ from shared.health.states import BACKLOG_THRESHOLD, UNRESPONSIVE_AFTER
 from shared.messaging.connection import connection_to
 from shared.messaging.publisher import OutgoingMessage, Publisher
 from shared.storage import kernel, outbox
-from shared.storage.mongo import Db
+from shared.storage.mongo import Db, Document
 from shared.storage.outbox import Message
 
 _BATCH_SIZE = 20
 _DAY = timedelta(days=1)
 _LOST = {"_id": "lost"}
 """The ``bus_seen`` document that lists handlers whose lost queues await a replay."""
-_ADDED_FIELDS = {
-    "activities.keep_volunteer": ("people", "sex"),
-    "registers.keep_volunteer": ("people", "team_ids"),
-    "registers.keep_organisation": ("organisations", "states"),
+_MISSING = {"$exists": False}
+_REVERSAL_WITHOUT_CAUSE = {
+    "journal_id": {"$regex": "[13579]$"},  # the journals with odd numbers are reversals
+    "checked_in_by": {"$ne": "back_entry"},
+    "void": False,
+    "is_withheld": _MISSING,
 }
-"""The (collection, field) that earlier releases did not store, by the handler that fills it."""
+_INCOMPLETE_ROWS: dict[str, tuple[str, Document]] = {
+    "activities.keep_volunteer": ("people", {"sex": _MISSING}),
+    "activities.keep_credit": ("sign_ups", {"intervals": {"$elemMatch": _REVERSAL_WITHOUT_CAUSE}}),
+    "registers.keep_volunteer": ("people", {"team_ids": _MISSING}),
+    "registers.keep_organisation": ("organisations", {"states": _MISSING}),
+}
+"""The collection and query of the rows that lack a newer field, by the handler that fills it."""
 
 
 def refill(
@@ -71,9 +79,9 @@ def refill(
 def handlers_needing_replay(database_of: Callable[[str], Db]) -> list[str]:
     """List the handlers that need a replay: new ones, and those whose replica gained a field."""
     handlers = [handler for handler in REPLAY_HANDLERS if not has_run(handler, database_of)]
-    for handler, (collection, field) in _ADDED_FIELDS.items():
+    for handler, (collection, query) in _INCOMPLETE_ROWS.items():
         replica = database_of(handler.partition(".")[0])[collection]
-        if replica.find_one({field: {"$exists": False}}, {"_id": 1}):
+        if replica.find_one(query, {"_id": 1}):
             handlers.append(handler)
     return [*dict.fromkeys(handlers)]
 

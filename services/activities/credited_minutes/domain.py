@@ -30,8 +30,8 @@ class Credit:
     stands: bool
     explanation: dict[str, str] | None = None
     """The ledger's reason in each language, if ``minutes`` are not the minutes attended."""
-    is_withheld: bool = False
-    """Whether a merge of profiles reversed the credit, which may count again."""
+    is_withheld: bool | None = None
+    """For a reversal, whether a merge of profiles made it, so that the credit may count again."""
 
 
 def back_entry_interval(credit: Credit) -> Interval:

@@ -97,7 +97,7 @@ def _parse_credit(event: Event) -> Credit:
         check_out_at=check_out,
         stands=not _is_reversed_or_void(event),
         explanation=data["explanation"] if data["minutes"] != attended else None,
-        is_withheld=_is_reversal(event) and "merged_ids" in data,
+        is_withheld="merged_ids" in data if _is_reversal(event) else None,
     )
 
 

@@ -84,16 +84,18 @@ def _build_credit_write(credit: Credit) -> UpdateOne:
     """Build the write to the credit's interval, unless that has this journal or a later one.
 
     The conditions are array filters, because a filter on ``_id`` alone skips the query planner.
+    A reversal is written again when it is replayed, since release 0.7 did not store its cause.
     """
+    up_to_date = "$gte" if credit.is_withheld is None else "$gt"
     outdated = {
         "it.attendance_id": credit.attendance_id,
         "it.checked_in_by": {"$ne": BACK_ENTRY},
-        "it.journal_id": {"$not": {"$gte": credit.journal_id}},
+        "it.journal_id": {"$not": {up_to_date: credit.journal_id}},
     }
     fields = {"credited": credit.minutes, "journal_id": credit.journal_id}
     change: Document = {"$set": {f"intervals.$[it].{key}": value for key, value in fields.items()}}
     optional = {"explanation": credit.explanation, "is_withheld": credit.is_withheld}
     for key, value in optional.items():
-        operator = "$set" if value else "$unset"
-        change.setdefault(operator, {})[f"intervals.$[it].{key}"] = value or ""
+        operator = "$unset" if value is None else "$set"
+        change.setdefault(operator, {})[f"intervals.$[it].{key}"] = value
     return UpdateOne({"_id": _sign_up_id(credit)}, change, array_filters=[outdated])

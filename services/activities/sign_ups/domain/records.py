@@ -124,7 +124,7 @@ class Interval(KeyUsed):
     void: bool
     credited: NotRequired[int]  # minutes, once the hours service reports them
     journal_id: NotRequired[str]  # the journal that credited them; later ones sort higher
-    is_withheld: NotRequired[bool]  # that journal is a merge's reversal, and nobody's decision
+    is_withheld: NotRequired[bool]  # of a reversal: whether a merge made it, and not a person
     explanation: NotRequired[dict[str, str]]  # by language, if credited is not as attended
     corrected_at: NotRequired[datetime]
     corrections: NotRequired[list[str]]  # ids of the approved requests already applied
