@@ -30,6 +30,7 @@ from services.activities.sign_ups.domain.records import (
     SignUpChanges,
     VoidedSignUp,
 )
+from services.activities.sign_ups.domain.witnesses import add_witness_to_all
 from shared.refusal import Conflict, Forbidden
 
 _ENDED_STATUSES = ("declined", "withdrawn", "cancelled")
@@ -80,11 +81,19 @@ def void(activity: Activity, reason: str, by: str, now: datetime) -> ActivityCha
     }
 
 
-def restore(activity: Activity, reason: str, by: str, now: datetime) -> ActivityChanges:
-    """Return the fields that undo ``void``. Raises NotVoided."""
+def restore(
+    activity: Activity, reason: str, by: str, now: datetime, *, is_alone: bool = False
+) -> ActivityChanges:
+    """Return the fields that undo ``void``. Raises NotVoided.
+
+    If Wang voided the activity and Li restores it, its attendance counts on Li's word, so Li's own
+    hours wait for a colleague. They do not if Li voided it herself, or ``is_alone`` in her office.
+    """
     if not (previous := activity.get("voided")):
         raise NotVoided
     log = _append_log(activity, "restored", reason, by, now)
+    if activity["void_log"][-1]["by"] != by and not is_alone:
+        log[-1]["is_witness"] = True
     changes: ActivityChanges = {**previous, "voided": None, "void_log": log}
     # Undoing an import both voids its activities and hides ("folds") them in lists.
     if activity.get("import_undone"):
@@ -189,12 +198,16 @@ def _with_void(
     revised = revise_interval(
         interval, {**interval, "void": is_void}, interval["recorded_by"], decision["reason"], now
     )
+    if decision.get("is_witness"):
+        revised = add_witness_to_all(revised, decision["by"])
     # ``ending`` records what ending the activity did to this attendance, for undoing that.
     trace = interval.get("ending")
     if trace and trace["revision"] == interval["revision"]:
         # Voiding changes no times. Keep the revisions equal, so that the ending can still be undone
         # after a restore.
         revised["ending"] = {**trace, "revision": revised["revision"]}
+        if decision.get("is_witness"):  # undoing the ending brings back these witnesses
+            revised["ending"]["before"] = add_witness_to_all(trace["before"], decision["by"])
         if is_void and not is_reversed(interval):
             # The number of the ledger's reversal that this voiding will cause.
             revised["ending"]["voiding_journal"] = journal_number(interval) + 1

@@ -31,6 +31,7 @@ from shared.contracts.activities import ActivityCancelled, ActivityChanged
 from shared.contracts.envelope import Event
 from shared.impacts.domain import ANY_IMPACT, Consent, Impact, SeatImpact
 from shared.security.auth import Identity
+from shared.sole_decisions.waivers import is_alone
 from shared.storage.repeats import is_retry
 
 
@@ -62,8 +63,12 @@ def void_activity(message: VoidActivity, *, context: Context) -> Activity:
     activity = get_activity_in_scope(key, message.by, store)
     if is_retry(activity):
         return activity
-    transition = voiding_domain.restore if message.undo else voiding_domain.void
-    changes = transition(activity, message.reason, message.by.volunteer_id, now)
+    actor_id = message.by.volunteer_id
+    if message.undo:
+        alone = is_alone(message.by, activity["organisation_path"], context)
+        changes = voiding_domain.restore(activity, message.reason, actor_id, now, is_alone=alone)
+    else:
+        changes = voiding_domain.void(activity, message.reason, actor_id, now)
     is_coordinator = message.by.reaches("coordinator", activity["organisation_path"])
     if not is_coordinator and store.voiding.count_attendees(key):
         raise voiding_domain.CoordinatorNeeded

@@ -8,6 +8,8 @@ from datetime import datetime, timedelta
 
 import pytest
 
+from deploy.admin.refill import handlers_needing_replay
+from shared.health import bus_store
 from tests.integration.volunteers.claimants import add_listed
 
 REASON = "已对照签到表核对"
@@ -72,6 +74,22 @@ class Shift:
         route = f"POST /attendances/{self.attendance_id}/correct"
         self.system.call("activities", route, by, reason=REASON, **body)
         self.system.deliver()
+
+    def request_correction(self, end):
+        """Ask for another leaving time as ``second``. Return the route that decides it."""
+        [entry] = self.system.call("hours", "GET /hours/me/statement", self.second)["items"]
+        request = self.system.call(
+            "hours",
+            "POST /corrections",
+            self.second,
+            journal_id=entry["journal_id"],
+            check_in_at=self.at(0),
+            check_out_at=self.at(end),
+            text=REASON,
+        )
+        route = f"POST /corrections/{request['correction_id']}"
+        self.system.call("hours", f"{route}/check", "organiser", finding=REASON)
+        return f"{route}/decide"
 
     def change_activity(self, action, by="coordinator", **body):
         route = f"POST /activities/{self.system.activity['activity_id']}/{action}"
@@ -334,3 +352,142 @@ def test_a_longer_shift_is_approved_only_while_its_activity_stands(system):
     assert refused.status_code == 409
     shift.change_activity("restore", reason=REASON)
     assert system.call("hours", f"POST {route}/approve", **proof)["status"] == "approved"
+
+
+@pytest.mark.parametrize("is_merged_first", [True, False])
+def test_attendance_is_held_if_she_restores_an_activity_that_a_colleague_voided(
+    system, is_merged_first
+):
+    shift = Shift(system)
+    shift.serve("organiser")
+    if is_merged_first:
+        shift.merge()
+    shift.change_activity("void", reason=REASON)
+    shift.change_activity("restore", shift.her, reason=REASON)
+    if not is_merged_first:
+        assert shift.read_minutes() == (60, 0)
+        shift.merge()
+    assert shift.read_minutes() == (0, 60)
+    assert shift.is_to_review()
+    shift.revise("organiser", confirm=True)
+    assert shift.read_minutes() == (60, 0)
+
+
+@pytest.mark.parametrize(("is_her_voiding", "expected"), [(True, (60, 0)), (False, (0, 60))])
+def test_her_own_attendance_returns_only_if_she_undoes_her_own_voiding(
+    system, is_her_voiding, expected
+):
+    shift = Shift(system)
+    shift.merge()
+    shift.second = shift.her  # she takes the place herself, under the kept profile
+    shift.serve("organiser")
+    shift.change_activity("void", shift.her if is_her_voiding else "coordinator", reason=REASON)
+    shift.change_activity("restore", shift.her, reason=REASON)
+    held = system.contexts["hours"].store.held_attendances
+    assert (*system.minutes(shift.her), held.minutes(shift.her)) == expected
+
+
+def test_an_office_of_one_restores_her_hours_with_a_predecessors_voided_activity(system):
+    shift = Shift(system)
+    shift.serve("organiser")
+    shift.merge()
+    shift.change_activity("void", reason=REASON)
+    people = system.db.activities["people"]
+    others = {"_id": {"$ne": shift.her}}
+    people.update_many(others, {"$rename": {"roles": "roles_before"}})
+    try:
+        shift.change_activity("restore", shift.her, reason=REASON)
+    finally:  # the other tests share these people
+        people.update_many(others, {"$rename": {"roles_before": "roles"}})
+    assert shift.read_minutes() == (60, 0)
+
+
+@pytest.mark.parametrize(("restorer", "expected"), [("her", (0, 240)), ("colleague", (60, 180))])
+def test_a_restorer_joins_the_witnesses_of_a_partly_held_attendance(system, restorer, expected):
+    shift = Shift(system)
+    shift.serve("organiser")
+    shift.correct("organiser", shift.her, end=4, check_out_at=shift.at(4))
+    shift.merge()
+    shift.change_activity("void", "administrator", reason=REASON)
+    by = shift.her if restorer == "her" else "coordinator"
+    shift.change_activity("restore", by, reason=REASON)
+    assert shift.read_minutes() == expected
+
+
+def test_undoing_an_ending_keeps_the_restorer_as_a_witness(system):
+    shift = Shift(system, hours=2)
+    shift.scan("check-ins", "organiser")
+    system.clock.advance(hours=1)
+    shift.scan("check-outs", "organiser")
+    sign_up_id = system.sign_up(shift.id, shift.second)["_id"]
+    times = {"sign_up_id": sign_up_id, "check_in_at": shift.at(0), "check_out_at": shift.at(0.5)}
+    shift.change_activity("end", "organiser", times=[times])
+    shift.merge()
+    shift.change_activity("void", reason=REASON)
+    shift.change_activity("restore", shift.her, reason=REASON)
+    assert shift.read_minutes() == (0, 30)
+    shift.change_activity("end/undo", "organiser")
+    assert shift.read_minutes() == (0, 60)
+
+
+@pytest.mark.parametrize("is_her_code", [True, False])
+def test_a_check_in_that_she_corrected_returns_to_its_profile(system, is_her_code):
+    shift = Shift(system)
+    shift.serve(shift.her if is_her_code else "organiser")
+    shift.merge()
+    shift.correct(shift.her, "coordinator", end=0.5)
+    system.deliver()
+    assert system.minutes(shift.her, shift.second) == [30, 0]
+    shift.undo_merge()
+    assert system.minutes(shift.her, shift.second) == [0, 30]
+    assert system.verify() == []
+
+
+def test_a_corrected_check_in_that_was_never_credited_returns_to_its_profile(system):
+    shift = Shift(system)
+    shift.scan("check-ins", shift.her)
+    shift.merge()
+    system.clock.advance(hours=1)
+    shift.change_activity("end", "organiser")
+    system.clock.advance(hours=5)
+    shift.correct(shift.her, "coordinator", end=0.5)
+    system.deliver()
+    shift.undo_merge()
+    assert system.minutes(shift.her, shift.second) == [0, 30]
+
+
+def test_a_request_about_a_held_check_in_corrects_it_and_adds_no_second_record(system):
+    shift = Shift(system, hours=3)
+    shift.serve(shift.her)
+    decide = shift.request_correction(end=3)
+    shift.merge()
+    system.call("hours", decide, decision="accept", reason=REASON)
+    system.deliver()
+    assert shift.read_minutes() == (0, 180)  # only she vouches for the arrival
+    shift.undo_merge()
+    assert system.minutes(shift.her, shift.second) == [0, 180]
+    assert system.verify() == []
+
+
+def test_an_upgrade_marks_the_holds_that_release_0_7_made(system):
+    shift = Shift(system)
+    shift.serve(shift.her)
+    shift.merge()
+    as_in_0_7 = {"$unset": {"intervals.$[].is_withheld": ""}}
+    system.db.activities["sign_ups"].update_many({"shift_id": shift.id}, as_in_0_7)
+    handler = "activities.keep_credit"
+    # The handler has run before, so only the missing mark asks for a replay.
+    snapshot = {"queues": [{"handler": handler}]}
+    bus_store.save_snapshot(system.db.activities, snapshot, system.clock.now)
+
+    def needs_replay():
+        return handler in handlers_needing_replay(system.db.of)
+
+    assert needs_replay()
+    system.enqueue(system.history)
+    system.queue = [(name, events) for name, events in system.queue if name == handler]
+    system.deliver()
+    assert not needs_replay()
+    shift.change_activity("void", reason=REASON)
+    shift.change_activity("restore", reason=REASON)
+    assert shift.read_minutes() == (0, 60)

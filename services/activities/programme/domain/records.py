@@ -88,6 +88,7 @@ class VoidLogEntry(TypedDict):
     reason: str
     by: str
     at: datetime
+    is_witness: NotRequired[bool]  # the attendance that this restores also rests on her word
 
 
 class Ending(TypedDict):

@@ -110,6 +110,16 @@ def add_arrival_witnesses(interval: Interval, witness_ids: Iterable[str]) -> Int
     return {**interval, "witnesses": witnesses}
 
 
+def add_witness_to_all(interval: Interval, witness_id: str) -> Interval:
+    """Return the interval with no testimony that holds without this witness."""
+    revised = add_arrival_witnesses(interval, [witness_id])
+    revised["witnesses"]["earlier"] = [
+        {**testimony, "witness_ids": _distinct([*testimony["witness_ids"], witness_id])}
+        for testimony in revised["witnesses"]["earlier"]
+    ]
+    return revised
+
+
 def with_corrected_witnesses(
     before: Interval, after: Interval, witness_ids: Sequence[str], *, is_restored: bool
 ) -> Interval:
