@@ -20,6 +20,7 @@ from deploy.verify.verifier import Evidence
 from services.hours.certificates.views.signatures import read_key, verify_file, verify_text
 from services.volunteers.people.domain.volunteers import awaits_confirmation, is_listed
 from shared.contracts.catalogue import SERVICES
+from shared.replicas.left_off_names import LeftOffNames
 from tests.releases.accounts import INVITED_NAME, NOTE
 from tests.releases.activity_details import CO_HOST
 from tests.releases.crawl import Crawler
@@ -330,6 +331,15 @@ def test_own_approvals_keep_their_decisions_and_an_open_one_can_be_decided(old: 
     path = f"findings/{finding_id}/dismiss"
     decided = old.call("POST", path, old.token("coordinator"), reason="已核对签到表")
     assert decided["status"] == "dismissed"
+
+
+@since("0.6")
+@pytest.mark.parametrize("service", SERVICES)
+def test_every_service_learns_the_names_that_were_left_off(old: InProcess, service: str) -> None:
+    left_off = LeftOffNames(getattr(old.databases, service)).load()
+    name = IMPORTED_NAMES[0]
+    assert left_off.find_names([f"{name}老师剪纸课"]) == {name}
+    assert old.databases.notifications["names"].find_one({"name": name})["_id"] in left_off.ids
 
 
 @since("0.7")

@@ -138,6 +138,9 @@ STEPS = (
     Migration(15, "back-entered duty days count as held", note_back_entered_days),
     Migration(16, "rotas lose the spellings of erased people", erase_past_spellings),
     Migration(17, "shared texts find names by index", _index_names),
+    Migration(
+        18, "other services learn the former names that are left off", _publish_left_off_names
+    ),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(
