@@ -9,23 +9,25 @@ from datetime import date
 
 from shared.people.known_people import KnownPeople
 from shared.people.shared_names import load_left_off_people
-from shared.people.shared_text import Censor, batch_possible_names
+from shared.people.shared_text import batch_possible_names
+from shared.people.text_filter import TextFilter, to_digits
 from shared.replicas.left_off_names import LeftOff
 from shared.replicas.volunteers import Replicas
 from shared.storage.mongo import Document
 
 
-def build_replica_censor(
+def build_replica_filter(
     texts: Collection[str],
     replicas: Replicas,
     left_off: LeftOff,
     *,
     has_served: Callable[[str], bool],
     today: date,
-) -> Censor:
+) -> TextFilter:
     """Return the filter for these texts. ``has_served`` is asked with a volunteer's id."""
     people = list(load_left_off_people(left_off.ids, replicas.people).values())
     hidden = {person["name"] for person in people} | left_off.find_names(texts)
+    phones = to_digits(person.get("phone") for person in people)
     for names in batch_possible_names(texts):
         people += replicas.people_called(names)
     known_people = KnownPeople[Document](
@@ -34,4 +36,4 @@ def build_replica_censor(
         has_attended=lambda person: has_served(person["_id"]),
     )
     hidden |= known_people.find_minors_names(people, today)
-    return known_people.build_censor(hidden, people)
+    return TextFilter(known_people.build_censor(hidden, people), phones)

@@ -5,14 +5,8 @@ from collections import defaultdict
 from collections.abc import Iterable
 from functools import lru_cache
 
-from shared.language.pinyin import SURNAME_READINGS, character_readings
+from shared.language.pinyin import name_syllables
 
-# Characters with two readings that are both common in given names. Other second readings are left
-# out, or 王, which can be read yu, would sound like 于.
-_GIVEN_NAME_READINGS = {
-    "茜": ("qian", "xi"), "乐": ("le", "yue"), "长": ("chang", "zhang"), "朝": ("chao", "zhao"),
-    "柏": ("bai", "bo"), "重": ("chong", "zhong"), "曾": ("ceng", "zeng"), "蔚": ("wei", "yu"),
-}  # fmt: skip
 _SOUTHERN_SOUNDS = re.compile(r"(?<=^[zcs])h|(?<=[ie]n)g$")
 
 
@@ -28,7 +22,9 @@ def measure_sound_distance(first: str, second: str) -> int | None:
         is_surname = position == 0
         if _blurred(pair[0], is_surname).isdisjoint(_blurred(pair[1], is_surname)):
             return None
-        distance += _syllables(pair[0], is_surname).isdisjoint(_syllables(pair[1], is_surname))
+        distance += name_syllables(pair[0], is_surname).isdisjoint(
+            name_syllables(pair[1], is_surname)
+        )
     return distance if distance <= 1 else None
 
 
@@ -63,18 +59,7 @@ class SoundIndex:
 
 
 @lru_cache(maxsize=8_000)
-def _syllables(character: str, is_surname: bool) -> frozenset[str]:
-    """Return the readings by which people type a character of a name: 曾 is zeng or ceng."""
-    readings = {*(character_readings(character)[:1] or [character])}
-    if not is_surname:
-        readings.update(_GIVEN_NAME_READINGS.get(character, ()))
-    elif character in SURNAME_READINGS:
-        readings.add(SURNAME_READINGS[character])
-    return frozenset(readings)
-
-
-@lru_cache(maxsize=8_000)
 def _blurred(character: str, is_surname: bool) -> frozenset[str]:
     """Return the readings without the difference of z/zh, c/ch, s/sh, n/l, in/ing and en/eng."""
-    shortened = (_SOUTHERN_SOUNDS.sub("", sound) for sound in _syllables(character, is_surname))
+    shortened = (_SOUTHERN_SOUNDS.sub("", sound) for sound in name_syllables(character, is_surname))
     return frozenset(re.sub("^n", "l", sound) for sound in shortened)

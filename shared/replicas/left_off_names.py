@@ -4,11 +4,13 @@ Other services know only a person's present name, and none after her erasure. So
 digests of the names to hide. A digest lists no name, but it confirms one that a text contains.
 """
 
-from collections.abc import Iterable, Mapping
+import re
+from collections.abc import Iterable, Mapping, Set
 from dataclasses import dataclass
 from hashlib import sha256
 from typing import Any, TypedDict
 
+from shared.language.pinyin import list_pinyin_spellings
 from shared.parsing.name_keys import fold_text
 from shared.replicas.replica import TypedReplica
 from shared.storage.mongo import Db
@@ -17,21 +19,47 @@ COLLECTION = "left_off_names"
 LIST_ID = "left_off_names"
 LIST_FIELDS = ("volunteer_ids", "name_digests", "erased_digests")
 _DIGEST_LENGTH = 16
+_LATIN = "latin"
+_LATIN_RUN = re.compile("[!-~]+")
+_MIN_PINYIN_LENGTH = 7  # a shorter spelling is often an English word: 李可 is "like"
+_MIN_ERASED_LENGTH = 3
 
 
 class LeftOffList(TypedDict, total=False):
     volunteer_ids: list[str]
-    name_digests: list[str]  # their present and earlier names, and their nicknames
+    name_digests: list[str]  # their present and earlier names and nicknames, also in pinyin
     erased_digests: list[str]  # the same, of those who were left off when they were erased
 
 
 def _digest(folded: str) -> str:
-    """Begin with the name's length, so that a search tries only the lengths that occur."""
-    return f"{len(folded)}:{sha256(folded.encode()).hexdigest()[:_DIGEST_LENGTH]}"
+    """Begin with the name's length and script, so that a search tries only those that occur."""
+    script = _LATIN if folded.isascii() else ""
+    return f"{len(folded)}{script}:{sha256(folded.encode()).hexdigest()[:_DIGEST_LENGTH]}"
 
 
 def digest_names(names: Iterable[str]) -> list[str]:
-    return sorted({_digest(fold_text(name)) for name in names})
+    written = set(map(fold_text, names))
+    pinyin = {
+        spelling
+        for name in written
+        for spelling in list_pinyin_spellings(name)
+        if len(spelling) >= _MIN_PINYIN_LENGTH
+    }
+    return sorted(map(_digest, written | pinyin))
+
+
+def _find_digested(texts: Iterable[str], digests: Set[str]) -> set[str]:
+    if not digests:
+        return set()
+    folded = set(map(fold_text, set(texts)))
+    latin_runs = {run for text in folded for run in _LATIN_RUN.findall(text)}
+    candidates: set[str] = set()
+    for prefix in {digest.partition(":")[0] for digest in digests}:
+        length = int(prefix.removesuffix(_LATIN))
+        for text in latin_runs if prefix.endswith(_LATIN) else folded:
+            starts = range(len(text) - length + 1)
+            candidates.update(text[start : start + length] for start in starts)
+    return {name for name in candidates if _digest(name) in digests}
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,19 +74,20 @@ class LeftOff:
     def from_row(cls, row: Mapping[str, Any]) -> "LeftOff":
         return cls(*(frozenset(row.get(name, ())) for name in LIST_FIELDS))
 
-    def find_names(self, texts: Iterable[str], *, with_erased: bool = True) -> set[str]:
+    def find_names(self, texts: Iterable[str]) -> set[str]:
         """Return the names with a digest that occur in the texts."""
-        digests = self.name_digests | self.erased_digests if with_erased else self.name_digests
-        if not digests:
-            return set()
-        lengths = {int(digest.partition(":")[0]) for digest in digests}
-        candidates = {
-            text[start : start + length]
-            for text in map(fold_text, set(texts))
-            for length in lengths
-            for start in range(len(text) - length + 1)
+        return _find_digested(texts, self.name_digests | self.erased_digests)
+
+    def find_in_activity_texts(self, texts: Iterable[str]) -> set[str]:
+        """Likewise for the texts that an erasure rewrites, without the short erased names.
+
+        Nobody can put an erased name back on the lists, so 高山 would blank 高山村 for ever.
+        """
+        return {
+            name
+            for name in self.find_names(texts)
+            if len(name) >= _MIN_ERASED_LENGTH or _digest(name) in self.name_digests
         }
-        return {name for name in candidates if _digest(name) in digests}
 
 
 class LeftOffNames(TypedReplica[LeftOffList]):

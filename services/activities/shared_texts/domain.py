@@ -4,12 +4,10 @@ A *spelling* is any text by which a list or a rota names her, such as 燕子, �
 黄小燕. It is linked to her within one office, so another office's 燕子 is somebody else.
 """
 
-import re
 from collections.abc import Collection, Set
 from typing import NamedTuple
 
 from services.activities.replicas.domain import is_distinctive, spelling_key
-from shared.people.shared_text import name_pattern
 
 
 class Spelling(NamedTuple):
@@ -40,16 +38,6 @@ def means_owner(
     is_her_office = _are_in_line(path, spelling.office_path)
     has_rival = any(_are_in_line(path, rival.office_path) for rival in rivals)
     return is_distinctive(spelling.text) and is_her_office and not has_rival
-
-
-def is_place_in(address: str, name: str) -> bool:
-    """Return whether the address has this name, other than as the owner of a home.
-
-    >>> is_place_in("文化礼堂二楼", "文化礼堂"), is_place_in("孙小雨家", "孙小雨")
-    (True, False)
-    """
-    pattern = f"{name_pattern(name)}(?!(?:同学)?的?(?<!之)家|'s)"
-    return bool(re.search(pattern, address, re.IGNORECASE))
 
 
 def _are_in_line(path: str, other_path: str) -> bool:

@@ -12,6 +12,7 @@ hidden if her name is a place in the activity's address.
 
 A person is hidden under every name that she has had, also in profiles merged with hers. So is
 a nickname that an office has linked to her, where ``domain.means_owner`` finds that it means her.
+The published list adds the left-off names in pinyin, and those of erased people.
 """
 
 from collections import defaultdict
@@ -32,7 +33,6 @@ from services.activities.replicas.store.organisations import Replicas
 from services.activities.replicas.store.people import People
 from services.activities.shared_texts.domain import (
     Spelling,
-    is_place_in,
     means_owner,
 )
 from shared.parsing.name_keys import fold_text
@@ -41,9 +41,10 @@ from shared.parsing.text import clean_text
 from shared.people.known_people import KnownPeople
 from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off, may_be_named
-from shared.people.shared_text import Censor, batch_name_starts, batch_possible_names
+from shared.people.shared_text import Censor, batch_name_starts, batch_possible_names, is_place_in
 from shared.people.text_filter import TextFilter, find_possible_phones, to_digits
-from shared.replicas.left_off_names import LeftOffNames
+from shared.replicas import left_off_names
+from shared.replicas.left_off_names import LeftOff, LeftOffNames
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.joint_reads import find, read_together
 from shared.storage.mongo import Db, Document
@@ -77,6 +78,7 @@ class Found(NamedTuple):
 
     people: list[VolunteerReplica]
     spellings: list[Spelling]
+    left_off_names: set[str]  # folded; found by their digests, and none of ``spellings``
 
 
 def _add_rows(collection: str, query: Document, projection: Document) -> Document:
@@ -165,12 +167,14 @@ class Mentions:
         """Return the people, by any of their names, and the spellings that occur in the texts."""
         people: dict[str, VolunteerReplica] = {}
         answers: dict[str, Document] = {}
+        published: list[Document] = []
         for starts in batch_name_starts(texts):
             reads = [
                 find("people", {"name_starts": {"$in": starts}}, {"outbox": 0}),
                 find("remembered_names", {"name_start": {"$in": starts}}),
+                find(left_off_names.COLLECTION, {"_id": left_off_names.LIST_ID}, {"outbox": 0}),
             ]
-            person_rows, answer_rows = read_together(self._database, reads)
+            person_rows, answer_rows, published = read_together(self._database, reads)
             people |= {row["_id"]: cast(VolunteerReplica, row) for row in person_rows}
             answers |= {row["_id"]: row for row in answer_rows}
 
@@ -187,7 +191,8 @@ class Mentions:
             Spelling(row["name"], row["volunteer_id"], office_paths[row["organisation_id"]])
             for row in used
         ]
-        return Found(named, spellings)
+        listed = LeftOff.from_row(published[0] if published else {}).find_in_activity_texts(texts)
+        return Found(named, spellings, listed - {fold_text(row.text) for row in spellings})
 
     def find_phone_owners(self, texts: Collection[str], left_off_ids: Set[str]) -> set[str]:
         """Return whose numbers occur in the texts. Earlier ones count for ``left_off_ids``."""
@@ -267,9 +272,9 @@ class MentionedPeople:
 
         Return those whose present Chinese name occurs, and the spellings with their kept profiles.
         """
-        people, spellings = self._mentions.find_in(texts)
+        people, spellings, listed = self._mentions.find_in(texts)
         if not people and not spellings:
-            return Found([], [])
+            return Found([], [], listed)
         loaded_ids = set(self.profiles)
         self._load_profiles(
             {row["_id"] for row in people} | {row.volunteer_id for row in spellings}
@@ -284,6 +289,7 @@ class MentionedPeople:
                 for row in spellings
                 if self.get(row.volunteer_id)
             ],
+            listed,
         )
 
     def _find_left_off_phones(self, texts: Collection[str]) -> set[str]:
@@ -343,7 +349,7 @@ class MentionedPeople:
 
     def build_censor(self, texts: Iterable[str]) -> Censor:
         """Return the filter for these texts."""
-        people, spellings = self._load_mentioned(list(texts))
+        people, spellings, listed = self._load_mentioned(list(texts))
         named = [person for person in people if person["organisation_path"].startswith(self._path)]
         linked_ids = {link.volunteer_id for link in self.links}
         connected_ids = set(map(self._kept_id, linked_ids | self._other_ids))
@@ -352,23 +358,23 @@ class MentionedPeople:
         strangers = self._find_strangers_named_as_places()
         ignored_ids = {key for ids in strangers.values() for key in ids}
         named = [person for person in named if person["_id"] not in ignored_ids]
-        return self._build_censor(kept_ids - ignored_ids, named, nicknames)
+        return self._build_censor(kept_ids - ignored_ids, named, nicknames, listed)
 
     def build_left_off_censor(self, texts: Collection[str]) -> Censor:
         """Return a filter for these texts that hides only the people who are left off."""
         if not self._left_off_ids:
             return Censor()
-        spellings = self._load_mentioned(texts).spellings
+        _, spellings, listed = self._load_mentioned(texts)
         left_off_ids = set(filter(self._is_left_off, self.profiles))
         names = {name for key in left_off_ids for name in names_of(self.profiles[key])}
         nicknames = [row.text for row in spellings if row.volunteer_id in left_off_ids]
-        return Censor([*names, *filter(is_distinctive, nicknames)])
+        return Censor([*names, *listed, *filter(is_distinctive, nicknames)])
 
     def build_filters(self, activities: Sequence[ActivityTexts]) -> list[TextFilter]:
         """Return a filter for each activity, which hides what its own ``build_censor`` would."""
         paths = {activity.path for activity in activities}
         texts = {text for activity in activities for text in activity.texts}
-        named, spellings = self._load_mentioned(texts)
+        named, spellings, all_listed = self._load_mentioned(texts)
         connected_ids: dict[str, set[str]] = defaultdict(set)
         for link in self.links:
             connected_ids[link.activity_id].add(self._kept_id(link.volunteer_id))
@@ -399,9 +405,11 @@ class MentionedPeople:
             ]
             used = [row for row in spellings if fold_text(row.text) in text]
             nicknames = self._choose_nicknames(used, others, own_ids, activity.path)
-            people = (mentioned_ids, frozenset(person["_id"] for person in others), nicknames)
+            listed = frozenset(name for name in all_listed if name in text)
+            other_ids = frozenset(person["_id"] for person in others)
+            people = (mentioned_ids, other_ids, nicknames, listed)
             if people not in by_people:
-                censor = self._build_censor(mentioned_ids, others, nicknames)
+                censor = self._build_censor(mentioned_ids, others, nicknames, listed)
                 mentioned = [*filter(None, map(self.get, mentioned_ids)), *others]
                 hidden_phones = to_digits(
                     row["phone"] for row in mentioned if censor.hides(row["name"])
@@ -456,14 +464,19 @@ class MentionedPeople:
         return any(is_left_off(profile, self._left_off_ids) for profile in profiles)
 
     def _build_censor(
-        self, kept_ids: Set[str], named: list[VolunteerReplica], nicknames: Set[str]
+        self,
+        kept_ids: Set[str],
+        named: list[VolunteerReplica],
+        nicknames: Set[str],
+        listed: Set[str],
     ) -> Censor:
         """Hide those of ``kept_ids`` who may not be named, and the minors among ``named``.
 
         Whoever else is left off is hidden too, since she may be a guest or have moved away.
+        ``listed`` has more such names, from the published list.
         """
         hidden = set(nicknames)
-        left_off_elsewhere: set[str] = set()
+        left_off_elsewhere = set(listed)
         nameable: list[VolunteerReplica] = []
         for key, profile in self.profiles.items():
             if self._kept_id(key) in kept_ids:
@@ -476,13 +489,15 @@ class MentionedPeople:
         others = nameable + named
         known_people = self._mentions.known_people
         hidden |= known_people.find_minors_names(others, self._today)
-        hidden |= left_off_elsewhere - {
-            person["name"]
+        folded_names = set(map(fold_text, left_off_elsewhere))
+        namesakes = {
+            fold_text(person["name"])
             for person in others
-            if person["name"] in left_off_elsewhere
+            if fold_text(person["name"]) in folded_names
             and may_be_named(person, self._left_off_ids, self._today)
             and known_people.includes(person)
         }
+        hidden |= {name for name in left_off_elsewhere if fold_text(name) not in namesakes}
         return known_people.build_censor(hidden, others)
 
 

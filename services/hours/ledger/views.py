@@ -17,11 +17,10 @@ from services.hours.rules.domain.stars import current_star, has_custom_star_rule
 from services.hours.store import Store
 from shared.pages.words import minutes, t
 from shared.people.shared_names import name_for_volunteers
-from shared.people.text_filter import TextFilter
 
 Record = TypeVar("Record", bound=Mapping[str, Any])
 
-_TYPED_FIELDS = ("activity_title", "role", "title", "content", "unit")
+_TYPED_FIELDS = ("activity_title", "role", "title", "content", "unit", "source")
 
 _MONTHS_A_YEAR = 12
 _EARLIEST = 1990
@@ -241,19 +240,22 @@ def _restate(match: re.Match[str]) -> str:
     return minutes(count) if count >= 60 else match[0]
 
 
-def clean_records(records: Sequence[Record], context: Context) -> list[Record]:
+def clean_records(
+    records: Sequence[Record], context: Context, other_fields: Sequence[str] = ()
+) -> list[Record]:
     """Return the records with their titles and other typed texts as a volunteer may read them.
 
     The ledger keeps them as typed, so a name that is left off later leaves earlier entries too.
     """
-    texts = {record[name] for record in records for name in _TYPED_FIELDS if record.get(name)}
+    fields = (*_TYPED_FIELDS, *other_fields)
+    texts = {record[name] for record in records for name in fields if record.get(name)}
     if not texts:
         return list(records)
-    text_filter = TextFilter(context.store.build_censor(texts, context.today), frozenset())
+    text_filter = context.store.build_filter(texts, context.today)
     cleaned = {text: text_filter.for_public(text) for text in texts}
 
     def clean(record: Record) -> Record:
-        names = [name for name in _TYPED_FIELDS if record.get(name) in cleaned]
+        names = [name for name in fields if record.get(name) in cleaned]
         return cast("Record", {**record, **{name: cleaned[record[name]] for name in names}})
 
     return list(map(clean, records))

@@ -4,6 +4,7 @@ from datetime import date
 
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
+EVALUATION_TEXTS = ("text", "said_by")  # typed by staff, and read by the volunteer
 ORGANISER = "organiser"
 SERVED = "served"
 _EARLIEST_DATE = date(1950, 1, 1)

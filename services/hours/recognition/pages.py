@@ -15,6 +15,7 @@ from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next
 from services.hours.page_components.pages.office import OfficeContext
 from services.hours.recognition.cases import RECORDS
 from services.hours.recognition.cases.stars import STARS
+from services.hours.recognition.domain import EVALUATION_TEXTS
 from shared.cases import CaseRepository
 from shared.cases.pages import CasePages
 from shared.cases.views import CasePage
@@ -75,7 +76,7 @@ def honour_pages(context: Context) -> Pages:
             for name, record_kind in kinds.items()
         }
         for page in records.values():
-            page["items"] = clean_records(page["items"], context)
+            page["items"] = clean_records(page["items"], context, EVALUATION_TEXTS)
         return show(
             "recognition/honours.html",
             title=t("荣誉、培训与评价", "Honours, training and evaluations"),

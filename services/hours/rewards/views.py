@@ -31,9 +31,9 @@ def _hide_names_in(rows: Sequence[Document], context: Context) -> None:
     typed = [(row, name) for row in rows for name in _TYPED_FIELDS if row.get(name)]
     if not typed:
         return
-    censor = context.store.build_censor([row[name] for row, name in typed], context.today)
+    text_filter = context.store.build_filter([row[name] for row, name in typed], context.today)
     for row, name in typed:
-        row[name] = censor.hide_names(row[name])
+        row[name] = text_filter.for_participants(row[name])
 
 
 def list_organisation_offers(

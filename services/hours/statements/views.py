@@ -8,7 +8,7 @@ the other person's entries, which cancel each other.
 from collections import Counter
 from collections.abc import Sequence
 from datetime import datetime
-from typing import NamedTuple, NotRequired, TypedDict
+from typing import Any, NamedTuple, NotRequired, TypedDict
 
 from services.hours.access.views import authorise_read
 from services.hours.certificates.domain.lines import ImportedLine, build_imported_line
@@ -58,14 +58,17 @@ def read_statement(
     """
     origins = context.store.copies.profile_ids(volunteer_id)
     page, next_cursor = context.store.journals.statement(volunteer_id, origins, cursor, limit)
+    imported = [] if cursor else list_imported(volunteer_id, context.store)
     if is_own:
-        page = clean_records(page, context)
+        cleaned: list[Any] = clean_records([*page, *imported], context)
+        imported = cleaned[len(page) :]
+        page = cleaned[: len(page)]
     notice_states = get_notice_states(page, context=context)
     lines = [
         serialise_entry(row, context.zone, language, notice_states.get(row["_id"])) for row in page
     ]
     statement: StatementPage = {"items": lines, "next_cursor": next_cursor}
-    if not cursor and (imported := list_imported(volunteer_id, context.store)):
+    if imported:
         statement["imported"] = imported
     return statement
 

@@ -214,6 +214,12 @@ def public_figures(now: datetime, *, store: Store) -> dict[str, Any]:
     days = ((now - _YEAR).date().isoformat(), now.date().isoformat())
     names = {organisation["_id"]: organisation["name"] for organisation in organisations}
     honours = store.figures.honours(ids, *days, _MAX_HONOURS)
+    teams = store.figures.first_teams(_MAX_TEAMS)
+    texts = {team["name"] for team in teams}
+    texts |= {text for row in honours for text in row["_id"].values() if text}
+    clean = store.build_filter(texts, now.date()).for_public
+    for row in honours:
+        row["_id"] = {name: text and clean(text) for name, text in row["_id"].items()}
     return {
         "month": this_month,
         "months": months,
@@ -224,8 +230,8 @@ def public_figures(now: datetime, *, store: Store) -> dict[str, Any]:
         "volunteers": store.figures.count_volunteers(),
         "teams": store.figures.count_teams(),
         "first_teams": [
-            {"name": team["name"], "organisation": names.get(team["organisation_id"], "")}
-            for team in store.figures.first_teams(_MAX_TEAMS)
+            {"name": clean(team["name"]), "organisation": names.get(team["organisation_id"], "")}
+            for team in teams
         ],
         "organisations": sum(organisation["status"] == "active" for organisation in organisations),
         "honours": [{**row["_id"], "people": row["people"]} for row in honours],

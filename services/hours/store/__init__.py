@@ -51,8 +51,8 @@ from services.hours.store.inventory import INVENTORY
 from services.hours.time_credits import store as time_credits_store
 from services.hours.time_credits.store import TimeCreditJournals, Wallets
 from services.hours.working_days.store import Calendar
-from shared.people.replica_censor import build_replica_censor
-from shared.people.shared_text import Censor
+from shared.people.replica_censor import build_replica_filter
+from shared.people.text_filter import TextFilter
 from shared.replicas import api_keys, counting_rules, identity_rule, usage
 from shared.replicas.left_off_names import LeftOffNames
 from shared.replicas.merges import Merges
@@ -168,9 +168,9 @@ class Store:
         change = {"$setOnInsert": {"outbox": [reply]}}
         self.database[DATA_REPLIES].update_one({"_id": request_id}, change, upsert=True)
 
-    def build_censor(self, texts: Iterable[str], today: date) -> Censor:
+    def build_filter(self, texts: Iterable[str], today: date) -> TextFilter:
         """Return a filter for the names that are left off, and those of the known minors."""
-        return build_replica_censor(
+        return build_replica_filter(
             list(texts),
             self.copies,
             self.left_off_names.load(),

@@ -22,8 +22,8 @@ from services.hours.time_credits.operations.gifts import (
 from services.hours.time_credits.schemas import DonationBody, Gift, TransferBody
 from services.hours.time_credits.views import (
     Receiver,
+    describe_team_wallet,
     must_reach_team,
-    read_team_wallet,
     read_wallet,
     receiver_by_number,
     receiver_of_donation,
@@ -83,13 +83,14 @@ def pages(context: Context) -> Pages:
         ):
             return response
         lines = _statement(team_wallet(team_id), context)
+        wallet = describe_team_wallet(team_record, by, store=context.store)
         return show(
             "time_credits/team_wallet.html",
-            title=team_record["name"],
+            title=wallet["name"],
             status=form.status,
             back=(HREF, t("时间币", "Time credits")),
             form=form,
-            wallet=read_team_wallet(team_id, by, store=context.store),
+            wallet=wallet,
             into=organisation_name,
             items=lines["items"],
             next_href=next_page_url(f"{HREF}/teams/{team_id}", lines["next_cursor"]),

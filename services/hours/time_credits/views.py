@@ -5,7 +5,7 @@ A wallet holds time credits, counted in minutes. Its id names its owner, as in "
 Voluntary Service (志愿服务条例).
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date, tzinfo
 from operator import itemgetter
 from typing import Any, NamedTuple
@@ -74,8 +74,20 @@ def read_team_wallet(team_id: str, by: Identity, *, store: Store) -> dict[str, A
 
     Raises NoSuchTeam, NotAMember.
     """
-    team = must_reach_team(team_id, by, store=store)
-    return _serialise_team_wallet(team, store.wallets.find(team_wallet(team_id)), by.volunteer_id)
+    return describe_team_wallet(must_reach_team(team_id, by, store=store), by, store=store)
+
+
+def describe_team_wallet(team: TeamReplica, by: Identity, *, store: Store) -> dict[str, Any]:
+    """Return the wallet of a team that the caller may reach."""
+    [shown] = _clean_teams([team], store)
+    wallet = store.wallets.find(team_wallet(team["_id"]))
+    return _serialise_team_wallet(shown, wallet, by.volunteer_id)
+
+
+def _clean_teams(teams: Collection[TeamReplica], store: Store) -> list[TeamReplica]:
+    """Hide the left-off names in the names of teams, which often have their founder's."""
+    censor = Censor(store.left_off_names.load().find_names(team["name"] for team in teams))
+    return [{**team, "name": censor.hide_names(team["name"])} for team in teams]
 
 
 def must_reach_team(team_id: str, by: Identity, *, store: Store) -> TeamReplica:
@@ -114,8 +126,7 @@ def _team_wallets(team_ids: list[str], volunteer_id: str, store: Store) -> list[
     teams = sorted(store.copies.teams(team_ids).values(), key=itemgetter("name"))
     if not teams:
         return []
-    censor = Censor(store.left_off_names.load().find_names(team["name"] for team in teams))
-    teams = [{**team, "name": censor.hide_names(team["name"])} for team in teams]
+    teams = _clean_teams(teams, store)
     wallets = store.wallets.get_many([team_wallet(team["_id"]) for team in teams])
     return [
         _serialise_team_wallet(team, wallets.get(team_wallet(team["_id"]), {}), volunteer_id)
@@ -228,7 +239,7 @@ def _owner_names(wallets: set[str], store: Store) -> dict[str, str]:
         owners = store.copies.people(people).values()
         names |= {f"volunteer:{owner['_id']}": owner["number"] for owner in owners}
     if teams := by_kind.get("team"):
-        team_rows = store.copies.teams(teams).values()
+        team_rows = _clean_teams(store.copies.teams(teams).values(), store)
         names |= {f"team:{team['_id']}": team["name"] for team in team_rows}
     if pools := by_kind.get("pool"):
         offices = store.copies.organisations(pools).values()
@@ -275,4 +286,5 @@ def receiver_of_donation(team_id: str | None, by: Identity, *, store: Store) -> 
         raise NoSuchTeam(field="team_id")
     if team_id not in person["team_ids"]:
         raise NotAMember(field="team_id")
-    return Receiver(team["name"])
+    [shown] = _clean_teams([team], store)
+    return Receiver(shown["name"])

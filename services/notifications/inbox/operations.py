@@ -18,7 +18,11 @@ from services.notifications.channels.domain.configuration import MessageNotFound
 from services.notifications.channels.operations.queue import is_alert, queue_alerts
 from services.notifications.channels.operations.send_wechat import queue_for_wechat
 from services.notifications.context import Context
-from services.notifications.messages.domain.activity_texts import clean_event, list_quoted_texts
+from services.notifications.messages.domain.activity_texts import (
+    clean_event,
+    list_addresses,
+    list_quoted_texts,
+)
 from services.notifications.messages.domain.builders import Message, build_message
 from services.notifications.store import Store
 from shared.contracts.envelope import Event
@@ -40,7 +44,9 @@ def notify_volunteers(
     """
     if alerts := [event for event in events if is_alert(event)]:
         queue_alerts(alerts, context=context, by=by)
-    text_filter = context.store.names.load_filter(list_quoted_texts(events), context.today)
+    text_filter = context.store.names.load_filter(
+        list_quoted_texts(events), list_addresses(events), context.today
+    )
     clean = cache(text_filter.for_participants)  # a batch repeats a few texts
     events = [clean_event(event, clean) for event in events]
     messages = [build_message(event, context.zone) for event in events if not is_alert(event)]

@@ -16,8 +16,7 @@ from services.registers.venues.store import types_defined_by
 from shared.cases import Cell, Record, TimelineEvent
 from shared.contracts.envelope import format_instant
 from shared.office.overview.measures import year_before
-from shared.people.replica_censor import build_replica_censor
-from shared.people.text_filter import TextFilter
+from shared.people.replica_censor import build_replica_filter
 from shared.security.auth import Identity
 
 _TYPED_FIELDS = ("title", "address", "hours")
@@ -64,13 +63,12 @@ def hide_names_in(records: Iterable[MutableMapping[str, Any]], context: Context)
     """Clean the typed texts of venues, or of the activities at one, in place."""
     store = context.store
     typed = [(record, name) for record in records for name in _TYPED_FIELDS if record.get(name)]
-    censor = build_replica_censor(
+    text_filter = build_replica_filter(
         [record[name] for record, name in typed],
         store.copies,
         store.left_off_names.load(),
         has_served=lambda volunteer_id: bool(store.histories.of_people([volunteer_id])),
         today=context.today,
     )
-    text_filter = TextFilter(censor, frozenset())
     for record, name in typed:
         record[name] = text_filter.for_public(record[name])

@@ -94,7 +94,7 @@ def activities_to_certify(
         line["day"] = max(line["day"], attended)
         line["minutes"] += minutes_of(credit)
         line["back_entry"] |= credit["checked_in_by"] == BACK_ENTRY
-    for journal in certifiable_imports(imported, days, context.zone):
+    for journal in clean_records(certifiable_imports(imported, days, context.zone), context):
         key = journal["import_id"]
         line = activities.setdefault(
             key, {"activity_id": key, "title": journal["source"], "day": None, "minutes": 0}

@@ -10,6 +10,7 @@ from services.hours.access.views import authorise_read
 from services.hours.context import Context
 from services.hours.ledger.views import clean_records
 from services.hours.recognition.domain import (
+    EVALUATION_TEXTS,
     AboutOneself,
     AlreadyRevoked,
     NoSuchRecord,
@@ -117,5 +118,5 @@ def list_records(
     where = {"volunteer_id": volunteer_id}
     page = CaseRepository(kind, context).page(by=SYSTEM, where=where, cursor=cursor, limit=limit)
     if volunteer_id == by.volunteer_id:
-        page["items"] = clean_records(page["items"], context)
+        page["items"] = clean_records(page["items"], context, EVALUATION_TEXTS)
     return page

@@ -11,7 +11,7 @@ from pymongo import IndexModel
 from shared.contracts.volunteer_fields import ERASED_NAME, MERGE_FIELDS
 from shared.people.known_people import KnownPeople
 from shared.people.shared_names import load_left_off_people
-from shared.people.shared_text import batch_possible_names
+from shared.people.shared_text import batch_possible_names, is_place_in
 from shared.people.text_filter import TextFilter, to_digits
 from shared.replicas.left_off_names import LeftOff, LeftOffNames
 from shared.replicas.replica import Replica
@@ -39,8 +39,17 @@ class Names(Replica):
         query = {"volunteer_id": person["_id"], "kind": "hours_credited"}
         return self.rows.database["messages"].find_one(query, ["_id"]) is not None
 
-    def load_filter(self, texts: Collection[str], today: date) -> TextFilter:
-        """Return a filter for the people who are left off, and the known minors in the texts."""
+    def _is_stranger_named_as_place(self, person: Document, addresses: Collection[str]) -> bool:
+        is_place = any(is_place_in(address, person["name"]) for address in addresses)
+        return is_place and not self._known_people.includes(person)
+
+    def load_filter(
+        self, texts: Collection[str], addresses: Collection[str], today: date
+    ) -> TextFilter:
+        """Return a filter for the people who are left off, and the known minors in the texts.
+
+        Any volunteer can add a child called 文化礼堂, who must not blank one of ``addresses``.
+        """
         candidates = [name for names in batch_possible_names(texts) for name in names]
         # One round trip reads the people who are named and the list, which has no name.
         pipeline: list[Document] = [
@@ -48,12 +57,15 @@ class Names(Replica):
             {"$unionWith": self.left_off.rows.name},
         ]
         rows = aggregate_in_memory(self.rows, pipeline)
-        named = [row for row in rows if "name" in row]
+        named = [
+            row
+            for row in rows
+            if "name" in row and not self._is_stranger_named_as_place(row, addresses)
+        ]
         listed = LeftOff.from_row(next((row for row in rows if "volunteer_ids" in row), {}))
         left_off = [*load_left_off_people(listed.ids, self.get_many).values()]
         hidden = {person["name"] for person in left_off} - {ERASED_NAME}
-        # An erasure rewrites the activities' texts, so a later address may have her name again.
-        hidden |= listed.find_names(texts, with_erased=False)
+        hidden |= listed.find_in_activity_texts(texts)
         hidden |= self._known_people.find_minors_names(named, today)
         phones = to_digits(row["phone"] for row in (*left_off, *named) if row["name"] in hidden)
         return TextFilter(self._known_people.build_censor(hidden, named), phones)

@@ -1,6 +1,6 @@
 """Clean the texts that an event quotes, before any channel words a message."""
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 from shared.contracts.event import Event
@@ -42,3 +42,18 @@ def list_quoted_texts(events: Iterable[Event]) -> set[str]:
     for event in events:
         clean_event(event, collect)
     return texts
+
+
+def list_addresses(events: Iterable[Event]) -> set[str]:
+    """Return the addresses among the quoted texts."""
+    return {address for event in events for address in _find_addresses(event["data"])}
+
+
+def _find_addresses(data: Mapping[str, Any]) -> Iterator[str]:
+    for name, value in data.items():
+        if name == "address" and isinstance(value, str):
+            yield value
+        elif isinstance(value, list):
+            for row in value:
+                if isinstance(row, dict):
+                    yield from _find_addresses(row)

@@ -84,7 +84,6 @@ def test_other_services_learn_to_hide_her_erased_name(service, office, her_id):
     office.erase(her_id)
     left_off = service.store.left_off_names.load()
     assert left_off.find_names(["陈 丽华带队"]) == {"陈丽华"}
-    assert left_off.find_names(["陈丽华带队"], with_erased=False) == set()
     assert "left_off_names" not in collections_with(service, "陈丽华")
 
 
@@ -100,3 +99,55 @@ def test_the_published_list_knows_her_earlier_name_and_nickname(service):
     service.store.left_off_names.publish(service.context.clock())
     found = service.store.left_off_names.load().find_names(["陈丽华、岁月如歌平安巡逻"])
     assert found == {"陈丽华", "岁月如歌"}
+
+
+@pytest.mark.parametrize(
+    ("typed", "shown"),
+    [
+        ("江滨路8号", "江滨路8号"),
+        ("江滨东路128号，找江滨", "江滨东路128号，找一名志愿者"),
+        ("江滨路过时开门", "一名志愿者路过时开门"),
+        ("江滨村长家", "一名志愿者村长家"),
+    ],
+)
+def test_a_street_with_a_house_number_is_not_her(service, office, typed, shown):
+    office.leave_off(service.put_volunteer(name="江滨", **ELSEWHERE))
+    activity = service.publish_activity(address=typed)
+    assert service.request("GET", f"/activities/{activity['activity_id']}").json["address"] == shown
+
+
+@pytest.mark.parametrize(
+    ("name", "typed", "shown"),
+    [
+        ("范美玲", "Ask Fan Meiling", "Ask a volunteer"),
+        ("范美玲", "MEI LING FAN's class", "a volunteer's class"),
+        ("曾丽华", "Ask Zeng Lihua", "Ask a volunteer"),
+        ("吕巧云", "Ask Lu Qiaoyun", "Ask a volunteer"),
+        ("李可", "Come if you like", "Come if you like"),
+    ],
+)
+def test_her_name_is_hidden_in_pinyin(service, name, typed, shown):
+    entry = {"kind": "unnamed", "volunteer_id": service.put_volunteer(name=name)}
+    service.store.database["duty_entries"].insert_one(entry)
+    service.store.left_off_names.publish(service.context.clock())
+    activity = service.publish_activity(title=typed)
+    reader_id = service.put_volunteer()
+    service.sign_up(shift_id_of(activity), reader_id)
+    assert read_title(service, activity) == shown
+    [own] = service.request("GET", "/sign-ups/mine", by=reader_id).json["items"]
+    assert own["activity_title"] == shown
+
+
+def test_a_text_that_is_typed_after_her_erasure_hides_her(service, office, her_id):
+    office.erase(her_id)
+    activity = service.publish_activity(title="陈丽华带队义诊")
+    assert read_title(service, activity) == "一名志愿者带队义诊"
+    service.put_volunteer(name="陈丽华", listed=True)
+    assert read_title(service, activity) == "陈丽华带队义诊"
+
+
+def test_a_short_erased_name_is_an_ordinary_word_again(service, office):
+    her_id = service.put_volunteer(name="高山")
+    office.leave_off(her_id)
+    office.erase(her_id)
+    assert read_title(service, service.publish_activity(title="高山村清扫")) == "高山村清扫"

@@ -1,10 +1,14 @@
 """A certificate prints the recording organisation for a person in charge who is left off."""
 
+from services.hours.ledger.domain.imported import build_import
+from shared.ids import id_from
 from shared.replicas.left_off_names import LIST_ID, digest_names
 from tests.integration.hours.certificates.client import (
     LEADER,
     NAMES,
+    PATHS,
     TOWN,
+    VOLUNTEER,
     CertificateClient,
     text_of,
 )
@@ -36,3 +40,24 @@ def test_a_title_hides_her_after_her_erasure(client: CertificateClient) -> None:
     client.store.left_off_names.keep([{"list_id": LIST_ID, "revision": 1, **erased}])
     [line] = client.verify(certificate)["certificate"]["services"]
     assert line["title"] == "一名志愿者义诊"
+
+
+def test_an_imported_line_hides_her(client: CertificateClient) -> None:
+    decision = {
+        "volunteer_id": VOLUNTEER,
+        "organisation_path": PATHS[TOWN],
+        "organisation_id": TOWN,
+    }
+    decision |= {"import_id": "i", "submitted_by": "a", "approved_by": "b"}
+    row = {"key": "1", "date": "2026-05-04", "minutes": 60, "honorary": False}
+    row |= {"title": "陈丽华课堂", "source": "陈丽华的台账"}
+    credit = build_import(id_from("imported"), decision, row, client.service.clock())
+    client.service.database["journals"].insert_one(dict(credit))
+    certificate = client.issue()
+    listed = {"volunteer_ids": [], "name_digests": digest_names(["陈丽华"])}
+    client.store.left_off_names.keep([{"list_id": LIST_ID, "revision": 1, **listed}])
+    printed = "".join(text_of(client.download(certificate["number"]).data).split())
+    assert "一名志愿者" in printed
+    assert "陈丽华" not in printed
+    [line] = client.verify(certificate)["certificate"]["imported"]
+    assert (line["title"], line["source"]) == ("一名志愿者课堂", "一名志愿者的台账")

@@ -57,3 +57,29 @@ def test_a_message_hides_her_nickname(store, notify, kind, field):
 
     [message] = store.database["messages"].find()
     assert "一名志愿者服务队" in str(message["texts"])
+
+
+@pytest.mark.parametrize(
+    ("name", "typed", "shown"),
+    [("文化礼堂", "文化礼堂二楼", "文化礼堂二楼"), ("孙小雨", "孙小雨家", "一名志愿者家")],
+)
+def test_a_child_from_the_sign_up_form_cannot_blank_an_address(store, notify, name, typed, shown):
+    age = {"years": 8, "on": system_clock().date().isoformat()}
+    child = {"volunteer_id": "v2", "name": name, "birth_date": "", "stated_age": age}
+    registered = event(volunteers.VolunteerRegistered, **child, unclaimed=True)
+    assert notify(registered, name="notifications.keep_name") == [Done()]
+
+    notify(event(activities_sign_ups.SignUpAccepted, address=typed))
+
+    [message] = store.database["messages"].find()
+    assert shown in str(message["texts"])
+
+
+def test_a_message_hides_her_after_her_erasure(store, notify):
+    chosen = event(LeftOffNamesChanged, list_id=LIST_ID, erased_digests=digest_names(["陈丽华"]))
+    assert notify(chosen, name="notifications.keep_left_off_names") == [Done()]
+
+    notify(event(activities_sign_ups.SignUpAccepted, activity_title="陈丽华义诊"))
+
+    [message] = store.database["messages"].find()
+    assert "一名志愿者义诊" in str(message["texts"])
