@@ -82,6 +82,10 @@ def void_activity(message: VoidActivity, *, context: Context) -> Activity:
         since = payloads.format_timestamp(changes["cancelled_at"] or now)
         details = {**voided, "reason": changes["reason"], "cancelled_at": since}
         announcement = Announcement(ActivityCancelled, details)
+    # The handler would skip a step that is undone before its event arrives. A restorer becomes a
+    # witness only if the sign-ups pass through both the voiding and her restoring.
+    if any(entry.get("is_witness") for entry in changes["void_log"][-2:]):
+        _update_sign_ups(key, context)
     return store.activities.apply(activity, changes, now, announcement)
 
 
@@ -104,9 +108,14 @@ def apply_voiding(events: Sequence[Event], *, context: Context) -> None:
     """Update the activities that these events name; one query if none was ever voided."""
     store = context.store
     for key in store.voiding.ever_voided({event["data"]["activity_id"] for event in events}):
-        while store.transaction(partial(_apply_batch, key, context)):
-            pass
+        _update_sign_ups(key, context)
         recount(key, store)
+
+
+def _update_sign_ups(activity_id: str, context: Context) -> None:
+    """Void or restore every sign-up that does not yet match the activity."""
+    while context.store.transaction(partial(_apply_batch, activity_id, context)):
+        pass
 
 
 def _apply_batch(activity_id: str, context: Context, session: ClientSession) -> int:

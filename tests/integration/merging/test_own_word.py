@@ -373,6 +373,27 @@ def test_attendance_is_held_if_she_restores_an_activity_that_a_colleague_voided(
     assert shift.read_minutes() == (60, 0)
 
 
+@pytest.mark.parametrize("is_first_voiding_delivered", [True, False])
+@pytest.mark.parametrize("is_repeated", [True, False])
+def test_a_restorer_is_a_witness_however_late_the_events_arrive(
+    system, is_first_voiding_delivered, is_repeated
+):
+    shift = Shift(system)
+    shift.serve("organiser")
+    shift.merge()
+    route = f"POST /activities/{system.activity['activity_id']}"
+    system.call("activities", f"{route}/void", "coordinator", reason=REASON)
+    if is_first_voiding_delivered:
+        system.deliver()
+    system.call("activities", f"{route}/restore", shift.her, reason=REASON)
+    if is_repeated:  # undoing her own voiding does not release the hours
+        system.call("activities", f"{route}/void", shift.her, reason=REASON)
+        system.call("activities", f"{route}/restore", shift.her, reason=REASON)
+    system.deliver()
+    assert shift.read_minutes() == (0, 60)
+    assert system.verify() == []
+
+
 @pytest.mark.parametrize(("is_her_voiding", "expected"), [(True, (60, 0)), (False, (0, 60))])
 def test_her_own_attendance_returns_only_if_she_undoes_her_own_voiding(
     system, is_her_voiding, expected
