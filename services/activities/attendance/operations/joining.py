@@ -67,6 +67,10 @@ def join_shift(request: JoinRequest, *, context: Context) -> SignUp:
     ticket = request.ticket
     volunteer_id = request.sign_up.volunteer_id
     activity = get_shift_activity(ticket.shift_id, context.store)
+    # Her replica may have arrived only after she showed the code, so ask the activity too.
+    presenters = activity.get("code_presenters", {}).get(ticket.shift_id, [])
+    if any(presenter["volunteer_id"] == volunteer_id for presenter in presenters):
+        raise OwnCode()
     if person := context.store.people.get(volunteer_id):
         _check_can_use_code(ticket, activity, person, context)
     claim = PresenceClaim(volunteer_id, device=request.device)

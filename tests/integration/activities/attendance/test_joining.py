@@ -330,6 +330,15 @@ def test_whoever_displayed_the_code_cannot_join_with_it(door: ShiftScenario) -> 
     assert join(door, person_id, token=token).json["type"].endswith("own-code")
 
 
+def test_a_presenter_whose_profile_arrived_late_cannot_join_either(door: ShiftScenario) -> None:
+    person_id = door.service.put_volunteer()
+    edit_activity(door, person_in_charge_id=person_id)
+    token = door.code(by=person_id)["url"]
+    # A replica that is stored after she showed the code does not know that she did.
+    door.service.store.people.rows.update_one({"_id": person_id}, {"$unset": {"shown": ""}})
+    assert join(door, person_id, token=token).json["type"].endswith("own-code")
+
+
 def test_shelter_and_closed_door_answer_like_wrong_digits(door: ShiftScenario) -> None:
     person_id = door.service.put_volunteer()
     wrong = join(door, person_id, digits=wrong_digits(door)).json["detail"]
