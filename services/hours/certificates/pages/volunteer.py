@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from datetime import date
 from typing import Any
+from urllib.parse import urlencode
 
 from flask import Response, request
 
@@ -11,16 +12,15 @@ from services.hours.certificates.domain.labels import (
     format_date,
     format_period,
 )
-from services.hours.certificates.domain.period import MAX_YEARS, DateRange
+from services.hours.certificates.domain.period import DateRange
 from services.hours.certificates.domain.previews import fingerprint_drafts
 from services.hours.certificates.domain.refusals import CertificatePeriodInvalid
 from services.hours.certificates.operations.issuing import issue_certificates, preview_certificates
 from services.hours.certificates.schemas import CertificateBody
 from services.hours.certificates.views.listing import (
     activities_to_certify,
-    default_start,
+    earliest_start,
     list_own_certificates,
-    start_of_imports,
 )
 from services.hours.certificates.views.previews import PreviewSheet, PrintedText, build_sheets
 from services.hours.certificates.web import certificate_pdf
@@ -55,6 +55,7 @@ def volunteer_pages(context: Context) -> Pages:
             title=t("我的证明", "My certificates"),
             back=("/hours", t("我的时长", "My hours")),
             items=page["items"],
+            issued_numbers=request.args.getlist("issued"),
             release_url=RELEASE_URL,
             next_href=next_page_url(VOLUNTEER_HREF, page["next_cursor"]),
             printed_day=lambda iso: format_date(iso, language()),
@@ -71,7 +72,10 @@ def volunteer_pages(context: Context) -> Pages:
     @allow("volunteer")
     def create_certificates() -> Response:
         """Preview or create certificates for a chosen period and selection of activities."""
-        first, last = _requested_period(context)
+        earliest = earliest_start(current().volunteer_id, context=context)
+        all_hours = (earliest.isoformat(), context.today.isoformat())
+        first = request.values.get("from") or all_hours[0]
+        last = request.values.get("to") or all_hours[1]
         form = Form({"from": first, "to": last, "language": language(), "show_sex": True})
         activities = _certifiable_activities(form, (first, last), context)
 
@@ -95,8 +99,9 @@ def volunteer_pages(context: Context) -> Pages:
             )
         if step == "issue" and form.attempt(act):
             count = len(form.result)
+            issued = urlencode([("issued", certificate["_id"]) for certificate in form.result])
             return done(
-                VOLUNTEER_HREF,
+                f"{VOLUNTEER_HREF}?{issued}",
                 f"已开具 {count} 份证明，请下载。",
                 agree(f"{count} certificate[s] [is|are] ready to download.", count),
             )
@@ -110,7 +115,8 @@ def volunteer_pages(context: Context) -> Pages:
             form=form,
             activities=activities,
             days=[date.fromisoformat(first), date.fromisoformat(last)] if activities else [],
-            periods=_period_choices((first, last), context),
+            periods=_period_choices((first, last), earliest, context.today),
+            covers_all_hours=(first, last) == all_hours,
             all_of_them=len(activities) > _MAX_CHOICES,
         )
 
@@ -150,12 +156,6 @@ def show_preview(
     )
 
 
-def _requested_period(context: Context) -> tuple[str, str]:
-    """Return the unparsed start and end dates, by default from ``default_start`` to today."""
-    first = request.values.get("from") or default_start(current().volunteer_id, context=context)
-    return str(first), request.values.get("to") or context.today.isoformat()
-
-
 def _certifiable_activities(
     form: Form, period: tuple[str, str], context: Context
 ) -> list[dict[str, Any]]:
@@ -185,23 +185,13 @@ def _build_request(form: Form, activity_count: int) -> CertificateRequest:
     return CertificateRequest(**{**body, "activity_ids": frozenset(chosen) if is_subset else None})
 
 
-def _period_choices(chosen: tuple[str, str], context: Context) -> list[Link]:
-    """Offer this year, last year, and all that one certificate can cover."""
-    today = context.today
-    earliest = date(today.year - MAX_YEARS + 1, 1, 1)
-    longest = t("近十年", "Last ten years")
-    if imports_from := start_of_imports(current().volunteer_id, context=context):
-        earliest = min(earliest, imports_from)
-        longest = t("全部，含导入的历史时长", "All, with imported hours")
+def _period_choices(chosen: tuple[str, str], earliest: date, today: date) -> list[Link]:
+    """Offer all her hours, this year and last year."""
     periods = {
+        t("全部时长", "All my hours"): (earliest, today),
         t("今年", "This year"): (date(today.year, 1, 1), today),
         t("去年", "Last year"): (date(today.year - 1, 1, 1), date(today.year - 1, 12, 31)),
-        longest: (earliest, today),
     }
-    since_last_year = (date(today.year - 1, 1, 1), today)
-    # The default period of a volunteer who has no hours this year needs a link too.
-    if tuple(map(str, since_last_year)) == chosen:
-        periods = {t("去年至今", "Since last year"): since_last_year, **periods}
     return [
         Link(
             f"{VOLUNTEER_HREF}/new?from={first}&to={last}", label, (str(first), str(last)) == chosen

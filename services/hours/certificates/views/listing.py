@@ -15,7 +15,7 @@ from services.hours.certificates.domain.lines import (
     first_imported_day,
     stated_period,
 )
-from services.hours.certificates.domain.period import DateRange
+from services.hours.certificates.domain.period import MAX_YEARS, DateRange
 from services.hours.context import Context
 from services.hours.ledger.domain.imported import imported_minutes
 from services.hours.ledger.domain.journals import imported_part, minutes_of
@@ -103,15 +103,10 @@ def activities_to_certify(
     return sorted(activities.values(), key=lambda line: line["day"] or date.min, reverse=True)
 
 
-def default_start(volunteer_id: str, *, context: Context) -> date:
-    """Return 1 January of this year, or of last year if the volunteer has no hours this year."""
-    today = context.today
-    this_year = DateRange(date(today.year, 1, 1), today)
-    if activities_to_certify(volunteer_id, this_year, today, context=context):
-        return this_year.first
-    return date(today.year - 1, 1, 1)
+def earliest_start(volunteer_id: str, *, context: Context) -> date:
+    """Return the first day of a certificate that covers all the volunteer's hours.
 
-
-def start_of_imports(volunteer_id: str, *, context: Context) -> date | None:
-    """Return a first day from which a certificate covers all imported hours, if there are any."""
-    return min(map(first_imported_day, context.store.imported.active([volunteer_id])), default=None)
+    Without imported hours, a certificate covers at most ``MAX_YEARS``.
+    """
+    imported = context.store.imported.active([volunteer_id])
+    return min([date(context.today.year - MAX_YEARS + 1, 1, 1), *map(first_imported_day, imported)])

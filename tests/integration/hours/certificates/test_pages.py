@@ -84,6 +84,23 @@ def test_volunteer_issues_and_downloads_a_certificate_that_anyone_can_verify(
     signed.open(OTHER).get(paper.request.path, status=404)
 
 
+def test_main_button_downloads_the_certificate_that_she_has_just_issued(
+    signed: VolunteerSite,
+) -> None:
+    browser = signed.open()
+    page = browser.get(MAY).forms[1].submit().follow()
+    [certificate] = signed.service.database["certificates"].find()
+    [button] = page.html.select("main .btn-primary")
+    assert button["href"] == f"/my/certificates/{certificate['_id']}.pdf"
+    assert browser.get(button["href"]).content_type == "application/pdf"
+    for visitor, path in (
+        (browser, "/my/certificates"),
+        (signed.open(OTHER), page.request.path_qs),
+    ):
+        [button] = visitor.get(path).html.select("main .btn-primary")
+        assert button["href"] == "/my/certificates/new"
+
+
 def test_unticked_items_are_left_off_the_certificate(signed: VolunteerSite) -> None:
     form = signed.open().get(MAY).forms[1]
     boxes = [box for box in form.fields["activity_ids"] if box.checked]

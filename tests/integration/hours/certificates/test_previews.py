@@ -117,17 +117,20 @@ def test_page_previews_in_the_words_of_the_pdf_and_keeps_her_choices(
     assert "性别" not in printed
 
 
-def test_form_offers_last_years_hours_until_she_has_some_this_year(
-    client: CertificateClient,
-) -> None:
+def test_form_covers_all_her_hours_unless_she_chooses_a_period(client: CertificateClient) -> None:
     client.credit_attendance()
     browser = client.browse(client.bearer(VOLUNTEER))
-    for days in (0, 45):  # 21 November 2026, and 5 January 2027
-        client.service.clock.advance(days=days)
-        form = form_with(browser.get("/my/certificates/new"), "show_sex")
-        assert form["from"].value == "2026-01-01"
+    client.service.clock.advance(days=45)  # 5 January 2027
+    client.credit_attendance(name="3", day=246)  # the day before
+    page = browser.get("/my/certificates/new")
+    assert page.html.select_one(".period-presets [aria-current]").text == "全部时长"
+    assert page.html.select_one("#period .duration").text == "4小时56分"
+    assert page.click("去年").html.select_one("#period .duration").text == "2小时28分"
+    form_with(page, "show_sex").submit()
+    [certificate] = client.service.database["certificates"].find()
+    assert certificate["minutes"] == 296
     client.credit_attendance(name="2", day=5)
-    label = browser.get("/my/certificates/new").html.select_one("#f-activity_ids label")
+    label = page.click("去年").html.select_one("#f-activity_ids label")
     assert label.text.count("2026") == 2, "hours of several days stand beside their period"
 
 
