@@ -10,6 +10,7 @@ from services.activities.attendance.operations.after_shift import (
     mark_no_shows,
 )
 from services.activities.busy_days import store as busy_days
+from services.activities.closing.operations.arrivals import decline_undecided
 from services.activities.closing.operations.closing import close_overdue_activities, end_activities
 from services.activities.closing.operations.ending import publish_absences
 from services.activities.context import Context
@@ -89,6 +90,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
         Job("delete_expired_contacts", 3600, lambda: delete_expired_contacts(context=context)),
         Job("reencrypt_kiosk_codes", 3600, lambda: reencrypt_codes(context=context)),
         Job("publish_absences", 60, lambda: publish_absences(context=context), rest=60),
+        Job("decline_undecided", 60, lambda: decline_undecided(context=context), rest=60),
         Job("keep_duties", 60, lambda: keep_duties(context=context)),
         Job("follow_calendar", 600, lambda: follow_calendar(context=context)),
         Job("close_old", 600, lambda: close_overdue_activities(context=context)),

@@ -31,6 +31,11 @@ VISIT_WITHDRAWN = "走访已作废或时长被驳回 / the visit was voided or i
 
 TAPPED_BY_MISTAKE = "误点撤销 · tapped by mistake"
 NOT_ON_SITE = "已记为不在现场，如有误请找负责人 · Marked as not here. If wrong, tell the organiser."
+NEVER_ACCEPTED = (
+    "活动已结项，负责人没有确认您到场。如果您参加了服务，请找负责人补录时长"
+    " · The activity was closed before anybody confirmed your arrival."
+    " If you served, ask the organiser to record your hours."
+)
 OFFLINE_CHECK_OUT = "离线点名签退 · checked out by offline roll call"
 AFTER_DEATH = "签到日期在去世之后 · checked in after the date of death"
 SHIFT_ADDED_BY_MISTAKE = "增加的场次已撤回 · the shift was added by mistake"
@@ -68,6 +73,7 @@ _BILINGUAL = (
     VISIT_WITHDRAWN,
     TAPPED_BY_MISTAKE,
     NOT_ON_SITE,
+    NEVER_ACCEPTED,
     OFFLINE_CHECK_OUT,
     AFTER_DEATH,
     SHIFT_ADDED_BY_MISTAKE,

@@ -354,6 +354,17 @@ def test_an_activity_keeps_its_arrivals_and_its_closed_door(old: InProcess) -> N
     assert sorted(credited) == [[], [], [40]]
 
 
+@since("0.7")
+def test_somebody_who_waited_at_the_door_has_her_stay_uncounted(old: InProcess) -> None:
+    query = {"activity_title": DOOR_TITLE, "arrival.waits_for": "digits"}
+    row = old.databases.activities["sign_ups"].find_one(query)
+    arrival = row["arrival"]
+    [interval] = arrival["uncounted"]["intervals"]
+    assert interval["check_in_at"] == arrival["at"]
+    assert interval["check_out_at"] == arrival["left_at"]
+    assert row["intervals"] == []
+
+
 @pytest.mark.parametrize("service", SERVICES)
 def test_every_route_and_page_works_on_the_old_data(old: InProcess, service: str) -> None:
     crawler = Crawler(old, service)

@@ -19,12 +19,13 @@ from typing import cast
 
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Activity, required
-from services.activities.sign_ups.domain import originals, questions, terminations
+from services.activities.sign_ups.domain import arrivals, originals, questions, terminations
 from services.activities.sign_ups.domain.edit_effects import get_cancellation
 from services.activities.sign_ups.domain.intervals import first_check_in_time
 from services.activities.sign_ups.domain.records import SignUp, VoidedSignUp
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
 from services.activities.sign_ups.domain.terminations import ACTIVITY, Termination
+from shared.language.stored_texts import MERGED
 
 Parts = dict[str, SignUp]
 """The sign-ups that make up one row, by the id of the record that each was made for."""
@@ -128,6 +129,22 @@ def join(first: SignUp, second: SignUp) -> SignUp:
     return {**ranked[0], **responses, "intervals": list(unique.values()), "open": opened}
 
 
+def count_arrivals(parts: Mapping[str, SignUp], now: datetime) -> Parts:
+    """Count the attendance of a profile that waits at the door, if another profile has a place."""
+    counted = dict(parts)
+    for origin, part in parts.items():
+        others = [other for key, other in counted.items() if key != origin]
+        has_place = any(other["status"] in ("accepted", "no_show") for other in others)
+        if not has_place or arrivals.arrival_state(part) != "waiting":
+            continue
+        waiting = part.copy()
+        if any(other["open"] for other in others):  # a sign-up can have only one check-in
+            waiting |= arrivals.close_uncounted_early(part, now, MERGED)
+        counted[origin] = waiting | arrivals.count_for_own_place(waiting, now)
+    # A volunteer who waits to serve may have a place as a learner.
+    return counted if can_combine(counted) else dict(parts)
+
+
 def can_combine(parts: Mapping[str, SignUp]) -> bool:
     """Check that all attendance is of one type, such as service or training."""
     attended = filter(_attendance_ids, parts.values())
@@ -148,8 +165,7 @@ def combine(parts: Mapping[str, SignUp], holder: str) -> SignUp:
     # Whoever displayed the shift's check-in code may not use it, under any of her profiles.
     if any(part.get("shows_code") for part in parts.values()):
         row["shows_code"] = True
-    # A newcomer who waits at the door keeps her time of arrival, although her listed profile has
-    # the better place.
+    # A newcomer keeps her arrival at the door, although her listed profile has the better place.
     if arrival := next(filter(None, (parts[origin].get("arrival") for origin in ranked)), None):
         row["arrival"] = arrival
     if best != holder:

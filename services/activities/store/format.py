@@ -39,6 +39,7 @@ from services.activities.sign_ups.store import (
     rosters,
     sign_ups,
 )
+from services.activities.store.arrival_migration import add_uncounted_check_ins
 from services.activities.store.duty_migration import note_back_entered_days, record_causes
 from services.activities.store.inventory import INVENTORY
 from services.activities.store.migrations import repair_sign_ups, skip_reused_revisions
@@ -141,6 +142,7 @@ STEPS = (
     Migration(
         18, "other services learn the former names that are left off", _publish_left_off_names
     ),
+    Migration(19, "waiting at the door is an uncounted check-in", add_uncounted_check_ins),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(

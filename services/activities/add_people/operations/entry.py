@@ -10,6 +10,7 @@ from services.activities.attendance.domain.roll_call import RollCallEntry
 from services.activities.attendance.operations.roll_call import Roll, call_roll
 from services.activities.context import Context
 from services.activities.programme.operations import get_managed_activity_by_shift
+from services.activities.sign_ups.domain.arrivals import arrival_state, has_left_door
 from services.activities.sign_ups.domain.families import GuardianNotSignedUp
 from services.activities.sign_ups.domain.intervals import (
     check_not_own_attendance,
@@ -96,6 +97,11 @@ def _sign_up(
         admission.give_place(person, request, context.clock() if message.here else None)
     # ``open`` is her current check-in, so attendance without one means that she has checked out.
     has_left = before is not None and has_attendance(before) and not before["open"]
+    if before and not had_place and arrival_state(before) == "waiting":
+        # Her new place has made her check-in at the door count.
+        has_left = has_left_door(before)
+        if before["status"] != "accepted" and not has_left:
+            return "done"
     if message.dry_run or not message.here or (has_left and message.keeps_check_outs):
         return "repeated" if had_place else "done"
     call = RollCallEntry("in", volunteer_id=person["_id"])

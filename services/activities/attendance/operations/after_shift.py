@@ -68,8 +68,9 @@ def mark_no_shows(*, context: Context, batch: int = NO_SHOW_BATCH_SIZE) -> int:
         absent = [row for row in rows if row["shift_id"] in recorded_ids or _was_voided(row)]
         absent_ids = {row["_id"] for row in absent}
         waiting = attendance.flag_unrecorded([row for row in rows if row["_id"] not in absent_ids])
+        fields: SignUp = {"status": "no_show", "is_absence_inferred": True}
         changed = context.store.sign_ups.save_many(
-            Change(row, {"status": "no_show"}, now, Notice(NoShowMarked)) for row in absent
+            Change(row, fields, now, Notice(NoShowMarked)) for row in absent
         )
         marked += changed
         if not (changed or waiting):

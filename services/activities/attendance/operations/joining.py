@@ -8,11 +8,12 @@ from dataclasses import dataclass, replace
 from services.activities.attendance.domain.check_in_rules import (
     OwnCode,
     PairsUsed,
+    check_in_refusal,
     count_check_ins,
 )
 from services.activities.attendance.domain.scan_readings import REPEAT_WINDOW
 from services.activities.attendance.domain.tickets import DoorTicket
-from services.activities.attendance.operations.check_in import build_device_data
+from services.activities.attendance.operations.check_in import build_device_data, check_in
 from services.activities.attendance.operations.proofs import (
     PresenceClaim,
     Proof,
@@ -21,15 +22,19 @@ from services.activities.attendance.operations.proofs import (
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Activity, Shift, counter_id, required
+from services.activities.programme.operations import retry_on_conflict
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import arrivals, eligibility, rules
+from services.activities.sign_ups.domain.intervals import list_valid_intervals, with_closed_interval
 from services.activities.sign_ups.domain.records import Arrival, SignUp, WaitReason
 from services.activities.sign_ups.operations.arrivals import check_can_arrive
 from services.activities.sign_ups.operations.placement import build_sign_up
 from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.sign_up import get_shift_activity, sign_up
 from services.activities.sign_ups.operations.sign_up_request import SignUpRequest
+from services.activities.sign_ups.store.changes import Change
 from shared.refusal import Conflict, Refusal
+from shared.storage.repeats import is_retry
 
 
 class NotWaiting(Conflict):
@@ -62,6 +67,8 @@ class JoinPreview:
 def join_shift(request: JoinRequest, *, context: Context) -> SignUp:
     """Check the volunteer in or let her wait, and return her sign-up. A second tap changes nothing.
 
+    A volunteer who has joined or waited, and has left since, is checked in again.
+
     Raises OwnCode, PairsUsed, JoiningOff, JoiningNotOpen and the errors of ``sign_up``.
     """
     ticket = request.ticket
@@ -73,8 +80,8 @@ def join_shift(request: JoinRequest, *, context: Context) -> SignUp:
         raise OwnCode()
     if person := context.store.people.get(volunteer_id):
         _check_can_use_code(ticket, activity, person, context)
-    claim = PresenceClaim(volunteer_id, device=request.device)
-    proof = Proof(ticket.shift_id, "qr", shared_day=False, screen=ticket.screen)
+    proof = _build_proof(ticket, shared_day=len(activity["shifts"]) > 1)
+    claim = PresenceClaim(volunteer_id, device=request.device, proof=proof)
     message = replace(
         request.sign_up,
         arrival=_build_arrival(ticket, volunteer_id, is_newcomer=request.is_newcomer),
@@ -88,9 +95,55 @@ def join_shift(request: JoinRequest, *, context: Context) -> SignUp:
     except Refusal:
         # Her first tap has worked, even if the shift has ended or joining was turned off since.
         row = context.store.sign_ups.get_for_shift(ticket.shift_id, volunteer_id)
-        if row and arrivals.arrival_state(row) in ("joined", "waiting"):
-            return row
-        raise
+        if row is None or arrivals.arrival_state(row) not in ("joined", "waiting"):
+            raise
+    if can_return(row, ticket):
+        return _return_while_waiting(ticket, claim, context=context)
+    # A visitor's ticket works in any account, so it checks nobody in.
+    if ticket.evidence != "visitor" and _is_after_check_out(row, ticket):
+        check_in(claim, context=context)
+        return required(context.store.sign_ups.get(row["_id"]))
+    return row
+
+
+def _build_proof(ticket: DoorTicket, *, shared_day: bool = False) -> Proof:
+    method = "code" if ticket.evidence == "code" else "qr"
+    return Proof(ticket.shift_id, method, shared_day, screen=ticket.screen)
+
+
+def _is_after_check_out(row: SignUp, ticket: DoorTicket) -> bool:
+    """Return whether the volunteer has checked out, and read this ticket's code afterwards."""
+    departures = [interval["check_out_at"] for interval in list_valid_intervals(row)]
+    return not row["open"] and bool(departures) and max(departures) <= ticket.at
+
+
+def can_return(row: SignUp | None, ticket: DoorTicket) -> bool:
+    """Return whether she left while she was waiting, and the ticket is from a later scan."""
+    if row is None or arrivals.arrival_state(row) != "waiting":
+        return False
+    return _is_after_check_out(arrivals.as_admitted(row), ticket)
+
+
+@retry_on_conflict
+def _return_while_waiting(ticket: DoorTicket, claim: PresenceClaim, *, context: Context) -> SignUp:
+    """Give her another uncounted check-in. Raises TooLate, PairsUsed."""
+    row = required(context.store.sign_ups.get_for_shift(ticket.shift_id, claim.volunteer_id))
+    if not can_return(row, ticket):  # a second tap was faster
+        return row
+    admitted = arrivals.as_admitted(row)
+    check_in_rules = get_check_in_rules(context.settings)
+    if refusal := check_in_refusal(admitted, ticket.at, check_in_rules):
+        raise refusal
+    proof = required(claim.proof)
+    admitted["open"] = {
+        **proof.open_check_in(ticket.at),
+        **build_device_data(claim, proof, context.settings),
+    }
+    day = check_in_rules.day(ticket.at)
+    admitted["pairs"] = admitted["pairs"] | {day: count_check_ins(admitted, day) + 1}
+    return context.store.sign_ups.apply(
+        Change(row, arrivals.uncounted_fields(admitted), context.clock())
+    )
 
 
 def _build_arrival(ticket: DoorTicket, volunteer_id: str, *, is_newcomer: bool) -> Arrival:
@@ -151,6 +204,8 @@ def _check_person(
     load_requirements(activity, context).check(person, row | {"team_waived": True})
     if own and own["status"] not in ("applied", "waitlisted"):
         rules.check_can_sign_up_again(own)
+    elif arrivals.arrival_state(own) == "turned_away":
+        raise rules.WasDeclined()
     check_can_arrive(row, person, context)
 
 
@@ -167,20 +222,25 @@ def _find_full_roles(shift: Shift, own: SignUp | None, context: Context) -> froz
 
 
 def can_note_departure(row: SignUp | None, ticket: DoorTicket) -> bool:
-    """Return whether she is waiting, and the ticket is from a later scan than her arrival."""
+    """Return whether she is waiting, and the ticket is from a later scan than her check-in."""
     if row is None or arrivals.arrival_state(row) != "waiting" or ticket.evidence == "visitor":
         return False
-    return required(row["arrival"])["at"] + REPEAT_WINDOW <= ticket.at <= row["closes_at"]
+    opened = arrivals.as_admitted(row)["open"]
+    return opened is not None and opened["at"] + REPEAT_WINDOW <= ticket.at <= row["closes_at"]
 
 
+@retry_on_conflict
 def note_departure(ticket: DoorTicket, volunteer_id: str, *, context: Context) -> SignUp:
-    """Record that a volunteer leaves before the organiser has decided. Raises NotWaiting."""
-    sign_ups = context.store.sign_ups
-    row = sign_ups.get_for_shift(ticket.shift_id, volunteer_id)
-    if row is None or not can_note_departure(row, ticket):
+    """Check out a volunteer who leaves before the organiser has decided. Raises NotWaiting."""
+    row = context.store.sign_ups.get_for_shift(ticket.shift_id, volunteer_id)
+    if row is None or arrivals.arrival_state(row) != "waiting":
         raise NotWaiting()
-    sign_ups.note_departure(row["_id"], ticket.at)
-    row = required(sign_ups.get(row["_id"]))
-    if "left_at" not in required(row["arrival"]):  # the organiser has just accepted her
+    if is_retry(row) or arrivals.has_left_door(row):
+        return row
+    if not can_note_departure(row, ticket):
         raise NotWaiting()
-    return row
+    admitted = arrivals.as_admitted(row)
+    interval = _build_proof(ticket).close_check_in(admitted, ticket.at)
+    admitted["arrival"] = {**required(row["arrival"]), "left_at": ticket.at}
+    fields = arrivals.uncounted_fields(with_closed_interval(admitted, interval))
+    return context.store.sign_ups.apply(Change(row, fields, context.clock()))

@@ -245,10 +245,22 @@ class Attendance:
         rows = self.rows.find(query, _NO_EVENTS, limit=limit, hint="never_came")
         return cast(list[SignUp], list(rows.sort("closes_at")))
 
-    def find_recorded_shifts(self, shift_ids: Iterable[str]) -> set[str]:
+    def find_recorded_shifts(
+        self, shift_ids: Iterable[str], session: ClientSession | None = None
+    ) -> set[str]:
         """Return those of the shifts at which somebody checked in or was ticked."""
         query = {"shift_id": {"$in": [*shift_ids]}, **RECORDED_ON_SITE}
-        return {*self.rows.distinct("shift_id", query)}
+        return {*self.rows.distinct("shift_id", query, session=session)}
+
+    def list_inferred_absences(self, shift_id: str, session: ClientSession) -> list[SignUp]:
+        """Return the shift's no-shows who are absent only because others were recorded."""
+        query = {
+            "shift_id": shift_id,
+            "status": "no_show",
+            "is_absence_inferred": True,
+            "intervals": [],
+        }
+        return cast(list[SignUp], list(self.rows.find(query, _NO_EVENTS, session=session)))
 
     def flag_unrecorded(self, rows: Sequence[SignUp]) -> int:
         """Let these sign-ups wait for a confirmation, unless they have changed. Count them."""

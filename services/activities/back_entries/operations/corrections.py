@@ -10,6 +10,7 @@ from datetime import datetime, timedelta
 from pymongo.client_session import ClientSession
 
 from services.activities.attendance.domain.corrections import correct_interval, find_interval
+from services.activities.back_entries.domain.moved_arrivals import move_uncounted
 from services.activities.back_entries.domain.moved_witnesses import with_moved_witnesses
 from services.activities.back_entries.domain.records import MovedShift, Statement, SubmittedBatch
 from services.activities.back_entries.domain.shift_moves import follow_move
@@ -19,8 +20,11 @@ from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Activity, ActivityChanges, required
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
 from services.activities.programme.store.writer import Announcement
+from services.activities.sign_ups.domain.arrivals import has_uncounted
 from services.activities.sign_ups.domain.intervals import (
+    close_lapsed,
     first_check_in_time,
+    is_reversed,
     list_valid_intervals,
     record_back_entry,
     with_times,
@@ -31,6 +35,7 @@ from services.activities.sign_ups.domain.records import (
     SignUp,
     SignUpChanges,
 )
+from services.activities.sign_ups.domain.witnesses import list_witness_ids
 from services.activities.sign_ups.store.changes import Change
 from shared.contracts.activities import ActivityChanged
 from shared.refusal import Changed
@@ -84,8 +89,15 @@ def _move_sign_up(
         "opens_at": move["start"] - timedelta(minutes=opens),
         "closes_at": move["end"] + timedelta(minutes=closes),
     }
-    change = Change(row, fields, context.clock())
+    if has_uncounted(row):
+        fields |= move_uncounted(row, _list_nearby(row, context), move, context.zone)
+    is_late = _was_admitted_since(row, batch, context, session)
+    lapsed = close_lapsed(row, _list_nearby(row, context)) if is_late and row["open"] else None
+    change = Change(row, fields, context.clock(), closed_interval=lapsed)
     _save(change, context, session)
+    if is_late:
+        _move_late_admission(change.after, move, batch, context, session)
+        return
     if get_credit_type(row) == SERVICE:
         return
     # A learner earns no hours, so the batch has no line for her attendance.
@@ -95,6 +107,40 @@ def _move_sign_up(
         if corrected != interval:
             current = required(context.store.sign_ups.get(row["_id"], session))
             _revise(current, interval, corrected, batch, [], context, session)
+
+
+def _list_nearby(row: SignUp, context: Context) -> list[SignUp]:
+    return context.store.attendance.list_around([row["volunteer_id"]], row["start"], row["end"])
+
+
+def _was_admitted_since(
+    row: SignUp, batch: SubmittedBatch, context: Context, session: ClientSession
+) -> bool:
+    """Return whether she waited at the door when the batch was submitted, and has a place now."""
+    arrival = row.get("arrival")
+    counted_at = arrival.get("counted_at") if arrival else None
+    if counted_at is None or counted_at < batch["at"]:
+        return False
+    statements = context.store.back_entries.list_statements_of_batch(batch["_id"], session)
+    person = (row["shift_id"], row["volunteer_id"])
+    return all((line["shift_id"], line["volunteer_id"]) != person for line in statements)
+
+
+def _move_late_admission(
+    row: SignUp, move: MovedShift, batch: SubmittedBatch, context: Context, session: ClientSession
+) -> None:
+    """Revise her check-ins as a line of the batch would have, had she been admitted earlier."""
+    for interval in list_valid_intervals(row):
+        if is_reversed(interval) or interval["checked_in_by"] == BACK_ENTRY:
+            continue
+        start, end = follow_move(interval, move, context.zone)
+        corrected = with_times(interval, start, max(start, end))
+        # With unchanged times, the ledger must still count minutes that the shift has gained.
+        was_inside = move["previous_start"] <= start and end <= move["previous_end"]
+        if corrected != interval or not was_inside:
+            current = required(context.store.sign_ups.get(row["_id"], session))
+            witness_ids = [*dict.fromkeys([*list_witness_ids(interval), batch["submitted_by"]])]
+            _revise(current, interval, corrected, batch, witness_ids, context, session)
 
 
 def _move_returned_statements(move: MovedShift, context: Context, session: ClientSession) -> None:

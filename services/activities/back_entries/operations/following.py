@@ -130,6 +130,7 @@ def _build_change(
         fields["unrecorded"] = unrecorded
         unset = ()
     fields = defer_status(row, fields)
+    unset += ("is_absence_inferred",)
     notice = absence_notice(row, fields.get("status", row["status"]), reason)
     return Change(row, fields, now, notice, unset=unset)
 

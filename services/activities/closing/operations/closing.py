@@ -1,6 +1,7 @@
 """End an activity after its last shift, close it, or reopen it for corrections.
 
-Ending records the course results. Closing locks the archive.
+Ending records the course results. Closing locks the archive, and declines whoever still waits at
+the door.
 """
 
 from collections.abc import Mapping
@@ -9,6 +10,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from services.activities.closing.operations.archive import archive_changes
+from services.activities.closing.operations.arrivals import decline_undecided
 from services.activities.context import Context
 from services.activities.courses.operations.results import record_course_results
 from services.activities.programme.domain import lifecycle
@@ -62,6 +64,7 @@ def close_activity(message: CloseActivity, *, context: Context) -> Activity:
     closed = _close(activity, context.store, now, archive_fields)
     if closed is None:
         raise Changed()
+    decline_undecided(closed["_id"], context=context)
     return closed
 
 
@@ -89,7 +92,8 @@ def close_overdue_activities(*, context: Context) -> None:
     for activity in context.store.activities.ended_before(
         now - timedelta(days=context.settings.close_after_days)
     ):
-        _close(activity, context.store, now)
+        if _close(activity, context.store, now):
+            decline_undecided(activity["_id"], context=context)
 
 
 def _close(

@@ -17,6 +17,7 @@ from services.activities.closing.domain import ending as rules
 from services.activities.closing.domain.attendance import Outcome, Times
 from services.activities.closing.domain.undoing import restore_attendance
 from services.activities.closing.operations.archive import archive_changes
+from services.activities.closing.operations.arrivals import change_uncounted
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.not_found import NoSuchActivity
@@ -192,9 +193,22 @@ def end_activity(message: EndActivity, *, context: Context) -> Activity:
         ended = _save(
             activity, changes, checked.outcomes, checked.ending["undo_until"], context, session
         )
+        _check_out_waiting(checked, context, session)
         return _close(ended, context, session) if checked.scope.closes else ended
 
     return context.store.transaction(work)
+
+
+def _check_out_waiting(checked: CheckedEnding, context: Context, session: ClientSession) -> None:
+    """Check out those who wait at the door too, so that a later place gives the same hours."""
+    ending = checked.ending
+    terms = attendance.Terms(
+        ending["ending_id"], ending["by"], ending["at"], context.clock(), context.zone, new_id
+    )
+    shift_ids = [shift["shift_id"] for shift in checked.scope.shifts]
+    change_uncounted(
+        shift_ids, lambda row: attendance.complete_attendance(row, None, terms), context, session
+    )
 
 
 def undo_ending(activity_id: str, by: Identity, *, context: Context) -> Activity:
@@ -230,6 +244,9 @@ def undo_ending(activity_id: str, by: Identity, *, context: Context) -> Activity
         ]
         changes = rules.undo_changes(activity, ending, now)
         restored = _save(activity, changes, outcomes, None, context, session)
+        change_uncounted(
+            ended_ids, lambda row: restore_attendance(row, ending, terms), context, session
+        )
         # Activity lists show one day of a recurring duty, its "lead". The next day may have become
         # the lead when this one ended.
         if duty_id := activity.get("duty_id"):
@@ -290,8 +307,9 @@ def _build_change(
             # This write already publishes the status to other services. Only the volunteer's
             # message waits for ``publish_absences``.
             fields |= {"absence_notice_at": notice_at, "is_absence_published": True}
+            fields["is_absence_inferred"] = True
         else:
-            unset = _NOTICE_FIELDS
+            unset = (*_NOTICE_FIELDS, "is_absence_inferred")
     # An interval's ``ending`` is its undo record. ``is_edited`` means that the organiser changed
     # its times, which the roster flags as "corrected".
     traces = [interval["ending"] for interval in outcome.written if "ending" in interval]

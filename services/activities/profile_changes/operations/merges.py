@@ -314,6 +314,7 @@ def _replace(
             origin: profile_changes_domain.follow_shift(part, activity, now)
             for origin, part in parts.items()
         }
+        current = profile_changes_domain.count_arrivals(current, now)
         row = profile_changes_domain.combine(current, volunteer_id)
         row |= payloads.fields_from_volunteer(person)
         row["_id"] = id_from(row["shift_id"], volunteer_id)

@@ -36,6 +36,7 @@ from services.activities.sign_ups.domain.records import (
     SignUpChanges,
 )
 from services.activities.sign_ups.domain.witnesses import (
+    add_witness_to_all,
     arrival_recorders,
     departure_recorders,
     get_witnesses,
@@ -304,6 +305,42 @@ def record_back_entry(attendance_id: str, start: datetime, end: datetime) -> Int
 def with_times(interval: Interval, start: datetime, end: datetime) -> Interval:
     """Return a copy with these times. The caller checks them and raises the revision."""
     return {**interval, "check_in_at": start, "check_out_at": end}
+
+
+def with_recorder(opened: OpenCheckIn, recorder: str, key_name: str | None) -> OpenCheckIn:
+    """Return a copy of a volunteer's own check-in that rests on the word of ``recorder``."""
+    recorded = opened.copy()
+    recorded["recorded_by"] = recorder
+    recorded.pop("witness_ids", None)
+    recorded.pop("api_key", None)
+    if key_name:
+        recorded["api_key"] = key_name
+    return recorded
+
+
+def with_interval_recorder(interval: Interval, recorder: str, key_name: str | None) -> Interval:
+    """Return the interval as it would be if ``with_recorder`` had been applied to its check-in."""
+    recorded = with_recorders(interval, [recorder], departure_recorders(interval))
+    recorded["witnesses"] = {**get_witnesses(interval), "arrival": [recorder]}
+    if recorded["recorded_by"] is None:
+        recorded["recorded_by"] = recorder
+        if key_name:
+            recorded["api_key"] = key_name
+    # Undoing an ending brings back the check-in of its trace.
+    if (trace := interval.get("ending")) and (opened := trace["opened"]):
+        recorded["ending"] = {**trace, "opened": with_recorder(opened, recorder, key_name)}
+    return add_witness_to_all(recorded, recorder)
+
+
+def as_new_interval(interval: Interval, attendance_id: str) -> Interval:
+    """Return a copy of the interval under a new id, without what the ledger said about it."""
+    copy = interval.copy()
+    copy["attendance_id"] = attendance_id
+    copy.pop("credited", None)
+    copy.pop("journal_id", None)
+    copy.pop("is_withheld", None)
+    copy.pop("explanation", None)
+    return copy
 
 
 def with_closed_interval(row: SignUp, interval: Interval) -> SignUp:

@@ -189,13 +189,33 @@ WaitReason = Literal["approval", "team", "full", "digits", "registered", "signed
 """
 
 
+class UncountedAttendance(TypedDict):
+    """The attendance of a volunteer who waits at the door, with the keys that a sign-up has."""
+
+    open: OpenCheckIn | None
+    intervals: list[Interval]
+    pairs: dict[str, int]
+
+
+class SignUpWithoutScan(TypedDict):
+    """The sign-up that a volunteer would have if she had not joined at the door."""
+
+    status: str
+    queue: int | None
+    role_id: str
+
+
 class Arrival(TypedDict):
     """The fact that a volunteer joined a shift at its door; see arrivals.py."""
 
     volunteer_id: str  # the profile that joined, to which it returns if a merge is undone
     at: datetime
     waits_for: WaitReason | None  # None if she was checked in at once
-    left_at: NotRequired[datetime]  # she left before the organiser decided
+    left_at: NotRequired[datetime]  # she left before the organiser decided, and has not returned
+    uncounted: NotRequired[UncountedAttendance]  # until she has a place
+    counted_at: NotRequired[datetime]
+    is_turned_away: NotRequired[bool]  # only an organiser's acceptance can still count it
+    without_scan: NotRequired[SignUpWithoutScan]  # absent if she would have no sign-up
 
 
 class VoidedSignUp(TypedDict):
@@ -277,6 +297,7 @@ class SignUp(TypedDict, total=False):
     status_before_back_entry: str  # to return to if that is reversed; "cancelled" if she had none
     absence_notice_at: datetime  # when to notify of a no-show that an ending recorded
     is_absence_published: bool  # beside absence_notice_at, unless release 0.4 set that
+    is_absence_inferred: bool  # she is a no-show only because others were recorded
     pairs: dict[str, int]  # check-ins per local date
     tries: FailedAttempts  # recent incorrect check-in codes
     shows_code: bool  # this person has displayed the shift's check-in code

@@ -4,7 +4,7 @@ The mode decides how it is allocated: "first_come" (accept, or waitlist if full)
 "organiser_chooses" (pending approval), "walk_in" (on site, ahead of the waitlist) or "over_places"
 (a walk-in who may exceed the capacity). "stand_in" fills the place that its giver has just left,
 and "stand_in_applies" asks for that. "door" takes a free place for somebody who joins on site, and
-is otherwise like "door_applies", which leaves her sign-up pending.
+is otherwise like "door_applies", which leaves her sign-up pending or in its turn on the waitlist.
 
 Changes to ``counters`` stay in memory until the caller flushes them, so the caller must discard
 them after an error.
@@ -74,6 +74,9 @@ def allocate_place(
             if mode == "door" and counters.can_take_all([place_id]):
                 counters.adjust_counts(place_id, taken=1)
                 return Placement("accepted", marks=("walk_in",))
+            if old and old["status"] == "waitlisted" and old["role_id"] == row["role_id"]:
+                counters.adjust_counts(place_id, waiting=1)
+                return Placement("waitlisted", old["queue"])
             counters.adjust_counts(place_id, applied=1)
             return Placement("applied", marks=("walk_in",))
         case "organiser_chooses":

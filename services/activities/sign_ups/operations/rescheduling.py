@@ -24,8 +24,8 @@ from services.activities.programme.domain.records import Activity
 from services.activities.programme.store.series import series_of
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.settings import ActivitySettings
-from services.activities.sign_ups.domain import edit_effects, enrolment, payloads
-from services.activities.sign_ups.domain.intervals import close_interval_early
+from services.activities.sign_ups.domain import arrivals, edit_effects, enrolment, payloads
+from services.activities.sign_ups.domain.intervals import close_interval_early, with_latest_end
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.operations.cancelled_shifts import (
     cancel_rows,
@@ -207,7 +207,7 @@ def _update_row(
     interval = None
     if edit_effects.is_postponed_after_check_in(row, target, now):
         interval = close_interval_early(row, now, edit_effects.POSTPONED_REASON)
-    fields = target.copy()
+    fields = target | _reschedule_uncounted(row, target, now)
     if names:
         fields["bound_at"] = now
     notice = None
@@ -225,3 +225,16 @@ def _update_row(
     # limits her automatic check-out.
     open_until = None if interval else edit_effects.original_end(row, target)
     return Change(row, fields, now, notice, interval, open_until=open_until)
+
+
+def _reschedule_uncounted(row: SignUp, target: SignUpChanges, now: datetime) -> SignUpChanges:
+    """Close or limit the check-in of a volunteer who waits at the door, like any other."""
+    if not arrivals.has_uncounted(row):
+        return {}
+    admitted = arrivals.as_admitted(row)
+    if edit_effects.is_postponed_after_check_in(admitted, target, now):
+        return arrivals.close_uncounted_early(row, now, edit_effects.POSTPONED_REASON)
+    opened = admitted["open"]
+    if opened and (until := edit_effects.original_end(admitted, target)):
+        return arrivals.uncounted_fields({**admitted, "open": with_latest_end(opened, until)})
+    return {}

@@ -190,6 +190,9 @@ def save_prepared(
 ) -> SignUp:
     """Save one sign-up. Its notification covers ``lessons`` lessons; 0 sends none."""
     row = pending.row
+    old = pending.old
+    if old and row.get("arrival") and old["status"] == row["status"] == "waitlisted":
+        return bookings.save(row, old, None)  # she has come to the door, and keeps her turn
     state: SignUp = {**(pending.old or {}), **pending.row}
     extra = pending.extra | ({"lessons": lessons} if lessons > 1 else {})
     notice = placement_notice(

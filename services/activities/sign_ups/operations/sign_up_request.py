@@ -37,8 +37,8 @@ class SignUpRequest:
     Organisers may add volunteers until the shift ends. ``previewed_ids`` are the people to whom a
     preview has already given a place, without saving it.
 
-    A volunteer who joins at the door has an ``arrival``. If she gets a place, the same write stores
-    her ``check_in``.
+    A volunteer who joins at the door has an ``arrival`` and a ``check_in``, which counts once she
+    has a place.
     """
 
     shift_id: str

@@ -9,7 +9,7 @@ from typing import Any
 
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import find_shift
-from services.activities.programme.domain.records import Activity, Shift
+from services.activities.programme.domain.records import Activity, Shift, required
 from services.activities.programme.operations import organiser_attribution
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain import (
@@ -23,7 +23,11 @@ from services.activities.sign_ups.domain.records import (
     SignUp,
     SignUpChanges,
 )
-from services.activities.sign_ups.operations.arrivals import check_can_arrive, note_arrival
+from services.activities.sign_ups.operations.arrivals import (
+    check_can_arrive,
+    decide_arrival,
+    note_arrival,
+)
 from services.activities.sign_ups.operations.placement import (
     PlacementMode,
     allocate_place,
@@ -77,6 +81,8 @@ def prepare_one_sign_up(
         check_can_arrive(row, person, context)
         wait_reason = arrivals.find_wait_reason(activity, message.arrival, is_in_team=is_in_team)
         mode = "door_applies" if wait_reason else "door"
+    elif old and organiser and arrivals.arrival_state(old) == "waiting":
+        row |= decide_arrival(old, organiser)
 
     placement = allocate_place(row, old, mode, bookings.counters)
     busy = person["busy"]
@@ -86,7 +92,7 @@ def prepare_one_sign_up(
     row |= {"status": placement.status, "queue": placement.queue}
     if message.arrival:
         arrival: Arrival = {**message.arrival, "waits_for": wait_reason}
-        row |= note_arrival(row, old, arrival, message.check_in, context)
+        row |= note_arrival(row, old, arrival, required(message.check_in), context)
     _add_details(row, message, placement.marks)
 
     extra: dict[str, Any] = {} if placement.position is None else {"position": placement.position}
@@ -121,6 +127,8 @@ def _check_time(
 def _check_earlier_sign_up(message: SignUpRequest, old: SignUp | None) -> None:
     """Check that an earlier sign-up for the shift may be replaced."""
     is_waiting = old is not None and old["status"] in ("waitlisted", "applied")
+    if is_waiting and message.arrival and arrivals.arrival_state(old) == "turned_away":
+        raise rules.WasDeclined()
     # Somebody who is waiting for a place may take an offered one, or come to the door.
     if is_waiting and (message.stands_in_for or message.arrival):
         return

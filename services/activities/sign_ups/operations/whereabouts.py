@@ -19,6 +19,7 @@ from services.activities.programme.operations import (
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
 from services.activities.shared_texts.store import clean_clash
 from services.activities.sign_ups.domain import rules
+from services.activities.sign_ups.domain.arrivals import has_left_door
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.form import list_children
 from services.activities.sign_ups.store.roster_query import RosterQuery, VisibleRows
@@ -66,8 +67,10 @@ def reserve_time(
     if the organiser may not see the other shift.
 
     A shift that she has checked out of gives way. If she returns to it, the ledger counts the
-    overlapping minutes once.
+    overlapping minutes once. So does this shift, if she left it while she waited at its door.
     """
+    if has_left_door(row) and rules.find_clash(busy, row):
+        return list(busy)
     while clash := rules.find_clash(busy, row):
         other = context.store.sign_ups.get(clash["sign_up_id"])
         if other is None or not rules.has_left(other):

@@ -27,7 +27,7 @@ from services.activities.programme.operations import (
     organiser_attribution,
 )
 from services.activities.programme.store.shown_texts import load_contacts
-from services.activities.sign_ups.domain import enrolment, rules
+from services.activities.sign_ups.domain import arrivals, enrolment, rules
 from services.activities.sign_ups.domain.intervals import close_interval_early
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import (
@@ -288,6 +288,10 @@ def end_sign_up(
     """
     interval = close_interval_early(row, at or now, termination.reason)
     fields: SignUpChanges = {**(extra_fields or {}), **termination_fields(row, termination)}
+    if termination.status == "declined":  # accepting her after all brings her check-in back
+        fields |= arrivals.turned_away_fields(row)
+    else:
+        fields |= arrivals.close_uncounted_early(row, at or now, termination.reason)
     extra = termination_event_data(row, termination, interval)
     if termination.status != "withdrawn" or termination.reason:
         extra["reason"] = termination.reason

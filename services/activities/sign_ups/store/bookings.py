@@ -87,7 +87,7 @@ class Bookings:
         change = Change(before, row, row["signed_up_at"], notice)
         self._writes.append(build_write(change))
         self._sign_ups[row["_id"]] = cast(SignUp, {**change.after, **command_id_field()})
-        return {**row, "revision": change.after["revision"]}
+        return {**change.fields, "revision": change.after["revision"]}
 
     def accept(self, acceptance: Acceptance) -> None:
         self._acceptances.append(acceptance)

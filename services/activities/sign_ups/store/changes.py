@@ -5,6 +5,9 @@ is not theirs to decide: it follows from comparing the sign-up before and after.
 
 For example, a new ``status`` raises the revision and publishes an event even without a notice,
 whereas new ``answers`` do neither. A *copy* is what a consumer of these events stores.
+
+In the same way, any change that gives a place to a volunteer who waits at the door also counts her
+attendance; see sign_ups/domain/arrivals.py.
 """
 
 from collections.abc import Iterator, Mapping
@@ -14,6 +17,7 @@ from functools import cached_property
 from typing import cast
 
 from services.activities.replicas.domain import VolunteerReplica
+from services.activities.sign_ups.domain.arrivals import arrival_state, count_for_own_place
 from services.activities.sign_ups.domain.attendance_payloads import attendance_data, get_device_data
 from services.activities.sign_ups.domain.intervals import with_closed_interval, with_latest_end
 from services.activities.sign_ups.domain.payloads import reference_data, sign_up_data
@@ -52,6 +56,15 @@ class Change:
     open_until: datetime | None = None  # caps the automatic check-out of the open check-in
     unset: tuple[str, ...] = ()
     source: SignUp | None = None  # the sign-up from which a merge brings attendance
+
+    def __post_init__(self) -> None:
+        if self.fields.get("status") != "accepted" or self.closed_interval:
+            return
+        had_place = self.row.get("status") in ("accepted", "no_show") or self.row.get("voided")
+        placed = self.row | self.fields
+        if not had_place and arrival_state(placed) == "waiting":
+            # The class is frozen.
+            object.__setattr__(self, "fields", self.fields | count_for_own_place(placed, self.at))
 
     @property
     def is_new(self) -> bool:

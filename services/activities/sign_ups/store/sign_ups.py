@@ -161,11 +161,6 @@ class SignUps(SignUpWriter):
         query = {"_id": {"$in": [row["_id"] for row in rows]}, "status": decision["status"]}
         self.annotate(query, {"$set": {"decision": decision}}, session=session)
 
-    def note_departure(self, sign_up_id: str, left_at: datetime) -> None:
-        """Note that somebody who waits at the door has left, unless she has been checked in."""
-        query = {"_id": sign_up_id, "first_in_at": None, "arrival.at": {"$lte": left_at}}
-        self.annotate(query, {"$max": {"arrival.left_at": left_at}})
-
     def list_family(self, row: SignUp, session: ClientSession | None = None) -> list[SignUp]:
         """Return the sign-up, followed by those of its family that have the same status."""
         if not row.get("guardian_id"):

@@ -26,8 +26,8 @@ from shared.storage.repeats import command_id_field, push_command_id
 COLLECTION = "sign_ups"
 SignUpWrite = InsertOne[Document] | UpdateOne
 _GUARDED_FIELDS = frozenset({*PUBLISHED_FIELDS, "revision", "open", "intervals"})
-# Roster flags and the reminder's time. Other writers change them without raising ``revision``.
-_CONTESTED_FIELDS = frozenset({"marks", "remind_at"})
+# Other writers change these without raising ``revision``.
+_CONTESTED_FIELDS = frozenset({"marks", "remind_at", "arrival"})
 
 
 def build_write(change: Change) -> SignUpWrite:

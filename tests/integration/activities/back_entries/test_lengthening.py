@@ -1,5 +1,7 @@
 """A longer past shift waits for a second person, also if nobody is recorded at it yet."""
 
+from datetime import timedelta
+
 import pytest
 
 from tests.integration.activities.back_entries.town import at
@@ -56,6 +58,28 @@ def test_accepting_her_afterwards_gives_only_the_published_hour(town):
     assert town.minutes(town.lan) == 60
     with pytest.raises(Refused):
         town.approve(route_of(batch), town.cadre, alone_reason="同事不在")
+    town.verify()
+
+
+@pytest.mark.parametrize("is_accepted_first", [True, False])
+def test_a_shorter_shift_shortens_the_stay_of_somebody_who_waited(town, is_accepted_first):
+    colleague = town.appoint(town.sun)
+    shift = Sweeping(town)
+    earlier_minutes = town.minutes(town.mei)
+    waiting_id = shift.wait_at_door(town.lan)
+    town.call(f"POST sign-ups/{shift.wait_at_door(town.mei)}/accept")
+    town.county.wait_until(at(31, 17))
+    town.call(f"POST activities/{shift.id}/end")
+    batch = shift.correct(end=at(31, 16) + timedelta(minutes=30))
+
+    if is_accepted_first:
+        town.call(f"POST sign-ups/{waiting_id}/accept")
+    town.approve(route_of(batch), colleague)
+    town.call(f"POST sign-ups/{waiting_id}/accept")
+
+    assert (town.minutes(town.mei) - earlier_minutes, town.minutes(town.lan)) == (30, 30)
+    [interval] = town.county.db.activities["sign_ups"].find_one(waiting_id)["intervals"]
+    assert interval["check_out_at"] == shift.times()[1]
     town.verify()
 
 

@@ -1,0 +1,275 @@
+"""Waiting at the door changes only who decides.
+
+``door`` is a running shift (10:00–12:00) with one accepted volunteer and two free places. Times are
+in minutes since its start.
+"""
+
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from services.activities.attendance.operations.after_shift import (
+    close_forgotten_check_ins,
+    mark_no_shows,
+)
+from services.activities.closing.operations.arrivals import decline_undecided
+from services.activities.profile_changes.domain import combine, count_arrivals, split
+from services.activities.store.arrival_migration import add_uncounted_check_ins
+from shared.ids import id_from
+from shared.language.stored_texts import NEVER_ACCEPTED
+from shared.storage.mongo import Document
+from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.samples import shift_fields, shift_id_of
+from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
+
+pytestmark = pytest.mark.usefixtures("webhook_copy")
+
+
+class Door(ShiftScenario):
+    """A shift with the steps that are taken at its door."""
+
+    def join(self, person_id: str, evidence: str = "digits", **body: Any) -> Document:
+        code = {"token" if evidence == "url" else "digits": self.code()[evidence]}
+        response = self.service.request("POST", "/check-ins/join", code | body, by=person_id)
+        return dict(response.json or {})
+
+    def wait(self) -> str:
+        person_id = self.service.put_volunteer()
+        assert self.join(person_id)["state"] == "waiting"
+        return person_id
+
+    def post(self, path: str, body: Any = None) -> Document:
+        response = self.service.request("POST", path, body or {}, by=self.organiser_headers())
+        assert response.status_code < 300, response.json
+        return dict(response.json or {})
+
+    def decide(self, person_id: str, decision: str) -> Document:
+        return self.post(f"/sign-ups/{id_from(self.shift_id, person_id)}/{decision}")
+
+    def act(self, action: str) -> None:
+        self.post(f"/activities/{self.activity_id}/{action}")
+
+    def row_of(self, person_id: str) -> Document:
+        return self.service.get_sign_up(id_from(self.shift_id, person_id))
+
+    def stays(self, person_id: str) -> list[tuple[int, int | None]]:
+        """Return her attendance that counts. A check-in that is still open ends with None."""
+        row = self.row_of(person_id)
+
+        def minute(moment: Any) -> int:
+            return int((moment - row["start"]) / timedelta(minutes=1))
+
+        stays: list[tuple[int, int | None]] = [
+            (minute(interval["check_in_at"]), minute(interval["check_out_at"]))
+            for interval in row["intervals"]
+            if not interval["void"]
+        ]
+        return [*stays, (minute(row["open"]["at"]), None)] if row["open"] else stays
+
+    def counts(self) -> tuple[int, int, int]:
+        counter = self.service.store.places.get(f"{self.shift_id}:{self.role_id}")
+        assert counter is not None
+        return counter["taken"], counter["waiting"], counter["applied"]
+
+
+@pytest.fixture
+def door(service: ActivitiesService) -> Door:
+    return Door(service, people=1, places=3)
+
+
+def give_place(door: Door, person_id: str, route: str) -> None:
+    if route == "accept":
+        door.decide(person_id, "accept")
+    elif route == "roll call":
+        entry = {"volunteer_id": person_id, "action": "in", "walk_in": True}
+        assert door.roll_call(entry).status_code == 200
+    else:
+        text = f"1. {door.row_of(person_id)['number']}"
+        body = {"text": text, "word": "接龙", "adults": True, "here": route == "list, here"}
+        [line] = door.post(f"/shifts/{door.shift_id}/pasted-list", body)["rows"]
+        assert line["outcome"] == "done"
+
+
+@pytest.mark.parametrize("route", ["accept", "roll call", "list", "list, here"])
+def test_any_place_counts_her_stays_on_the_organisers_word(door: Door, route: str) -> None:
+    door.advance(minutes=5)
+    person_id = door.wait()
+    door.advance(minutes=25)
+    assert door.join(person_id, leaving=True)["left_at"]
+    door.advance(minutes=30)
+    returned = door.join(person_id)
+    assert (returned["state"], returned["left_at"]) == ("waiting", None)
+    assert door.service.store.arrivals.count_waiting([door.shift_id]) == {door.shift_id: 1}
+    assert (door.stays(person_id), door.attendance_events()) == ([], [])
+    door.advance(minutes=15)
+
+    give_place(door, person_id, route)
+
+    assert door.stays(person_id) == [(5, 30), (60, None)]
+    assert door.row_of(person_id)["open"]["recorded_by"] == OTHER_ORGANISER
+    [event] = door.attendance_events()
+    assert event["data"]["recorded_by"] == OTHER_ORGANISER
+    assert door.service.store.arrivals.count_waiting([door.shift_id]) == {}
+    assert door.counts() == (2, 0, 0)
+
+
+def test_joining_again_after_a_check_out_checks_her_in(door: Door) -> None:
+    person_id = door.service.put_volunteer()
+    door.join(person_id, "url")
+    door.advance(minutes=30)
+    door.check_out(person_id)
+    door.advance(minutes=30)
+    assert door.join(person_id, "url")["state"] == "joined"
+    assert door.stays(person_id) == [(0, 30), (60, None)]
+
+
+def put_on_waitlist(service: ActivitiesService) -> tuple[Door, str]:
+    """Return a full shift that starts in 20 minutes, and the first of two on its waitlist."""
+    door = Door(service, people=1)
+    door.advance(hours=-2)
+    first_id = service.put_volunteer()
+    for person_id in (first_id, service.put_volunteer()):
+        service.sign_up(door.shift_id, person_id)
+    door.advance(minutes=100)
+    assert door.join(first_id, "url")["state"] == "waiting"
+    return door, first_id
+
+
+def test_she_keeps_her_turn_on_the_waitlist(service: ActivitiesService) -> None:
+    door, person_id = put_on_waitlist(service)
+    door.advance(minutes=5)
+    door.decide(door.people[0], "decline")
+    assert door.stays(person_id) == [(-20, None)]
+    assert door.counts() == (1, 1, 0)
+
+
+@pytest.mark.parametrize("was_accepted", [False, True])
+def test_not_here_leaves_her_in_her_turn(service: ActivitiesService, was_accepted: bool) -> None:
+    door, person_id = put_on_waitlist(service)
+    if was_accepted:
+        door.decide(person_id, "accept")
+    assert door.decide(person_id, "not-here")["state"] == "turned_away"
+    assert door.counts() == (1, 2, 0)
+    assert door.join(person_id, "url")["type"].endswith("was-declined")
+    door.decide(door.people[0], "decline")
+    assert (door.row_of(person_id)["status"], door.stays(person_id)) == ("accepted", [])
+
+
+def test_a_shift_that_she_went_on_to_does_not_clash(service: ActivitiesService) -> None:
+    elsewhere = service.publish_activity(shifts=[shift_fields(service, 50, 2)])
+    door = Door(service, people=1, places=3)
+    person_id = door.wait()
+    door.advance(minutes=25)
+    door.join(person_id, leaving=True)
+    door.advance(minutes=35)
+    body = {"token": door.code(shift_id_of(elsewhere))["url"]}
+    assert service.request("POST", "/check-ins/join", body, by=person_id).status_code == 200
+    door.decide(person_id, "accept")
+    assert door.stays(person_id) == [(0, 25)]
+
+
+@pytest.mark.parametrize("steps", [("accept", "undo"), ("undo", "accept")], ids="-".join)
+def test_an_undone_ending_reopens_her_check_in(door: Door, steps: tuple[str, str]) -> None:
+    person_id = door.wait()
+    door.advance(minutes=60)
+    door.act("end")
+    for step in steps:
+        if step == "accept":
+            door.decide(person_id, "accept")
+        else:
+            door.act("end/undo")
+    assert door.stays(person_id) == [(0, None)]
+    assert door.row_of(person_id)["open"]["recorded_by"] == OTHER_ORGANISER
+
+
+def test_a_longer_shift_adds_nothing_to_her_forgotten_check_out(door: Door) -> None:
+    person_id = door.wait()
+    shift = door.activity["shifts"][0]
+    end = door.row()["end"] + timedelta(hours=1)
+    roles = [
+        {name: role[name] for name in ("role_id", "name", "places")} for role in shift["roles"]
+    ]
+    edit = {"shift_id": door.shift_id, "start": shift["start"], "end": end.isoformat()}
+    response = door.service.edit_activity(door.activity, shifts=[edit | {"roles": roles}])
+    assert response.status_code == 200, response.json
+    door.service.publish_and_consume()
+    door.advance(hours=6)
+    door.decide(person_id, "accept")
+    close_forgotten_check_ins(context=door.service.context)
+    assert door.stays(person_id) == [(0, 120)]
+
+
+@pytest.mark.parametrize("is_ended_by_hand", [False, True])
+def test_not_here_takes_back_the_absences_that_she_caused(
+    door: Door, is_ended_by_hand: bool
+) -> None:
+    context = door.service.context
+    person_id = door.service.put_volunteer()
+    door.join(person_id, "url")
+    door.advance(hours=4)
+    if is_ended_by_hand:
+        door.act("end")
+    close_forgotten_check_ins(context=context)
+    mark_no_shows(context=context)
+    assert door.row()["status"] == "no_show"
+
+    door.decide(person_id, "not-here")
+    mark_no_shows(context=context)
+    assert (door.row()["status"], door.row()["unrecorded"]) == ("accepted", "waiting")
+
+    door.decide(person_id, "accept")
+    mark_no_shows(context=context)
+    assert (door.row()["status"], door.stays(person_id)) == ("no_show", [(0, 120)])
+
+
+def list_refusals(door: Door) -> list[str]:
+    events = door.service.publish_events()
+    return [event["data"]["reason"] for event in events if event["type"].endswith("_declined")]
+
+
+def test_closing_declines_and_tells_whoever_still_waits(door: Door) -> None:
+    door.wait()
+    door.advance(hours=4)
+    door.act("close")
+    assert list_refusals(door) == [NEVER_ACCEPTED]
+    assert door.counts() == (1, 0, 0)
+
+
+def test_an_ending_declines_her_once_it_cannot_be_undone(door: Door) -> None:
+    door.wait()
+    door.advance(hours=1)
+    door.act("end")
+    for hours, refusals in ((23, []), (2, [NEVER_ACCEPTED]), (1, [])):
+        door.advance(hours=hours)
+        decline_undecided(context=door.service.context)
+        assert list_refusals(door) == refusals
+
+
+def test_a_merge_with_a_listed_profile_counts_her_arrival(door: Door) -> None:
+    newcomer_id = door.wait()
+    listed_id = door.people[0]
+    door.advance(minutes=30)
+    parts: Any = {key: door.row_of(key) for key in (listed_id, newcomer_id)}
+    merged = combine(count_arrivals(parts, door.service.clock.now), listed_id)
+    assert (merged["status"], merged["first_in_at"]) == ("accepted", merged["start"])
+    assert [key for key, part in split(merged).items() if part["open"]] == [newcomer_id]
+
+
+def test_the_upgrade_gives_a_check_in_to_those_who_wait(door: Door) -> None:
+    left_id = door.wait()
+    staying_id = door.wait()
+    door.advance(minutes=25)
+    door.join(left_id, leaving=True)
+    door.advance(minutes=35)
+    door.act("end")
+    database = door.service.store.database
+    database.sign_ups.update_many({}, {"$unset": {"arrival.uncounted": ""}})
+
+    add_uncounted_check_ins(database, lambda done, total: None)
+
+    for person_id in (left_id, staying_id):
+        door.decide(person_id, "accept")
+    assert (door.stays(left_id), door.stays(staying_id)) == ([(0, 25)], [(0, 60)])
+    door.act("end/undo")
+    assert door.stays(staying_id) == [(0, None)]
