@@ -47,8 +47,20 @@ class CodeExpired(Conflict):
 
 
 class WrongDigits(Conflict):
-    zh = "签到码不正确或已过期，请输入现场屏幕上的最新6位数字。"
-    en = "That code is incorrect or has expired. Enter the 6-digit code currently on the screen."
+    """Raised when digits match no shift that the volunteer can reach by typing.
+
+    They may be the right ones of another county's activity, or of a shelter's. The message
+    therefore does not call them wrong, and is the same as for a typing mistake.
+    """
+
+    zh = (
+        "这组数字用不了。请核对现场屏幕上最新的6位数字；"
+        "如果没有输错，请扫描二维码，或找现场负责人。"
+    )
+    en = (
+        "Those digits did not work. Compare them with the 6 digits now on the screen. If they are "
+        "the same, scan the QR code or ask the organiser."
+    )
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,7 +4,8 @@ The digits name no shift, so each guess is tried against every shift that is run
 Wrong guesses are therefore limited for her account, and for all of the county's accounts together.
 With 20 running shifts, the 100 guesses of ten minutes find one with a chance of 1 in 250.
 
-The digits of a shelter, or of an activity where joining is off, are answered like wrong ones.
+The digits of another county, of a shelter, or of an activity where joining is off are answered like
+wrong ones. That answer tells her to scan or to ask the organiser.
 """
 
 from collections.abc import Iterator

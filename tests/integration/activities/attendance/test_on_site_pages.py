@@ -125,7 +125,7 @@ def test_volunteer_sees_a_wrong_code_reported_once_at_its_field(service: Activit
     form = form_posting_to(browser_for(service, scenario.people[0]).get("/c"), "/c/in")
     form["digits"] = f"{(int(scenario.code()['digits']) + 1) % 10**6:06}"
     page = form.submit(expect_errors=True)
-    assert main_text(page).count("签到码不正确") == 1
+    assert main_text(page).count("这组数字用不了") == 1
     assert page.html.select("#trouble #f-digits")
 
 
