@@ -13,6 +13,7 @@ CSRF = "csrf"
 NOTICE = "notice"
 PENDING = "pending"  # the secret of a sign-in that spans requests
 TICKET = "ticket"  # see shared/security/wechat_tickets.py
+DOOR = "door"  # the secret of a browser that scanned a check-in code before signing in
 KIOSK = "kiosk"  # a kiosk's token: sent to /kiosk only
 KIOSK_QUESTION = "kiosk_question"  # encrypted, and bound to the kiosk's token
 WECHAT_PAUSED = "wechat_paused"  # stops WeChat from signing this browser in unasked
@@ -23,6 +24,7 @@ _PREFIXES = {
     CSRF: "__Host-",
     PENDING: "__Host-",
     TICKET: "__Host-",
+    DOOR: "__Host-",
     KIOSK: "__Secure-",
     RENEWAL: "__Secure-",  # __Host- requires the path "/"
 }
@@ -32,7 +34,8 @@ _PREFERENCES = {LANGUAGE: ("zh", "en"), SIZE: ("normal", "large")}
 
 def get(name: str) -> str | None:
     """Return a cookie, falling back to the unprefixed name used by earlier releases."""
-    if name in (KIOSK, PENDING, TICKET):  # never had another name, which a subdomain could set
+    # These never had another name, which a subdomain could set.
+    if name in (DOOR, KIOSK, PENDING, TICKET):
         return request.cookies.get(_prefixed_name(name))
     return request.cookies.get(_prefixed_name(name)) or request.cookies.get(name)
 

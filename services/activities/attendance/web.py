@@ -5,6 +5,7 @@ from services.activities.attendance.domain.scan_readings import Action
 from services.activities.attendance.domain.tickets import DoorTicket
 from services.activities.attendance.operations.joining import JoinRequest, join_shift
 from services.activities.attendance.operations.proofs import PresenceClaim
+from services.activities.attendance.operations.returned_tickets import spend_ticket
 from services.activities.attendance.operations.scans import record_choice, record_explicit
 from services.activities.context import Context
 from services.activities.programme.domain.location import Point
@@ -37,7 +38,9 @@ def join_with_ticket(
         responses=to_responses(body),
         agreement_version=body["agreement_version"],
     )
-    return join_shift(JoinRequest(ticket, sign_up, body["device"], is_newcomer), context=context)
+    with spend_ticket(ticket, sign_up.volunteer_id, context) as spent:
+        request = JoinRequest(spent, sign_up, body["device"], is_newcomer)
+        return join_shift(request, context=context)
 
 
 def build_claim(body: JsonDict) -> PresenceClaim:

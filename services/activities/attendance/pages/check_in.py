@@ -148,6 +148,7 @@ def _render_attendance(sign_up_id: str, context: Context) -> Any:
         sign_up=sign_ups_views.clean_sign_up(sign_up, context),
         totals=totals,
         method_labels=METHOD_LABELS,
+        is_newcomer="new" in request.args,
     )
 
 
@@ -230,7 +231,7 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
     if not readings:  # she can neither check in nor out, so she joins or is told why not
         row = store.sign_ups.get(id_from(shift_id, volunteer_id))
         if joining.needs_joining(row):
-            return joining.render_joining(own_ticket, form, context)
+            return joining.render_joining(_prefer_first_scan(own_ticket, context), form, context)
         refusal = check_in_refusal(row, now, scan.rules) or own_code_refusal(required(row))
         # No rule objects if she is still checked in, but check-out has closed.
         shown = sign_ups_views.clean_sign_up(required(row), context)
@@ -264,6 +265,14 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
 def _ticket_for(shift_id: str, scanned: DoorTicket) -> DoorTicket:
     """Return the ticket for leaving a shift. A screen's number holds only in its own shift."""
     return scanned if shift_id == scanned.shift_id else DoorTicket(shift_id, scanned.at, "qr")
+
+
+def _prefer_first_scan(own_ticket: DoorTicket, context: Context) -> DoorTicket:
+    """Return the ticket of her scan as a visitor, if she signed in before that code changed."""
+    first = _find_visitors_ticket(context)
+    if first and first.evidence == "returned" and first.shift_id == own_ticket.shift_id:
+        return first
+    return own_ticket
 
 
 def _find_visitors_ticket(context: Context) -> DoorTicket | None:

@@ -1,12 +1,20 @@
 """The page on which a volunteer without a place joins the shift whose code she has just read."""
 
+import secrets
 from typing import Any
 from urllib.parse import urlencode
 
 from flask import Response, make_response, redirect, request
 
 from services.activities.attendance.domain.codes import CodeExpired, CodeNotOurs
-from services.activities.attendance.domain.tickets import DoorTicket, read_ticket, sign_ticket
+from services.activities.attendance.domain.tickets import (
+    RETURN_WINDOW,
+    DoorTicket,
+    bind_to_browser,
+    read_ticket,
+    recognise_return,
+    sign_ticket,
+)
 from services.activities.attendance.operations.joining import (
     JoinPreview,
     can_note_departure,
@@ -14,6 +22,7 @@ from services.activities.attendance.operations.joining import (
     preview_joining,
 )
 from services.activities.attendance.operations.proofs import get_check_in_codes
+from services.activities.attendance.operations.returned_tickets import downgrade_if_spent
 from services.activities.attendance.schemas import JoiningInput
 from services.activities.attendance.web import join_with_ticket
 from services.activities.context import Context
@@ -29,7 +38,7 @@ from services.activities.sign_ups.operations.sign_up import get_shift_activity
 from services.activities.sign_ups.pages.form import load_responses
 from services.activities.sign_ups.views import clean_sign_up
 from shared.contracts.activity_fields import is_withheld
-from shared.pages import Bilingual, Form, Pages, done, fragment, show, t
+from shared.pages import Bilingual, Form, Pages, cookies, done, fragment, show, t
 from shared.refusal import Refusal
 from shared.security.tokens import NotSignedIn
 from shared.web import allow, current
@@ -98,10 +107,12 @@ def pages(context: Context) -> Pages:
 
 def _join(ticket: DoorTicket, form: Form, context: Context) -> Response:
     body = load_responses(form, JoiningInput())
-    row = join_with_ticket(ticket, body, context, is_newcomer="new" in form.submitted)
+    is_newcomer = "new" in form.submitted
+    row = join_with_ticket(ticket, body, context, is_newcomer=is_newcomer)
+    url = _attendance_url(row) + ("?new=1" if is_newcomer else "")
     if arrival_state(row) == "joined":
-        return done(_attendance_url(row), "签到成功。", "You are checked in.")
-    return done(_attendance_url(row), "已登记到场。", "Your arrival has been recorded.")
+        return done(url, "签到成功。", "You are checked in.")
+    return done(url, "已登记到场。", "Your arrival has been recorded.")
 
 
 def _leave(ticket: DoorTicket, _: Form, context: Context) -> Response:
@@ -119,7 +130,11 @@ def _secret(context: Context) -> bytes:
 
 def read_own_ticket(text: str, context: Context) -> DoorTicket:
     """Verify a ticket that the caller presents. Raises CodeNotOurs, CodeExpired."""
-    return read_ticket(text, current().volunteer_id, _secret(context), context.clock())
+    now = context.clock()
+    volunteer_id = current().volunteer_id
+    ticket = read_ticket(text, volunteer_id, _secret(context), now)
+    ticket = recognise_return(ticket, cookies.get(cookies.DOOR), now)
+    return downgrade_if_spent(ticket, volunteer_id, context)
 
 
 def sign_own_ticket(ticket: DoorTicket, context: Context) -> str:
@@ -139,15 +154,20 @@ def redirect_visitor(token: str, context: Context) -> Any:
     """
     now = context.clock()
     try:
-        shift_id = get_check_in_codes(context.settings).read_token(token, now).shift_id
-        activity = get_shift_activity(shift_id, context.store)
-        shift = find_shift(activity, shift_id)
+        code = get_check_in_codes(context.settings).read_token(token, now)
+        activity = get_shift_activity(code.shift_id, context.store)
+        shift = find_shift(activity, code.shift_id)
         check_joining(activity, shift, now, context.settings.window_of(shift)[0])
     except Refusal:
         raise NotSignedIn from None
-    ticket = sign_ticket(DoorTicket(shift_id, now, "visitor"), "", _secret(context))
+    # A second scan keeps the browser's key, so that a form that she has begun stays valid.
+    browser_key = cookies.get(cookies.DOOR) or secrets.token_urlsafe(24)
+    scan = bind_to_browser(DoorTicket(code.shift_id, now, "visitor", code.screen), browser_key)
+    ticket = sign_ticket(scan, "", _secret(context))
     values = {"next": f"/c/{token}?ticket={ticket}", "organisation_id": activity["organisation_id"]}
-    return redirect(f"/sign-in?{urlencode(values, safe='/')}", 303)
+    response = make_response(redirect(f"/sign-in?{urlencode(values, safe='/')}", 303))
+    cookies.put(response, cookies.DOOR, browser_key, seconds=int(RETURN_WINDOW.total_seconds()))
+    return response
 
 
 def needs_joining(row: SignUp | None) -> bool:
@@ -218,6 +238,7 @@ def render_waiting(row: SignUp, context: Context, leaving_url: str = "") -> Resp
         arrival=row["arrival"],
         organiser=_get_organiser_name(activity, context),
         leaving_url=leaving_url,
+        is_newcomer="new" in request.args,
     )
 
 
