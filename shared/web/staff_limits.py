@@ -17,7 +17,11 @@ from shared.security.auth import Identity
 from shared.security.tokens import NotSignedIn
 
 _SCREEN = re.compile(r"/onsite/[^/]+/screen(/now|/code\.svg)?")
-_POLL = re.compile(r"/onsite/([^/]+/(list|now|fresh|prepare|offline)|worker\.js)|.*/parts/.*")
+_POLL = re.compile(
+    r"/onsite/([^/]+/(list|now|fresh|prepare|offline)|worker\.js)"
+    r"|/c/attendances/[^/]+/now"
+    r"|.*/parts/.*"
+)
 _RECORD_SECONDS = 60
 _MAX_RENEWED_URL_LENGTH = 2_000
 

@@ -36,9 +36,9 @@ from services.activities.sign_ups.domain.records import SignUp, WaitReason
 from services.activities.sign_ups.operations.form import is_minor
 from services.activities.sign_ups.operations.sign_up import get_shift_activity
 from services.activities.sign_ups.pages.form import load_responses
-from services.activities.sign_ups.views import clean_sign_up
+from services.activities.sign_ups.views import clean_sign_up, get_own_sign_up
 from shared.contracts.activity_fields import is_withheld
-from shared.pages import Bilingual, Form, Pages, cookies, done, fragment, show, t
+from shared.pages import Bilingual, Form, Pages, answer, cookies, done, fragment, show, t
 from shared.refusal import Refusal
 from shared.security.tokens import NotSignedIn
 from shared.web import allow, current
@@ -84,6 +84,13 @@ def pages(context: Context) -> Pages:
             response: Response = form.result
             return response
         return render_joining(own_ticket, form, context)
+
+    @routes.get("/c/attendances/<string:sign_up_id>/now")
+    @allow("volunteer")
+    def poll_wait(sign_up_id: str) -> Response:
+        """Return as JSON whether the caller still waits. A crowd polls this, so it reads once."""
+        row = get_own_sign_up(sign_up_id, current().volunteer_id, store=context.store)
+        return answer({"is_waiting": arrival_state(row) == "waiting"})
 
     @routes.get("/activities/parts/in-view")
     @allow("public")

@@ -183,7 +183,9 @@ def test_actions_keep_a_session_until_it_is_idle(service, browser):
     assert "access_token" in refresh(service, volunteer)
 
 
-@pytest.mark.parametrize("target", [POLL, SCREEN, "/onsite/1/now", "/progress"])
+@pytest.mark.parametrize(
+    "target", [POLL, SCREEN, "/onsite/1/now", "/c/attendances/1/now", "/progress"]
+)
 def test_polling_does_not_keep_a_session(service, browser, target):
     service.clock.advance(minutes=29)
     headers = {"Referer": "http://kindhours.test/progress"}
