@@ -124,6 +124,13 @@ class JoiningInput(ResponsesInput):
         validate=validate.Length(8, 64),
         metadata={"description": "A random device ID. Only a keyed hash is stored."},
     )
+    check_out_elsewhere = YesNo(
+        load_default=False,
+        metadata={
+            "description": "If the caller is still checked in to a shift that clashes with this "
+            "one, check her out there at the time of her arrival here."
+        },
+    )
 
 
 class CallInput(Input):

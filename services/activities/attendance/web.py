@@ -39,7 +39,9 @@ def join_with_ticket(
         agreement_version=body["agreement_version"],
     )
     with spend_ticket(ticket, sign_up.volunteer_id, context) as spent:
-        request = JoinRequest(spent, sign_up, body["device"], is_newcomer)
+        request = JoinRequest(
+            spent, sign_up, body["device"], is_newcomer, body["check_out_elsewhere"]
+        )
         return join_shift(request, context=context)
 
 

@@ -14,6 +14,11 @@ from services.activities.attendance.domain.check_in_rules import (
 from services.activities.attendance.domain.scan_readings import REPEAT_WINDOW
 from services.activities.attendance.domain.tickets import DoorTicket
 from services.activities.attendance.operations.check_in import build_device_data, check_in
+from services.activities.attendance.operations.elsewhere import (
+    list_busy_without,
+    list_open_elsewhere,
+    sign_up_after_leaving,
+)
 from services.activities.attendance.operations.proofs import (
     PresenceClaim,
     Proof,
@@ -50,6 +55,7 @@ class JoinRequest:
     sign_up: SignUpRequest
     device: str | None = None
     is_newcomer: bool = False
+    check_out_elsewhere: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +68,7 @@ class JoinPreview:
     refusal: Refusal | None = None
     waits_for: WaitReason | None = None
     full_role_ids: frozenset[str] = frozenset()
+    elsewhere: tuple[SignUp, ...] = ()  # the sign-ups that she must first be checked out of
 
 
 def join_shift(request: JoinRequest, *, context: Context) -> SignUp:
@@ -91,6 +98,8 @@ def join_shift(request: JoinRequest, *, context: Context) -> SignUp:
         },
     )
     try:
+        if request.check_out_elsewhere:
+            return sign_up_after_leaving(message, find_shift(activity, ticket.shift_id), context)
         return sign_up(message, context=context)
     except Refusal:
         # Her first tap has worked, even if the shift has ended or joining was turned off since.
@@ -178,6 +187,10 @@ def preview_joining(ticket: DoorTicket, volunteer_id: str, *, context: Context) 
     shift = find_shift(activity, ticket.shift_id)
     own = store.sign_ups.get_for_shift(ticket.shift_id, volunteer_id)
     person = store.people.get(volunteer_id)  # None for a moment after her registration
+    elsewhere: list[SignUp] = []
+    if person:
+        elsewhere = list_open_elsewhere(person, shift, ticket.at, context)
+        person = {**person, "busy": list_busy_without(person, elsewhere)}
     try:
         opens_at, _ = context.settings.window_of(shift)
         eligibility.check_joining(activity, shift, context.clock(), opens_at)
@@ -192,7 +205,7 @@ def preview_joining(ticket: DoorTicket, volunteer_id: str, *, context: Context) 
     full_role_ids = _find_full_roles(shift, own, context)
     if waits_for is None and len(full_role_ids) == len(shift["roles"]):
         waits_for = "full"
-    return JoinPreview(activity, shift, own, None, waits_for, full_role_ids)
+    return JoinPreview(activity, shift, own, None, waits_for, full_role_ids, tuple(elsewhere))
 
 
 def _check_person(

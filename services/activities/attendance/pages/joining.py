@@ -36,7 +36,7 @@ from services.activities.sign_ups.domain.records import SignUp, WaitReason
 from services.activities.sign_ups.operations.form import is_minor
 from services.activities.sign_ups.operations.sign_up import get_shift_activity
 from services.activities.sign_ups.pages.form import load_responses
-from services.activities.sign_ups.views import clean_sign_up, get_own_sign_up
+from services.activities.sign_ups.views import clean_sign_up, clean_sign_ups, get_own_sign_up
 from shared.contracts.activity_fields import is_withheld
 from shared.pages import Bilingual, Form, Pages, answer, cookies, done, fragment, show, t
 from shared.refusal import Refusal
@@ -221,6 +221,7 @@ def render_joining(ticket: DoorTicket, form: Form, context: Context) -> Response
         refusal=preview.refusal and preview.refusal.text(language()),
         wait_note=preview.waits_for and _WAIT_NOTES[preview.waits_for],
         full_role_ids=preview.full_role_ids,
+        elsewhere=clean_sign_ups(preview.elsewhere, context),
         organiser=_get_organiser_name(activity, context),
         sign_up_form=questions.get_form(activity),
         agreement=agreements.get_agreement(activity),
