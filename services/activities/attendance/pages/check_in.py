@@ -133,7 +133,7 @@ def _render_attendance(sign_up_id: str, context: Context) -> Any:
     store = context.store
     sign_up = sign_ups_views.get_own_sign_up(sign_up_id, current().volunteer_id, store=store)
     if arrival_state(sign_up) == "waiting":
-        return joining.render_waiting(sign_up, context)
+        return joining.render_waiting(sign_up, Form(), context)
     totals = attendance_views.summarise_attendance(sign_up)
     if not totals.intervals and not sign_up["open"]:
         if sign_up.get("arrival"):  # that page says what became of her wait

@@ -18,6 +18,7 @@ from services.activities.attendance.domain.tickets import (
 from services.activities.attendance.operations.joining import (
     JoinPreview,
     can_note_departure,
+    can_return,
     note_departure,
     preview_joining,
 )
@@ -198,9 +199,8 @@ def render_joining(ticket: DoorTicket, form: Form, context: Context) -> Response
     preview = preview_joining(ticket, volunteer_id, context=context)
     own = preview.own
     state = arrival_state(own)
-    url = joining_url(ticket, context)
     if own and state == "waiting" and not _can_end_wait(preview, ticket):
-        return render_waiting(own, context, url if can_note_departure(own, ticket) else "")
+        return render_waiting(own, form, context, ticket)
     if own and state == "joined":
         return make_response(redirect(_attendance_url(own), 303))
     if not needs_joining(own):
@@ -212,7 +212,7 @@ def render_joining(ticket: DoorTicket, form: Form, context: Context) -> Response
         status=form.status,
         heading=is_withheld(activity),
         form=form,
-        url=url,
+        url=joining_url(ticket, context),
         activity=None if is_withheld(activity) else activity,
         shift=find_shift(activity, preview.shift["shift_id"]),
         has_started=preview.shift["start"] <= context.clock(),
@@ -236,8 +236,10 @@ def _can_end_wait(preview: JoinPreview, ticket: DoorTicket) -> bool:
     return is_free_to_join and has_second_chance(required(preview.own), ticket.at)
 
 
-def render_waiting(row: SignUp, context: Context, leaving_url: str = "") -> Response:
-    """Render the wait at the door. With ``leaving_url``, she can record that she is leaving."""
+def render_waiting(
+    row: SignUp, form: Form, context: Context, ticket: DoorTicket | None = None
+) -> Response:
+    """Render the wait at the door. With a later scan's ``ticket``, she can leave or come back."""
     activity = context.store.activities.require(row["activity_id"])
     return show(
         "attendance/waiting.html",
@@ -245,7 +247,11 @@ def render_waiting(row: SignUp, context: Context, leaving_url: str = "") -> Resp
         sign_up=clean_sign_up(row, context),
         arrival=row["arrival"],
         organiser=_get_organiser_name(activity, context),
-        leaving_url=leaving_url,
+        status=form.status,
+        form=form,
+        url=ticket and joining_url(ticket, context),
+        can_leave=ticket is not None and can_note_departure(row, ticket),
+        can_return=ticket is not None and can_return(row, ticket),
         is_newcomer="new" in request.args,
     )
 

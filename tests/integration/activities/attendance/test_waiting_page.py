@@ -1,8 +1,11 @@
 """What the volunteer's phone is told while she waits, or when her digits do not work."""
 
+from typing import Any
+
 import pytest
 
-from tests.integration.activities.browsers import browser_for
+from shared.ids import id_from
+from tests.integration.activities.browsers import browser_for, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import OTHER, PATHS
 from tests.integration.activities.scenario import ShiftScenario
@@ -42,3 +45,28 @@ def test_digits_of_another_county_send_her_to_the_qr_code(service: ActivitiesSer
     assert "请扫描二维码" in right["detail"]
     assert "不正确" not in right["detail"]
     assert scanned["state"] == "joined"
+
+
+def test_she_can_leave_and_come_back_while_she_waits(service: ActivitiesService) -> None:
+    door = ShiftScenario(service, people=1)
+    person_id = service.put_volunteer()
+
+    def scan() -> Any:
+        path = door.code()["url"].removeprefix("http://kindhours.test")
+        return browser_for(service, person_id).get(path)
+
+    scan().form.submit()
+    door.advance(minutes=20)
+    assert "回来时请再扫一次码" in main_text(scan().form.submit("leaving").follow())
+    door.advance(minutes=30)
+    page = scan()
+    assert "我回来了" in main_text(page)
+    page.form.submit()
+    sign_up_id = id_from(door.shift_id, person_id)
+    assert (
+        service.get_sign_up(sign_up_id)["arrival"]["uncounted"]["open"]["at"] == service.clock.now
+    )
+    door.advance(minutes=20)
+    scan().form.submit("leaving")
+    door.advance(minutes=55)
+    assert "不能再签到" in main_text(scan().form.submit(status=409))
