@@ -9,6 +9,7 @@ from services.activities.agreements import api as agreements_api
 from services.activities.agreements import pages as agreements_pages
 from services.activities.annual_archives import pages as annual_archives_pages
 from services.activities.applicants import pages as applicants_pages
+from services.activities.attendance.api import arrivals as arrivals_api
 from services.activities.attendance.api import check_ins
 from services.activities.attendance.api import joining as joining_api
 from services.activities.attendance.pages import arrivals, check_in, correction, dashboard, joining
@@ -132,6 +133,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         courses_api.blueprint(context),
         check_ins.blueprint(context),
         joining_api.blueprint(context),
+        arrivals_api.blueprint(context),
         kiosks_api.blueprint(context),
         calendar_api.blueprint(context),
         rosters_api.blueprint(context),

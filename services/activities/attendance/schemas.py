@@ -12,6 +12,7 @@ from marshmallow import Schema, fields, validate, validates_schema
 from services.activities.attendance.domain.codes import DIGITS, TOKEN_LENGTH
 from services.activities.attendance.domain.roll_call import Outcome
 from services.activities.attendance.domain.scan_readings import ACTIONS
+from services.activities.attendance.operations.arrival_list import MAX_ACCEPTED_AT_ONCE
 from services.activities.sign_ups.schemas import ResponsesInput
 from shared.refusal import Invalid
 from shared.web.schemas import Id, Input, Instant, Prose, Text, TypedCode, WholeNumber, YesNo
@@ -228,6 +229,14 @@ class OutcomeAnswer(Schema):
     attendance = fields.Nested(CalledAnswer(), allow_none=True, required=True)
     problem = fields.String(required=True, allow_none=True)
     reason = fields.String(required=True, allow_none=True)
+
+
+class AcceptArrivalsInput(Input):
+    """The sign-ups of the people to accept, from the shift's list of arrivals."""
+
+    sign_up_ids = fields.List(
+        Id(), required=True, validate=validate.Length(1, MAX_ACCEPTED_AT_ONCE)
+    )
 
 
 class RollAnswer(Schema):

@@ -1,7 +1,7 @@
 /* Fill in the parts of Today that were late, and keep the check-in counts of On now current. */
 (function () {
   "use strict";
-  var RETRY_SECONDS = [1, 3, 6, 15, 30], COUNTS_SECONDS = 15;
+  var RETRY_SECONDS = [1, 3, 6, 15, 30], COUNTS_SECONDS = 5;
   var today = document.getElementById("today");
   if (!window.fetch) { return; }
 
@@ -14,6 +14,9 @@
         row.querySelector("rect").setAttribute("width", (expected ? 100 * came / expected : 0) + "%");
         row.querySelector("span").textContent =
           row.getAttribute("data-text").replace("{came}", came).replace("{expected}", expected);
+        var atDoor = row.querySelector("[data-at-door]"), waiting = atDoor.querySelector("span");
+        if (waiting.textContent !== String(body.waiting)) { waiting.textContent = body.waiting; }
+        atDoor.hidden = !body.waiting;
       });
   }
 

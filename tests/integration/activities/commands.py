@@ -438,6 +438,15 @@ def turn_away(service: ActivitiesService) -> Call:
     return Call(f"/sign-ups/{joined['sign_up_id']}/not-here", None, service.organiser_headers())
 
 
+def accept_arrivals(service: ActivitiesService) -> Call:
+    scenario = ShiftScenario(service, people=1)
+    body = {"digits": scenario.code()["digits"]}
+    waiting = service.request("POST", "/check-ins/join", body, by=service.put_volunteer())
+    path = f"/shifts/{scenario.shift_id}/arrivals/accept"
+    ids = [waiting.get_json()["sign_up_id"]]
+    return Call(path, {"sign_up_ids": ids}, scenario.organiser_headers())
+
+
 def turn_joining_off(service: ActivitiesService) -> Call:
     path = f"/activities/{service.publish_activity()['activity_id']}/joining"
     return Call(path, {"allowed": False}, service.organiser_headers())

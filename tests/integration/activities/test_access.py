@@ -113,6 +113,7 @@ TABLE = {
     "POST /check-outs": "-oooooo",
     "POST /check-ins/join": "-oooooo",
     "GET /shifts/{shift}/arrivals": "-xxxooo",
+    "POST /shifts/{shift}/arrivals/accept": "-xxxooo",
     "POST /sign-ups/{sign_up}/not-here": "-xxxooo",
     "POST /activities/{published}/joining": "-xxxooo",
     "GET /shifts/{shift}/code": "-xxxooo",
@@ -336,6 +337,7 @@ BODIES: dict[str, Callable[[ActivitiesService], Any]] = {
     "POST /check-outs": _claim,
     "POST /check-ins/join": lambda _: {"token": "x"},
     "POST /activities/{published}/joining": lambda _: {"allowed": True},
+    "POST /shifts/{shift}/arrivals/accept": lambda _: {"sign_up_ids": ["0" * 24]},
     "POST /shifts/{shift}/roll-call": lambda _: {
         "rows": [{"volunteer_id": "0" * 24, "action": "in"}]
     },

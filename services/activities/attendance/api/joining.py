@@ -6,11 +6,8 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate, validates_schema
 
 from services.activities.attendance.domain.tickets import DoorTicket
-from services.activities.attendance.operations.arrivals import (
-    list_arrivals_at_door,
-    record_not_here,
-    set_joining,
-)
+from services.activities.attendance.operations.arrival_list import list_arrivals_at_door
+from services.activities.attendance.operations.arrivals import record_not_here, set_joining
 from services.activities.attendance.operations.digit_search import find_shift_by_digits
 from services.activities.attendance.operations.joining import note_departure
 from services.activities.attendance.operations.proofs import get_check_in_codes

@@ -1,10 +1,9 @@
-"""The organiser's side of joining at the door: her list, "Not here", and turning it off.
+"""The organiser's side of joining at the door: "Not here", and turning it off.
 
 She accepts somebody who waits like any applicant; see sign_ups/operations/decisions.py.
 """
 
-from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime
 
 from pymongo.client_session import ClientSession
@@ -17,7 +16,7 @@ from services.activities.programme.operations import (
     require_managed_activity,
 )
 from services.activities.sign_ups.domain import arrivals, rules
-from services.activities.sign_ups.domain.arrivals import ArrivalState, arrival_state
+from services.activities.sign_ups.domain.arrivals import arrival_state
 from services.activities.sign_ups.domain.intervals import (
     check_not_own_attendance,
     list_valid_intervals,
@@ -27,7 +26,6 @@ from services.activities.sign_ups.domain.records import (
     SignUp,
     SignUpChanges,
     SignUpWithoutScan,
-    WaitReason,
 )
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
 from services.activities.sign_ups.domain.terminations import Termination
@@ -39,93 +37,13 @@ from services.activities.sign_ups.store.absences import absence_notice
 from services.activities.sign_ups.store.changes import Change
 from shared.ids import new_id
 from shared.language import stored_texts
-from shared.people.namesakes import Namesakes
 from shared.refusal import Conflict
 from shared.security.auth import Identity
-
-MAX_WAITING_SHOWN = 50
-MAX_DECIDED_SHOWN = 10
 
 
 class NotFromDoor(Conflict):
     zh = "此人不是现场加入的。请在名单中撤销她的签到，或更正她的考勤。"
     en = "This volunteer did not join at the door. Undo her check-in or correct her attendance."
-
-
-@dataclass(frozen=True, slots=True)
-class ArrivalLine:
-    """Somebody who joined at the door, as the organiser sees her."""
-
-    sign_up_id: str
-    shift_id: str
-    volunteer_id: str
-    name: str
-    number: str  # only to tell namesakes apart
-    organisation: str
-    state: ArrivalState
-    arrived_at: datetime
-    left_at: datetime | None
-    waits_for: WaitReason | None
-
-
-@dataclass(frozen=True, slots=True)
-class ArrivalList:
-    """The lines that fit on a page, how many wait beyond them, and how many have joined in all."""
-
-    lines: list[ArrivalLine]
-    more_waiting: int
-    joined_count: int
-
-
-def list_arrivals_at_door(shift_ids: Sequence[str], context: Context) -> list[ArrivalLine]:
-    """Return who joined these shifts at the door, earliest first. The caller checks access."""
-    return _build_lines(_load(shift_ids, context), context)
-
-
-def shortlist_arrivals(
-    shift_ids: Sequence[str], context: Context, *, only_waiting: bool = False
-) -> ArrivalList:
-    """Return those who have waited longest, with the latest others. The caller checks access."""
-    rows = _load(shift_ids, context)
-    waiting = [row for row in rows if arrival_state(row) == "waiting"]
-    shown = waiting[:MAX_WAITING_SHOWN]
-    if not only_waiting:
-        shown += [row for row in rows if arrival_state(row) != "waiting"][-MAX_DECIDED_SHOWN:]
-    shown_ids = {row["_id"] for row in shown}
-    lines = _build_lines([row for row in rows if row["_id"] in shown_ids], context)
-    joined_count = sum(arrival_state(row) == "joined" for row in rows)
-    return ArrivalList(lines, max(0, len(waiting) - MAX_WAITING_SHOWN), joined_count)
-
-
-def _load(shift_ids: Sequence[str], context: Context) -> list[SignUp]:
-    return [row for row in context.store.arrivals.list_for_shifts(shift_ids) if arrival_state(row)]
-
-
-def _build_lines(rows: Sequence[SignUp], context: Context) -> list[ArrivalLine]:
-    if not rows:
-        return []
-    people = context.store.people.get_many([row["volunteer_id"] for row in rows])
-    home_ids = {key: person["organisation_id"] for key, person in people.items()}
-    homes = context.store.copies.organisations(set(home_ids.values()))
-    namesakes = Namesakes(rows)
-    lines = []
-    for row in rows:
-        arrival = required(row["arrival"])
-        home = homes.get(home_ids.get(row["volunteer_id"], ""))
-        line = ArrivalLine(
-            sign_up_id=row["_id"],
-            shift_id=row["shift_id"],
-            volunteer_id=row["volunteer_id"],
-            name=row["name"],
-            number=namesakes.number(row),
-            organisation=home["name"] if home else "",
-            state=required(arrival_state(row)),
-            arrived_at=arrival["at"],
-            left_at=arrival.get("left_at"),
-            waits_for=arrival["waits_for"],
-        )
-        lines.append(line)
-    return lines
 
 
 def record_not_here(sign_up_id: str, by: Identity, *, context: Context) -> SignUp:

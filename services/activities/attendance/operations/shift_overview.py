@@ -2,6 +2,7 @@
 
 from datetime import datetime
 
+from services.activities.attendance.operations.arrival_list import count_waiting
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Shift
@@ -18,6 +19,7 @@ class ShiftOverview(Shift):
     closes_at: datetime  # check-out closes
     kept_until: datetime  # offline sync deadline
     counts: dict[str, int]
+    waiting: int  # at the door, for the organiser
 
 
 def get_shift_overview(shift_id: str, identity: Identity, *, context: Context) -> ShiftOverview:
@@ -42,4 +44,5 @@ def get_shift_overview(shift_id: str, identity: Identity, *, context: Context) -
         "closes_at": closes,
         "kept_until": context.settings.offline_deadline(shift),
         "counts": context.store.on_site.counts(shift_id),
+        "waiting": count_waiting([shift_id], context)[shift_id],
     }

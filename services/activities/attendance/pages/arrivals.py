@@ -8,7 +8,9 @@ from collections.abc import Callable
 
 from flask import Response
 
+from services.activities.attendance.operations.accept_all import AcceptedArrivals, accept_arrivals
 from services.activities.attendance.operations.arrivals import record_not_here, set_joining
+from services.activities.attendance.schemas import AcceptArrivalsInput
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
 from services.activities.programme.operations import get_managed_activity_by_shift
@@ -23,6 +25,8 @@ from shared.refusal import Conflict, Forbidden, Invalid
 from shared.web import allow, current
 from shared.web.schemas import Id, Input, YesNo
 
+_MAX_NAMED = 5  # a notice travels in a cookie, so it must be short
+
 
 class ArrivalDecisionInput(Input):
     """A sign-up that was made at the door. ``pending`` means that the page showed it as waiting."""
@@ -35,21 +39,6 @@ def pages(context: Context) -> Pages:
     """Build the routes. They require only sign-in, as a person in charge may have no role."""
     routes = Pages("door_arrivals", __name__, url_prefix="/onsite/<string:shift_id>")
 
-    def decide(shift_id: str, act: Callable[[SignUp, bool], tuple[str, str]]) -> Response:
-        """Apply a decision, and report its result or its refusal by the volunteer's name."""
-        get_managed_activity_by_shift(shift_id, current(), context.store)
-        body = Form().load(ArrivalDecisionInput())
-        row, _ = get_managed_sign_up(body["sign_up_id"], current(), context)
-        url = f"/onsite/{shift_id}"
-        try:
-            zh, en = act(row, body["pending"])
-        except (Conflict, Forbidden, Invalid) as error:
-            refusal = error.word_for_staff()
-            zh = f"{row['name']}：{refusal.text('zh')}"
-            en = f"{row['name']}: {refusal.text('en')}"
-            return done(url, zh, en, is_refusal=True)
-        return done(url, zh, en)
-
     @routes.post("/arrivals/accept")
     @allow("volunteer")
     def accept_arrival(shift_id: str) -> Response:
@@ -61,7 +50,16 @@ def pages(context: Context) -> Pages:
             since = clock(required(accepted["arrival"])["at"])
             return f"已同意{name}参加，从{since}算起。", f"{name} is accepted, from {since}."
 
-        return decide(shift_id, act)
+        return _decide(shift_id, act, context)
+
+    @routes.post("/arrivals/accept-all")
+    @allow("volunteer")
+    def accept_all_arrivals(shift_id: str) -> Response:
+        get_managed_activity_by_shift(shift_id, current(), context.store)
+        body = AcceptArrivalsInput().load({"sign_up_ids": Form().value("sign_up_ids").split()})
+        result = accept_arrivals(shift_id, body["sign_up_ids"], current(), context=context)
+        zh, en = _describe_accepted(result)
+        return done(f"/onsite/{shift_id}", zh, en, is_refusal=bool(result.refused))
 
     @routes.post("/arrivals/not-here")
     @allow("volunteer")
@@ -69,10 +67,11 @@ def pages(context: Context) -> Pages:
         def act(row: SignUp, _: bool) -> tuple[str, str]:
             record_not_here(row["_id"], current(), context=context)
             name = row["name"]
-            zh = f"已记为{name}不在现场，不计时长。如果点错了，请点“改为同意”。"
-            return zh, f"{name} is marked as not here and gets no hours. You can still accept her."
+            zh = f"已记为{name}不在现场，不计时长。如果点错了，请在现场页名单下方点“改为同意”。"
+            en = f"{name} is marked as not here and gets no hours."
+            return zh, f"{en} You can still accept her, below the day's list."
 
-        return decide(shift_id, act)
+        return _decide(shift_id, act, context)
 
     @routes.post("/joining")
     @allow("volunteer")
@@ -92,3 +91,39 @@ def pages(context: Context) -> Pages:
         )
 
     return routes
+
+
+def _decide(
+    shift_id: str, act: Callable[[SignUp, bool], tuple[str, str]], context: Context
+) -> Response:
+    """Apply a decision, and report its result or its refusal by the volunteer's name."""
+    get_managed_activity_by_shift(shift_id, current(), context.store)
+    body = Form().load(ArrivalDecisionInput())
+    row, _ = get_managed_sign_up(body["sign_up_id"], current(), context)
+    url = f"/onsite/{shift_id}"
+    try:
+        zh, en = act(row, body["pending"])
+    except (Conflict, Forbidden, Invalid) as error:
+        refusal = error.word_for_staff()
+        zh = f"{row['name']}：{refusal.text('zh')}"
+        en = f"{row['name']}: {refusal.text('en')}"
+        return done(url, zh, en, is_refusal=True)
+    return done(url, zh, en)
+
+
+def _describe_accepted(result: AcceptedArrivals) -> tuple[str, str]:
+    """Return the notice after "Accept all", in Chinese and English."""
+    zh = f"已同意{result.accepted}人参加，从各自到场时算起。" if result.accepted else ""
+    en = f"Accepted, each from her arrival: {result.accepted}." if result.accepted else ""
+    if len(result.refused) == 1:
+        name, refusal = result.refused[0]
+        zh += f"未能同意{name}：{refusal.text('zh')}"
+        en += f" {name or 'One person'} was not accepted: {refusal.text('en')}"
+    elif result.refused:
+        count = len(result.refused)
+        names = [name for name, _ in result.refused[:_MAX_NAMED] if name]
+        more = "…" if count > _MAX_NAMED else ""
+        zh += f"{count}人未能同意：{'、'.join(names)}{more}。请逐个点“同意”查看原因。"
+        en += f" {count} were not accepted: {', '.join(names)}{more}."
+        en += " Tap Accept on each to see why."
+    return zh, en.strip()

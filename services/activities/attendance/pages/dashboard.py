@@ -31,7 +31,7 @@ def dashboard_pages(context: Context) -> Pages:
     def live_counts(shift_id: str) -> Response:
         """Return the attendance counts as JSON, for polling."""
         shift = get_shift_overview(shift_id, current(), context=context)
-        return answer({"counts": shift["counts"]})
+        return answer({"counts": shift["counts"], "waiting": shift["waiting"]})
 
     return routes
 
@@ -96,6 +96,7 @@ def _screen_state(
         "picture": f"/onsite/{shift['shift_id']}/screen/code.svg?step={step}",
         "left": max(0, round(_time_remaining(code).total_seconds() * 1000)),
         "counts": shift["counts"],
+        "waiting": shift["waiting"],
     }
 
 

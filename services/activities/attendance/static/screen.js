@@ -6,6 +6,7 @@
   var picture = screen.querySelector("[data-picture]");
   var digits = screen.querySelector("[data-digits]");
   var offlineNotice = screen.querySelector("[data-lost]");
+  var atDoor = screen.querySelector("[data-at-door]");
   var full = screen.querySelector("[data-full]");
   var POLL_MS = 5000;
   var timer = null;
@@ -21,6 +22,9 @@
       var counter = screen.querySelector('[data-count="' + name + '"]');
       if (counter) { counter.textContent = state.counts[name]; }
     });
+    var waiting = atDoor.querySelector("span");
+    if (waiting.textContent !== String(state.waiting)) { waiting.textContent = state.waiting; }
+    atDoor.hidden = !state.waiting;
     lastSuccess = Date.now();
     offlineNotice.hidden = true;
     schedulePoll(Math.min(POLL_MS, state.left + 150));

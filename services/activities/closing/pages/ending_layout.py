@@ -5,7 +5,7 @@ from typing import Any
 
 from flask import Response, request
 
-from services.activities.attendance.operations.arrivals import ArrivalList, shortlist_arrivals
+from services.activities.attendance.operations.arrival_list import ArrivalList, shortlist_arrivals
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, Shift
 from shared.pages import Form, show, t
@@ -40,4 +40,4 @@ def show_page(template: str, activity: Activity, form: Form, **values: Any) -> R
 
 def list_waiting(shifts: Sequence[Shift], context: Context) -> ArrivalList:
     """Return the people who joined these shifts at the door and still wait for a decision."""
-    return shortlist_arrivals([shift["shift_id"] for shift in shifts], context, only_waiting=True)
+    return shortlist_arrivals([shift["shift_id"] for shift in shifts], context)

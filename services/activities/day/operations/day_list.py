@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 
 from services.activities.agreements.operations.acceptance import flag_pending
 from services.activities.attendance.domain.roll_call import undoable_action
-from services.activities.attendance.operations.arrivals import ArrivalList, shortlist_arrivals
+from services.activities.attendance.operations.arrival_list import ArrivalList, shortlist_arrivals
 from services.activities.context import Context
 from services.activities.day.operations.pairs import can_be_checked
 from services.activities.programme.domain.lifecycle import find_ending, find_shift
@@ -111,7 +111,7 @@ class Search:
 class DayList:
     """People by role id; those still waiting for a place are under "".
 
-    ``arrivals`` are those who joined at the door. ``version`` changes whenever anything in
+    ``arrivals`` are those who wait at the door. ``version`` changes whenever anything in
     ``groups`` or ``arrivals`` does.
     """
 
@@ -171,14 +171,13 @@ def read_list(
     now = context.clock()
     groups: dict[str, list[Person]] = {role["role_id"]: [] for role in day.shift["roles"]}
     groups[""] = []
-    arrivals = shortlist_arrivals([day.shift["shift_id"]], context)
-    # A tick would check these in from now, whereas accepting them keeps their time of arrival.
-    at_door_ids = {line.sign_up_id for line in arrivals.lines if line.state == "waiting"}
+    found_ids = {row["_id"] for row in rows} if search.text else None
+    arrivals = shortlist_arrivals([day.shift["shift_id"]], context, found_ids=found_ids)
     # Two profiles are "paired" if one claims to be the same person, and staff have yet to check.
     paired = context.store.people.find_paired(row["volunteer_id"] for row in rows)
     # ``flag_pending`` flags the people who have not accepted the service agreement.
     for row in flag_pending(rows, context):
-        if row["_id"] in at_door_ids:
+        if arrival_state(row) == "waiting":  # she is listed in ``arrivals``
             continue
         number = namesakes.number(row)
         is_paired = row["volunteer_id"] in paired
@@ -214,10 +213,9 @@ def _leads_with_code(
         return True
     if day.shift["end"] - now <= _LAST_PART:
         return False
-    is_anyone_waiting = any(line.state == "waiting" for line in arrivals.lines)
     # If everybody so far has simply turned up, there is no list that could be complete.
     has_no_list = counts["expected"] <= arrivals.joined_count
-    return counts["absent"] > 0 or is_anyone_waiting or has_no_list
+    return counts["absent"] > 0 or arrivals.waiting_count > 0 or has_no_list
 
 
 def _fingerprint(*values: object) -> str:

@@ -273,12 +273,15 @@ def _describe_arrivals(arrivals: Arrivals) -> tuple[str, str]:
 
 def _describe_person(person: Person, day: Day) -> str:
     """Return the line below a name: her visits or status, and her remark."""
+    methods = {} if person.joined_at_door else _METHODS
     parts = [
         f"{clock(visit.came_at)}–{end_time(visit.came_at, visit.left_at)}"
         if visit.left_at
-        else f"{clock(visit.came_at)} {_METHODS.get(visit.method, '')}".strip()
+        else f"{clock(visit.came_at)} {methods.get(visit.method, '')}".strip()
         for visit in person.visits
     ]
+    if person.joined_at_door:
+        parts.append(t("现场加入", "joined at the door"))
     if person.state == "left":
         parts.append(t("已签退", "checked out"))
     elif person.state == "absent":

@@ -31,11 +31,11 @@
   /* Replace the list. Unchanged rows stay, with their open menu or error, and so does the focus. */
   function replaceList(html, changedId) {
     var focused = document.activeElement, hadFocus = list.contains(focused);
-    var row = hadFocus && focused.closest(".day-row");
+    var row = hadFocus && focused.closest(".day-row, .arrival");
     var position = all("a, button", list).indexOf(focused);
     var fresh = document.createElement("div");
     fresh.innerHTML = html;
-    all(".day-row", fresh).forEach(function (next) {
+    all("[data-version]", fresh).forEach(function (next) {
       var shown = document.getElementById(next.id);
       var isSame = shown && shown.getAttribute("data-version") === next.getAttribute("data-version");
       if (isSame && next.id !== changedId) { next.parentNode.replaceChild(shown, next); }

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from flask import Response, render_template
 
+from services.activities.attendance.operations.arrival_list import count_waiting
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.operations import can_manage_activity
@@ -40,6 +41,7 @@ class ShiftRow(NamedTuple):
     whole: int
     tone: str
     total: str = ""
+    waiting: int = 0  # at the door
 
 
 class ShortShifts(NamedTuple):
@@ -101,6 +103,7 @@ def _list_running(by: Identity, context: Context) -> tuple[list[ShiftRow], bool]
         if shift["cancelled"] is None and shift["start"] <= starts_by and shift["end"] > now
     ]
     names = _organisation_names((row["organisation_id"] for row in activities.values()), context)
+    waiting = count_waiting([shift["shift_id"] for _, shift in running[:_MAX_RUNNING]], context)
     rows = []
     for activity, shift in running[:_MAX_RUNNING]:
         counts = context.store.on_site.counts(shift["shift_id"])  # cached for a large shift
@@ -114,6 +117,7 @@ def _list_running(by: Identity, context: Context) -> tuple[list[ShiftRow], bool]
                 done=counts["there"] + counts["left"],
                 whole=counts["expected"],
                 tone="success",
+                waiting=waiting[shift["shift_id"]],
             )
         )
     return rows, len(running) > _MAX_RUNNING

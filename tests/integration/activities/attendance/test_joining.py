@@ -155,7 +155,7 @@ def test_organiser_accepts_when_closing_and_her_leaving_time_counts(door: ShiftS
     assert door.service.request("POST", end, {}, by=door.organiser_headers()).status_code == 200
     page = organiser_browser(door.service).get(f"/organise/{door.activity_id}/close")
     for _ in range(2):
-        forms = [form for form in page.forms.values() if "/arrivals/accept" in form.action]
+        forms = [form for form in page.forms.values() if "/arrivals/accept?" in form.action]
         page = forms[0].submit().follow()
         assert page.request.path.endswith("/close")
     assert page.html.find(id="arrivals") is None
@@ -171,8 +171,7 @@ def test_not_here_voids_her_hours_and_can_be_taken_back(door: ShiftScenario) -> 
     door.advance(minutes=30)
     door.check_out(person_id)
     page = organiser_browser(door.service).get(f"/onsite/{door.shift_id}")
-    in_card, _in_row_menu = (form for form in page.forms.values() if "not-here" in form.action)
-    page = in_card.submit().follow()
+    page = form_posting_to(page, "/arrivals/not-here").submit().follow()
     assert [event["data"]["void"] for event in door.attendance_events()] == [False, True]
     assert counts(door) == (1, 0)
     assert join(door, person_id).json["type"].endswith("was-declined")

@@ -61,7 +61,8 @@ def test_screen_counts_expected_present_and_departed_volunteers(
     scenario.advance(minutes=5)
     scenario.check_out(scenario.people[1])
     assert staff_browser(service).get(onsite_path(scenario, "/now")).json == {
-        "counts": {"expected": 3, "there": 1, "left": 1}
+        "counts": {"expected": 3, "there": 1, "left": 1},
+        "waiting": 0,
     }
 
 
