@@ -512,3 +512,24 @@ def test_an_upgrade_marks_the_holds_that_release_0_7_made(system):
     shift.change_activity("void", reason=REASON)
     shift.change_activity("restore", reason=REASON)
     assert shift.read_minutes() == (0, 60)
+
+
+@pytest.mark.parametrize("is_waiter_kept", [True, False])
+def test_a_wait_at_the_door_counts_once_she_is_merged_with_a_place(system, is_waiter_kept):
+    shift = Shift(system)
+    waiter_id = shift.her
+    if not is_waiter_kept:
+        shift.her = shift.second
+        shift.second = waiter_id
+    for is_leaving in (False, True):
+        body = {"digits": shift.show_code("organiser")["digits"], "leaving": is_leaving}
+        system.call("activities", "POST /check-ins/join", waiter_id, **body)
+        system.clock.advance(minutes=30)
+    system.deliver()
+    assert shift.read_minutes() == (0, 0)
+
+    shift.merge()
+    assert shift.read_minutes() == (30, 0)
+    shift.undo_merge()
+    assert sum(system.minutes(waiter_id)) == 30
+    assert shift.read_minutes() == (30, 0)

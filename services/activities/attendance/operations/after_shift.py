@@ -6,8 +6,9 @@ from datetime import datetime, timedelta
 from services.activities.attendance.operations.check_out import build_check_out
 from services.activities.attendance.store.updates import CheckOutUpdate
 from services.activities.context import Context
+from services.activities.sign_ups.domain.arrivals import was_recorded_on_site
 from services.activities.sign_ups.domain.intervals import FORGOTTEN, close_lapsed
-from services.activities.sign_ups.domain.records import BACK_ENTRY, SignUp
+from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.changes import Change, Notice
 from shared.contracts.activities_sign_ups import NoShowMarked
 
@@ -65,7 +66,10 @@ def mark_no_shows(*, context: Context, batch: int = NO_SHOW_BATCH_SIZE) -> int:
         if not rows:
             break
         recorded_ids = attendance.find_recorded_shifts({row["shift_id"] for row in rows})
-        absent = [row for row in rows if row["shift_id"] in recorded_ids or _was_voided(row)]
+        # Staff who void a check-in record an absence.
+        absent = [
+            row for row in rows if row["shift_id"] in recorded_ids or was_recorded_on_site(row)
+        ]
         absent_ids = {row["_id"] for row in absent}
         waiting = attendance.flag_unrecorded([row for row in rows if row["_id"] not in absent_ids])
         fields: SignUp = {"status": "no_show", "is_absence_inferred": True}
@@ -76,8 +80,3 @@ def mark_no_shows(*, context: Context, batch: int = NO_SHOW_BATCH_SIZE) -> int:
         if not (changed or waiting):
             break
     return marked
-
-
-def _was_voided(row: SignUp) -> bool:
-    """Return whether staff voided the volunteer's check-in, which records an absence."""
-    return any(interval["checked_in_by"] != BACK_ENTRY for interval in row["intervals"])

@@ -17,6 +17,7 @@ from services.activities.attendance.domain.corrections import (
 )
 from services.activities.attendance.domain.roll_call import ORGANISER_METHODS
 from services.activities.programme.domain.records import required
+from services.activities.sign_ups.domain.arrivals import was_recorded_on_site
 from services.activities.sign_ups.domain.intervals import (
     check_not_own_attendance,
     check_out_of,
@@ -24,11 +25,11 @@ from services.activities.sign_ups.domain.intervals import (
     first_check_in_time,
     is_reversed,
     record_whole_interval,
+    without_device,
 )
 from services.activities.sign_ups.domain.records import (
     BACK_ENTRY,
     Interval,
-    OpenCheckIn,
     SignUp,
 )
 from services.activities.sign_ups.domain.witnesses import (
@@ -128,7 +129,7 @@ def complete_attendance(row: SignUp, times: Times | None, terms: Terms) -> Outco
             "was": was[key],
             "is_edited": key in edited,
             "before": _without_past(before),
-            "opened": _without_device(required(row["open"])) if was[key] == "open" else None,
+            "opened": without_device(required(row["open"])) if was[key] == "open" else None,
         }
         if key in edited and "corrected" not in row["marks"]:
             traced["ending"]["added_mark"] = True
@@ -161,11 +162,7 @@ def spare_unrecorded(outcomes: Sequence[Outcome]) -> list[Outcome]:
 def list_recorded_shift_ids(outcomes: Iterable[Outcome]) -> set[str]:
     """Return the shifts at which somebody checked in or was ticked, even if that was struck out."""
     rows = (outcome.after for outcome in outcomes)
-    return {
-        row["shift_id"]
-        for row in rows
-        if row["open"] or not all(map(_is_back_entry, row["intervals"]))
-    }
+    return {row["shift_id"] for row in rows if row["open"] or was_recorded_on_site(row)}
 
 
 def _check_out(row: SignUp, terms: Terms) -> Interval | None:
@@ -253,11 +250,4 @@ def _without_past(interval: Interval) -> Interval:
     copy = interval.copy()
     copy.pop("ending", None)
     copy.pop("history", None)
-    return copy
-
-
-def _without_device(opened: OpenCheckIn) -> OpenCheckIn:
-    copy = opened.copy()
-    copy.pop("device", None)
-    copy.pop("distance", None)
     return copy

@@ -22,10 +22,18 @@ from services.activities.sign_ups.domain.intervals import (
     with_closed_interval,
     with_interval_recorder,
     with_recorder,
+    without_device,
 )
-from services.activities.sign_ups.domain.records import Arrival, SignUp, SignUpChanges, WaitReason
+from services.activities.sign_ups.domain.records import (
+    BACK_ENTRY,
+    Arrival,
+    SignUp,
+    SignUpChanges,
+    WaitReason,
+)
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES, has_attendance
 from services.activities.sign_ups.domain.terminations import is_restorable
+from shared.language.stored_texts import NOT_ON_SITE
 
 ArrivalState = Literal["joined", "waiting", "turned_away"]
 
@@ -118,7 +126,19 @@ def turned_away_fields(row: SignUp) -> SignUpChanges:
     """Return the change after which a place alone does not count her attendance."""
     if not has_uncounted(row):
         return {}
-    return {"arrival": {**required(row["arrival"]), "is_turned_away": True}}
+    admitted = as_admitted(row)
+    if opened := admitted["open"]:  # it may never be closed, which is what discards these
+        admitted["open"] = without_device(opened)
+    arrival = required(uncounted_fields(admitted)["arrival"])
+    return {"arrival": {**arrival, "is_turned_away": True}}
+
+
+def was_recorded_on_site(row: SignUp) -> bool:
+    """Return whether she has a finished check-in, even a void one. "Not here" leaves none."""
+    return any(
+        interval["checked_in_by"] != BACK_ENTRY and interval["reason"] != NOT_ON_SITE
+        for interval in row["intervals"]
+    )
 
 
 def with_decider(row: SignUp, decider_id: str, key_name: str | None) -> Arrival:

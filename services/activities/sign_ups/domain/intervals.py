@@ -332,6 +332,14 @@ def with_interval_recorder(interval: Interval, recorder: str, key_name: str | No
     return add_witness_to_all(recorded, recorder)
 
 
+def without_device(opened: OpenCheckIn) -> OpenCheckIn:
+    """Return a copy of the check-in without the evidence that is kept only until it is closed."""
+    copy = opened.copy()
+    copy.pop("device", None)
+    copy.pop("distance", None)
+    return copy
+
+
 def as_new_interval(interval: Interval, attendance_id: str) -> Interval:
     """Return a copy of the interval under a new id, without what the ledger said about it."""
     copy = interval.copy()

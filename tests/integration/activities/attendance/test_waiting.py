@@ -223,6 +223,19 @@ def test_not_here_takes_back_the_absences_that_she_caused(
     assert (door.row()["status"], door.stays(person_id)) == ("no_show", [(0, 120)])
 
 
+def test_not_here_leaves_a_listed_volunteer_her_place_in_an_unrecorded_shift(door: Door) -> None:
+    person_id = door.wait()
+    give_place(door, person_id, "list")
+    door.advance(minutes=30)
+    door.check_out(person_id)
+    door.decide(person_id, "not-here")
+    door.advance(hours=4)
+    door.act("end")
+    mark_no_shows(context=door.service.context)
+    assert [row["status"] for row in (door.row(), door.row_of(person_id))] == ["accepted"] * 2
+    assert door.stays(person_id) == []
+
+
 def list_refusals(door: Door) -> list[str]:
     events = door.service.publish_events()
     return [event["data"]["reason"] for event in events if event["type"].endswith("_declined")]
