@@ -519,6 +519,8 @@ def test_a_wait_at_the_door_counts_once_she_is_merged_with_a_place(system, is_wa
     shift = Shift(system)
     waiter_id = shift.her
     if not is_waiter_kept:
+        [waiter_id] = system.register(1)
+        system.deliver()
         shift.her = shift.second
         shift.second = waiter_id
     for is_leaving in (False, True):

@@ -1,6 +1,5 @@
 """Find the shifts that can be joined at the door, and the sign-ups that were made there."""
 
-from collections import Counter
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import cast
@@ -10,7 +9,6 @@ from pymongo.client_session import ClientSession
 
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import activities
-from services.activities.sign_ups.domain.arrivals import arrival_state
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store import sign_ups
 from shared.storage.mongo import Db, Document
@@ -21,7 +19,7 @@ _HAS_UNCOUNTED: Document = {"arrival.uncounted": {"$exists": True}}
 _UNDECIDED: Document = {**_HAS_UNCOUNTED, "arrival.is_turned_away": None}
 SIGN_UP_INDEXES = [
     IndexModel(["shift_id", "arrival.at"], name="arrivals", partialFilterExpression=_HAS_ARRIVAL),
-    IndexModel(["status", "shift_id"], name="uncounted", partialFilterExpression=_HAS_UNCOUNTED),
+    IndexModel(["status", "end"], name="uncounted", partialFilterExpression=_HAS_UNCOUNTED),
 ]
 _NO_EVENTS = {"outbox": 0, "commands": 0}
 _SHIFT_FIELDS = ("status", "address", "is_joining_off", "shifts")
@@ -39,21 +37,6 @@ class DoorArrivals:
         query = {"shift_id": {"$in": list(shift_ids)}, **_HAS_ARRIVAL}
         rows = self._sign_ups.find(query, _NO_EVENTS, hint="arrivals")
         return cast(list[SignUp], list(rows.sort("arrival.at")))
-
-    def list_waiting(self, shift_ids: Sequence[str]) -> list[SignUp]:
-        """Return the sign-ups that wait at these shifts' doors, the earliest arrival first."""
-        query = {
-            "status": {"$in": list(sign_ups.LIVE)},
-            "shift_id": {"$in": list(shift_ids)},
-            **_UNDECIDED,
-        }
-        cursor = self._sign_ups.find(query, _NO_EVENTS, hint="uncounted").sort("arrival.at")
-        rows = cast(list[SignUp], list(cursor))
-        return [row for row in rows if arrival_state(row) == "waiting"]
-
-    def count_waiting(self, shift_ids: Sequence[str]) -> dict[str, int]:
-        """Return how many wait at each shift's door. Shifts where nobody waits are left out."""
-        return dict(Counter(row["shift_id"] for row in self.list_waiting(shift_ids)))
 
     def list_uncounted(self, shift_ids: Sequence[str], session: ClientSession) -> list[SignUp]:
         """Return the shifts' sign-ups with uncounted attendance, including those turned away."""

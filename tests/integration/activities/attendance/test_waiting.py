@@ -100,7 +100,6 @@ def test_any_place_counts_her_stays_on_the_organisers_word(door: Door, route: st
     door.advance(minutes=30)
     returned = door.join(person_id)
     assert (returned["state"], returned["left_at"]) == ("waiting", None)
-    assert door.service.store.arrivals.count_waiting([door.shift_id]) == {door.shift_id: 1}
     assert (door.stays(person_id), door.attendance_events()) == ([], [])
     door.advance(minutes=15)
 
@@ -110,7 +109,6 @@ def test_any_place_counts_her_stays_on_the_organisers_word(door: Door, route: st
     assert door.row_of(person_id)["open"]["recorded_by"] == OTHER_ORGANISER
     [event] = door.attendance_events()
     assert event["data"]["recorded_by"] == OTHER_ORGANISER
-    assert door.service.store.arrivals.count_waiting([door.shift_id]) == {}
     assert door.counts() == (2, 0, 0)
 
 
