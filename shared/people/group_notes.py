@@ -32,7 +32,9 @@ from shared.people.lists import TooManyPeople, split_people
 from shared.people.names import is_form_of_address, is_full_name
 from shared.refusal import Invalid
 
-MAX_TEXT_LENGTH = 20_000
+# 80 characters for each of 500 people. A form sends nine bytes for a Chinese character, so the
+# text and the answers about it stay well within a request's 1 MB.
+MAX_TEXT_LENGTH = 40_000
 _MAX_LINES = 1000
 # A line of the organiser's announcement: "集合时间:" (meeting time), "联系人:" (contact).
 _HEADING = re.compile(r"(?:时间|地点|地址|集合|日期|要求|注意|内容|联系人|负责人|名额|人数).{0,4}:")

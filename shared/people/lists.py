@@ -12,6 +12,9 @@ from shared.parsing.text import HAN
 from shared.people.details import LABELS, strip_line_number
 from shared.refusal import Invalid
 
+MAX_PEOPLE = 500
+"""The most people in one list: a whole WeChat group."""
+
 _TAG = re.compile(r"[#＃]\s*(?:接龙|接龍|group note)", re.IGNORECASE)
 # "1. 王芳" or "①王芳". The lookahead excludes a date such as 1.15.
 _FIRST_ENTRY = re.compile(r"\s*(?:[1１]\s*[.．、)）\s](?!\d\d?(?!\d))|①)")
@@ -24,8 +27,8 @@ _NUMBERS = re.compile(r"[A-Za-z]*\d{5,12}(?:\s*[,、]\s*[A-Za-z]*\d{5,12})+[,、
 
 
 class TooManyPeople(Invalid):
-    zh = "一次最多{limit}人。"
-    en = "Enter no more than {limit} people at a time."
+    zh = "一次最多{limit}人，请分几次添加。"
+    en = "Enter no more than {limit} people at a time. Split the list into parts."
 
 
 class EmptyList(Invalid):

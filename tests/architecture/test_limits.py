@@ -45,6 +45,8 @@ from shared.imports.validation import MAX_PROBLEMS
 from shared.office import search
 from shared.office.tasks import MAX_PER_KIND
 from shared.pages import carried_files
+from shared.people import details, lists
+from shared.people.group_notes import MAX_TEXT_LENGTH
 from shared.rotas import reading
 from shared.spreadsheets.sheets import MAX_BYTES, MAX_COLUMNS, MAX_ROWS, MAX_UNCOMPRESSED
 from shared.spreadsheets.templates import errors as template_errors
@@ -102,6 +104,7 @@ LIMITS = {
     ],
     "[Bulletin](bulletins.md)": [bulletins.MAX_ACTIVITIES, bulletins.MAX_PHOTOS],
     "Photos per activity": [OWN.photos],
+    "People in a pasted list": [lists.MAX_PEOPLE, details.MAX_LINE_LENGTH, MAX_TEXT_LENGTH],
     "Roll call request": [MAX_ROLL_CALL_ROWS, MAX_TAPS],
     "Roster export": [OWN.export_rows],
     "Skills, kinds of service, qualifications": [MAX_TAGS],

@@ -70,6 +70,7 @@ def test_a_pasted_list_is_credited_and_closes_in_ten_steps(
         page.locator("#f-address").fill("文化广场")
         page.locator("#f-people").fill("\n".join(["#接龙", *lines]))
         page.get_by_role("button", name="开始活动").click()
+        page.locator("#f-here").check()
         page.get_by_role("button", name="加入这2人").click()
         expect(page.locator(".tick.here")).to_have_count(2)
         office.advance_clock(minutes=10)

@@ -100,6 +100,7 @@ def test_an_organiser_takes_the_roll_and_adds_walk_in(
             page.locator("#day button[form=box]", has_text=walk_in.number).click()
         expect(page.locator("#rows")).to_contain_text(walk_in.name)
         assert_layout(page)
+        page.locator("#f-here").check()
         page.get_by_role("button", name=profile.translate("超员", "over capacity")).click()
         expect(page.locator(".day-row .tick.here")).to_have_count(1)
     roster = office.get(f"rosters?shift_id={shift_id}", office.organiser)["items"]

@@ -7,11 +7,11 @@ from marshmallow import Schema, fields, validate, validates_schema
 
 from services.activities.add_people.operations.entry import EnterPeople, enter_people
 from services.activities.add_people.operations.lines import LineOutcome, PersonLine
-from services.activities.add_people.schemas import MAX_PEOPLE
 from services.activities.context import Context
 from services.activities.sign_ups.domain.roster_rows import format_phone
 from shared.json_types import JsonDict
 from shared.people.details import WhoIsThat
+from shared.people.lists import MAX_PEOPLE
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, Prose, YesNo

@@ -13,13 +13,12 @@ from flask import request
 
 from services.activities.add_people.operations.identification import check_new_person
 from services.activities.add_people.operations.lines import LineOutcome, PersonLine
-from services.activities.add_people.schemas import MAX_PEOPLE
 from services.activities.context import Context
 from services.activities.sign_ups.domain.eligibility import AgeUnknown
 from services.activities.sign_ups.domain.roster_rows import format_phone
 from shared.pages import Bilingual, t
 from shared.people.details import PersonDetails, count_companions
-from shared.people.lists import TooManyPeople, split_people
+from shared.people.lists import MAX_PEOPLE, TooManyPeople, split_people
 from shared.people.matching import differences
 from shared.refusal import Refusal
 from shared.storage.mongo import Document

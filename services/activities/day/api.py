@@ -10,7 +10,6 @@ from services.activities.context import Context
 from services.activities.day.operations import pairs
 from services.activities.day.operations.everyone import Arrivals, check_in_everyone, undo_everyone
 from services.activities.day.operations.pasted_list import (
-    MAX_PEOPLE,
     NEW,
     SKIP,
     AddPastedList,
@@ -20,6 +19,7 @@ from services.activities.day.operations.pasted_list import (
 from services.activities.day.schemas import UndoEveryoneInput
 from shared.json_types import JsonDict
 from shared.people.group_notes import MAX_TEXT_LENGTH
+from shared.people.lists import MAX_PEOPLE
 from shared.refusal import Invalid
 from shared.web import allow, current
 from shared.web.schemas import Id, Input, Instant, Prose, WholeNumber, YesNo

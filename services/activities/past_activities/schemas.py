@@ -5,9 +5,9 @@ from typing import ClassVar
 from marshmallow import fields, validate
 
 from services.activities.closing.schemas import ResultsInput
-from services.activities.day.operations.pasted_list import MAX_PEOPLE
 from services.activities.programme.schemas import CoHostNames
 from shared.contracts.activity_fields import FIELDS_BY_NAME
+from shared.people.lists import MAX_PEOPLE
 from shared.web.schema_fields import input_field
 from shared.web.schemas import Id, Input, Instant, Prose, YesNo
 

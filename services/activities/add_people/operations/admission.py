@@ -69,6 +69,10 @@ class Admission:
         self._finder = PersonFinder(activity, shift_id, by, context, include_former=include_former)
         self._previewed_places: Counter[str] = Counter()
 
+    def preload(self, lines: Sequence[PersonLine]) -> None:
+        """Read ahead for a long list. ``process`` gives the same outcomes without this."""
+        self._finder.preload(lines)
+
     def process(
         self, line: PersonLine, index: int, enter: Callable[[Document], str]
     ) -> LineOutcome:

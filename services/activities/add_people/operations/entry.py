@@ -50,6 +50,7 @@ def enter_people(message: EnterPeople, *, context: Context) -> list[LineOutcome]
     if message.here and message.by.key and "attendance:write" not in message.by.key.permissions:
         raise PermissionMissing(field="here", permission="attendance:write")
     admission = Admission(activity, message.shift_id, message.by, context, dry_run=message.dry_run)
+    admission.preload(message.people)
     entered_ids: set[str] = set()
 
     def enter(line: PersonLine, person: Document) -> str:

@@ -30,6 +30,7 @@ from shared.people.similar_names import SimilarNames
 from shared.refusal import Invalid, Refusal
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
+from shared.storage.names import normalise_name
 
 
 def check_new_person(details: PersonDetails, today: date, *, is_adult: bool = False) -> str:
@@ -79,6 +80,11 @@ class PersonFinder:
         # None if the organiser said that the person is new.
         self.unsaved: dict[str, PersonDetails | None] = {}
         self.previewed_people: list[Document] = []
+        self._non_numbers: set[str] = set()  # written texts that are nobody's volunteer number
+
+    def preload(self, lines: Sequence[PersonLine]) -> None:
+        """Find out at once which lines are no volunteer number, which saves a query for each."""
+        self._non_numbers = self.directory.exclude_numbers([line.written for line in lines])
 
     def identify(self, line: PersonLine, index: int) -> LineOutcome:
         """Find or build the line's person, without storing anything.
@@ -95,7 +101,8 @@ class PersonFinder:
             if chosen := self._store.people.get(line.volunteer_id):
                 return LineOutcome("done", dict(chosen))
             raise PersonNotFound(text=line.volunteer_id)
-        if not line.new and (holders := self.directory.holders_of(line.written)):
+        may_be_number = not line.new and line.written not in self._non_numbers
+        if may_be_number and (holders := self.directory.holders_of(line.written)):
             return LineOutcome(
                 "done", holders[0], details=PersonDetails(number=holders[0]["number"])
             )
@@ -206,7 +213,11 @@ class PersonFinder:
         match = self.directory.match(details)
         if match.person or match.candidates:
             return match
-        return Match(match_person(details, self.previewed_people, self._context.today).person)
+        earlier = self.previewed_people
+        if details.words:  # comparing every detail with every earlier line takes seconds
+            name = normalise_name(details.name)
+            earlier = [person for person in earlier if normalise_name(person["name"]) == name]
+        return Match(match_person(details, earlier, self._context.today).person)
 
     def _suggest(self, match: Match, details: PersonDetails) -> Sequence[Document]:
         """Return the candidates, or the people with 孙阿婆's surname or 小燕姐's given name."""

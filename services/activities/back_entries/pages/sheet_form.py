@@ -44,7 +44,6 @@ from services.activities.back_entries.operations.submission import (
 )
 from services.activities.context import Context
 from services.activities.day.operations.pasted_list import (
-    MAX_PEOPLE,
     SKIP,
     EntryDecision,
     build_person_line,
@@ -57,6 +56,7 @@ from shared.pages.return_urls import quote_local_url
 from shared.parsing.times_of_day import parse_time_of_day
 from shared.people.group_note_lines import Entry
 from shared.people.group_notes import read_group_note, replace_identity_numbers
+from shared.people.lists import MAX_PEOPLE
 from shared.people.namesakes import Namesakes
 from shared.refusal import Invalid, Refusal
 from shared.web import current

@@ -22,11 +22,10 @@ from services.activities.programme.operations import get_managed_activity_by_shi
 from services.activities.sign_ups.domain.eligibility import check_not_ended, check_shift_active
 from shared.people.group_note_lines import Entry
 from shared.people.group_notes import read_group_note, replace_identity_numbers
-from shared.people.lists import EmptyList
+from shared.people.lists import MAX_PEOPLE, EmptyList
 from shared.people.names import is_full_name
 from shared.security.auth import Identity
 
-MAX_PEOPLE = 200
 NEW = "new"
 SKIP = "skip"
 

@@ -1,7 +1,7 @@
 """Add people to a shift from a typed name or a pasted list, such as a WeChat 接龙.
 
-The organiser enters the text in the search box of the shift's on-site page. A preview shows whom
-each line matches, and asks about unclear lines, before anybody is added.
+The organiser enters the text in the search box of the shift's on-site page. Before anybody is
+added, a preview shows the lines that need her, and folds the others into a summary.
 """
 
 from dataclasses import replace
@@ -11,7 +11,6 @@ from flask import Response, make_response, redirect, request
 from services.activities.context import Context
 from services.activities.day.operations.day_list import Day, Search, get_day, read_list
 from services.activities.day.operations.pasted_list import (
-    MAX_PEOPLE,
     SKIP,
     AddPastedList,
     EntryDecision,
@@ -21,8 +20,10 @@ from services.activities.day.operations.pasted_list import (
 )
 from services.activities.day.pages.day import MAX_SEARCH_LENGTH, day_url, render_day
 from services.activities.day.pages.pasted_rows import build_row
+from shared.ids import id_from
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.parsing.identity_numbers import redact
+from shared.people.lists import MAX_PEOPLE
 from shared.web import allow, current
 
 _CONSENT_LABELS = {
@@ -58,7 +59,7 @@ def pages(context: Context) -> Pages:
         day = get_day(shift_id, current(), context=context)
         form = Form()
         message = _read_form(day)
-        if "preview" in request.args:
+        if "preview" in request.args or _is_edited():
             return preview_list(day, message, context)
         if not form.attempt(lambda: add_pasted_list(message, context=context)):
             return render_day(shift_id, form, context)
@@ -88,20 +89,27 @@ def _choose_next(line: PastedLine, *, was_refused: bool) -> EntryDecision:
     return line.choice
 
 
+def _digest(text: str) -> str:
+    """Identify a text, whatever a browser does to its line ends."""
+    return id_from("pasted list", *text.strip().splitlines())
+
+
+def _is_edited() -> bool:
+    """Return whether the text must be read afresh, because the answers may be about other lines."""
+    previewed = request.form.get("text_digest")
+    has_changed = previewed is not None and previewed != _digest(request.form.get("text", ""))
+    return has_changed or request.args.get("preview") == "edited"
+
+
 def _read_form(day: Day) -> AddPastedList:
     """Read the request.
 
-    A single typed name is taken as someone who stands before the organiser, and so is a whole list
-    once the shift has begun.
-
-    ``here`` also checks the people in, which is possible only in the phase "open". ``word`` is the
-    stored text of how they agreed to come.
+    ``here`` also checks the people in, which is possible only in the phase "open". It earns them
+    hours, so it is never assumed. ``word`` is the stored text of how they agreed to come.
     """
     form = request.form
     text = form.get("text") or form.get("people", "")  # the field's name in earlier releases
-    is_edited = request.args.get("preview") == "edited"
-    if is_edited:
-        text = form.get("edited_text", "")
+    is_edited = _is_edited()
     is_single = "\n" not in text.strip()
     is_open = day.phase == "open"
     if not is_single:
@@ -110,9 +118,6 @@ def _read_form(day: Day) -> AddPastedList:
         usual = "here"
     else:
         usual = "phone"
-    is_from_preview = "word" in form  # the preview's form asks how the people agreed
-    is_here_by_default = is_single or day.has_started
-    is_here = "here" in form if is_from_preview else is_here_by_default
     word = _CONSENT_LABELS.get(form.get("word", ""), _CONSENT_LABELS[usual])
     return AddPastedList(
         day.shift["shift_id"],
@@ -126,10 +131,10 @@ def _read_form(day: Day) -> AddPastedList:
                 form.get(f"real.{index}", "").strip(),
             )
             for index in range(MAX_PEOPLE)
-            if not is_edited  # the answers were about other lines
+            if not is_edited
         },
         adults="adults" in form,
-        here=is_open and is_here,
+        here=is_open and "here" in form,
         over_places="over_places" in form,
     )
 
@@ -162,6 +167,7 @@ def preview_list(
         today=day,
         message=message,
         result=result,
+        text_digest=_digest(result.text),
         rows=rows,
         added=added,
         consent_labels=_CONSENT_LABELS,

@@ -48,6 +48,12 @@ class Row:
     needs_age: bool  # she is, or may be chosen as, a new person without an age
 
     @property
+    def needs_attention(self) -> bool:
+        """Whether the line has a question, a refusal or a warning, such as one about a minor."""
+        warnings = [note for note in self.notes if note != str(REMEMBERED_NOTE)]
+        return bool(self.question or self.reason or warnings)
+
+    @property
     def may_be_nickname(self) -> bool:
         """Whether to offer the field for her real name. A volunteer's own name needs none."""
         outcome = self.line.outcome

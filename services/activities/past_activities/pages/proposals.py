@@ -12,11 +12,11 @@ from werkzeug.datastructures import MultiDict
 
 from services.activities.back_entries.domain.lines import VOLUNTEER_ROLE
 from services.activities.back_entries.pages.sheet_form import PASTED, SheetForm
-from services.activities.day.operations.pasted_list import MAX_PEOPLE
 from services.activities.past_activities.domain import Heading, read_heading
 from shared.pages import Bilingual
 from shared.parsing.class_titles import is_class
 from shared.people.group_notes import read_group_note
+from shared.people.lists import MAX_PEOPLE
 from shared.refusal import Refusal
 
 _LABELS = {

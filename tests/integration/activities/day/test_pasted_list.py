@@ -22,8 +22,16 @@ def paste(scenario: ShiftScenario, text: str, path: str = PATHS[COUNTY], status:
     return box.submit(status=status)
 
 
+def check_in(scenario: ShiftScenario, text: str) -> None:
+    form = paste(scenario, text).forms["rows"]
+    form["here"] = True
+    form.submit()
+
+
 def badges(preview: Any) -> list[str]:
+    """Return each line's badge, in the order of the pasted text."""
     rows = preview.html.select("#rows .item")
+    rows.sort(key=lambda row: int(row["id"].removeprefix("row-")))
     return [badge.text if (badge := row.select_one(".badge")) else "?" for row in rows]
 
 
@@ -102,12 +110,14 @@ def test_typed_person_is_checked_in_and_the_excess_is_flagged(service: Activitie
     preview = paste(scenario, "khold")
     assert "超员1人" in main_text(preview)
     assert "13800138000" not in preview.text
+    assert not preview.forms["rows"]["here"].checked
+    preview.forms["rows"]["here"] = True
     preview.forms["rows"].submit()
     row = by_name(service)["赵来了"]
     assert (row["open"]["by"], "over_places" in row["marks"]) == ("roll_call", True)
 
 
-def test_a_list_is_checked_in_by_default_once_the_shift_has_begun(
+def test_a_list_is_not_checked_in_by_default(
     service: ActivitiesService,
 ) -> None:
     scenario = ShiftScenario(service, people=0, places=9)
@@ -116,16 +126,29 @@ def test_a_list_is_checked_in_by_default_once_the_shift_has_begun(
     assert not paste(scenario, text).forms["rows"]["here"].checked
     scenario.advance(minutes=1)
     form = paste(scenario, text).forms["rows"]
-    assert form["here"].checked
-    form["here"] = False
-    form["edited_text"] = "1. 孙兰\n2. 赵小红"
+    assert not form["here"].checked
+    form["here"] = True
+    form["text"] = "1. 孙兰\n2. 赵小红"
     form["who.0"] = "skip"
     edited = form.submit_fields()
     form = form.response.goto(f"{form.action}?preview=edited", "post", params=edited).forms["rows"]
-    assert not form["here"].checked
+    assert form["here"].checked
     assert form["text"].value.startswith("1. 孙兰")
+    form["here"] = False
     form.submit()
     assert [row["open"] for row in service.sign_ups()] == [None, None]
+
+
+def test_adding_after_an_edit_shows_the_new_text_first(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=0, places=9)
+    form = paste(scenario, "1. 赵小红\n2. 孙兰").forms["rows"]
+    form["who.0"] = "skip"
+    form["text"] = "1. 李梅\n2. 赵小红\n3. 孙兰"
+
+    review = form.submit(status=200)
+
+    assert service.sign_ups() == []
+    assert "已加入3人" in main_text(review.forms["rows"].submit().follow())
 
 
 def test_a_list_pasted_again_does_not_check_in_somebody_who_has_left(
@@ -135,11 +158,11 @@ def test_a_list_pasted_again_does_not_check_in_somebody_who_has_left(
     left = service.put_volunteer(name="黄小燕")
     service.put_volunteer(name="李秀兰")
     scenario.advance(hours=49)
-    paste(scenario, "黄小燕\n李秀兰").forms["rows"].submit()
+    check_in(scenario, "黄小燕\n李秀兰")
     scenario.advance(minutes=30)
     scenario.roll_call({"volunteer_id": left, "action": "out"})
 
-    paste(scenario, "黄小燕\n李秀兰").forms["rows"].submit()
+    check_in(scenario, "黄小燕\n李秀兰")
 
     assert [row["name"] for row in service.sign_ups() if row["open"]] == ["李秀兰"]
 
@@ -209,7 +232,7 @@ def test_names_and_phones_are_found_only_within_the_organisers_scope(
 
 def test_unusable_text_is_refused_and_stays_in_the_box(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service, people=0, places=9)
-    for text, reason in (("#接龙\n时间：周六", "每行一位"), ("王芳\n" * 201, "200")):
+    for text, reason in (("#接龙\n时间：周六", "每行一位"), ("王芳\n" * 501, "500")):
         page = paste(scenario, text, status=422)
         assert reason in page.html.find(id="trouble").text
         assert page.forms["box"]["text"].value.split() == text.split()

@@ -39,7 +39,7 @@ def test_pasted_list_goes_on_to_its_preview(service: ActivitiesService) -> None:
     started = form.submit(status=307)
     preview = started.test_app.post(started.location, form.submit_fields())
     assert "加入这1人" in preview.text
-    assert preview.forms["rows"]["here"].checked
+    assert not preview.forms["rows"]["here"].checked
     assert service.sign_ups() == []
 
 
@@ -99,7 +99,9 @@ def test_the_ending_shows_the_remark_of_a_pasted_line(service: ActivitiesService
     service.put_volunteer(name="王秀英")
     form = filled_form(service, people="1. 王秀英（晚到10分钟）")
     started = form.submit(status=307)
-    started.test_app.post(started.location, form.submit_fields()).forms["rows"].submit(status=303)
+    review = started.test_app.post(started.location, form.submit_fields()).forms["rows"]
+    review["here"] = True
+    review.submit(status=303)
     [activity] = service.store.activities.rows.find()
     service.clock.now += timedelta(hours=1)
     page = organiser_browser(service).get(f"/organise/{activity['_id']}/close")

@@ -156,7 +156,7 @@ def test_limits_are_refused() -> None:
     with pytest.raises(TooManyPeople):
         read("王芳\n" * 201)
     with pytest.raises(TextTooLong):
-        read("王" * 20_001)
+        read("王" * 40_001)
 
 
 def test_parts_are_found_in_any_order_and_punctuation() -> None:
