@@ -2,7 +2,8 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from copy import deepcopy
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
@@ -133,6 +134,15 @@ class County:
     def update_subscribers(self) -> None:
         for subscriber in self._subscribers:
             subscriber(self)
+
+    @contextmanager
+    def copy(self) -> Iterator["County"]:
+        """Yield a county in the same state, and take back all that happens in it. Settle first."""
+        state = self.system.save()
+        try:
+            yield County(self.system, deepcopy(self.memory), set())
+        finally:
+            self.system.reset(state)
 
     # Time
 

@@ -29,6 +29,7 @@ Property = Literal[
     "The receiver agrees",
     "One answer",
     "Hidden stays hidden",
+    "Waiting changes only who decides",
 ]
 
 

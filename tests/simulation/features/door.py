@@ -4,7 +4,9 @@ from datetime import datetime, timedelta
 
 from tests.simulation.county import County
 from tests.simulation.feature import Feature
+from tests.simulation.features.door_visits import pick_visit
 from tests.simulation.features.intentions import track
+from tests.simulation.features.picking import people_where
 from tests.simulation.features.programme import (
     build_shift,
     find_shifts,
@@ -14,6 +16,8 @@ from tests.simulation.features.programme import (
     pick_volunteer,
     publish,
 )
+from tests.simulation.laws import waiting
+from tests.simulation.laws.probing import probing
 from tests.simulation.violations import Violation
 
 feature = Feature(needs=["activities", "attendance"])
@@ -105,6 +109,20 @@ def mark_not_here(county, turn):
         county.call(organiser, f"POST sign-ups/{row.id}/not-here")
     if _list_arrival_times(_load_states(county, row["shift_id"])[row.id]):
         county.report(Violation("As intended", "somebody who is not there keeps hours", f"{row}."))
+
+
+@feature.action(weight=1.5)
+def wait_through_shift(county, turn):
+    organiser, organisation = pick_host(county, turn)
+    active = people_where(county, {"status": "active", "grants.0": {"$exists": False}})
+    people = []
+    for part in ("person", "absentee", "companion"):
+        others = [row for row in active if row not in people and not row.guardian]
+        people.append(turn.pick(part, others))
+    visit = pick_visit(turn)
+    turn.say(f"{people[0]} waits at the door of {organiser} {visit}")
+    with probing(county, None):  # the other laws' requests would happen in only one county
+        waiting.check(county, waiting.Cast(organiser, organisation, *people), visit)
 
 
 @feature.action(weight=0.7)

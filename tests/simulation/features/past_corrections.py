@@ -40,7 +40,7 @@ _MOVES = {
 _EDITS = ("unchanged", "unchanged", "did not come", "left early")
 
 
-def _approve(county, batch):
+def approve_correction(county, batch):
     """Have a second person approve the batch if it waits. Return whether all of it is in effect."""
     county.bus.settle()
     stored = county.db.hours["back_entry_batches"].find_one({"_id": batch["batch_id"]})
@@ -59,7 +59,7 @@ def _approve(county, batch):
     return bool(is_approved) and county.db.hours["back_entries"].find_one(unapproved) is None
 
 
-def _note(county, batch):
+def note_batch(county, batch):
     if batch["batch_id"] not in county.memory.labels:
         county.add("batch", batch["batch_id"])
     return batch
@@ -82,7 +82,7 @@ def log_attended_activity(county, turn):
     county.add("shift", shift_id)
     lines = [{"shift_id": shift_id, "volunteer_id": person.id} for person in (first, second)]
     batch = county.call(organiser, "POST attendances/batches", lines=lines, reason=_REASON)
-    _approve(county, _note(county, batch))
+    approve_correction(county, note_batch(county, batch))
 
 
 def _list_attendances(county, shift_id):
@@ -125,7 +125,7 @@ def _pick_correction(county, turn):
 @feature.action(weight=2)
 def submit_correction(county, turn):
     _, actor, body = _pick_correction(county, turn)
-    _note(county, county.call(actor, _ROUTE, **body))
+    note_batch(county, county.call(actor, _ROUTE, **body))
 
 
 def _read_state(county, shift_id):
@@ -182,19 +182,21 @@ def correct_and_undo(county, turn):
     is_exact = _is_undone_exactly(county, actor, shift.id)
     before = _read_state(county, shift.id)
     preview = county.call(actor, f"{_ROUTE}/preview", **body)
-    batch = _note(county, county.call(actor, _ROUTE, fingerprint=preview["fingerprint"], **body))
+    batch = note_batch(
+        county, county.call(actor, _ROUTE, fingerprint=preview["fingerprint"], **body)
+    )
     county.bus.settle()
     is_waiting = batch["status"] == "sent" and not batch["decides_alone"]
     if is_waiting and _read_state(county, shift.id) != before:
         county.report(Violation("Still true", "a correction is in effect before its approval"))
-    if not _approve(county, batch):
+    if not approve_correction(county, batch):
         return
     _check_effect(county, body, preview, before, _read_state(county, shift.id))
     if not is_undone:
         return
-    undoing = _note(county, county.call(actor, f"{_ROUTE}/{batch['batch_id']}/undo"))
+    undoing = note_batch(county, county.call(actor, f"{_ROUTE}/{batch['batch_id']}/undo"))
     if (
-        _approve(county, undoing)
+        approve_correction(county, undoing)
         and is_exact
         and (after := _read_state(county, shift.id)) != before
     ):
@@ -222,7 +224,7 @@ def lengthen_before_recording(county, turn):
     county.bus.settle()
     colleagues = responsible(county, "coordinator", organisation.id, organiser.id)
     times = {"shift_id": shift["shift_id"], "end": (start + 4 * _HOUR).isoformat()}
-    _note(county, county.call(organiser, _ROUTE, shifts=[times]))
+    note_batch(county, county.call(organiser, _ROUTE, shifts=[times]))
     county.bus.settle()
     ending = {}
     if way == "the ending":

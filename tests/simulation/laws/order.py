@@ -9,7 +9,6 @@ has passed, or its author has left.
 """
 
 from collections.abc import Callable
-from copy import deepcopy
 from datetime import timedelta
 from hashlib import sha256
 
@@ -198,14 +197,10 @@ def check(county: County, request: Request, send: Send) -> Reply:
 
 def _approve_afresh(county: County, request: Request) -> Snapshot:
     """Return the effects of a new request, and leave the county as it was."""
-    state = county.system.save()
-    copy = County(county.system, deepcopy(county.memory), set())
-    try:
+    with county.copy() as copy:
         APPROVALS[request.operation](copy, request)
         _finish_work(copy)
         return _read_effects(copy)
-    finally:
-        county.system.reset(state)
 
 
 def _finish_work(county: County) -> None:
