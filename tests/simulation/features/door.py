@@ -82,7 +82,8 @@ def join_at_door(county, turn):
 
 @feature.action(weight=3)
 def accept_arrival(county, turn):
-    rows = find_sign_ups(county, "applied", "declined", **{"arrival.at": {"$exists": True}})
+    query = {"arrival.uncounted": {"$exists": True}}
+    rows = find_sign_ups(county, "applied", "waitlisted", "declined", **query)
     row = turn.pick("sign-up", rows)
     organiser = pick_manager(county, turn, row)
     minutes = turn.pick("minutes", (5, 60, 300))
@@ -95,13 +96,14 @@ def accept_arrival(county, turn):
     if not row["opens_at"] <= row["arrival"]["at"] < row["end"]:
         return  # the shift was moved, so this was an ordinary application
     _check_others(county, before, after, row.id, "accepting")
-    if _list_arrival_times(after[row.id]) != [row["arrival"]["at"]]:
+    if _list_arrival_times(after[row.id]) != _list_arrival_times(row["arrival"]["uncounted"]):
         county.report(Violation("Not lost", "she is not checked in from her arrival", f"{row}."))
 
 
 @feature.action(weight=1.5)
 def mark_not_here(county, turn):
-    rows = find_sign_ups(county, "applied", "accepted", **{"arrival.at": {"$exists": True}})
+    query = {"arrival.at": {"$exists": True}}
+    rows = find_sign_ups(county, "applied", "waitlisted", "accepted", **query)
     row = turn.pick("sign-up", rows)
     organiser = pick_manager(county, turn, row)
     turn.say(f"{organiser} says that {row} is not there")
