@@ -36,6 +36,7 @@ NEVER_ACCEPTED = (
     " · The activity was closed before anybody confirmed your arrival."
     " If you served, ask the organiser to record your hours."
 )
+CAME_WITH_ACCOUNT = "本人已用自己的账号签到 · she checked in with her own account"
 OFFLINE_CHECK_OUT = "离线点名签退 · checked out by offline roll call"
 AFTER_DEATH = "签到日期在去世之后 · checked in after the date of death"
 SHIFT_ADDED_BY_MISTAKE = "增加的场次已撤回 · the shift was added by mistake"
@@ -73,6 +74,7 @@ _BILINGUAL = (
     VISIT_WITHDRAWN,
     TAPPED_BY_MISTAKE,
     NOT_ON_SITE,
+    CAME_WITH_ACCOUNT,
     NEVER_ACCEPTED,
     OFFLINE_CHECK_OUT,
     AFTER_DEATH,

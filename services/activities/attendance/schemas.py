@@ -239,6 +239,12 @@ class AcceptArrivalsInput(Input):
     )
 
 
+class ListedMatchInput(Input):
+    """Whether the volunteer at the door and the listed record are one person."""
+
+    same = YesNo(required=True)
+
+
 class RollAnswer(Schema):
     """A roll call's results, with totals. ``repeated`` counts rows already recorded."""
 

@@ -447,6 +447,15 @@ def accept_arrivals(service: ActivitiesService) -> Call:
     return Call(path, {"sign_up_ids": ids}, scenario.organiser_headers())
 
 
+def answer_listed_match(service: ActivitiesService) -> Call:
+    scenario = ShiftScenario(service, people=1)
+    service.put_volunteer(scenario.people[0], unclaimed=True, revision=2)
+    body = {"digits": scenario.code()["digits"]}
+    waiting = service.request("POST", "/check-ins/join", body, by=service.put_volunteer())
+    path = f"/sign-ups/{waiting.get_json()['sign_up_id']}/listed-match"
+    return Call(path, {"same": True}, scenario.organiser_headers())
+
+
 def turn_joining_off(service: ActivitiesService) -> Call:
     path = f"/activities/{service.publish_activity()['activity_id']}/joining"
     return Call(path, {"allowed": False}, service.organiser_headers())

@@ -4,7 +4,8 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 
 from services.activities.attendance.operations.accept_all import accept_arrivals
-from services.activities.attendance.schemas import AcceptArrivalsInput
+from services.activities.attendance.operations.listed_places import answer_listed_match
+from services.activities.attendance.schemas import AcceptArrivalsInput, ListedMatchInput
 from services.activities.context import Context
 from shared.json_types import JsonDict
 from shared.web import allow, current
@@ -42,5 +43,17 @@ def blueprint(context: Context) -> Blueprint:
             for name, error in result.refused
         ]
         return {"accepted": result.accepted, "refused": refused}
+
+    @routes.post("/sign-ups/<string:sign_up_id>/listed-match")
+    @allow("volunteer")
+    @routes.arguments(ListedMatchInput())
+    @routes.response(204)
+    def answer_door_match(body: JsonDict, sign_up_id: str) -> None:
+        """Say whether somebody at the door is the listed person who has her name and phone.
+
+        She is accepted either way. If she is the same person, she takes over the place and the
+        check-in of the listed record, whose sign-up is withdrawn. The profiles are not merged.
+        """
+        answer_listed_match(sign_up_id, current(), is_same=body["same"], context=context)
 
     return routes

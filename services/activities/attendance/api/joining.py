@@ -75,6 +75,14 @@ class NamedDoorArrivalAnswer(DoorArrivalAnswer):
 
     volunteer_id = fields.String(required=True)
     name = fields.String(required=True)
+    listed_volunteer_id = fields.String(
+        required=True,
+        allow_none=True,
+        metadata={
+            "description": "A profile without an account that has a place in this shift, and her "
+            "name and phone. Answer with `POST /sign-ups/{sign_up_id}/listed-match`."
+        },
+    )
 
 
 class DoorArrivalsAnswer(JoiningSwitchAnswer):

@@ -3,6 +3,8 @@
 from collections.abc import Collection
 from dataclasses import dataclass
 
+from services.activities.attendance.domain.listed_places import MatchesListedPerson
+from services.activities.attendance.operations.listed_places import find_listed_matches
 from services.activities.context import Context
 from services.activities.programme.domain.not_found import NoSuchSignUp
 from services.activities.programme.operations import get_managed_activity_by_shift
@@ -24,6 +26,7 @@ def accept_arrivals(
 ) -> AcceptedArrivals:
     """Accept these people. One refusal does not stop the others.
 
+    A volunteer who may be a listed person is left out, because she needs an answer of her own.
     The caller names those whom she saw waiting, so that nobody who has come since is accepted
     unseen. An id that is not from this shift's door is refused with an empty name.
     Raises NoSuchShift, OutOfScope.
@@ -32,10 +35,12 @@ def accept_arrivals(
     chosen_ids = set(sign_up_ids)
     arrivals = context.store.arrivals.list_for_shifts([shift_id])
     rows = [row for row in arrivals if row["_id"] in chosen_ids]
-    ids = [row["_id"] for row in rows]
+    matches = find_listed_matches(rows, context)
+    ids = [row["_id"] for row in rows if row["_id"] not in matches]
     request = DecideSeveral(activity["_id"], ids, "accept", by, pending_ids=ids)
     accepted, failures = decide_several(request, context=context)
     refused = [(name, error.word_for_staff()) for name, error in failures]
     unknown_ids = chosen_ids - {row["_id"] for row in rows}
     refused += [("", NoSuchSignUp()) for _ in unknown_ids]
+    refused += [(row["name"], MatchesListedPerson()) for row in rows if row["_id"] in matches]
     return AcceptedArrivals(accepted, refused)

@@ -10,7 +10,8 @@ from flask import Response
 
 from services.activities.attendance.operations.accept_all import AcceptedArrivals, accept_arrivals
 from services.activities.attendance.operations.arrivals import record_not_here, set_joining
-from services.activities.attendance.schemas import AcceptArrivalsInput
+from services.activities.attendance.operations.listed_places import answer_listed_match
+from services.activities.attendance.schemas import AcceptArrivalsInput, ListedMatchInput
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
 from services.activities.programme.operations import get_managed_activity_by_shift
@@ -61,6 +62,11 @@ def pages(context: Context) -> Pages:
         zh, en = _describe_accepted(result)
         return done(f"/onsite/{shift_id}", zh, en, is_refusal=bool(result.refused))
 
+    @routes.post("/arrivals/listed-match")
+    @allow("volunteer")
+    def answer_match(shift_id: str) -> Response:
+        return _decide(shift_id, lambda row, _: _answer_match(row, context), context)
+
     @routes.post("/arrivals/not-here")
     @allow("volunteer")
     def turn_away_arrival(shift_id: str) -> Response:
@@ -109,6 +115,25 @@ def _decide(
         en = f"{row['name']}: {refusal.text('en')}"
         return done(url, zh, en, is_refusal=True)
     return done(url, zh, en)
+
+
+def _answer_match(row: SignUp, context: Context) -> tuple[str, str]:
+    """Apply the answer to "same person?", and return the notice."""
+    is_same = Form().load(ListedMatchInput())["same"]
+    answer_listed_match(row["_id"], current(), is_same=is_same, context=context)
+    name = row["name"]
+    if not is_same:
+        zh = f"{name}已签到，名单上的另一位{name}仍保留名额。"
+        return zh, f"{name} is checked in. The other {name} on the list keeps her place."
+    zh = f"{name}已签到，使用名单上的名额。"
+    en = f"{name} is checked in, in her place on the list."
+    if context.store.people.find_paired([row["volunteer_id"]]):
+        zh += "要合并她的两份档案，请在现场页点她姓名旁的“核对”。"
+        en += " To merge her two profiles, tap Check beside her name on the day's page."
+    else:
+        zh += "她的两份档案可由妇联干部合并。"
+        en += " A coordinator can merge her two profiles."
+    return zh, en
 
 
 def _describe_accepted(result: AcceptedArrivals) -> tuple[str, str]:

@@ -168,6 +168,16 @@ class People(TypedReplica[VolunteerReplica]):
         """Count those of the people who have no account."""
         return self.rows.count_documents({"_id": {"$in": list(volunteer_ids)}, "unclaimed": True})
 
+    def find_unclaimed_by_phone(
+        self, phones: Collection[str], session: ClientSession | None = None
+    ) -> dict[str, list[VolunteerReplica]]:
+        """Return the ids, names and phones of those who have no account, by phone."""
+        query = {"phone": {"$in": list(phones)}, "unclaimed": True}
+        records: dict[str, list[VolunteerReplica]] = {}
+        for row in self.rows.find(query, ["name", "phone"], session=session):
+            records.setdefault(row["phone"], []).append(cast(VolunteerReplica, row))
+        return records
+
     def find_kept_ids(self, search: Document) -> list[str]:
         """Return the profiles into which the duplicates that match ``search`` are merged."""
         return sorted(

@@ -211,6 +211,7 @@ class Arrival(TypedDict):
     volunteer_id: str  # the profile that joined, to which it returns if a merge is undone
     at: datetime
     waits_for: WaitReason | None  # None if she was checked in at once
+    is_listed_person: NotRequired[bool]  # an organiser's answer; see attendance's listed_places.py
     left_at: NotRequired[datetime]  # she left before the organiser decided, and has not returned
     uncounted: NotRequired[UncountedAttendance]  # until she has a place
     counted_at: NotRequired[datetime]

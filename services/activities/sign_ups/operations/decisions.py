@@ -85,7 +85,7 @@ def accept(message: Accept, *, context: Context) -> SignUp:
             return row
         if at_door == "waiting" or (at_door and not message.is_pending):
             admitted = admit_arrival(row, activity, message.by, transaction, context)
-            _record_decision([row], "accepted", message.by, transaction)
+            record_decision([row], "accepted", message.by, transaction)
             return admitted
         with _naming_earlier_decision(row, context):
             _check_still_pending(row, message, "accepted")
@@ -100,7 +100,7 @@ def accept(message: Accept, *, context: Context) -> SignUp:
         others = _other_lessons(row, activity, transaction)
         lessons = 1 + applications.accept_other_lessons(row, others)
         accepted = applications.accept(row, lessons=lessons, together=family_ids)
-        _record_decision([*family, *others], "accepted", message.by, transaction)
+        record_decision([*family, *others], "accepted", message.by, transaction)
         return accepted
 
     return context.store.transaction(work)
@@ -130,15 +130,16 @@ def decline(message: Decline, *, context: Context) -> SignUp:
         others = _other_lessons(row, activity, transaction)
         # ``release`` also ends the family's sign-ups, and fills freed places from the waitlist.
         declined = release([row, *others], termination, transaction)[0]
-        _record_decision([*family, *others], "declined", message.by, transaction)
+        record_decision([*family, *others], "declined", message.by, transaction)
         return declined
 
     return context.store.transaction(work)
 
 
-def _record_decision(
+def record_decision(
     rows: Sequence[SignUp], status: str, by: Identity, transaction: TransactionContext
 ) -> None:
+    """Store who gave the sign-ups this status, for a colleague who tries to decide them again."""
     decision: Decision = {
         "by": by.volunteer_id,
         "at": transaction.now,
