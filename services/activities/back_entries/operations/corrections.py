@@ -38,6 +38,7 @@ from services.activities.sign_ups.domain.records import (
 from services.activities.sign_ups.domain.witnesses import list_witness_ids
 from services.activities.sign_ups.store.changes import Change
 from shared.contracts.activities import ActivityChanged
+from shared.language.stored_texts import NOT_ON_SITE
 from shared.refusal import Changed
 
 _NO_LIMIT = 0
@@ -122,8 +123,17 @@ def _was_admitted_since(
     if counted_at is None or counted_at < batch["at"]:
         return False
     statements = context.store.back_entries.list_statements_of_batch(batch["_id"], session)
-    person = (row["shift_id"], row["volunteer_id"])
-    return all((line["shift_id"], line["volunteer_id"]) != person for line in statements)
+    # After "Not here" and "Accept after all", a line names only her voided attendance.
+    skipped_ids = {past["attendance_id"] for past in row["intervals"] if _is_turned_away(past)}
+    return not any(
+        (line["shift_id"], line["volunteer_id"]) == (row["shift_id"], row["volunteer_id"])
+        and line.get("attendance_id") not in skipped_ids
+        for line in statements
+    )
+
+
+def _is_turned_away(interval: Interval) -> bool:
+    return interval["void"] and interval["reason"] == NOT_ON_SITE
 
 
 def _move_late_admission(
@@ -174,6 +184,8 @@ def correct_roster(
         if row is None:
             continue
         interval = find_interval(row, attendance_id)
+        if action == "revise" and _is_turned_away(interval):  # since the batch was submitted
+            continue
         # A decision that release 0.7 published does not name its approver.
         witness_ids = statement.get("witness_ids", [batch["submitted_by"]])
         if interval["checked_in_by"] == BACK_ENTRY:

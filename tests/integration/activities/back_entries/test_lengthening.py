@@ -83,6 +83,25 @@ def test_a_shorter_shift_shortens_the_stay_of_somebody_who_waited(town, is_accep
     town.verify()
 
 
+@pytest.mark.parametrize(
+    ("decisions", "minutes"), [(["not-here"], 0), (["not-here", "accept"], 30)]
+)
+def test_a_waiting_correction_does_not_take_back_not_here(town, decisions, minutes):
+    colleague = town.appoint(town.sun)
+    shift = Sweeping(town)
+    sign_up_id = shift.wait_at_door(town.lan)
+    town.county.wait_until(at(31, 17))
+    shift.accept_and_end(sign_up_id)
+    batch = shift.correct(end=at(31, 16) + timedelta(minutes=30))
+
+    for decision in decisions:
+        town.call(f"POST sign-ups/{sign_up_id}/{decision}")
+    town.approve(route_of(batch), colleague)
+
+    assert town.minutes(town.lan) == minutes
+    town.verify()
+
+
 def test_a_colleague_finds_the_task_and_approves_the_longer_shift_on_its_page(town):
     colleague = town.appoint(town.sun)
     shift = Sweeping(town)
