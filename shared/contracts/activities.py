@@ -328,6 +328,9 @@ class AttendanceRecorded(Contract):
         },
     )
     earlier_testimonies = fields.List(fields.Nested(EarlierTestimony()))
+    has_overtime = fields.Boolean(
+        metadata={"description": "A coordinator approved that the times count outside the shift."}
+    )
     api_key = fields.String(
         metadata={"description": "The name of the API key that acted for `recorded_by`, if any."}
     )

@@ -50,6 +50,9 @@ class SubmittedLine(Schema):
     check_in_at = Instant(required=True)
     check_out_at = Instant(required=True)
     corrects = fields.Nested(CorrectedAttendance())
+    has_overtime = fields.Boolean(
+        metadata={"description": "A coordinator approved that the times count outside the shift."}
+    )
 
 
 class BackEntriesSubmitted(Contract):

@@ -151,6 +151,9 @@ class CorrectionAccepted(CorrectionFact):
 
     type = "hours.correction_accepted"
     attendance_id = text()
+    has_overtime = fields.Boolean(
+        metadata={"description": "A coordinator approved that the times count outside the shift."}
+    )
     decided_by = text()
     decided_alone = fields.Boolean(
         metadata={"description": "True for a logged sole decision in an office of one."}

@@ -43,6 +43,7 @@ PURE = {
     "shared.contracts.volunteer_fields",
     "shared.fields",
     "shared.hour_counting",
+    "shared.overtime",
     "shared.witnesses",
     "shared.ids",  # new ids differ from run to run, but nothing is read or written
     "shared.impacts.domain",

@@ -32,6 +32,7 @@ class Credit:
     """The ledger's reason in each language, if ``minutes`` are not the minutes attended."""
     is_withheld: bool | None = None
     """For a reversal, whether a merge of profiles made it, so that the credit may count again."""
+    has_overtime: bool = False
 
 
 def back_entry_interval(credit: Credit) -> Interval:
@@ -40,6 +41,8 @@ def back_entry_interval(credit: Credit) -> Interval:
     interval["void"] = not credit.stands
     interval["credited"] = credit.minutes
     interval["journal_id"] = credit.journal_id
+    if credit.has_overtime:
+        interval["has_overtime"] = True
     if credit.explanation:
         interval["explanation"] = credit.explanation
     return interval

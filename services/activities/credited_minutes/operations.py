@@ -98,6 +98,7 @@ def _parse_credit(event: Event) -> Credit:
         stands=not _is_reversed_or_void(event),
         explanation=data["explanation"] if data["minutes"] != attended else None,
         is_withheld="merged_ids" in data if _is_reversal(event) else None,
+        has_overtime=data.get("has_overtime", False),
     )
 
 

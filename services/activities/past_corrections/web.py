@@ -60,6 +60,7 @@ def _build_row(change: Change, proposal: ProposedCorrection) -> SignUp:
     line = change.line
     shift = proposal.rules[line.shift_id].shift
     interval = record_back_entry(line.key, *change.times)
+    interval["has_overtime"] = change.has_overtime
     if not change.is_back_entry:
         interval["checked_in_by"] = "correction"
     return {

@@ -88,6 +88,9 @@ class Presence(Schema):
     role = fields.String()
     check_in_at = Instant()
     check_out_at = Instant()
+    has_overtime = fields.Boolean(
+        metadata={"description": "The times count outside the shift too. False if absent."}
+    )
     filed_by = fields.String()
     filed_at = Instant()
     status = fields.String()
@@ -138,6 +141,10 @@ class CorrectionBody(Input):
     check_in_at = Instant(required=True)
     check_out_at = Instant(required=True)
     text = Prose(required=True, min=2, max=1000)
+    has_overtime = fields.Boolean(
+        load_default=False,
+        metadata={"description": "Asks that the times count outside the shift too."},
+    )
 
 
 class CorrectionsArgs(CursorArgs):

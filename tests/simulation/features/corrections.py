@@ -71,6 +71,20 @@ def dispute_entry(county, turn):
 
 
 @feature.action()
+def ask_for_overtime(county, turn):
+    credit = turn.pick("credit", active_credits(county))
+    departure = credit["shift_end"] + timedelta(minutes=turn.pick("minutes", (30, 90)))
+    person = county.person(credit["volunteer_id"])
+    turn.say(f"{person} asks for time beyond the end of {credit}")
+    times = {
+        "check_in_at": credit["check_in_at"].isoformat(),
+        "check_out_at": departure.isoformat(),
+    }
+    body = {"journal_id": credit["_id"], "has_overtime": True, **times}
+    _request_correction(county, person, credit["organisation_id"], **body)
+
+
+@feature.action()
 def claim_missing_entry(county, turn):
     shift, person = turn.pick("shift", _past_shifts(county)), turn.pick("person", county.volunteers)
     times = _times(turn, shift["start"], shift["end"])

@@ -31,10 +31,13 @@ from services.activities.sign_ups.domain.witnesses import (
     departure_recorders,
     find_own_word_in,
     get_witnesses,
+    list_standing_testimonies,
     with_corrected_witnesses,
     with_recorders,
 )
+from shared.overtime import overtime_limits
 from shared.refusal import Changed, Conflict, Invalid, NotFound
+from shared.witnesses import Period
 
 _HISTORY_FIELDS: Final = (
     "check_in_at",
@@ -61,6 +64,14 @@ class CheckOutBeforeCheckIn(Invalid):
 class OutsideShift(Conflict):
     zh = "更正后的时间须在{opens:date}至{closes:date}之间。"
     en = "The corrected times must be between {opens:date} and {closes:date}."
+
+
+class OvertimeNeedsApproval(Conflict):
+    zh = "这条考勤含经批准的场次外时间。如需再提前或延后，请在活动页更正，由妇联干部审核。"
+    en = (
+        "This attendance has approved time outside the shift. To add more, correct it on the "
+        "activity's page, for a coordinator to approve."
+    )
 
 
 class NotOverYet(Conflict):
@@ -110,6 +121,7 @@ class Correction:
     revision: int | None = None  # expected revision; None skips the check
     confirm: bool = False
     decided_alone: bool = False  # a logged sole decision, which needs no witness
+    has_overtime: bool | None = None  # a coordinator's decision; None for an organiser's correction
 
 
 def find_interval(row: SignUp, attendance_id: str) -> Interval:
@@ -132,7 +144,7 @@ def apply_correction(
     """Validate a correction and return the revised interval, or None if nothing changes.
 
     Raises NoSuchAttendance, OwnAttendance, EnteredAfterwards, Changed, CheckOutBeforeCheckIn,
-    OutsideShift, NotOverYet, OverlapsAnother, ActivityVoided.
+    OutsideShift, OvertimeNeedsApproval, NotOverYet, OverlapsAnother, ActivityVoided.
     """
     interval = find_interval(row, attendance_id)
     if not correction.decided_alone:
@@ -145,16 +157,41 @@ def apply_correction(
     end = correction.check_out_at or interval["check_out_at"]
     # A correction without ``void`` also reinstates an interval that was void.
     new: Interval = {**with_times(interval, begin, end), "void": correction.void}
+    if correction.has_overtime is not None:
+        new = _with_overtime(new, correction.has_overtime)
     # This comes before the revision check, so that sending a correction twice is no conflict.
     if new == interval:
         return None
     if correction.revision not in (None, interval["revision"]):
         raise Changed()
+    if correction.has_overtime is None:
+        new = _limit_overtime(row, interval, new)
     if not correction.void:
-        _check_within_window(row, interval, begin, end, zone)
+        _check_within_window(row, interval, new, zone)
         _check_order_and_overlap(row, attendance_id, begin, end, now=now, zone=zone)
     witness_ids = [] if correction.decided_alone else [by]
-    return correct_interval(interval, new, by, witness_ids, correction.reason, now)
+    revised = correct_interval(interval, new, by, witness_ids, correction.reason, now)
+    if new.get("has_overtime") and not interval.get("has_overtime"):
+        return _with_overtime_witnesses(row, interval, revised, witness_ids)
+    return revised
+
+
+def _with_overtime_witnesses(
+    row: SignUp, before: Interval, after: Interval, witness_ids: Sequence[str]
+) -> Interval:
+    """Return ``after``, with the approver as the witness of its minutes outside the shift.
+
+    A volunteer scanned at 13:30 and 17:00, in a shift that ended at 16:30. If those times are
+    approved as they are, whoever showed the code still vouches only for 13:30–16:30.
+    """
+    witnesses = get_witnesses(after).copy()
+    witnesses["arrival"] = [*dict.fromkeys([*witnesses["arrival"], *witness_ids])]
+    witnesses["departure"] = [*dict.fromkeys([*witnesses["departure"], *witness_ids])]
+    if not (before["void"] or is_reversed(before)):
+        start = max(after["check_in_at"], row["start"])
+        end = max(start, min(after["check_out_at"], row["end"]))
+        witnesses["earlier"] = list_standing_testimonies(before, Period(start, end))
+    return {**after, "witnesses": witnesses}
 
 
 def correct_interval(
@@ -199,15 +236,39 @@ def confirm_interval(
     return with_recorders(revised, [by], [by])
 
 
-def _check_within_window(
-    row: SignUp, interval: Interval, begin: datetime, end: datetime, zone: ZoneInfo
-) -> None:
+def _with_overtime(interval: Interval, has_overtime: bool) -> Interval:
+    """Return a copy with or without the flag, which is stored only if it is true."""
+    changed = interval.copy()
+    changed.pop("has_overtime", None)
+    if has_overtime:
+        changed["has_overtime"] = True
+    return changed
+
+
+def _limit_overtime(row: SignUp, interval: Interval, new: Interval) -> Interval:
+    """Return an organiser's revision, which can keep or shorten approved overtime.
+
+    She can bring back hours that a coordinator reversed, but not their overtime. Raises
+    OvertimeNeedsApproval for times further outside the shift than those approved.
+    """
+    if is_reversed(interval) or not interval.get("has_overtime"):
+        return _with_overtime(new, False)
+    if new["check_in_at"] < min(row["start"], interval["check_in_at"]):
+        raise OvertimeNeedsApproval(field="check_in_at")
+    if new["check_out_at"] > max(row["end"], interval["check_out_at"]):
+        raise OvertimeNeedsApproval(field="check_out_at")
+    return new
+
+
+def _check_within_window(row: SignUp, interval: Interval, new: Interval, zone: ZoneInfo) -> None:
     """Check changed times only, because the shift may have moved since the others were recorded."""
     opens = row["opens_at"]
     closes = row["closes_at"]
+    if new.get("has_overtime"):
+        opens, closes = overtime_limits(row["start"], row["end"])
     for field, time, recorded in (
-        ("check_in_at", begin, interval["check_in_at"]),
-        ("check_out_at", end, interval["check_out_at"]),
+        ("check_in_at", new["check_in_at"], interval["check_in_at"]),
+        ("check_out_at", new["check_out_at"], interval["check_out_at"]),
     ):
         if time != recorded and not opens <= time <= closes:
             raise OutsideShift(

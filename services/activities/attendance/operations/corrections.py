@@ -76,7 +76,11 @@ def accept_correction(events: Sequence[Event], *, context: Context) -> list[Outc
 def _apply_event(data: Mapping[str, Any], context: Context) -> Outcome:
     begin, end = (datetime.fromisoformat(data[name]) for name in ("check_in_at", "check_out_at"))
     correction = Correction(
-        data["reason"], begin, end, decided_alone=data.get("decided_alone", False)
+        data["reason"],
+        begin,
+        end,
+        decided_alone=data.get("decided_alone", False),
+        has_overtime=data.get("has_overtime", False),
     )
     key = data["attendance_id"]
     by = data["decided_by"]

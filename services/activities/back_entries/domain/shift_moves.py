@@ -31,7 +31,7 @@ def follow_move(interval: Interval, move: MovedShift, zone: tzinfo) -> Times:
     A time that was the shift's own follows it. A time that was typed or scanned for one person
     stays, unless the shift now starts after it or ends before it. If 09:00–12:00 becomes
     09:00–11:00, then 09:00–12:00 and 09:00–11:40 end at 11:00, and 09:00–10:00 stays. A new date
-    moves all of them.
+    moves all of them. Approved overtime stays: she served it whatever the shift's times were.
     """
     days = move["start"].astimezone(zone).date() - move["previous_start"].astimezone(zone).date()
     offset = timedelta(days=days.days)
@@ -48,8 +48,11 @@ def follow_move(interval: Interval, move: MovedShift, zone: tzinfo) -> Times:
     departure = follow(
         interval["check_out_at"], interval["checked_out_by"], move["previous_end"], move["end"]
     )
-    if move["start"] > move["previous_start"] + offset:
+    has_overtime = interval.get("has_overtime", False)
+    came_early = has_overtime and interval["check_in_at"] < move["previous_start"]
+    stayed_on = has_overtime and interval["check_out_at"] > move["previous_end"]
+    if move["start"] > move["previous_start"] + offset and not came_early:
         arrival = max(arrival, move["start"])
-    if move["end"] < move["previous_end"] + offset:
+    if move["end"] < move["previous_end"] + offset and not stayed_on:
         departure = min(departure, move["end"])
     return arrival, departure

@@ -89,6 +89,9 @@ def _build_attendance(
     start, end = hour_counting.clip_window(
         check_in, check_out, begins - rules["grace_before"], ends + rules["grace_after"]
     )
+    if interval.get("has_overtime"):
+        start = check_in
+        end = check_out
     terms = Terms(
         rules["step"],
         rules["rounding"] == "nearest",

@@ -33,6 +33,7 @@ class Change:
 
     line: Line
     corrects: Corrected | None = None
+    has_overtime: bool = False  # the attendance has it, and keeps it
 
     @property
     def action(self) -> CorrectionAction | None:
@@ -113,7 +114,7 @@ class ShiftCorrection:
         inside = clip(times, *whole_shift)
         if inside[0] >= inside[1]:
             return whole_shift
-        return times if entry.is_check_in else inside
+        return times if entry.is_check_in or entry.has_overtime else inside
 
     def find_change(self, entry: Entry, edit: Edit, *, is_forced: bool = False) -> Change | None:
         """Return the entry's change, if any. ``is_forced`` recounts an unchanged check-in."""
@@ -132,12 +133,13 @@ class ShiftCorrection:
                 return None
         if entry.is_check_in and not is_own:
             return _build_change(entry, times, "revise" if entry.came else "restore")
-        if entry.is_check_in:
+        if entry.is_check_in and not entry.has_overtime:
             # Nobody witnesses her own check-in, so the caller's becomes a back-entry, which rests
             # on its approval. A back-entry cannot begin before its shift or end after it.
             inside = clip(proposed, self.shift["start"], self.shift["end"])
             times = (edit.check_in_at or inside[0], edit.check_out_at or inside[1])
-        if not self.follows_move:  # an undo may name the times of a check-in that was replaced
+        # An undo may name the times of a check-in that was replaced.
+        if not (self.follows_move or entry.has_overtime):
             times = clip(times, self.shift["start"], self.shift["end"])
         return _build_change(entry, times, "replace" if entry.came else None)
 
@@ -178,11 +180,11 @@ def _build_change(entry: Entry, times: Times, action: CorrectionAction | None) -
         despite_status=True,
     )
     if action is None or entry.interval is None:
-        return Change(line)
+        return Change(line, has_overtime=entry.has_overtime)
     corrects: Corrected = {
         "attendance_id": entry.key,
         "action": action,
         "check_in_at": entry.interval["check_in_at"],
         "check_out_at": entry.interval["check_out_at"],
     }
-    return Change(line, corrects)
+    return Change(line, corrects, entry.has_overtime)

@@ -38,6 +38,10 @@ class Entry:
     def is_check_in(self) -> bool:
         return self.interval is not None and self.interval["checked_in_by"] != BACK_ENTRY
 
+    @property
+    def has_overtime(self) -> bool:
+        return self.interval is not None and self.interval.get("has_overtime", False)
+
 
 @dataclass(frozen=True, slots=True)
 class RecordedShift:

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import timedelta
 
 from services.activities.back_entries.domain import refusals as line_refusals
 from services.activities.back_entries.domain.lines import Line, LineChecker, PastShift, Problem
@@ -23,6 +22,7 @@ from services.activities.programme.domain.records import Record
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.whereabouts import log_look_up
 from shared.ids import id_from
+from shared.overtime import MAX_ATTENDANCE_HOURS, is_too_long, overtime_limits
 from shared.people.matching import PersonNotFound
 from shared.refusal import Refusal
 from shared.security.auth import Identity
@@ -193,15 +193,11 @@ class ProposedCorrection:
         if line.is_absent:
             return None
         arrival, departure = change.times
-        shift = self.rules[line.shift_id].shift
-        opens = shift["start"]
-        closes = shift["end"]
-        if not change.is_back_entry:  # a check-in may begin early and end late
-            before, after = self._context.settings.window
-            opens -= timedelta(minutes=before)
-            closes += timedelta(minutes=after)
-        elif not self.shifts[line.shift_id].past.allows_back_entries:
+        opens, closes = self._find_limits(change)
+        if change.is_back_entry and not self.shifts[line.shift_id].past.allows_back_entries:
             return line_refusals.BackEntriesOff()
+        if is_too_long(arrival, departure):
+            return refusals.TooLong(hours=MAX_ATTENDANCE_HOURS)
         edit = self.correction.edits.get(line.key)
         is_typed = change.corrects is None or (edit and (edit.check_in_at or edit.check_out_at))
         if departure <= arrival:
@@ -220,9 +216,18 @@ class ProposedCorrection:
             return refusals.EndsInFuture()
         return None
 
+    def _find_limits(self, change: Change) -> Times:
+        """Return the earliest arrival and the latest departure that the line may have."""
+        shift = self.rules[change.line.shift_id].shift
+        if change.has_overtime:
+            return overtime_limits(shift["start"], shift["end"])
+        if change.is_back_entry:
+            return shift["start"], shift["end"]
+        return self._context.settings.window_of(shift)  # a check-in may begin early and end late
+
     def _as_checked(self, change: Change) -> Line:
         """Return the line with only the part of a check-in that lies within its shift."""
-        if change.is_back_entry:
+        if change.is_back_entry and not change.has_overtime:
             return change.line
         shift = self.rules[change.line.shift_id].shift
         arrival, departure = clip(change.times, shift["start"], shift["end"])

@@ -274,6 +274,8 @@ def _build_event(
         line = build_line_data(statement["_id"], change.line, past, row)
         if change.corrects:
             line["corrects"] = _with_iso_times({**change.corrects})
+        if change.has_overtime:
+            line["has_overtime"] = True
         lines.append(line)
     by = proposal.correction.by
     first_shift_id = statements[0]["shift_id"] if statements else proposal.moves[0]["shift_id"]

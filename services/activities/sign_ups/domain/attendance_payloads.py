@@ -56,6 +56,8 @@ def attendance_data(row: SignUp, interval: Interval) -> dict[str, Any]:
             }
             for testimony in earlier
         ]
+    if interval.get("has_overtime"):
+        data["has_overtime"] = True
     if others := [key for key in all_recorders(interval) if key != interval["recorded_by"]]:
         data["also_recorded_by"] = others
     # False means that only the person's name is known. A missing key means True.

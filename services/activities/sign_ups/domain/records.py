@@ -122,6 +122,7 @@ class Interval(KeyUsed):
     reason: str | None  # for a correction or an early automatic check-out
     revision: int
     void: bool
+    has_overtime: NotRequired[bool]  # it counts outside its shift too; see shared/overtime.py
     credited: NotRequired[int]  # minutes, once the hours service reports them
     journal_id: NotRequired[str]  # the journal that credited them; later ones sort higher
     is_withheld: NotRequired[bool]  # of a reversal: whether a merge made it, and not a person

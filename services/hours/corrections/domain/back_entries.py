@@ -1,7 +1,8 @@
 """Validate an attendance recorded after the event, and build its stint once it is approved.
 
 Following office practice, the shift must have ended, and the interval must fall within the shift
-and its grace periods and be no longer than the shift.
+and its grace periods and be no longer than the shift. A volunteer's request for overtime has wider
+limits (shared/overtime.py).
 
 Each journal records the submitter, the approver and the proof's hash, so it can be audited on its
 own. People are identified by number, because journals are permanent and names are not.
@@ -16,6 +17,7 @@ from services.hours.corrections.domain.records import Submission
 from services.hours.ledger.domain.stints import BACK_ENTRY, Stint, build_stint
 from services.hours.rules.domain.book import Source
 from services.hours.rules.domain.values import Rules
+from shared.overtime import MAX_ATTENDANCE_HOURS, is_too_long, overtime_limits
 
 MAX_AGE_DAYS = 366
 _ELIGIBLE_STATUSES = ("published", "ended", "closed")
@@ -104,7 +106,7 @@ def must_be_within_shift(
 ) -> None:
     """Check the record's times against its shift. The ``original_times`` may lie outside it.
 
-    Raises IntervalBackwards, IntervalAhead, IntervalOutside.
+    Raises IntervalBackwards, IntervalAhead, IntervalOutside, and as ``_must_be_overtime`` does.
 
     A correction passes the attendance's present times as ``original_times``. A volunteer who
     checked in too early can then correct her check-out without also moving her check-in.
@@ -115,6 +117,9 @@ def must_be_within_shift(
         raise refusals.IntervalBackwards(field="check_out_at")
     if check_out > now:
         raise refusals.IntervalAhead(field="check_out_at")
+    if record.get("has_overtime"):
+        _must_be_overtime(record, zone)
+        return
     opens = record["shift_start"] - timedelta(minutes=rules.grace_before)
     closes = record["shift_end"] + timedelta(minutes=rules.grace_after)
     for field in ("check_in_at", "check_out_at"):
@@ -123,8 +128,28 @@ def must_be_within_shift(
             raise refusals.IntervalOutside(field=field, **times)
 
 
+def _must_be_overtime(record: Mapping[str, Any], zone: tzinfo) -> None:
+    """Check that the times extend service in the shift, within the limits of overtime.
+
+    Raises OvertimeOutside, OvertimeApart, AttendanceTooLong.
+    """
+    opens, closes = overtime_limits(record["shift_start"], record["shift_end"])
+    for field in ("check_in_at", "check_out_at"):
+        if not opens <= record[field] <= closes:
+            times = {"opens": _format_time(opens, zone), "closes": _format_time(closes, zone)}
+            raise refusals.OvertimeOutside(field=field, **times)
+    if record["check_in_at"] >= record["shift_end"]:
+        raise refusals.OvertimeApart(field="check_in_at")
+    if record["check_out_at"] <= record["shift_start"]:
+        raise refusals.OvertimeApart(field="check_out_at")
+    if is_too_long(record["check_in_at"], record["check_out_at"]):
+        raise refusals.AttendanceTooLong(field="check_out_at", hours=MAX_ATTENDANCE_HOURS)
+
+
 def must_not_exceed_shift(record: Mapping[str, Any]) -> None:
-    """Raise IntervalTooLong if the interval is longer than the shift."""
+    """Raise IntervalTooLong if the interval is longer than the shift, and has no overtime."""
+    if record.get("has_overtime"):
+        return
     shift = record["shift_end"] - record["shift_start"]
     if record["check_out_at"] - record["check_in_at"] > shift:
         minutes = int(shift.total_seconds() // 60)
@@ -151,6 +176,7 @@ def build_back_entry_stint(entry: Mapping[str, Any], source: Source, zone: tzinf
         "recorded_by": entry["filed_by"],
         "reason": None,
         "void": False,
+        "has_overtime": entry.get("has_overtime", False),
     }
     # The duplicate profile for which it was submitted, to which an undone merge returns the hours.
     if "merged_from" in entry:

@@ -64,6 +64,7 @@ class Submission(TypedDict, total=False):
     role: str
     check_in_at: datetime
     check_out_at: datetime
+    has_overtime: bool  # the times count outside the shift too; see shared/overtime.py
 
     # Lines of a batch only.
     batch_id: str

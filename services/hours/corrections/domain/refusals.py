@@ -68,6 +68,29 @@ class IntervalTooLong(Conflict):
     en = "A back-entry cannot be longer than its shift ({minutes} minutes)."
 
 
+class OvertimeOutside(Conflict):
+    """Raised when times are too far from their shift to be approved as its overtime."""
+
+    zh = "只能申请 {opens:date} 至 {closes:date} 之间的时间。其他时间的服务，请联系负责人另行补录。"
+    en = (
+        "You can ask for times between {opens:date} and {closes:date}. "
+        "Ask the organiser to record other service separately."
+    )
+
+
+class OvertimeApart(Conflict):
+    zh = "所填时间须包含本场次的服务。其他时间的服务，请联系负责人另行补录。"
+    en = (
+        "The times must include your service in this shift. "
+        "Ask the organiser to record other service separately."
+    )
+
+
+class AttendanceTooLong(Conflict):
+    zh = "一条记录不能超过{hours}小时。"
+    en = "One entry cannot be longer than {hours} hours."
+
+
 class NeedsSecondPerson(Forbidden):
     zh = "登记或核查这条时长的人不能再审核它，请由另一位妇联干部审核。"
     en = "Someone else must do this. The person who submits or checks a request cannot approve it."

@@ -11,7 +11,9 @@ from typing import Any, Final, NamedTuple, cast
 from services.hours.corrections.domain.records import Step, Submission
 from services.hours.corrections.domain.refusals import NothingToCorrect
 from services.hours.ledger.domain.journal_types import Journal
-from services.hours.ledger.domain.merges import origin_field
+from services.hours.ledger.domain.merges import is_withheld, origin_field
+from services.hours.ledger.domain.times import to_epoch_minute
+from services.hours.rules.domain.values import Rules
 
 _JOURNAL_FIELDS: Final = (
     "volunteer_id",
@@ -36,6 +38,14 @@ class CorrectionInput(NamedTuple):
     check_in_at: datetime
     check_out_at: datetime
     text: str
+    has_overtime: bool = False  # she asks that the times count outside the shift too
+
+
+class Overtime(NamedTuple):
+    """The minutes before and after a shift that count only with a coordinator's approval."""
+
+    before: int
+    after: int
 
 
 class Verdict(NamedTuple):
@@ -53,6 +63,47 @@ def corrected_fields(journal: Journal, check_in_at: datetime, check_out_at: date
     return cast(Submission, {name: journal[name] for name in _JOURNAL_FIELDS} | times)
 
 
+def is_on_roster(last: Journal | None) -> bool:
+    """Return whether the roster corrects the attendance with this last journal.
+
+    Otherwise an accepted request becomes a back-entry.
+    """
+    # Only a back-entry has ``evidence``. A check-in that a merge holds still stands on the roster.
+    if last is None or "evidence" in last:
+        return False
+    return last["kind"] == "credit" or is_withheld(last)
+
+
+def measure_overtime(record: Mapping[str, Any], last: Journal | None, rules: Rules) -> Overtime:
+    """Return the record's minutes outside its shift and grace periods.
+
+    ``last`` is the last journal of the attendance that the record corrects, if there is one.
+    """
+    if not is_on_roster(last):
+        rules = rules.for_back_entries()
+    opens = to_epoch_minute(record["shift_start"]) - rules.grace_before
+    closes = to_epoch_minute(record["shift_end"]) + rules.grace_after
+    return Overtime(
+        before=max(0, opens - to_epoch_minute(record["check_in_at"])),
+        after=max(0, to_epoch_minute(record["check_out_at"]) - closes),
+    )
+
+
+def with_overtime(
+    record: Submission, last: Journal | None, rules: Rules, *, is_requested: bool
+) -> Submission:
+    """Return the record, flagged if it has time outside the shift that is requested or approved.
+
+    A volunteer who has approved overtime thus keeps it when she corrects only her arrival.
+    """
+    is_allowed = is_requested or (last is not None and last.get("has_overtime", False))
+    flagged = record.copy()
+    flagged.pop("has_overtime", None)
+    if is_allowed and any(measure_overtime(record, last, rules)):
+        flagged["has_overtime"] = True
+    return flagged
+
+
 def checker_id_of(request: Submission) -> str | None:
     return request["check"]["by"] if request["check"] else None
 
@@ -60,7 +111,9 @@ def checker_id_of(request: Submission) -> str | None:
 def must_differ(record: Mapping[str, Any], last: Journal) -> None:
     """Raise NothingToCorrect if the attendance's ``last`` journal already credits these times."""
     same = all(record[name] == last[name] for name in ("check_in_at", "check_out_at"))
-    if same and last["kind"] == "credit" and not last["void"]:
+    # She may have checked out late, and now ask that the same times count in full.
+    adds_overtime = record.get("has_overtime") and not last.get("has_overtime")
+    if same and not adds_overtime and last["kind"] == "credit" and not last["void"]:
         raise NothingToCorrect
 
 

@@ -30,7 +30,9 @@ from services.hours.corrections.domain.requests import (
     checker_id_of,
     correction_event_data,
     decider_fields,
+    is_on_roster,
     must_differ,
+    with_overtime,
 )
 from services.hours.corrections.domain.submissions import statement_proof
 from services.hours.corrections.operations.back_entries import (
@@ -47,6 +49,7 @@ from services.hours.corrections.operations.conditions import (
 from services.hours.corrections.operations.corrected_credits import origin_fields
 from services.hours.corrections.operations.requests import last_journal
 from services.hours.held_hours.operations import close_findings
+from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.merges import is_withheld
 from services.hours.ledger.operations.reversal import reverse_in_transaction
 from shared.conditions import require
@@ -172,13 +175,23 @@ def record_decision(
         # The decider may approve other times than those requested, which are then overwritten.
         decided["check_in_at"] = verdict.check_in_at or request["check_in_at"]
         decided["check_out_at"] = verdict.check_out_at or request["check_out_at"]
-        request = {**request, **decided}
-        if entry := _apply_correction(request, verdict.reason, transaction):
+        context = transaction.context
+        attendance_id = request["attendance_id"]
+        session = transaction.session
+        last = last_journal(attendance_id, context.store, session) if attendance_id else None
+        is_requested = request.get("has_overtime", False)
+        rules = rules_for_shift(request, context)
+        request = with_overtime(request | decided, last, rules, is_requested=is_requested)
+        if request.get("has_overtime", False) != is_requested:
+            decided["has_overtime"] = not is_requested
+        if entry := _apply_correction(request, last, verdict.reason, transaction):
             decided["back_entry_id"] = entry["_id"]
         else:
             decision_fields = {**decider_fields(decision), "reason": verdict.reason}
             data = correction_event_data(request, request["volunteer_id"]) | decision_fields
-            data["attendance_id"] = request["attendance_id"]
+            data["attendance_id"] = attendance_id
+            if request.get("has_overtime"):
+                data["has_overtime"] = True
             events.append(outbox_entry(CorrectionAccepted, key, data, at=at))
     data = correction_event_data(request, request["volunteer_id"]) | {
         "verdict": status,
@@ -191,7 +204,7 @@ def record_decision(
 
 
 def _apply_correction(
-    request: Submission, reason: str, transaction: DecisionTransaction
+    request: Submission, last: Journal | None, reason: str, transaction: DecisionTransaction
 ) -> Submission | None:
     """Create and return the back-entry, or None if the activities service makes the correction."""
     context = transaction.context
@@ -199,11 +212,8 @@ def _apply_correction(
     # Refuse a voided activity, and keep it from being voided before this transaction commits.
     if context.store.copies.lock_void_reason(request["activity_id"], session) is not None:
         raise NotTakenPlace
-    key = request["attendance_id"]
-    last = last_journal(key, context.store, session) if key else None
     is_credited = last is not None and last["kind"] == "credit"
-    # Only a back-entry has ``evidence``. A check-in that a merge holds still stands on the roster.
-    is_check_in = last is not None and "evidence" not in last and (is_credited or is_withheld(last))
+    is_check_in = is_on_roster(last)
     is_standing = is_credited or is_check_in
     old_times = (last["check_in_at"], last["check_out_at"]) if last and is_standing else ()
     rules = rules_for_shift(request, context)
@@ -270,6 +280,8 @@ def enter_correction(
         "proof": request["proof"] or statement_proof(check["finding"], check["at"]),
         "correction_id": request["_id"],
     }
+    if request.get("has_overtime"):
+        entry["has_overtime"] = True
     if check.get("decided_alone"):
         entry["decided_alone"] = True
     if replaced_id := request["attendance_id"]:

@@ -28,6 +28,7 @@ from services.hours.corrections.domain.requests import (
     corrected_fields,
     correction_event_data,
     must_differ,
+    with_overtime,
 )
 from services.hours.corrections.operations.conditions import (
     rules_for_shift,
@@ -61,13 +62,7 @@ def file_correction(correction: CorrectionInput, *, by: Identity, context: Conte
     corrections/domain/back_entries.py.
     """
     now = context.clock()
-
-    def build_record(session: ClientSession) -> Submission:
-        if correction.journal_id:
-            return _record_for_entry(correction, by, context, now, session)
-        return _record_for_shift(correction, by, context, now, session)
-
-    validated = context.store.transaction(build_record)
+    validated = validate_correction(correction, by=by, context=context)
     [record] = cast(list[Submission], with_current_paths(context.store.database, [validated]))
     require(volunteer_conditions(record, context))
     request: Submission = {
@@ -86,15 +81,27 @@ def file_correction(correction: CorrectionInput, *, by: Identity, context: Conte
     events = _submission_events(request, context.store, now)
     saved = context.store.corrections.add(request, events=events)
     # ``add`` returns the pending request if there is one. With other times, this is no duplicate.
-    if (saved["check_in_at"], saved["check_out_at"]) != (
-        record["check_in_at"],
-        record["check_out_at"],
-    ):
+    compared = ("check_in_at", "check_out_at", "has_overtime")
+    if any(saved.get(name) != record.get(name) for name in compared):
         raise CorrectionWaits
     return saved
 
 
-def last_journal(attendance_id: str, store: Store, session: ClientSession) -> Journal:
+def validate_correction(
+    correction: CorrectionInput, *, by: Identity, context: Context
+) -> Submission:
+    """Return the attendance that is requested, and write nothing. Raises as ``file_correction``."""
+    now = context.clock()
+
+    def build_record(session: ClientSession) -> Submission:
+        if correction.journal_id:
+            return _record_for_entry(correction, by, context, now, session)
+        return _record_for_shift(correction, by, context, now, session)
+
+    return context.store.transaction(build_record)
+
+
+def last_journal(attendance_id: str, store: Store, session: ClientSession | None) -> Journal:
     """Return the last journal of an attendance, which must have at least one."""
     return max(store.journals.chains([attendance_id], session), key=entry_number)
 
@@ -122,13 +129,9 @@ def _record_for_entry(
     record = corrected_fields(last, correction.check_in_at, correction.check_out_at)
     must_be_recent(record, now)
     old_times = (last["check_in_at"], last["check_out_at"])
-    must_be_within_shift(
-        record,
-        rules_for_shift(record, context),
-        now=now,
-        zone=context.zone,
-        original_times=old_times,
-    )
+    rules = rules_for_shift(record, context)
+    record = with_overtime(record, last, rules, is_requested=correction.has_overtime)
+    must_be_within_shift(record, rules, now=now, zone=context.zone, original_times=old_times)
     must_differ(record, last)
     attendance_id = last["attendance_id"]
     ids: Submission = {"journal_id": correction.journal_id, "attendance_id": attendance_id}
@@ -151,7 +154,9 @@ def _record_for_shift(
     )
     record = attendance_fields(activity, presence)
     must_be_past_service(activity, presence.shift_id, now)
-    must_be_within_shift(record, rules_for_shift(record, context), now=now, zone=context.zone)
+    rules = rules_for_shift(record, context)
+    record = with_overtime(record, None, rules, is_requested=correction.has_overtime)
+    must_be_within_shift(record, rules, now=now, zone=context.zone)
     must_not_exceed_shift(record)
     must_have_no_credit(record, context.store, session)
     ids: Submission = {"journal_id": None, "attendance_id": None}

@@ -1,6 +1,6 @@
 """Pages under /my/corrections, where volunteers request and track corrections to their hours."""
 
-from typing import Any
+from typing import Any, cast
 
 from flask import Response, request
 
@@ -9,7 +9,7 @@ from services.hours.corrections.domain.records import Submission
 from services.hours.corrections.domain.refusals import ProofMissing
 from services.hours.corrections.domain.requests import CorrectionInput
 from services.hours.corrections.domain.submissions import Upload
-from services.hours.corrections.operations.requests import file_correction
+from services.hours.corrections.operations.requests import file_correction, validate_correction
 from services.hours.corrections.operations.submissions import (
     attach_proof,
     prepare_proof,
@@ -17,6 +17,11 @@ from services.hours.corrections.operations.submissions import (
 )
 from services.hours.corrections.schemas import CorrectionBody
 from services.hours.corrections.views.files import can_read_proof, read_proof
+from services.hours.corrections.views.requests import (
+    find_overtime,
+    preview_overtime,
+    preview_request,
+)
 from services.hours.corrections.views.submissions import (
     get_correction_subject,
     list_own_submissions,
@@ -24,6 +29,7 @@ from services.hours.corrections.views.submissions import (
     read_submission,
 )
 from services.hours.corrections.web import as_download
+from services.hours.ledger.domain.times import to_epoch_minute
 from services.hours.ledger.views import clean_records
 from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.page_components.pages.office import get_denial_message
@@ -34,6 +40,7 @@ from shared.web import allow, current
 
 HREF = "/my/corrections"
 _UPLOAD_PATHS = ("/new", "/proof")
+_TIME_FIELDS = ("check_in_at", "check_out_at")
 
 
 def pages(context: Context) -> Pages:
@@ -61,25 +68,7 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def request_correction() -> Response:
         """Request a correction to a wrong or missing entry."""
-        ids = (request.args.get("journal_id", ""), request.args.get("shift_id", ""))
-        original = get_correction_subject(*ids, by=current(), store=context.store)
-        form = Form({name: original[name] for name in ("check_in_at", "check_out_at")})
-        subject = {name: original[name] for name in ("journal_id", "shift_id")}
-        if form.sent and form.attempt(lambda: _submit(form, subject, context)):
-            return done(
-                f"{HREF}/{form.result['_id']}",
-                "申请已提交，办理进度会通知您。",
-                "Request submitted. We will notify you of its progress.",
-            )
-        return show(
-            "corrections/new_request.html",
-            title=t("申请更正", "Request a correction"),
-            status=form.status,
-            back=("/hours", t("我的时长", "My hours")),
-            form=form,
-            original=clean_records([original], context)[0],
-            obstacle=explain_obstacle(original["shift_id"], context),
-        )
+        return _request_correction(context)
 
     @routes.get("/<string:key>")
     @allow("volunteer")
@@ -165,16 +154,76 @@ def _render_correction(key: str, form: Form, context: Context) -> Response:
         back=(HREF, t("我的更正申请", "My correction requests")),
         form=form,
         correction=correction,
+        effect=preview_overtime(correction, context),
         can_read_proof=can_read_proof(correction, current(), store),
         mine=correction["filed_by"] == current().volunteer_id,
     )
 
 
-def _submit(form: Form, subject: Document, context: Context) -> Submission:
-    """Submit the request, validating the evidence first so that a bad file stores nothing."""
-    details = CorrectionInput(
-        **form.load(CorrectionBody(exclude=("journal_id", "shift_id"))), **subject
+def _request_correction(context: Context) -> Response:
+    """Show the form, preview the total of its times, or submit it."""
+    ids = (request.args.get("journal_id", ""), request.args.get("shift_id", ""))
+    original = get_correction_subject(*ids, by=current(), store=context.store)
+    form = Form({name: original[name] for name in _TIME_FIELDS})
+    preview = None
+    if form.sent and request.form.get("step") == "preview":
+        if form.attempt(lambda: _validate_times(form, original, context)):
+            preview = form.result
+        form.status = 200  # an error is the preview's answer, and no failure of this request
+    elif form.sent and form.attempt(lambda: _submit(form, original, context)):
+        return done(
+            f"{HREF}/{form.result['_id']}",
+            "申请已提交，办理进度会通知您。",
+            "Request submitted. We will notify you of its progress.",
+        )
+    return show(
+        "corrections/new_request.html",
+        title=t("申请更正", "Request a correction"),
+        status=form.status,
+        back=("/hours", t("我的时长", "My hours")),
+        form=form,
+        original=clean_records([original], context)[0],
+        obstacle=explain_obstacle(original["shift_id"], context),
+        effect=preview and preview_request(preview, context),
     )
+
+
+def _read_input(body: Document, original: Document, context: Context) -> CorrectionInput:
+    """Return the request that the form's fields make about the ``original`` entry or shift.
+
+    She asks for overtime if she types a time outside the shift, or submits the recorded times as
+    they are. Correcting only her departure to 11:00 does not ask for an early scan to count.
+    """
+    times = {}
+    for name in _TIME_FIELDS:
+        # The form shows no seconds, and a time that she leaves alone keeps its own.
+        is_kept = to_epoch_minute(body[name]) == to_epoch_minute(original[name])
+        times[name] = original[name] if is_kept else body[name]
+    is_new_arrival = times["check_in_at"] != original["check_in_at"]
+    is_new_departure = times["check_out_at"] != original["check_out_at"]
+    has_overtime = True
+    if is_new_arrival or is_new_departure:
+        before, after = find_overtime(cast(Submission, original | times), context)
+        has_overtime = (is_new_arrival and before > 0) or (is_new_departure and after > 0)
+    return CorrectionInput(
+        original["journal_id"],
+        original["shift_id"],
+        times["check_in_at"],
+        times["check_out_at"],
+        body.get("text", ""),
+        has_overtime,
+    )
+
+
+def _validate_times(form: Form, original: Document, context: Context) -> Submission:
+    details = _read_input(form.load(CorrectionBody(only=_TIME_FIELDS)), original, context)
+    return validate_correction(details, by=current(), context=context)
+
+
+def _submit(form: Form, original: Document, context: Context) -> Submission:
+    """Submit the request, validating the evidence first so that a bad file stores nothing."""
+    body = form.load(CorrectionBody(only=(*_TIME_FIELDS, "text")))
+    details = _read_input(body, original, context)
     upload = get_upload()
     if upload:
         upload = prepare_proof(upload)

@@ -16,6 +16,7 @@ from services.hours.corrections.pages.back_entries import ALL
 from services.hours.corrections.pages.proofs import add_proof_pages
 from services.hours.corrections.schemas import CheckBody, DecideBody
 from services.hours.corrections.views.files import can_read_proof
+from services.hours.corrections.views.requests import name_deciders, preview_overtime
 from services.hours.corrections.views.submissions import (
     SubmissionFilter,
     entry_for_correction,
@@ -98,6 +99,8 @@ def pages(context: OfficeContext) -> Pages:
                 remaining, href, back, Bilingual("处理结果已保存。", "Decision saved.")
             )
         line = entry_for_correction(correction, context=context, language=language())
+        denial_reason = _denial_reason(correction, context)
+        awaits_colleague = denial_reason and correction["status"] == "checked"
         return show(
             "corrections/office_request.html",
             title=t("更正申请详情", "Correction request"),
@@ -107,7 +110,9 @@ def pages(context: OfficeContext) -> Pages:
             forms=forms,
             line=line,
             badge=BADGES[correction["status"]],
-            denial_reason=_denial_reason(correction, context),
+            denial_reason=denial_reason,
+            deciders=name_deciders(correction, context) if awaits_colleague else [],
+            effect=preview_overtime(correction, context),
             back=(HREF, t("更正申请", "Corrections")),
         )
 

@@ -160,6 +160,8 @@ def get_correction_subject(
         "journal_id": None,
         "shift_id": shift_id,
         "activity_title": activity["title"],
+        "organisation_path": activity["organisation_path"],
+        "attendance_id": None,
         "shift_start": times["start"],
         "shift_end": times["end"],
         "check_in_at": times["start"],

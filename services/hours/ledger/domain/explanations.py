@@ -26,6 +26,10 @@ _NOTES = {
         "zh": "场次结束后的 {after} 分钟不计",
         "en": "the {after} minutes after the shift ended do not count",
     },
+    "overtime": {
+        "zh": "含经批准的场次外时间",
+        "en": "includes approved time outside the shift",
+    },
     "own_word": {
         "zh": "其余时间只有本人证明，经他人核实后计入",
         "en": "only the volunteer vouches for the rest, which counts once a colleague confirms it",
@@ -88,7 +92,7 @@ def explain_in_all_languages(journal: Journal, zone: tzinfo) -> dict[str, str]:
             "zh": f"冲销 {-minutes} 分钟：{localise(reason, 'zh')}",
             "en": f"{_format_minutes(-minutes)} reversed: {localise(reason, 'en')}",
         }
-    times = check_in, check_out, _, shift_end = (
+    times = check_in, check_out, shift_start, shift_end = (
         to_epoch_minute(journal["check_in_at"]),
         to_epoch_minute(journal["check_out_at"]),
         to_epoch_minute(journal["shift_start"]),
@@ -107,6 +111,8 @@ def explain_in_all_languages(journal: Journal, zone: tzinfo) -> dict[str, str]:
             notes.append("until")
         if end == shift_end <= check_out - _LATE_CHECK_OUT_MINUTES:
             notes.append("longer")
+        if journal.get("has_overtime") and (start < shift_start or end > shift_end):
+            notes.append("overtime")
     notes += _note_keys(journal, minutes, end - start)
     if notes:
         zh = "；".join([zh, *_render_notes(notes, journal, (check_in, start, end), zone, "zh")])

@@ -68,6 +68,7 @@ class AttendanceSnapshot(TypedDict):
     also_recorded_by: NotRequired[list[str]]  # other staff who recorded arrival or departure
     witness_ids: NotRequired[list[str]]  # see witnesses.py; absent up to release 0.7
     earlier_testimonies: NotRequired[list[EarlierTestimony]]
+    has_overtime: NotRequired[bool]  # ``window`` is not clipped; see shared/overtime.py
     vouched: NotRequired[Window]  # limits ``window`` while only she vouches for the rest
     api_key: NotRequired[str]  # name of the API key that acted for ``recorded_by``
     evidence: NotRequired[Evidence]  # back-entries only

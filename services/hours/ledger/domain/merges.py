@@ -26,7 +26,13 @@ from services.hours.ledger.domain.journal_types import (
 from services.hours.ledger.domain.journals import entry_number, journal_id, minutes_of
 from services.hours.ledger.domain.stints import ZERO_COUNT, Stint
 
-_OPTIONAL_EVENT_FIELDS = ("api_key", "also_recorded_by", "witness_ids", "earlier_testimonies")
+_OPTIONAL_EVENT_FIELDS = (
+    "api_key",
+    "also_recorded_by",
+    "witness_ids",
+    "earlier_testimonies",
+    "has_overtime",
+)
 
 
 def origin_of(record: Mapping[str, Any]) -> str:

@@ -4,7 +4,7 @@ Each is clipped to its shift and paired with the hour rules that apply.
 
 With 15 minutes of grace before a shift from 09:00 to 11:00 and none after it, an attendance from
 08:30 to 11:20 has the window 08:45 to 11:00. A ``void`` attendance was struck out, and gets an
-empty window.
+empty window. One with approved overtime (shared/overtime.py) is not clipped.
 """
 
 from collections.abc import Iterable, Mapping
@@ -92,8 +92,7 @@ def build_stint(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Stint:
     if not _is_plausible(check_in, check_out, begins, ends):
         _validate_times(check_in_at, check_out_at, shift_start, shift_end, void)
     rules = rules_for_record(data, begins, source, zone)
-    start, end = rules.window(check_in, check_out, begins, ends)
-    start, end = _keep_vouched(start, end, data)
+    start, end = _find_window(data, rules, (check_in, check_out), (begins, ends))
     if void:
         end = start
     day = session_start(check_in, begins)
@@ -132,6 +131,8 @@ def build_stint(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Stint:
         record["witness_ids"] = data["witness_ids"]
     if "earlier_testimonies" in data:
         record["earlier_testimonies"] = data["earlier_testimonies"]
+    if data.get("has_overtime"):
+        record["has_overtime"] = True
     if "vouched" in data:
         record["vouched"] = data["vouched"]
     if "api_key" in data:
@@ -160,8 +161,7 @@ def rebuild_stint(stint: Stint, source: Source, zone: tzinfo) -> Stint:
     ends = to_epoch_minute(record["shift_end"])
     rules = rules_for_record(record, begins, source, zone)
     check_out = to_epoch_minute(record["check_out_at"])
-    start, end = rules.window(stint.check_in, check_out, begins, ends)
-    start, end = _keep_vouched(start, end, record)
+    start, end = _find_window(record, rules, (stint.check_in, check_out), (begins, ends))
     if stint.void:
         end = start
     needed = rules.required_minutes(begins, ends) if rules.minimum_share and not stint.void else 0
@@ -180,8 +180,11 @@ def rebuild_stint(stint: Stint, source: Source, zone: tzinfo) -> Stint:
     )
 
 
-def _keep_vouched(start: int, end: int, record: Mapping[str, Any]) -> tuple[int, int]:
-    """Cut a window down to the part that somebody else vouches for, if the record names one."""
+def _find_window(
+    record: Mapping[str, Any], rules: Rules, attended: tuple[int, int], shift: tuple[int, int]
+) -> tuple[int, int]:
+    """Return the part of an attendance that counts, and that somebody else vouches for."""
+    start, end = attended if record.get("has_overtime") else rules.window(*attended, *shift)
     if "vouched" not in record:
         return start, end
     first = min(max(start, to_epoch_minute(record["vouched"]["start"])), end)
