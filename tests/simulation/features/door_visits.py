@@ -85,6 +85,7 @@ _WAYS_AT_ANY_TIME = (
     "accepted in bulk",
     "restored after Not here",
     "accepted, then restored after Not here",
+    "accepted, then Not here and back at once",
     *WAYS_TO_BE_TURNED_AWAY,
 )
 _WAYS_DURING_THE_SHIFT = ("pasted", "added")

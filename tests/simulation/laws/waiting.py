@@ -302,6 +302,7 @@ class _Waiting(_Play):
             "accepted in bulk": self._accept_in_bulk,
             "restored after Not here": self._accept,
             "accepted, then restored after Not here": self._accept,
+            "accepted, then Not here and back at once": self._turn_away_and_accept,
             "Not here": self._turn_away,
             "accepted, then Not here": self._turn_away,
             "nobody decides": lambda: None,
@@ -346,6 +347,10 @@ class _Waiting(_Play):
     def _turn_away(self) -> None:
         with track(self.county, "declines"):
             self.organise(f"POST sign-ups/{self._sign_up_id}/not-here")
+
+    def _turn_away_and_accept(self) -> None:
+        self._turn_away()
+        self._accept()
 
     def _paste(self, *, here: bool) -> None:
         route = f"POST shifts/{self.scene.shift_id}/pasted-list"
