@@ -56,7 +56,8 @@ def _find_digested(texts: Iterable[str], digests: Set[str]) -> set[str]:
     candidates: set[str] = set()
     for prefix in {digest.partition(":")[0] for digest in digests}:
         length = int(prefix.removesuffix(_LATIN))
-        for text in latin_runs if prefix.endswith(_LATIN) else folded:
+        searched = latin_runs if prefix.endswith(_LATIN) else folded
+        for text in searched:
             starts = range(len(text) - length + 1)
             candidates.update(text[start : start + length] for start in starts)
     return {name for name in candidates if _digest(name) in digests}
