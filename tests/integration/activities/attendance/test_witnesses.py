@@ -68,7 +68,7 @@ def test_only_a_colleague_can_confirm_and_only_once(scenario):
 
     browser = browser_for(service, OTHER_ORGANISER, [("organiser", PATHS[COUNTY])], "en")
     page = browser.get(f"/organise/attendances/{key}")
-    assert "recorded this attendance herself" in main_text(page)
+    assert "for herself or a second profile of hers" in main_text(page)
     form = form_posting_to(page, key)
     form["reason"] = "Asked the others"
     assert "herself" not in main_text(form.submit("confirm").follow())
