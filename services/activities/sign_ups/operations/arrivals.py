@@ -64,11 +64,9 @@ def note_arrival(
 def decide_arrival(row: SignUp, by: Identity) -> SignUpChanges:
     """Return the change by which an organiser who gives her a place vouches for her arrival.
 
-    Raises OwnAttendance, PermissionMissing.
+    Raises OwnAttendance.
     """
     check_not_own_attendance(by.volunteer_id, row["volunteer_id"])
-    if by.key and "attendance:write" not in by.key.permissions:
-        raise PermissionMissing(permission="attendance:write")
     return {"arrival": arrivals.with_decider(row, by.volunteer_id, by.key_name)}
 
 
@@ -84,6 +82,8 @@ def admit_arrival(
     session = transaction.session
     now = transaction.now
     fields = decide_arrival(row, by)
+    if by.key and "attendance:write" not in by.key.permissions:
+        raise PermissionMissing(permission="attendance:write")
     arrival = required(row["arrival"])
     shift = find_shift(activity, row["shift_id"])
     _check_can_admit(activity, shift, arrival["at"], transaction)
