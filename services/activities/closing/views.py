@@ -20,7 +20,12 @@ from services.activities.credited_minutes.views import hold_reasons
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
 from services.activities.programme.views import get_managed_activity
-from services.activities.sign_ups.domain.intervals import UNANSWERED, interval_minutes, is_reversed
+from services.activities.sign_ups.domain.intervals import (
+    UNANSWERED,
+    interval_minutes,
+    is_reversed,
+    with_times,
+)
 from services.activities.sign_ups.domain.records import Interval, SignUp, Unrecorded
 from services.activities.sign_ups.domain.witnesses import find_own_word_in, list_witness_ids
 from services.activities.store import Store
@@ -28,6 +33,7 @@ from shared.hour_counting import DAY, CountingRules
 from shared.replicas.identity_rule import HoldReason
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
+from shared.witnesses import OwnWord
 
 # Rules that count every attended minute. They apply while this service has no copy of the hour
 # rules (the ``book``). DAY is a day in minutes.
@@ -153,20 +159,31 @@ def load_hours(
 def keep_countable(rows: Sequence[SignUp], context: Context) -> list[SignUp]:
     """Return the sign-ups with only the attendance that the ledger counts.
 
-    A reversed attendance, or one that she recorded herself, takes no minutes from another.
+    A reversed attendance, or one that she recorded herself, takes no minutes from another. If a
+    colleague vouches only for 9:00–10:00 of 9:00–13:00, the attendance is cut down to that hour.
     """
-    held_ids = _find_self_recorded(rows, context)
+    own_words = _find_own_words(rows, context)
 
-    def is_countable(interval: Interval) -> bool:
-        return not is_reversed(interval) and interval["attendance_id"] not in held_ids
+    def list_countable(row: SignUp) -> list[Interval]:
+        countable = []
+        for interval in _valid_intervals(row):
+            if is_reversed(interval):
+                continue
+            own_word = own_words.get(interval["attendance_id"])
+            if own_word is None:
+                countable.append(interval)
+            elif own_word.vouched:
+                countable.append(with_times(interval, *own_word.vouched))
+        return countable
 
-    return [{**row, "intervals": list(filter(is_countable, _valid_intervals(row)))} for row in rows]
+    return [{**row, "intervals": list_countable(row)} for row in rows]
 
 
 def _find_own_witnesses(outcomes: Sequence[Outcome], context: Context) -> set[str]:
     """Return the ids of the sign-ups with hours that their own volunteer recorded."""
     rows = [outcome.after for outcome in outcomes if _get_state(outcome) in ("due", "credited")]
-    held_ids = _find_self_recorded(rows, context)
+    own_words = _find_own_words(rows, context)
+    held_ids = {key for key, own_word in own_words.items() if own_word.vouched is None}
     return {
         row["_id"]
         for row in rows
@@ -175,24 +192,23 @@ def _find_own_witnesses(outcomes: Sequence[Outcome], context: Context) -> set[st
     }
 
 
-def _find_self_recorded(rows: Sequence[SignUp], context: Context) -> set[str]:
-    """Return the ids of the attendances for which nobody but their own volunteer vouches."""
+def _find_own_words(rows: Sequence[SignUp], context: Context) -> dict[str, OwnWord]:
+    """Return what counts of each attendance that rests on its volunteer's own word, by its id."""
     witness_ids = {
         key for row in rows for interval in row["intervals"] for key in list_witness_ids(interval)
     }
     if not witness_ids:
-        return set()
+        return {}
     profiles = context.store.people.profile_ids(witness_ids)  # witnesses are few, volunteers many
     own_ids: defaultdict[str, set[str]] = defaultdict(set)
     for ids in profiles.values():
         for key in ids:
             own_ids[key] |= ids
     return {
-        interval["attendance_id"]
+        interval["attendance_id"]: own_word
         for row in rows
         for interval in row["intervals"]
         if (own_word := find_own_word_in(interval, own_ids[row["volunteer_id"]]))
-        and own_word.vouched is None
     }
 
 

@@ -4,13 +4,15 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable
 from typing import NamedTuple
 
+from services.activities.attendance.domain.corrections import correct_interval, find_interval
+from services.activities.back_entries.domain.moved_witnesses import with_moved_witnesses
 from services.activities.closing.domain.hours import count_hours
 from services.activities.closing.views import keep_countable, rules_as_attended
 from services.activities.context import Context
 from services.activities.past_corrections.domain.changes import Change
 from services.activities.past_corrections.operations.proposals import ProposedCorrection
-from services.activities.sign_ups.domain.intervals import record_back_entry
-from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.intervals import record_back_entry, with_times
+from services.activities.sign_ups.domain.records import SignUp, Witnesses
 
 
 class Effect(NamedTuple):
@@ -37,10 +39,11 @@ def measure_effect(proposal: ProposedCorrection, context: Context) -> Effect:
         change.line.volunteer_id: before[change.line.volunteer_id].copy() for change in changes
     }
     for change in changes:
-        own_rows = after[change.line.volunteer_id]
-        own_rows.pop(change.line.key, None)
-        if not change.line.is_absent:
-            own_rows[change.line.key] = _build_row(change, proposal)
+        after[change.line.volunteer_id].pop(change.line.key, None)
+    present = [change for change in changes if not change.line.is_absent]
+    corrected_rows = [_build_row(change, proposal, context) for change in present]
+    for change, row in zip(present, keep_countable(corrected_rows, context), strict=True):
+        after[change.line.volunteer_id][change.line.key] = row
 
     def count(rows: Iterable[SignUp]) -> Counter[str]:
         counted = count_hours(rows, rules_for, context.zone)
@@ -55,17 +58,38 @@ def measure_effect(proposal: ProposedCorrection, context: Context) -> Effect:
     return Effect(minutes, differences)
 
 
-def _build_row(change: Change, proposal: ProposedCorrection) -> SignUp:
+def _build_row(change: Change, proposal: ProposedCorrection, context: Context) -> SignUp:
     """Return as much of the corrected sign-up as counting needs."""
     line = change.line
     shift = proposal.rules[line.shift_id].shift
     interval = record_back_entry(line.key, *change.times)
     if not change.is_back_entry:
         interval["checked_in_by"] = "correction"
+        interval["witnesses"] = _predict_witnesses(change, proposal, context)
     return {
+        "volunteer_id": line.volunteer_id,
         "shift_id": line.shift_id,
         "organisation_path": proposal.shifts[line.shift_id].past.activity["organisation_path"],
         "start": shift["start"],
         "end": shift["end"],
         "intervals": [interval],
     }
+
+
+def _predict_witnesses(change: Change, proposal: ProposedCorrection, context: Context) -> Witnesses:
+    """Return the witnesses of a corrected check-in, except for its approver.
+
+    The approver is not known yet. Leaving her out changes no minute, because she is either not the
+    volunteer or makes a sole decision.
+    """
+    line = change.line
+    correction = proposal.correction
+    row = proposal.shifts[line.shift_id].sign_ups[line.volunteer_id]
+    before = find_interval(row, line.key)
+    after = with_times(before, *change.times)
+    after["void"] = False
+    by = correction.by.volunteer_id
+    revised = correct_interval(before, after, by, [], correction.reason, context.clock())
+    if move := proposal.rules[line.shift_id].move:
+        revised = with_moved_witnesses(before, revised, move, [], context.zone)
+    return revised["witnesses"]

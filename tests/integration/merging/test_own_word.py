@@ -57,14 +57,30 @@ class Shift:
 
     def correct(self, submitter, approver, *, end=1, **line):
         """Correct the past shift, and approve that. Its last events are left undelivered."""
-        batch = self.system.call(
-            "activities",
-            "POST /attendances/corrections",
-            submitter,
-            shifts=[{"shift_id": self.id, "end": self.at(end)}],
-            lines=[{"attendance_id": self.attendance_id, **line}] if line else [],
-            reason=REASON,
-        )
+        body = self._build_correction(end, line)
+        batch = self.system.call("activities", "POST /attendances/corrections", submitter, **body)
+        self._approve(batch, approver)
+        return batch["batch_id"]
+
+    def preview_gain(self, *, end, **line):
+        """Return the minutes that she gains by the preview of a correction."""
+        body = self._build_correction(end, line)
+        route = "POST /attendances/corrections/preview"
+        return self.system.call("activities", route, "organiser", **body)["differences"][self.her]
+
+    def undo_correction(self, batch_id, approver):
+        route = f"POST /attendances/corrections/{batch_id}/undo"
+        self._approve(self.system.call("activities", route, "organiser"), approver)
+        self.system.deliver()
+
+    def _build_correction(self, end, line):
+        return {
+            "shifts": [{"shift_id": self.id, "end": self.at(end)}],
+            "lines": [{"attendance_id": self.attendance_id, **line}] if line else [],
+            "reason": REASON,
+        }
+
+    def _approve(self, batch, approver):
         self.system.deliver()
         route = f"/back-entries/batches/{batch['batch_id']}"
         proof = self.system.call("hours", f"GET {route}", approver)["proof_sha256"]
@@ -195,6 +211,81 @@ def test_a_colleague_decides_the_added_hours(system, decision, minutes):
     shift.revise("organiser", **body)
     assert shift.read_minutes() == (minutes, 0)
     assert not shift.is_to_review()
+
+
+def hold_three_of_four_hours(system):
+    shift = Shift(system)
+    shift.serve("organiser")
+    shift.correct("organiser", shift.her, end=4, check_out_at=shift.at(4))
+    system.deliver()
+    shift.merge()
+    assert shift.read_minutes() == (60, 180)
+    return shift
+
+
+@pytest.mark.parametrize(
+    ("end", "line", "gain", "held"),
+    [
+        pytest.param(4, {"is_absent": True}, -60, 0, id="she did not come"),
+        pytest.param(3, {}, 0, 120, id="only held minutes are cut"),
+    ],
+)
+def test_a_preview_starts_from_the_part_that_is_credited(system, end, line, gain, held):
+    shift = hold_three_of_four_hours(system)
+    assert shift.preview_gain(end=end, **line) == gain
+    shift.correct("organiser", "coordinator", end=end, **line)
+    system.deliver()
+    assert shift.read_minutes() == (60 + gain, held)
+    shift.undo_merge()
+    assert shift.read_minutes() == (60 + gain + held, 0)
+
+
+def test_a_preview_promises_no_minutes_that_stay_held(system):
+    shift = Shift(system)
+    shift.serve(shift.her)
+    shift.merge()
+    assert shift.preview_gain(end=0.5) == 0
+    shift.correct("organiser", "coordinator", end=0.5)
+    system.deliver()
+    assert shift.read_minutes() == (0, 30)
+    shift.undo_merge()
+    assert shift.read_minutes() == (30, 0)
+
+
+def test_a_preview_of_a_later_arrival_shortens_only_the_credited_part(system):
+    shift = hold_three_of_four_hours(system)
+    assert shift.preview_gain(end=4, check_in_at=shift.at(0.5)) == -30
+    shift.correct("organiser", "coordinator", end=4, check_in_at=shift.at(0.5))
+    system.deliver()
+    assert shift.read_minutes() == (30, 180)
+    shift.undo_merge()
+    assert shift.read_minutes() == (210, 0)
+
+
+def test_undoing_a_removal_brings_back_the_part_that_a_colleague_vouched_for(system):
+    shift = hold_three_of_four_hours(system)
+    batch_id = shift.correct("organiser", "coordinator", end=4, is_absent=True)
+    system.deliver()
+    assert shift.read_minutes() == (0, 0)
+    shift.undo_correction(batch_id, "coordinator")
+    assert shift.read_minutes() == (60, 180)
+    assert system.verify() == []
+    shift.undo_merge()
+    assert shift.read_minutes() == (240, 0)
+
+
+def test_no_earlier_testimony_counts_if_she_approved_the_restoration(system):
+    shift = Shift(system)
+    shift.serve("organiser")
+    shift.correct("organiser", "coordinator", end=4, check_out_at=shift.at(4))
+    system.deliver()
+    shift.revise("organiser", void=True)
+    shift.correct("organiser", shift.her, end=4, is_absent=False)
+    system.deliver()
+    shift.merge()
+    assert shift.read_minutes() == (0, 240)
+    shift.undo_merge()
+    assert shift.read_minutes() == (240, 0)
 
 
 def test_a_correction_that_she_submitted_and_a_colleague_approved_stays(system):

@@ -125,20 +125,23 @@ def with_corrected_witnesses(
 ) -> Interval:
     """Return ``after``, with these witnesses for whatever the correction changed.
 
-    If 9:00–10:00 becomes 9:30–13:00, the earlier witnesses still vouch for 9:30–10:00. They vouch
-    for nothing of an attendance that was voided or reversed, and ``is_restored``.
+    If 9:00–10:00 becomes 9:30–13:00, the earlier witnesses still vouch for 9:30–10:00.
+
+    An attendance that was voided or reversed, and ``is_restored``, counts again only on the word of
+    these witnesses. So they join every testimony, as the restorer of a voided activity does.
     """
     witnesses = get_witnesses(before).copy()
     if before["check_in_at"] != after["check_in_at"]:
         witnesses["arrival"] = [*witness_ids]
     if before["check_out_at"] != after["check_out_at"]:
         witnesses["departure"] = [*witness_ids]
-    if is_restored:
-        witnesses["earlier"] = []
-        return add_arrival_witnesses({**after, "witnesses": witnesses}, witness_ids)
     if _period_of(before) != _period_of(after):
         witnesses["earlier"] = list_standing_testimonies(before, _period_of(after))
-    return {**after, "witnesses": witnesses}
+    corrected: Interval = {**after, "witnesses": witnesses}
+    if is_restored:
+        for witness_id in witness_ids:
+            corrected = add_witness_to_all(corrected, witness_id)
+    return corrected
 
 
 def list_standing_testimonies(interval: Interval, kept: Period) -> list[EarlierTestimony]:
