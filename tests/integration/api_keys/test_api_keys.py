@@ -174,6 +174,23 @@ def test_a_program_publishes_and_takes_attendance_under_the_name_of_its_key(coun
         assert key.rpartition("_")[2] not in str(find_everywhere(county.db.of(service)))
 
 
+def test_a_key_for_sign_ups_adds_someone_who_waits_but_does_not_accept_her(county):
+    body = key_body(county) | {"permissions": ["sign-ups:write"]}
+    key = county.call(county.administrator, "POST grants/keys", **body)["key"]
+    shift = publish_shift(county, "East Town")
+    county.bus.settle()
+    mei = county.person("Mei")
+    digits = county.call(county.administrator, f"GET {shift}/code")["digits"]
+    waiting = county.call(mei, "POST check-ins/join", digits=digits)
+    assert waiting["state"] == "waiting"
+
+    refused = send(county, key, f"POST sign-ups/{waiting['sign_up_id']}/accept")
+    assert refused.problem == "permission-missing"
+    entry = {"people": [{"volunteer_id": mei.id}], "word": "网站报名"}
+    [row] = send(county, key, f"POST {shift}/entries", **entry).data["rows"]
+    assert row["outcome"] == "done"
+
+
 def test_a_key_sees_nothing_of_another_town_even_where_its_creator_is_in_charge(county):
     key, _ = create_key(county)
     chen, lan, west = county.administrator, county.person("Lan"), county.organisation("West Town")
