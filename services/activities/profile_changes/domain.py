@@ -22,7 +22,7 @@ from services.activities.programme.domain.records import Activity, required
 from services.activities.sign_ups.domain import arrivals, originals, questions, terminations
 from services.activities.sign_ups.domain.edit_effects import get_cancellation
 from services.activities.sign_ups.domain.intervals import first_check_in_time
-from services.activities.sign_ups.domain.records import SignUp, VoidedSignUp
+from services.activities.sign_ups.domain.records import Arrival, SignUp, VoidedSignUp
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
 from services.activities.sign_ups.domain.terminations import ACTIVITY, Termination
 from shared.language.stored_texts import MERGED
@@ -165,17 +165,37 @@ def combine(parts: Mapping[str, SignUp], holder: str) -> SignUp:
     # Whoever displayed the shift's check-in code may not use it, under any of her profiles.
     if any(part.get("shows_code") for part in parts.values()):
         row["shows_code"] = True
-    # A newcomer keeps her arrival at the door, although her listed profile has the better place.
-    if arrival := next(filter(None, (parts[origin].get("arrival") for origin in ranked)), None):
+    if arrival := _choose_arrival([parts[origin] for origin in ranked]):
         row["arrival"] = arrival
     if best != holder:
         row["merged_from"] = best
     others = {origin: part for origin, part in parts.items() if origin != holder}
-    if origins := {key: origin for origin, part in others.items() for key in _attendance_ids(part)}:
+    origins = {
+        key: origin
+        for origin, part in others.items()
+        for key in [*_attendance_ids(part), *_uncounted_ids(part)]
+    }
+    if origins:
         row["attendance_origins"] = origins
     if others:
         _add_originals(row, parts, ranked, holder)
     return row
+
+
+def _choose_arrival(ranked: list[SignUp]) -> Arrival | None:
+    """Return the arrival at the door that the combined sign-up keeps. The best place comes first.
+
+    A newcomer keeps her arrival, although her listed profile has the better place. If she is
+    waiting under two profiles, since 9:05 and since 9:30, she keeps that of 9:05.
+    """
+    at_door = [
+        required(part["arrival"])
+        for part in ranked
+        if arrivals.arrival_state(part) == "waiting" and not arrivals.has_left_door(part)
+    ]
+    if at_door and arrivals.arrival_state(ranked[0]) == "waiting":
+        return min(at_door, key=itemgetter("at"))
+    return next(filter(None, (part.get("arrival") for part in ranked)), None)
 
 
 def _add_attendance(row: SignUp, parts: Mapping[str, SignUp]) -> None:
@@ -225,6 +245,11 @@ def _without(row: SignUp, names: Collection[str]) -> SignUp:
 def _attendance_ids(row: SignUp) -> list[str]:
     ids = [interval["attendance_id"] for interval in row["intervals"]]
     return [*ids, row["open"]["attendance_id"]] if row["open"] else ids
+
+
+def _uncounted_ids(row: SignUp) -> list[str]:
+    """Return the ids that her attendance will have if she is accepted at the door."""
+    return _attendance_ids(arrivals.as_admitted(row)) if arrivals.has_uncounted(row) else []
 
 
 def _rank(row: SignUp) -> tuple[bool, int, bool, bool, int]:

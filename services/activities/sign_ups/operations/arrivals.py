@@ -8,7 +8,9 @@ from services.activities.programme.domain.records import Activity, Shift, counte
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import arrivals, eligibility, rules
 from services.activities.sign_ups.domain.intervals import (
+    FORGOTTEN,
     check_not_own_attendance,
+    list_arrivals,
 )
 from services.activities.sign_ups.domain.payloads import fields_from_activity
 from services.activities.sign_ups.domain.records import (
@@ -93,13 +95,33 @@ def admit_arrival(
     person = store.people.require(row["volunteer_id"], session)
     load_requirements(activity, transaction).check(person, row | fields)
     fields |= require_guardian(row, "accepted", Bookings(store, session))
+    departure = _close_if_gone_on(row | fields, person, transaction)
+    fields |= departure
     busy = reserve_time(person["busy"], row | fields, by, context)
     store.people.set_busy(person["_id"], busy, session)
 
     fields |= _take_place(row, transaction)
+    if departure:
+        fields["marks"] = [*dict.fromkeys([*(row | fields)["marks"], FORGOTTEN])]
     fields |= arrivals.count_arrival(row | fields, now)
     notice = None if row["status"] == "accepted" else Notice(SignUpAccepted)
     return store.sign_ups.apply(Change(row, fields, now, notice), session)
+
+
+def _close_if_gone_on(
+    row: SignUp, person: VolunteerReplica, transaction: TransactionContext
+) -> SignUpChanges:
+    """Return the change that ends her wait when she checked in to a clashing shift, if she did.
+
+    Hu waits here from 9:05, and joins another activity at 10:00. Her stay here ends at 10:00.
+    """
+    opened = arrivals.as_admitted(row)["open"]
+    clash = rules.find_clash(person["busy"], row)
+    if not (opened and clash):
+        return {}
+    other = transaction.store.sign_ups.get(clash["sign_up_id"], transaction.session)
+    later = [at for at in list_arrivals(other) if at > opened["at"]] if other else []
+    return arrivals.close_uncounted_early(row, min(later), None) if later else {}
 
 
 def _check_can_admit(

@@ -15,6 +15,7 @@ from services.activities.attendance.operations.after_shift import (
 )
 from services.activities.closing.operations.arrivals import decline_undecided
 from services.activities.profile_changes.domain import combine, count_arrivals, split
+from services.activities.sign_ups.domain.arrivals import count_arrival
 from services.activities.store.arrival_migration import add_uncounted_check_ins
 from shared.ids import id_from
 from shared.language.stored_texts import NEVER_ACCEPTED
@@ -265,6 +266,42 @@ def test_a_merge_with_a_listed_profile_counts_her_arrival(door: Door) -> None:
     merged = combine(count_arrivals(parts, door.service.clock.now), listed_id)
     assert (merged["status"], merged["first_in_at"]) == ("accepted", merged["start"])
     assert [key for key, part in split(merged).items() if part["open"]] == [newcomer_id]
+
+
+def test_a_merge_of_two_waiting_profiles_keeps_the_earlier_arrival(door: Door) -> None:
+    duplicate_id = door.wait()
+    door.advance(minutes=25)
+    kept_id = door.wait()
+    parts: Any = {key: door.row_of(key) for key in (kept_id, duplicate_id)}
+    merged = combine(count_arrivals(parts, door.service.clock.now), kept_id)
+    assert count_arrival(merged, door.service.clock.now)["first_in_at"] == merged["start"]
+
+
+def test_an_undone_merge_returns_an_arrival_that_was_accepted_meanwhile(door: Door) -> None:
+    duplicate_id = door.wait()
+    parts: Any = {duplicate_id: door.row_of(duplicate_id)}
+    kept_id = door.service.put_volunteer()
+    merged = combine(parts, kept_id)
+    merged["volunteer_id"] = kept_id
+    merged["status"] = "accepted"
+    merged |= count_arrival(merged, door.service.clock.now)
+    assert [key for key, part in split(merged).items() if part["open"]] == [duplicate_id]
+
+
+def test_accepting_ends_her_stay_where_she_joined_another_shift(service: ActivitiesService) -> None:
+    other = service.publish_activity(shifts=[shift_fields(service, 49, 2)])
+    door = Door(service, people=1, places=3)
+    person_id = door.wait()
+    door.advance(minutes=40)
+    body = {"token": door.code(shift_id_of(other))["url"]}
+    assert service.request("POST", "/check-ins/join", body, by=person_id).status_code == 200
+    door.advance(minutes=20)
+
+    door.decide(person_id, "accept")
+
+    assert door.stays(person_id) == [(0, 40)]
+    assert "forgotten_check_out" in door.row_of(person_id)["marks"]
+    assert len(door.attendance_events()) == 1
 
 
 def test_the_upgrade_gives_a_check_in_to_those_who_wait(door: Door) -> None:
