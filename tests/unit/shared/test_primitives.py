@@ -134,7 +134,7 @@ def test_fast_validation_accepts_an_ordinary_attendance() -> None:
     data |= dict.fromkeys(("shift_start", "shift_end", "check_in_at", "check_out_at"), moment)
     data |= {"checked_in_by": "qr", "checked_out_by": "code", "void": False, "revision": 1}
     data |= {"distance": 12, "identified": True, "gives": "service", "team_ids": ["x"]}
-    data |= {"reassignments": 1, "also_recorded_by": ["x"]}
+    data |= {"reassignments": 1, "also_recorded_by": ["x"], "has_overtime": True}
     data |= {"witness_ids": ["x"], "earlier_testimonies": [testimony]}
     assert contract._fast_check({**data, "recorded_by": None})
     assert contract._fast_check({key: data[key] for key in data.keys() - {"device", "distance"}})

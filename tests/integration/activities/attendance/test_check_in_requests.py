@@ -37,7 +37,7 @@ def test_refusal_uses_the_volunteers_language(service: ActivitiesService) -> Non
         "digits": f"{(int(scenario.code()['digits']) + 1) % 10**6:06}",
     }
     english = service.bearer(scenario.people[0], language="en")
-    assert "That code is incorrect" in post_check_in(scenario, wrong, **english).text
+    assert "Those digits did not work" in post_check_in(scenario, wrong, **english).text
     assert scenario.row()["tries"]["count"] == 1
     assert post_check_in(scenario, wrong, Authorization="Bearer no").status_code == 401
 

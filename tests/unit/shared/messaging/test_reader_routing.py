@@ -11,7 +11,7 @@ SHARED_FIELDS = {
     *("journal_id", "attendance_id", "attendance_revision", "activity_id", "shift_id"),
     *("volunteer_id", "merged_from", "merged_ids", "organisation_id", "organisation_path"),
     *("check_in_at", "check_out_at", "day", "minutes", "minutes_before", "void"),
-    *("activity_title", "kind", "explanation", "reason", "replaces", "summarised"),
+    *("activity_title", "kind", "explanation", "reason", "replaces", "summarised", "has_overtime"),
 }
 
 
