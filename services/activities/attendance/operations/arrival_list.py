@@ -9,7 +9,7 @@ from datetime import datetime
 from services.activities.attendance.operations.listed_places import find_listed_matches
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
-from services.activities.sign_ups.domain.arrivals import ArrivalState, arrival_state
+from services.activities.sign_ups.domain.arrivals import ArrivalState, decision_state
 from services.activities.sign_ups.domain.records import SignUp, WaitReason
 from shared.people.namesakes import Namesakes
 
@@ -102,7 +102,8 @@ def shortlist_arrivals(
 
 
 def _load(shift_ids: Sequence[str], context: Context) -> list[SignUp]:
-    return [row for row in context.store.arrivals.list_for_shifts(shift_ids) if arrival_state(row)]
+    rows = context.store.arrivals.list_for_shifts(shift_ids)
+    return [row for row in rows if decision_state(row)]
 
 
 def _build_lines(rows: Sequence[SignUp], context: Context) -> list[ArrivalLine]:
@@ -120,7 +121,7 @@ def _build_lines(rows: Sequence[SignUp], context: Context) -> list[ArrivalLine]:
             volunteer_id=row["volunteer_id"],
             name=row["name"],
             number=namesakes.number(row),
-            state=required(arrival_state(row)),
+            state=required(decision_state(row)),
             arrived_at=arrival["at"],
             left_at=arrival.get("left_at"),
             waits_for=arrival["waits_for"],

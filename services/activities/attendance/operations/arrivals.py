@@ -16,7 +16,7 @@ from services.activities.programme.operations import (
     require_managed_activity,
 )
 from services.activities.sign_ups.domain import arrivals, rules
-from services.activities.sign_ups.domain.arrivals import arrival_state
+from services.activities.sign_ups.domain.arrivals import decision_state
 from services.activities.sign_ups.domain.intervals import (
     check_not_own_attendance,
     list_valid_intervals,
@@ -58,9 +58,12 @@ def record_not_here(sign_up_id: str, by: Identity, *, context: Context) -> SignU
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
         row, _ = get_managed_sign_up(sign_up_id, by, context, session)
         check_not_own_attendance(by.volunteer_id, row["volunteer_id"])
-        state = arrival_state(row)
+        state = decision_state(row)
         if state == "turned_away":
             return row
+        if state == "waiting" and row["status"] == "cancelled":
+            change = Change(row, arrivals.turned_away_fields(row), transaction.now)
+            return context.store.sign_ups.apply(change, session)
         if state is None or row["status"] not in ACTIVE_STATUSES:
             raise NotFromDoor()
         if state == "joined":

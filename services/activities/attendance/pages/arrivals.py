@@ -15,7 +15,7 @@ from services.activities.attendance.schemas import AcceptArrivalsInput, ListedMa
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
 from services.activities.programme.operations import get_managed_activity_by_shift
-from services.activities.sign_ups.domain.arrivals import arrival_state
+from services.activities.sign_ups.domain.arrivals import decision_state
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.rules import NotLive
 from services.activities.sign_ups.operations.decisions import Accept, accept
@@ -44,7 +44,7 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def accept_arrival(shift_id: str) -> Response:
         def act(row: SignUp, is_pending: bool) -> tuple[str, str]:
-            if arrival_state(row) is None:
+            if decision_state(row) is None:
                 raise NotLive()
             accepted = accept(Accept(row["_id"], current(), is_pending), context=context)
             name = row["name"]

@@ -32,7 +32,7 @@ from services.activities.sign_ups.domain.records import (
     WaitReason,
 )
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES, has_attendance
-from services.activities.sign_ups.domain.terminations import is_restorable
+from services.activities.sign_ups.domain.terminations import is_restorable, status_unless_cancelled
 from shared.language.stored_texts import NOT_ON_SITE
 
 ArrivalState = Literal["joined", "waiting", "turned_away"]
@@ -55,6 +55,13 @@ def arrival_state(row: SignUp | None) -> ArrivalState | None:
     if arrival.get("is_turned_away"):
         return "turned_away" if row["status"] in (*ACTIVE_STATUSES, "no_show") else None
     return "waiting" if row["status"] in ACTIVE_STATUSES else None
+
+
+def decision_state(row: SignUp) -> ArrivalState | None:
+    """Return the arrival's state for the organiser, who still decides after a cancellation."""
+    if row.get("voided"):
+        return arrival_state(row)
+    return arrival_state({**row, "status": status_unless_cancelled(row)})
 
 
 def has_uncounted(row: SignUp) -> bool:

@@ -1,7 +1,5 @@
 """Store a volunteer's arrival at the door, and turn it into attendance once she is accepted."""
 
-from datetime import datetime
-
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Activity, Shift, counter_id, required
@@ -77,6 +75,9 @@ def admit_arrival(
 ) -> SignUp:
     """Give a place to somebody at the door, also beyond the capacity, and count her attendance.
 
+    A sign-up that was cancelled with its shift stays cancelled. Her time until then counts, and
+    she has a place if the cancellation is taken back.
+
     Raises OwnAttendance, PermissionMissing, NotOpen, ShiftOver, TimesOverlap,
     GuardianNotSignedUp and the eligibility errors.
     """
@@ -86,15 +87,18 @@ def admit_arrival(
     fields = decide_arrival(row, by)
     if by.key and "attendance:write" not in by.key.permissions:
         raise PermissionMissing(permission="attendance:write")
-    arrival = required(row["arrival"])
     shift = find_shift(activity, row["shift_id"])
-    _check_can_admit(activity, shift, arrival["at"], transaction)
+    _check_can_admit(row, activity, shift, transaction)
     role = eligibility.choose_role(shift, row["role_id"])
     # Edits of the activity skip a declined sign-up.
     fields |= fields_from_activity(activity, shift, role, transaction.settings.window)
     person = store.people.require(row["volunteer_id"], session)
     load_requirements(activity, transaction).check(person, row | fields)
     fields |= require_guardian(row, "accepted", Bookings(store, session))
+    if row["status"] == "cancelled":
+        fields["ended"] = {**required(row["ended"]), "was": "accepted", "queue": None}
+        fields |= arrivals.count_arrival(row | fields, now)
+        return store.sign_ups.apply(Change(row, fields, now), session)
     departure = _close_if_gone_on(row | fields, person, transaction)
     fields |= departure
     busy = reserve_time(person["busy"], row | fields, by, context)
@@ -125,14 +129,16 @@ def _close_if_gone_on(
 
 
 def _check_can_admit(
-    activity: Activity, shift: Shift, arrived_at: datetime, transaction: TransactionContext
+    row: SignUp, activity: Activity, shift: Shift, transaction: TransactionContext
 ) -> None:
     """Allow it until the activity is closed, and then for as long as an offline roll call."""
     settings = transaction.settings
     if activity["status"] == "closed" and transaction.now > settings.offline_deadline(shift):
         raise eligibility.ShiftOver()
     is_held = activity["status"] in ("published", "ended", "closed") and shift["cancelled"] is None
-    if not (is_held and settings.window_of(shift)[0] <= arrived_at < shift["end"]):
+    arrived_at = required(row["arrival"])["at"]
+    is_in_time = settings.window_of(shift)[0] <= arrived_at < shift["end"]
+    if not (is_in_time and (is_held or row["status"] == "cancelled")):
         raise eligibility.NotOpen()
 
 

@@ -21,7 +21,7 @@ from services.activities.programme.operations import (
     organiser_attribution,
 )
 from services.activities.sign_ups.domain import rules
-from services.activities.sign_ups.domain.arrivals import arrival_state
+from services.activities.sign_ups.domain.arrivals import decision_state
 from services.activities.sign_ups.domain.intervals import key_used
 from services.activities.sign_ups.domain.records import Decision, SignUp
 from services.activities.sign_ups.domain.terminations import Termination, is_restorable, was_removed
@@ -80,7 +80,7 @@ def accept(message: Accept, *, context: Context) -> SignUp:
     def work(session: ClientSession) -> SignUp:
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
         row, activity = get_managed_sign_up(message.sign_up_id, message.by, context, session)
-        at_door = arrival_state(row)
+        at_door = decision_state(row)
         if is_retry(row) or at_door == "joined":
             return row
         if at_door == "waiting" or (at_door and not message.is_pending):

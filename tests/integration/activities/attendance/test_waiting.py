@@ -20,6 +20,8 @@ from services.activities.store.arrival_migration import add_uncounted_check_ins
 from shared.ids import id_from
 from shared.language.stored_texts import NEVER_ACCEPTED
 from shared.storage.mongo import Document
+from tests.integration.activities.attendance.on_site_pages_helpers import onsite_path, staff_browser
+from tests.integration.activities.browsers import form_posting_to
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import shift_fields, shift_id_of
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
@@ -302,6 +304,45 @@ def test_accepting_ends_her_stay_where_she_joined_another_shift(service: Activit
     assert door.stays(person_id) == [(0, 40)]
     assert "forgotten_check_out" in door.row_of(person_id)["marks"]
     assert len(door.attendance_events()) == 1
+
+
+def cancel_while_she_waits(door: Door, path: str) -> str:
+    """Let a volunteer wait from minute 5, cancel at minute 60, and return her id."""
+    door.advance(minutes=5)
+    person_id = door.wait()
+    door.advance(minutes=55)
+    door.post(f"{path}/cancel", {"reason": "下雨"})
+    door.service.publish_and_consume()
+    door.advance(minutes=20)
+    return person_id
+
+
+def test_she_can_be_accepted_for_the_time_until_a_cancellation(door: Door) -> None:
+    person_id = cancel_while_she_waits(door, f"/activities/{door.activity_id}")
+
+    assert door.decide(person_id, "accept")["status"] == "cancelled"
+
+    assert door.stays(person_id) == [(5, 60)]
+    [event] = door.attendance_events()
+    assert event["data"]["recorded_by"] == OTHER_ORGANISER
+    assert door.counts() == (0, 0, 0)
+    door.act("take-back")
+    door.service.publish_and_consume()
+    assert (door.row_of(person_id)["status"], door.stays(person_id)) == ("accepted", [(5, 60)])
+    assert door.counts() == (2, 0, 0)
+
+
+def test_the_page_of_a_cancelled_shift_offers_both_decisions(service: ActivitiesService) -> None:
+    door = Door(service, people=1, places=3)
+    person_id = cancel_while_she_waits(door, f"/shifts/{door.shift_id}")
+    page = staff_browser(service).get(onsite_path(door))
+
+    page = form_posting_to(page, "/not-here").submit().follow()
+    assert door.row_of(person_id)["arrival"]["is_turned_away"]
+    assert door.stays(person_id) == []
+
+    form_posting_to(page, "/arrivals/accept").submit().follow()
+    assert door.stays(person_id) == [(5, 60)]
 
 
 def test_the_upgrade_gives_a_check_in_to_those_who_wait(door: Door) -> None:
