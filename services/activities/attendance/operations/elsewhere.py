@@ -13,11 +13,14 @@ from pymongo.client_session import ClientSession
 from services.activities.attendance.operations.check_out import build_check_out
 from services.activities.context import Context
 from services.activities.programme.domain.records import Shift, required
+from services.activities.programme.operations import retry_on_conflict
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
+from services.activities.sign_ups.domain.arrivals import gone_on_fields
 from services.activities.sign_ups.domain.intervals import FORGOTTEN, close_interval_early
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.sign_up import sign_up_in_transaction
 from services.activities.sign_ups.operations.sign_up_request import PersonNotYet, SignUpRequest
+from services.activities.sign_ups.store.changes import Change
 
 
 def list_open_elsewhere(
@@ -50,6 +53,14 @@ def list_busy_without(person: VolunteerReplica, rows: Sequence[SignUp]) -> list[
     """Return her busy times once she has left these sign-ups."""
     left_ids = {row["_id"] for row in rows}
     return [entry for entry in person["busy"] if entry["sign_up_id"] not in left_ids]
+
+
+@retry_on_conflict
+def end_waits_elsewhere(row: SignUp, arrived_at: datetime, *, context: Context) -> None:
+    """End her uncounted stays at clashing shifts, now that she is at the door of this one."""
+    for other in context.store.arrivals.list_clashing_waits(row, arrived_at):
+        if fields := gone_on_fields(other, arrived_at):
+            context.store.sign_ups.apply(Change(other, fields, context.clock()))
 
 
 def sign_up_after_leaving(message: SignUpRequest, shift: Shift, context: Context) -> SignUp:

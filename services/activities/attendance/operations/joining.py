@@ -15,6 +15,7 @@ from services.activities.attendance.domain.scan_readings import REPEAT_WINDOW
 from services.activities.attendance.domain.tickets import DoorTicket
 from services.activities.attendance.operations.check_in import build_device_data, check_in
 from services.activities.attendance.operations.elsewhere import (
+    end_waits_elsewhere,
     list_busy_without,
     list_open_elsewhere,
     sign_up_after_leaving,
@@ -78,6 +79,12 @@ def join_shift(request: JoinRequest, *, context: Context) -> SignUp:
 
     Raises OwnCode, PairsUsed, JoiningOff, JoiningNotOpen and the errors of ``sign_up``.
     """
+    row = _join_or_return(request, context)
+    end_waits_elsewhere(row, request.ticket.at, context=context)
+    return row
+
+
+def _join_or_return(request: JoinRequest, context: Context) -> SignUp:
     ticket = request.ticket
     volunteer_id = request.sign_up.volunteer_id
     activity = get_shift_activity(ticket.shift_id, context.store)

@@ -44,6 +44,18 @@ class DoorArrivals:
         rows = self._sign_ups.find(query, _NO_EVENTS, hint="arrivals", session=session)
         return cast(list[SignUp], list(rows))
 
+    def list_clashing_waits(self, row: SignUp, before: datetime) -> list[SignUp]:
+        """Return her clashing sign-ups with an open, uncounted check-in from before this time."""
+        query = {
+            "volunteer_id": row["volunteer_id"],
+            "start": {"$gt": row["start"] - sign_ups.LONGEST_SHIFT, "$lt": row["end"]},
+            "end": {"$gt": row["start"]},
+            "shift_id": {"$ne": row["shift_id"]},
+            "arrival.uncounted.open.at": {"$lt": before},
+        }
+        rows = self._sign_ups.find(query, _NO_EVENTS, hint=[("volunteer_id", 1), ("start", 1)])
+        return cast(list[SignUp], list(rows))
+
     def list_undecided(self, now: datetime, activity_id: str | None = None) -> list[SignUp]:
         """Return the ids and activities of those who still wait after their shift."""
         query = {"status": {"$in": ["applied", "waitlisted"]}, "end": {"$lte": now}, **_UNDECIDED}

@@ -14,9 +14,11 @@ from typing import Literal
 
 from services.activities.programme.domain.records import Activity, required
 from services.activities.sign_ups.domain.intervals import (
+    FORGOTTEN,
     as_new_interval,
     close_interval_early,
     first_check_in_time,
+    is_departure_unseen,
     is_reversed,
     list_valid_intervals,
     with_closed_interval,
@@ -129,6 +131,12 @@ def close_uncounted_early(row: SignUp, at: datetime, reason: str | None) -> Sign
     return uncounted_fields(with_closed_interval(admitted, interval)) if interval else {}
 
 
+def gone_on_fields(row: SignUp, at: datetime) -> SignUpChanges:
+    """Return the change that ends her uncounted stay, because she came to another shift."""
+    arrival: Arrival = {**required(row["arrival"]), "left_at": at}
+    return close_uncounted_early({**row, "arrival": arrival}, at, None)
+
+
 def turned_away_fields(row: SignUp) -> SignUpChanges:
     """Return the change after which a place alone does not count her attendance."""
     if not has_uncounted(row):
@@ -176,6 +184,8 @@ def count_arrival(row: SignUp, now: datetime) -> SignUpChanges:
         "intervals": intervals,
         "pairs": pairs,
     }
+    if any(is_departure_unseen(interval) for interval in uncounted["intervals"]):
+        fields["marks"] = [*dict.fromkeys([*row["marks"], FORGOTTEN])]
     if first_in_at := first_check_in_time(fields, intervals):
         fields["first_in_at"] = first_in_at
         if now > row["closes_at"]:

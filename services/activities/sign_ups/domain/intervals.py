@@ -172,10 +172,14 @@ def may_check_out(row: SignUp, now: datetime) -> bool:
         return True
     if not row["intervals"]:
         raise NotCheckedIn()
-    last = row["intervals"][-1]
-    if last["checked_out_by"] == "system" and last["reason"] is None:
+    if is_departure_unseen(row["intervals"][-1]):
         raise CheckOutForgotten()
     return False
+
+
+def is_departure_unseen(interval: Interval) -> bool:
+    """Return whether the system closed the interval without a reason such as a cancellation."""
+    return interval["checked_out_by"] == "system" and interval["reason"] is None
 
 
 def close_interval(

@@ -6,7 +6,6 @@ from services.activities.programme.domain.records import Activity, Shift, counte
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import arrivals, eligibility, rules
 from services.activities.sign_ups.domain.intervals import (
-    FORGOTTEN,
     check_not_own_attendance,
     list_arrivals,
 )
@@ -99,14 +98,11 @@ def admit_arrival(
         fields["ended"] = {**required(row["ended"]), "was": "accepted", "queue": None}
         fields |= arrivals.count_arrival(row | fields, now)
         return store.sign_ups.apply(Change(row, fields, now), session)
-    departure = _close_if_gone_on(row | fields, person, transaction)
-    fields |= departure
+    fields |= _close_if_gone_on(row | fields, person, transaction)
     busy = reserve_time(person["busy"], row | fields, by, context)
     store.people.set_busy(person["_id"], busy, session)
 
     fields |= _take_place(row, transaction)
-    if departure:
-        fields["marks"] = [*dict.fromkeys([*(row | fields)["marks"], FORGOTTEN])]
     fields |= arrivals.count_arrival(row | fields, now)
     notice = None if row["status"] == "accepted" else Notice(SignUpAccepted)
     return store.sign_ups.apply(Change(row, fields, now, notice), session)
@@ -117,7 +113,8 @@ def _close_if_gone_on(
 ) -> SignUpChanges:
     """Return the change that ends her wait when she checked in to a clashing shift, if she did.
 
-    Hu waits here from 9:05, and joins another activity at 10:00. Her stay here ends at 10:00.
+    Hu waits here from 9:05, and is on another activity's roll call at 10:00. Her stay here ends
+    at 10:00. If she joins that activity at its door, ``end_waits_elsewhere`` has ended it already.
     """
     opened = arrivals.as_admitted(row)["open"]
     clash = rules.find_clash(person["busy"], row)
@@ -125,7 +122,7 @@ def _close_if_gone_on(
         return {}
     other = transaction.store.sign_ups.get(clash["sign_up_id"], transaction.session)
     later = [at for at in list_arrivals(other) if at > opened["at"]] if other else []
-    return arrivals.close_uncounted_early(row, min(later), None) if later else {}
+    return arrivals.gone_on_fields(row, min(later)) if later else {}
 
 
 def _check_can_admit(

@@ -345,6 +345,30 @@ def test_the_page_of_a_cancelled_shift_offers_both_decisions(service: Activities
     assert door.stays(person_id) == [(5, 60)]
 
 
+@pytest.mark.parametrize("evidence", ["url", "digits"])
+@pytest.mark.parametrize("route", ["accept", "roll call", "list"])
+def test_her_wait_ends_when_she_comes_to_another_door(
+    service: ActivitiesService, route: str, evidence: str
+) -> None:
+    other = service.publish_activity(shifts=[shift_fields(service, 49, 2)])
+    door = Door(service, people=1, places=3)
+    person_id = door.wait()
+    door.advance(minutes=40)
+    code = door.code(shift_id_of(other))[evidence]
+    body = {"token" if evidence == "url" else "digits": code}
+    assert service.request("POST", "/check-ins/join", body, by=person_id).status_code == 200
+    door.advance(minutes=20)
+
+    give_place(door, person_id, route)
+
+    back_again = [(60, None)] if route == "roll call" else []
+    assert door.stays(person_id) == [(0, 40), *back_again]
+    assert "forgotten_check_out" in door.row_of(person_id)["marks"]
+    other_id = id_from(shift_id_of(other), person_id)
+    if route == "accept":
+        assert door.post(f"/sign-ups/{other_id}/accept")["status"] == "accepted"
+
+
 def test_the_upgrade_gives_a_check_in_to_those_who_wait(door: Door) -> None:
     left_id = door.wait()
     staying_id = door.wait()
