@@ -44,7 +44,7 @@ _METHODS = {
     "offline": Bilingual("离线点名", "offline roll call"),
 }
 _STATUSES = {
-    "accepted": Bilingual("未到", "Not here"),
+    "accepted": Bilingual("未到", "Not arrived"),
     "no_show": Bilingual("缺席", "No-show"),
     "waitlisted": Bilingual("候补", "On the waitlist"),
     "applied": Bilingual("待审核", "Pending approval"),

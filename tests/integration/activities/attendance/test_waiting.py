@@ -369,6 +369,14 @@ def test_her_wait_ends_when_she_comes_to_another_door(
         assert door.post(f"/sign-ups/{other_id}/accept")["status"] == "accepted"
 
 
+def test_no_status_reads_like_the_action_that_removes_hours(door: Door) -> None:
+    door.wait()
+    page = staff_browser(door.service).get(f"{onsite_path(door)}?lang=en")
+    labels = page.html.find_all(string=lambda text: "Not here" in text)
+    assert [bool(label.find_parent("button")) for label in labels] == [True]
+    assert "Not arrived" in page.text
+
+
 def test_the_upgrade_gives_a_check_in_to_those_who_wait(door: Door) -> None:
     left_id = door.wait()
     staying_id = door.wait()
