@@ -66,7 +66,9 @@ class Admission:
         self._context = context
         self._dry_run = dry_run
         self._store = context.store
-        self._finder = PersonFinder(activity, shift_id, by, context, include_former=include_former)
+        self._finder = PersonFinder(
+            activity, shift_id, by, context, include_former=include_former, dry_run=dry_run
+        )
         self._previewed_places: Counter[str] = Counter()
 
     def preload(self, lines: Sequence[PersonLine]) -> None:

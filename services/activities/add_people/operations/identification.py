@@ -64,7 +64,10 @@ class PersonFinder:
         context: Context,
         *,
         include_former: bool,
+        dry_run: bool,
     ) -> None:
+        # A preview is never a retry, although it may follow the adding in the same request.
+        self._command = None if dry_run else command_key.get()
         self._activity = activity
         self._by = by
         self._context = context
@@ -107,8 +110,7 @@ class PersonFinder:
                 "done", holders[0], details=PersonDetails(number=holders[0]["number"])
             )
         details = parse_person(line.written, self._context.today)
-        command = command_key.get()
-        person_id = id_from("entered", command, str(index)) if command else new_id()
+        person_id = id_from("entered", self._command, str(index)) if self._command else new_id()
         if registered := self._store.people.get(person_id):  # the command is being retried
             return LineOutcome("done", dict(registered), details=details, is_new=True)
         if not line.new and (outcome := self._find_existing(line, details)):

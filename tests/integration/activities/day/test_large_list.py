@@ -138,3 +138,15 @@ def test_the_review_leads_with_questions_refusals_and_warnings(service: Activiti
     summary = " ".join(review.html.select_one("#settled > summary").text.split())
     assert "已找到1人 · 新志愿者1人 · 已在名单中1人" in summary
     assert not paste(scenario, "赵小红").html.select("#settled")  # one person is not folded away
+
+
+def test_an_unanswered_line_is_asked_again_after_the_others_were_added(
+    service: ActivitiesService,
+) -> None:
+    scenario = ShiftScenario(service, people=0, places=5)
+    service.put_volunteer(name=NAMES[2])  # with another phone
+
+    page = paste(scenario, group_note(3)).forms["rows"].submit()
+
+    assert sorted(row["name"] for row in service.sign_ups()) == sorted(NAMES[:2])
+    assert row_ids(page, "#to-decide") == ["row-2"]
