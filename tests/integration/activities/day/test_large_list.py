@@ -149,4 +149,6 @@ def test_an_unanswered_line_is_asked_again_after_the_others_were_added(
     page = paste(scenario, group_note(3)).forms["rows"].submit()
 
     assert sorted(row["name"] for row in service.sign_ups()) == sorted(NAMES[:2])
-    assert row_ids(page, "#to-decide") == ["row-2"]
+    assert NAMES[2] in page.html.find(id="row-2").text
+    assert NAMES[0] not in page.html.find(id="row-2").text
+    assert page.html.select('#row-2 [name="who.2"]')
