@@ -83,7 +83,9 @@ def test_running_shifts_fragment_lists_only_shifts_within_the_users_scope(
     assert not organiser_browser(service).get(path).text.strip()
     service.clock.now = shift["start"]
     for role, links in (("organiser", 1), ("coordinator", 1), ("elsewhere", 0)):
-        assert USERS[role](service).get(path).text.count('href="/onsite/') == links
+        text = USERS[role](service).get(path).text
+        assert text.count(f'href="/onsite/{shift["shift_id"]}"') == links
+        assert text.count('href="/onsite/') == 2 * links  # the other leads to those who wait
     service.clock.now = shift["end"]
     assert not organiser_browser(service).get(path).text.strip()
 

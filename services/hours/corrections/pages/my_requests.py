@@ -9,6 +9,11 @@ from services.hours.corrections.domain.records import Submission
 from services.hours.corrections.domain.refusals import ProofMissing
 from services.hours.corrections.domain.requests import CorrectionInput
 from services.hours.corrections.domain.submissions import Upload
+from services.hours.corrections.operations.request_previews import (
+    find_overtime,
+    preview_overtime,
+    preview_request,
+)
 from services.hours.corrections.operations.requests import file_correction, validate_correction
 from services.hours.corrections.operations.submissions import (
     attach_proof,
@@ -17,11 +22,6 @@ from services.hours.corrections.operations.submissions import (
 )
 from services.hours.corrections.schemas import CorrectionBody
 from services.hours.corrections.views.files import can_read_proof, read_proof
-from services.hours.corrections.views.requests import (
-    find_overtime,
-    preview_overtime,
-    preview_request,
-)
 from services.hours.corrections.views.submissions import (
     get_correction_subject,
     list_own_submissions,

@@ -12,11 +12,11 @@ from services.hours.corrections.operations.request_decisions import (
     check_correction,
     decide_correction,
 )
+from services.hours.corrections.operations.request_previews import name_deciders, preview_overtime
 from services.hours.corrections.pages.back_entries import ALL
 from services.hours.corrections.pages.proofs import add_proof_pages
 from services.hours.corrections.schemas import CheckBody, DecideBody
 from services.hours.corrections.views.files import can_read_proof
-from services.hours.corrections.views.requests import name_deciders, preview_overtime
 from services.hours.corrections.views.submissions import (
     SubmissionFilter,
     entry_for_correction,

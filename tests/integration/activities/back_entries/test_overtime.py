@@ -9,7 +9,7 @@ from io import BytesIO
 import pytest
 
 from shared.spreadsheets import read_sheets
-from tests.integration.activities.back_entries.test_corrections import ROUTE, Held, text
+from tests.integration.activities.back_entries.held_activity import ROUTE, Held, text
 from tests.integration.activities.back_entries.town import SHIFT_MINUTES, at
 from tests.simulation.county import Refused
 from tests.simulation.features.programme import build_shift, publish
