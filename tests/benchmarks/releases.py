@@ -8,7 +8,7 @@ from pathlib import Path
 
 from tests.benchmarks.parts import ROOT
 
-CURRENT, BASELINE = "current", "40979294"
+CURRENT, BASELINE = "current", "8cd17faf"
 FOLDER = ROOT / "var/releases"
 
 
