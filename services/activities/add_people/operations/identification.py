@@ -111,9 +111,11 @@ class PersonFinder:
             )
         details = parse_person(line.written, self._context.today)
         person_id = id_from("entered", self._command, str(index)) if self._command else new_id()
-        if registered := self._store.people.get(person_id):  # the command is being retried
+        outcome = None if line.new else self._find_existing(line, details)
+        # Read after the search, because a second tap runs while the first is still registering.
+        if self._command and (registered := self._store.people.get(person_id)):
             return LineOutcome("done", dict(registered), details=details, is_new=True)
-        if not line.new and (outcome := self._find_existing(line, details)):
+        if outcome:
             return outcome
         try:
             person = self._new_person(person_id, details, line)
@@ -143,7 +145,13 @@ class PersonFinder:
         written = _written_name(line, details)
         # "Unlisted" means that nobody matched, and no candidate has exactly this name.
         if not line.is_literal and written.is_unlisted(match):
-            return self._find_similar(line, written, match)
+            outcome = self._find_similar(line, written, match)
+            if outcome is None:
+                return None
+            # Another request may have registered her since the match, which leaves nothing to ask.
+            match = _narrow_by_village(self._match(details), details, line, self._context)
+            if written.is_unlisted(match):
+                return outcome
         if line.doubt == "coming" or (line.doubt and not match.person):
             return LineOutcome("choose", candidates=self._suggest(match, details), details=details)
         if match.person:

@@ -2,46 +2,29 @@
 
 import gzip
 from concurrent.futures import ThreadPoolExecutor
-from itertools import product
 from typing import Any
 
 import pytest
 
+from services.activities.add_people.operations.admission import Admission
+from services.activities.add_people.operations.identification import PersonFinder
+from shared.people.directory import Directory
+from shared.people.similar_names import SimilarNames
 from tests.integration.activities.attendance.on_site_pages_helpers import staff_browser
 from tests.integration.activities.browsers import main_text
+from tests.integration.activities.group_notes import (
+    GROUP_SIZE,
+    MAX_PAGE_BYTES,
+    NAMES,
+    NGINX_GZIP_LEVEL,
+    group_note,
+    phone_of,
+)
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import shift_fields
 from tests.integration.activities.scenario import ShiftScenario
 
 pytestmark = pytest.mark.slow
-
-GROUP_SIZE = 500
-MAX_PAGE_BYTES = 40_000  # an office page, compressed, once its styles and scripts are cached
-NGINX_GZIP_LEVEL = 1
-SURNAMES = "赵钱孙周吴郑冯陈蒋沈韩杨朱秦许何吕施孔曹严华金魏陶姜"
-GIVEN_NAMES = (
-    *("秀英", "桂兰", "玉梅", "丽娟", "春花", "美芳", "淑珍", "凤仙", "海燕", "小红"),
-    *("建国", "志强", "雪琴", "月娥", "彩霞", "爱娣", "文静", "晓敏", "亚萍", "冬青"),
-)
-NAMES = ["".join(parts) for parts in product(SURNAMES, GIVEN_NAMES)]
-LAYOUTS = (
-    "{number}. {name} {phone} 晚到半小时，自己骑电瓶车过去，午饭不用安排，下午三点前要走",
-    "{number}、{name}电话{phone}",
-    "{number}.{name}🌹 女 45岁 {phone} 上午可以，下午要接孩子放学，结束以后可以留下来收拾",
-    "{number} {name}，{phone}（带一把扫帚，红马甲已经有了，不用再发，谢谢组织安排）",
-)
-
-
-def phone_of(index: int) -> str:
-    return f"139{index * 48_271_733 % 10**8:08}"
-
-
-def group_note(size: int) -> str:
-    lines = [
-        LAYOUTS[index % len(LAYOUTS)].format(number=index + 1, name=name, phone=phone_of(index))
-        for index, name in enumerate(NAMES[:size])
-    ]
-    return "\r\n".join(["#接龙", "周六河道清洁", "", *lines])
 
 
 def paste(scenario: ShiftScenario, text: str, status: int = 200) -> Any:
@@ -152,3 +135,48 @@ def test_an_unanswered_line_is_asked_again_after_the_others_were_added(
     assert NAMES[2] in page.html.find(id="row-2").text
     assert NAMES[0] not in page.html.find(id="row-2").text
     assert page.html.select('#row-2 [name="who.2"]')
+
+
+@pytest.mark.parametrize("is_same_form", [True, False], ids=["second tap", "second review"])
+@pytest.mark.parametrize(
+    ("owner", "step"),
+    [
+        (Directory, "match"),
+        (PersonFinder, "_find_guests"),
+        (SimilarNames, "find"),
+        (Admission, "give_place"),
+    ],
+)
+def test_a_submit_that_another_overtakes_ends_on_the_same_page(
+    service: ActivitiesService,
+    monkeypatch: pytest.MonkeyPatch,
+    owner: type,
+    step: str,
+    is_same_form: bool,
+) -> None:
+    """The other request adds everybody just before this one takes ``step`` for its first line."""
+    scenario = ShiftScenario(service, people=0, places=5)
+    scenario.advance(hours=49)
+    form = paste(scenario, group_note(3)).forms["rows"]
+    other_form = form if is_same_form else paste(scenario, group_note(3)).forms["rows"]
+    form["here"] = other_form["here"] = True
+    original = getattr(owner, step)
+    responses = []
+
+    def overtake(*args: Any, **kwargs: Any) -> Any:
+        monkeypatch.setattr(owner, step, original)
+        with ThreadPoolExecutor(1) as pool:  # a request needs a thread of its own
+            responses.append(pool.submit(other_form.submit).result())
+        return original(*args, **kwargs)
+
+    monkeypatch.setattr(owner, step, overtake)
+
+    responses.append(form.submit())
+
+    assert [response.status_code for response in responses] == [303, 303]
+    assert responses[0].location == responses[1].location
+    assert f"已加入{3 if is_same_form else 0}人" in main_text(responses[1].follow())
+    rows = service.sign_ups()
+    assert sorted(row["name"] for row in rows) == sorted(NAMES[:3])
+    assert all(row["open"] and not row["intervals"] for row in rows)
+    assert service.store.people.rows.count_documents({"name": {"$in": NAMES}}) == 3
