@@ -70,6 +70,13 @@ class NameView(NamedTuple):
     chosen: str | None
     problem: str
     needs_confirmation: bool
+    has_own_times: bool
+
+    @property
+    def needs_attention(self) -> bool:
+        """Whether a pasted list shows the name outside its folded part."""
+        is_unusual = self.needs_confirmation or self.has_own_times
+        return bool(self.row.needs_attention or self.problem or is_unusual)
 
 
 @dataclass(slots=True)
@@ -300,7 +307,15 @@ class SheetView:
             options = [option for option in options if option[0] != SKIP]
         chosen = None if row.question else who
         problem = row.reason if row.question else problem or row.reason
-        return NameView(name.key, row, options, chosen, problem, self._needs_confirmation(name.key))
+        return NameView(
+            key=name.key,
+            row=row,
+            options=options,
+            chosen=chosen,
+            problem=problem,
+            needs_confirmation=self._needs_confirmation(name.key),
+            has_own_times=any(self._form.value(f"{end}.{name.key}") for end in ("from", "to")),
+        )
 
     def _needs_confirmation(self, key: str) -> bool:
         problem = self._form.problems.get(key)

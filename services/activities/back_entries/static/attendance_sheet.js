@@ -165,6 +165,8 @@
     post("check").then(function (page) {
       if (!page || !page.getElementById("pasted-names")) { return; }
       if (edits !== sentEdits) { return previewSoon(); }
+      var settled = page.getElementById("settled");
+      if (settled && form.querySelector("#settled[open]")) { settled.setAttribute("open", ""); }
       all("[data-preview]").forEach(function (part) { part.innerHTML = page.getElementById(part.id).innerHTML; });
       all("[name^='proposed.']").forEach(function (proposal) {
         var id = proposal.name.replace("proposed.", "f-");
@@ -236,7 +238,7 @@
   });
   form.addEventListener("change", function (event) {
     var input = event.target;
-    if (input.type === "radio") { showAdults(input); }
+    if (input.matches("[name^='who.']")) { showAdults(input); }
     if (input.id === "f-sheet") { uploadAll(input); }
     if (changesNames(input)) { previewNames(); }
     if (input.id === "f-photo") {
