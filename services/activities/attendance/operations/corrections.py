@@ -91,6 +91,8 @@ def _apply_event(data: Mapping[str, Any], context: Context) -> Outcome:
         applied_ids = find_interval(row, key).get("corrections", [])
         if data["correction_id"] in applied_ids:
             return Done()
+        if correction.has_overtime and find_interval(row, key)["void"] and not row.get("voided"):
+            return Done()  # it was removed while the approval was on its way
         now = context.clock()
         try:
             interval = apply_correction(row, key, correction, by=by, now=now, zone=context.zone)

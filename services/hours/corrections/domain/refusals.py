@@ -86,6 +86,14 @@ class OvertimeApart(Conflict):
     )
 
 
+class OvertimeWithoutAttendance(Conflict):
+    zh = "这条记录已作废或冲销，不能再加场次外的时间。如确实参加了，请先申请场次内的时长。"
+    en = (
+        "This entry was voided or reversed, so time outside the shift cannot be added to it. "
+        "If that was a mistake, first request the hours within the shift."
+    )
+
+
 class AttendanceTooLong(Conflict):
     zh = "一条记录不能超过{hours}小时。"
     en = "One entry cannot be longer than {hours} hours."

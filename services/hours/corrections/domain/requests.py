@@ -9,9 +9,9 @@ from datetime import datetime
 from typing import Any, Final, NamedTuple, cast
 
 from services.hours.corrections.domain.records import Step, Submission
-from services.hours.corrections.domain.refusals import NothingToCorrect
+from services.hours.corrections.domain.refusals import NothingToCorrect, OvertimeWithoutAttendance
 from services.hours.ledger.domain.journal_types import Journal
-from services.hours.ledger.domain.merges import is_withheld, origin_field
+from services.hours.ledger.domain.merges import is_removed, is_withheld, origin_field
 from services.hours.ledger.domain.times import to_epoch_minute
 from services.hours.rules.domain.values import Rules
 
@@ -95,11 +95,14 @@ def with_overtime(
     """Return the record, flagged if it has time outside the shift that is requested or approved.
 
     A volunteer who has approved overtime thus keeps it when she corrects only her arrival.
+    Raises OvertimeWithoutAttendance.
     """
     is_allowed = is_requested or (last is not None and last.get("has_overtime", False))
     flagged = record.copy()
     flagged.pop("has_overtime", None)
     if is_allowed and any(measure_overtime(record, last, rules)):
+        if last and is_removed(last):
+            raise OvertimeWithoutAttendance
         flagged["has_overtime"] = True
     return flagged
 

@@ -154,6 +154,16 @@ class Submissions:
         """Withdraw the record, allow its resubmission and return it."""
         return self._update(key, {"$set": {"status": "withdrawn"}, **_RELEASE_UNIQUE_KEY}, session)
 
+    def withdraw_overtime(self, attendance_ids: Sequence[str], session: ClientSession) -> None:
+        """Withdraw the pending requests for overtime that would extend these attendances."""
+        query = {
+            "standing": {"$in": [f"line:{key}" for key in attendance_ids]},
+            "status": {"$in": ["filed", "checked"]},
+            "has_overtime": True,
+        }
+        writes = {"$set": {"status": "withdrawn"}, **_RELEASE_UNIQUE_KEY}
+        self._rows.update_many(query, writes, session=session)
+
     def allow_resubmission(self, key: str, session: ClientSession) -> None:
         self._update(key, _RELEASE_UNIQUE_KEY, session)
 

@@ -187,3 +187,8 @@ def attendance_data(journal: Journal) -> dict[str, Any]:
         "revision": journal["attendance_revision"],
         "kind": journal["activity_kind"],
     }
+
+
+def is_removed(last: Journal) -> bool:
+    """Return whether the attendance with this last journal was voided or reversed by a person."""
+    return last["void"] or (last["kind"] == "reversal" and "merged_ids" not in last)

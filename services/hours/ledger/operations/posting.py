@@ -30,7 +30,7 @@ from services.hours.ledger.domain.journals import (
     reversal_reason,
     volunteer_account,
 )
-from services.hours.ledger.domain.merges import origin_of
+from services.hours.ledger.domain.merges import is_removed, origin_of
 from services.hours.ledger.domain.stints import Stint
 from services.hours.ledger.operations.events import (
     hours_corrected_event,
@@ -176,6 +176,8 @@ def post_journals(
         events = [_build_event(entry, post, written[-1], zone) for entry, post, written in postings]
         outbox = pack_events(events + stars)
     store.journals.append(batch, outbox, session)
+    if removals := [written[-1] for _, _, written in postings if is_removed(written[-1])]:
+        store.corrections.withdraw_overtime([row["attendance_id"] for row in removals], session)
     return journals
 
 

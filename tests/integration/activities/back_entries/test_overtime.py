@@ -275,3 +275,81 @@ def test_times_too_far_from_the_shift_are_refused(town):
         with pytest.raises(Refused, match=problem):
             ask(town, town.mei, arrival, departure, **fields)
     assert town.county.db.hours["corrections"].count_documents({}) == 0
+
+
+def join_and_leave(town, person):
+    """Let the person join a shift from 16:00 to 17:00 at its door; return her sign-up's route."""
+    shifts = [build_shift(at(31, 16), hours=1)]
+    host = town.county.organisation("East Town")
+    shift_id = publish(town.county, town.cadre, host, shifts=shifts)["shifts"][0]["shift_id"]
+    town.county.wait_until(at(31, 16))
+    token = town.call(f"GET shifts/{shift_id}/code")["url"]
+    key = town.call("POST check-ins/join", person, token=token)["sign_up_id"]
+    town.county.wait_until(at(31, 17))
+    town.call(f"POST shifts/{shift_id}/roll-call", rows=[{"sign_up_id": key, "action": "out"}])
+    town.county.wait_until(at(31, 18))
+    return f"sign-ups/{key}"
+
+
+@pytest.mark.parametrize("removal", ["not here", "voided", "reversed"])
+def test_a_request_for_overtime_ends_with_its_attendance(town, removal):
+    approver = town.appoint(town.lan)
+    sign_up = join_and_leave(town, town.fang)
+    journal = last_journal(town, town.fang)
+    request = ask(town, town.fang, at(31, 16), at(31, 18))
+    key = request.rpartition("/")[2]
+    town.call(f"POST {request}/check", finding="属实")
+    assert key in str(town.tasks("hours", approver))
+
+    if removal == "not here":
+        town.call(f"POST {sign_up}/not-here")
+    elif removal == "voided":
+        town.call(f"POST attendances/{journal['attendance_id']}/correct", void=True, reason="没来")
+    else:
+        town.call(f"POST journals/{journal['_id']}/reverse", approver, reason="没来")
+
+    assert key not in str(town.tasks("hours", approver))
+    town.browser(town.fang).get(f"/my/{request}").mustcontain("when its entry is removed")
+    with pytest.raises(Refused, match="settled"):
+        town.call(f"POST {request}/decide", approver, decision="accept", reason="属实")
+    with pytest.raises(Refused, match="overtime-without-attendance"):
+        ask(town, town.fang, at(31, 16), at(31, 18))
+    assert town.minutes(town.fang) == 0
+    town.verify()
+
+
+def test_an_approval_that_crosses_not_here_credits_nothing(town):
+    approver = town.appoint(town.lan)
+    sign_up = join_and_leave(town, town.fang)
+    request = ask(town, town.fang, at(31, 16), at(31, 18))
+    town.call(f"POST {request}/check", finding="属实")
+
+    town.county.call(town.cadre, f"POST {sign_up}/not-here")
+    town.call(f"POST {request}/decide", approver, decision="accept", reason="属实")
+
+    assert town.minutes(town.fang) == 0
+    town.verify()
+
+
+def test_the_only_cadre_decides_a_volunteers_overtime_alone(town):
+    accept(town, ask(town, town.mei, at(11, 9), at(11, 13)), town.cadre)
+
+    assert town.minutes(town.mei) == roster_minutes(town, town.mei) == 240
+    assert len(town.call("GET sole-decisions/hours")["items"]) == 1
+    town.verify()
+
+
+def test_the_only_cadre_needs_a_reason_for_her_own_overtime(town):
+    alone = {"alone_reason": "只有我一名干部"}
+    town.submit(town.line(13, town.cadre), **alone)
+    request = ask(town, town.cadre, at(13, 9), at(13, 13))
+    town.call(f"POST {request}/check", finding="属实", **alone)
+    decision = {"decision": "accept", "reason": "属实"}
+    with pytest.raises(Refused, match="own-hours"):
+        town.call(f"POST {request}/decide", **decision)
+    assert town.minutes(town.cadre) == SHIFT_MINUTES
+
+    town.call(f"POST {request}/decide", **decision, **alone)
+
+    assert town.minutes(town.cadre) == roster_minutes(town, town.cadre) == 240
+    town.verify()
