@@ -240,9 +240,12 @@ class AcceptArrivalsInput(Input):
 
 
 class ListedMatchInput(Input):
-    """Whether the volunteer at the door and the listed record are one person."""
+    """Whether the volunteer at the door and the listed record are one person.
 
-    same = YesNo(required=True)
+    Null takes the answer back.
+    """
+
+    same = YesNo(required=True, allow_none=True)
 
 
 class RollAnswer(Schema):

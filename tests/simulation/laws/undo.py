@@ -85,6 +85,19 @@ def _is_plain_edit(request: Request, before: Snapshot) -> bool:
     return _is_unattended(request, before) and not is_waiting
 
 
+def _read_door(county: County, request: Request) -> Snapshot:
+    row = county.db.activities["sign_ups"].find_one({"_id": request.ids["sign_up_id"]}) or {}
+    door = snapshots.read(county, f"shifts/{row.get('shift_id')}/arrivals")
+    return snapshots.read_activity(county, row.get("activity_id", "")) | {"door": door}
+
+
+def _is_plain_answer(request: Request, before: Snapshot) -> bool:
+    """Check that the answer lets nobody in, as the undo leaves her and anybody promoted a place."""
+    rows = before["roster"].values()
+    is_waiting = any(row["status"] in ("applied", "waitlisted") for row in rows)
+    return request.body["same"] is not None and not is_waiting
+
+
 _TAKE_BACK = Inverse(
     "POST activities/{activity_id}/take-back",
     _read_activity,
@@ -112,6 +125,13 @@ _ACTIVITIES = {
         "POST activities/{activity_id}/reopen",
         _read_activity,
         applies=lambda _, before: before["activity"].get("status") == "ended",
+    ),
+    "POST sign-ups/{sign_up_id}/listed-match": Inverse(
+        "POST sign-ups/{sign_up_id}/listed-match",
+        _read_door,
+        lambda *_: {"same": None},
+        _is_plain_answer,
+        ignored=["minutes_present"],
     ),
     "POST shifts/{shift_id}/roll-call/everyone": Inverse(
         "POST shifts/{shift_id}/roll-call/everyone/undo",

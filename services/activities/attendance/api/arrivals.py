@@ -53,6 +53,7 @@ def blueprint(context: Context) -> Blueprint:
 
         She is accepted either way. If she is the same person, she takes over the place and the
         check-in of the listed record, whose sign-up is withdrawn. The profiles are not merged.
+        Null undoes that and asks again; she stays checked in.
         """
         answer_listed_match(sign_up_id, current(), is_same=body["same"], context=context)
 

@@ -9,6 +9,7 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.activities.attendance.domain.corrections import EnteredAfterwards, revise_interval
+from services.activities.attendance.operations.listed_place_undo import take_back_answer
 from services.activities.context import Context
 from services.activities.programme.domain.records import counter_id, required
 from services.activities.programme.operations import (
@@ -67,6 +68,8 @@ def record_not_here(sign_up_id: str, by: Identity, *, context: Context) -> SignU
         if state is None or row["status"] not in ACTIVE_STATUSES:
             raise NotFromDoor()
         if state == "joined":
+            if "takeover" in required(row["arrival"]):  # the listed woman may well be here
+                row = take_back_answer(row, by.volunteer_id, transaction) or row
             row = _uncount(row, by, transaction)
             _withdraw_inferred_absences(row["shift_id"], transaction)
         without_scan = required(row["arrival"]).get("without_scan")

@@ -11,10 +11,11 @@ from pymongo.client_session import ClientSession
 
 from services.activities.attendance.domain import listed_places as rules
 from services.activities.attendance.operations.arrivals import void_attendance
+from services.activities.attendance.operations.listed_place_undo import take_back_answer
 from services.activities.context import Context
 from services.activities.programme.domain.records import counter_id, required
 from services.activities.programme.operations import organiser_attribution
-from services.activities.sign_ups.domain.arrivals import arrival_state
+from services.activities.sign_ups.domain.arrivals import decision_state
 from services.activities.sign_ups.domain.intervals import check_not_own_attendance
 from services.activities.sign_ups.domain.records import Arrival, SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import Termination
@@ -23,7 +24,7 @@ from services.activities.sign_ups.operations.decisions import record_decision
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.waitlist import promote_next
 from services.activities.sign_ups.operations.whereabouts import get_managed_sign_up
-from services.activities.sign_ups.operations.withdrawal import release_one
+from services.activities.sign_ups.operations.withdrawal import end_sign_up, release_one
 from services.activities.sign_ups.store.absences import absence_notice
 from services.activities.sign_ups.store.changes import Change
 from shared.ids import id_from
@@ -55,17 +56,18 @@ def find_listed_matches(
     return {
         own_id: listed[listed_id]
         for own_id, listed_id in id_pairs
-        if listed_id in listed and listed[listed_id]["status"] in rules.PLACE_STATUSES
+        if listed_id in listed and rules.has_place(listed[listed_id])
     }
 
 
 def answer_listed_match(
-    sign_up_id: str, by: Identity, *, is_same: bool, context: Context
+    sign_up_id: str, by: Identity, *, is_same: bool | None, context: Context
 ) -> SignUp:
     """Let the volunteer in, either in the listed record's place or beside it.
 
-    Repeating an answer changes nothing. Raises NoSuchSignUp, OutOfScope, OwnAttendance,
-    NoListedMatch, EnteredAfterwards, Changed and the errors of ``admit_arrival``.
+    Repeating an answer changes nothing, and None takes it back. Raises NoSuchSignUp, OutOfScope,
+    OwnAttendance, NoListedMatch, CannotUndoMatch, EnteredAfterwards, Changed and the errors of
+    ``admit_arrival``.
     """
     store = context.store
 
@@ -74,26 +76,42 @@ def answer_listed_match(
         transaction = TransactionContext(store, context.settings, now, session)
         row, activity = get_managed_sign_up(sign_up_id, by, context, session)
         check_not_own_attendance(by.volunteer_id, row["volunteer_id"])
-        if arrival_state(row) == "joined" and _get_answer(row) == is_same:
+        if decision_state(row) == "joined" and _get_answer(row) == is_same:
             return row
+        if is_same is None:
+            return _undo_answer(row, by, transaction)
         listed = find_listed_matches([row], context, session).get(row["_id"])
         if listed is None:
             raise rules.NoListedMatch()
         if is_same:  # first, so that she takes the freed place and does not exceed the limit
             _release_listed(listed, by, transaction)
-        if arrival_state(row) == "waiting":
+        if decision_state(row) == "waiting":
             row = admit_arrival(row, activity, by, transaction, context)
             record_decision([row], "accepted", by, transaction)
         arrival: Arrival = {**required(row["arrival"]), "is_listed_person": is_same}
         fields: SignUpChanges = {"arrival": arrival}
         if is_same:
-            fields |= rules.take_over_attendance(row, listed, by.volunteer_id, now)
-            if listed.get("children_along") and not row.get("children_along"):
-                fields["children_along"] = listed["children_along"]
+            attendance, takeover = rules.take_over_attendance(row, listed, by.volunteer_id, now)
+            fields |= attendance
+            arrival["takeover"] = takeover
+        if is_same and listed["status"] != "cancelled":
             promote_next(counter_id(listed["shift_id"], listed["role_id"]), transaction)
         return store.sign_ups.apply(Change(row, fields, now), session)
 
     return store.transaction(work)
+
+
+def _undo_answer(row: SignUp, by: Identity, transaction: TransactionContext) -> SignUp:
+    """Allow it for as long as the question is asked. Otherwise both would keep their hours."""
+    if decision_state(row) != "joined":
+        raise rules.NoListedMatch()
+    deadline = row["end"] + timedelta(hours=transaction.settings.offline_hours)
+    if transaction.now > deadline:
+        raise rules.CannotUndoMatch()
+    undone = take_back_answer(row, by.volunteer_id, transaction)
+    if undone is None:
+        raise rules.CannotUndoMatch()
+    return undone
 
 
 def _get_answer(row: SignUp) -> bool | None:
@@ -114,4 +132,7 @@ def _release_listed(listed: SignUp, by: Identity, transaction: TransactionContex
     name = organiser_attribution(by.volunteer_id, transaction.store).get("done_by_name")
     # No message is sent: the record's phone would be told that her place is cancelled.
     termination = Termination("withdrawn", "organiser", reason, name)
-    release_one(listed, termination, lessons=0, transaction=transaction)
+    if listed["status"] == "cancelled":  # the cancellation has freed its place
+        sign_ups.apply(end_sign_up(listed, termination, now, lessons=0), transaction.session)
+    else:
+        release_one(listed, termination, lessons=0, transaction=transaction)

@@ -65,7 +65,7 @@ def pages(context: Context) -> Pages:
     @routes.post("/arrivals/listed-match")
     @allow("volunteer")
     def answer_match(shift_id: str) -> Response:
-        return _decide(shift_id, lambda row, _: _answer_match(row, context), context)
+        return _answer_or_undo(shift_id, context)
 
     @routes.post("/arrivals/not-here")
     @allow("volunteer")
@@ -100,7 +100,10 @@ def pages(context: Context) -> Pages:
 
 
 def _decide(
-    shift_id: str, act: Callable[[SignUp, bool], tuple[str, str]], context: Context
+    shift_id: str,
+    act: Callable[[SignUp, bool], tuple[str, str]],
+    context: Context,
+    undo: Undo | None = None,
 ) -> Response:
     """Apply a decision, and report its result or its refusal by the volunteer's name."""
     get_managed_activity_by_shift(shift_id, current(), context.store)
@@ -114,7 +117,23 @@ def _decide(
         zh = f"{row['name']}：{refusal.text('zh')}"
         en = f"{row['name']}: {refusal.text('en')}"
         return done(url, zh, en, is_refusal=True)
-    return done(url, zh, en)
+    return done(url, zh, en, undo=undo)
+
+
+def _answer_or_undo(shift_id: str, context: Context) -> Response:
+    form = Form()
+    if form.ticked("undo"):
+        return _decide(shift_id, lambda row, _: _undo_match(row, context), context)
+    fields = {"sign_up_id": form.value("sign_up_id"), "undo": "on"}
+    undo = Undo(f"/onsite/{shift_id}/arrivals/listed-match", fields)
+    return _decide(shift_id, lambda row, _: _answer_match(row, context), context, undo)
+
+
+def _undo_match(row: SignUp, context: Context) -> tuple[str, str]:
+    answer_listed_match(row["_id"], current(), is_same=None, context=context)
+    name = row["name"]
+    zh = f"已撤销。{name}仍算已签到，请重新确认是不是同一人。"
+    return zh, f"Undone. {name} is still checked in. Say again whether she is the same person."
 
 
 def _answer_match(row: SignUp, context: Context) -> tuple[str, str]:

@@ -206,6 +206,17 @@ class SignUpWithoutScan(TypedDict):
     role_id: str
 
 
+class Takeover(TypedDict):
+    """What "Same person" moved from a listed record, which its undo moves back."""
+
+    listed_id: str  # the listed record's sign-up
+    listed_open: OpenCheckIn | None
+    voided_ids: list[str]  # the listed record's attendances that counted
+    copy_ids: list[str]  # the attendances that she got from them
+    own_check_in: OpenCheckIn | None  # her first one, if it was moved back to the listed record's
+    has_children: bool  # she got its ``children_along``
+
+
 class Arrival(TypedDict):
     """The fact that a volunteer joined a shift at its door; see arrivals.py."""
 
@@ -213,6 +224,7 @@ class Arrival(TypedDict):
     at: datetime
     waits_for: WaitReason | None  # None if she was checked in at once
     is_listed_person: NotRequired[bool]  # an organiser's answer; see attendance's listed_places.py
+    takeover: NotRequired[Takeover]  # if that answer is True
     left_at: NotRequired[datetime]  # she left before the organiser decided, and has not returned
     uncounted: NotRequired[UncountedAttendance]  # until she has a place
     counted_at: NotRequired[datetime]

@@ -40,7 +40,7 @@ def arrive(door: ShiftScenario, *, scans: bool = False, **person: Any) -> Docume
     return door.service.get_sign_up(id_from(door.shift_id, person_id))
 
 
-def answer(door: ShiftScenario, row: Document, *, same: bool, by: Any = None) -> Any:
+def answer(door: ShiftScenario, row: Document, *, same: bool | None, by: Any = None) -> Any:
     path = f"/sign-ups/{row['_id']}/listed-match"
     return door.service.request("POST", path, {"same": same}, by=by or door.organiser_headers())
 
@@ -212,3 +212,101 @@ def test_row_offers_the_check_that_merges_her_profiles(door: ShiftScenario) -> N
     answer(door, row, same=True)
     response = form_posting_to(open_day(door), f"/pairs/{row['volunteer_id']}").submit()
     assert "/me/pair-checks/" in response.location
+
+
+def test_listed_stay_after_her_own_check_out_is_kept(door: ShiftScenario) -> None:
+    row = arrive(door, scans=True)
+    door.advance(minutes=20)
+    door.check_out(row["volunteer_id"])
+    for action in ("in", "out", "in"):
+        door.advance(minutes=20)
+        call_listed(door, action)
+    answer(door, row, same=True)
+    door.advance(minutes=20)
+    door.check_out(row["volunteer_id"])
+    assert list_minutes(door.service.get_sign_up(row["_id"])) == [(0, 20), (40, 60), (80, 100)]
+
+
+def test_listed_minutes_are_kept_if_her_own_were_reversed(door: ShiftScenario) -> None:
+    call_listed(door, "in")
+    door.advance(minutes=40)
+    row = arrive(door, scans=True)
+    door.advance(minutes=20)
+    door.check_out(row["volunteer_id"])
+    call_listed(door, "out")
+    reversal = {"intervals.0.journal_id": "a-1", "intervals.0.credited": 0}
+    door.service.store.sign_ups.rows.update_one({"_id": row["_id"]}, {"$set": reversal})
+    answer(door, row, same=True)
+    own = door.service.get_sign_up(row["_id"])
+    assert list_minutes(own) == [(0, 60), (40, 60)]
+    assert own["intervals"][1]["revision"] == 1, "the reversed one is not credited again"
+
+
+@pytest.mark.parametrize("has_left", [True, False])
+def test_undo_gives_each_her_own_attendance_and_asks_again(
+    door: ShiftScenario, has_left: bool
+) -> None:
+    for action in ("in", "out", "in"):
+        call_listed(door, action)
+        door.advance(minutes=10)
+    row = arrive(door, scans=True)
+    door.advance(minutes=30)
+    if has_left:
+        door.check_out(row["volunteer_id"])
+    page = open_day(door)
+    page = next(form for form in page.forms.values() if "listed-match" in form.action).submit()
+
+    page = form_posting_to(page.follow(), "/arrivals/listed-match").submit().follow()
+
+    assert "名单上有一位赵彩珍，手机号相同" in main_text(page)
+    assert (door.row()["status"], count_taken(door)) == ("accepted", 2)
+    call_listed(door, "out")
+    if not has_left:
+        door.check_out(row["volunteer_id"])
+    assert list_minutes(door.row()) == [(0, 10), (20, 60)]
+    assert list_minutes(door.service.get_sign_up(row["_id"])) == [(30, 60)]
+    assert answer(door, row, same=True).status_code == 204
+    assert list_minutes(door.service.get_sign_up(row["_id"])) == [(0, 10), (20, 60)]
+    assert list_minutes(door.row()) == []
+
+
+def test_not_here_leaves_the_listed_record_its_place_and_tick(door: ShiftScenario) -> None:
+    call_listed(door, "in")
+    door.advance(minutes=40)
+    row = arrive(door, scans=True)
+    answer(door, row, same=True)
+    path = f"/sign-ups/{row['_id']}"
+    door.service.request("POST", f"{path}/not-here", by=door.organiser_headers())
+    assert (door.row()["status"], door.row()["open"]["at"]) == ("accepted", row["start"])
+
+    door.service.request("POST", f"{path}/accept", by=door.organiser_headers())
+    assert answer(door, row, same=True).status_code == 204
+    assert door.service.get_sign_up(row["_id"])["open"]["at"] == row["start"]
+    assert (door.row()["open"], count_taken(door)) == (None, 1)
+
+
+@pytest.mark.parametrize("scans", [True, False])
+def test_question_is_asked_after_a_cancellation(door: ShiftScenario, scans: bool) -> None:
+    call_listed(door, "in")
+    door.advance(minutes=40)
+    row = arrive(door, scans=scans)
+    door.advance(minutes=20)
+    path = f"/activities/{door.activity_id}"
+    by = door.organiser_headers()
+    door.service.request("POST", f"{path}/cancel", {"reason": "下雨"}, by=by)
+    door.service.publish_and_consume()
+    assert door.row()["status"] == "cancelled"
+    assert "名单上有一位赵彩珍，手机号相同" in main_text(open_day(door))
+
+    for same, own, listed in (
+        (True, [(0, 60)], []),
+        (None, [(40, 60)], [(0, 60)]),
+        (True, [(0, 60)], []),
+    ):
+        assert answer(door, row, same=same).status_code == 204
+        assert list_minutes(door.service.get_sign_up(row["_id"])) == own
+        assert list_minutes(door.row()) == listed
+
+    assert door.service.request("POST", f"{path}/take-back", by=by).status_code == 200
+    door.service.publish_and_consume()
+    assert (door.row()["status"], count_taken(door)) == ("withdrawn", 1)
