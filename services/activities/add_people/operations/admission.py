@@ -10,6 +10,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
+from functools import cached_property
 
 from pymongo.client_session import ClientSession
 
@@ -20,6 +21,7 @@ from services.activities.attendance.operations.proofs import get_check_in_rules
 from services.activities.attendance.operations.walk_ins import log_search
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, counter_id
+from services.activities.programme.operations import organiser_attribution
 from services.activities.sign_ups.domain.intervals import (
     check_can_still_check_out,
     check_not_own_attendance,
@@ -118,9 +120,13 @@ class Admission:
     ) -> None:
         """Sign the person up, unless the sign-up or a check-in at ``came_at`` would be refused."""
         check_not_own_attendance(self._by.volunteer_id, person["_id"])
+        request = replace(request, attribution=self._attribution)
 
         def work(session: ClientSession) -> None:
-            if person["_id"] in self._finder.unsaved:
+            is_new = person["_id"] in self._finder.unsaved
+            if is_new and self._dry_run:  # this is rolled back, so it needs no event or second look
+                self._store.people.insert_if_missing(person, session)
+            elif is_new:
                 self._register(person, session)
             # A preview rolled back its earlier lines, so take their places again.
             for place_id, taken in self._previewed_places.items():
@@ -160,6 +166,10 @@ class Admission:
     def remember_choice(self, line: PersonLine) -> None:
         """Remember whom the organiser chose for the line's name."""
         self._finder.remember_choice(line)
+
+    @cached_property
+    def _attribution(self) -> dict[str, str]:
+        return organiser_attribution(self._by.volunteer_id, self._store, self._by.key_name)
 
     def _register(self, person: Document, session: ClientSession) -> None:
         if not self._store.people.insert_if_missing(person, session):

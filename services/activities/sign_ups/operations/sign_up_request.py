@@ -54,6 +54,7 @@ class SignUpRequest:
     children: dict[str, str] = field(default_factory=dict)  # names by volunteer id
     new_children: tuple[families.NewChild, ...] = ()  # named on the form, without an id
     previewed_ids: frozenset[str] = frozenset()
+    attribution: dict[str, str] | None = None  # the organiser's, if read once for a whole list
     agreement_version: int | None = None  # accepted by the volunteer, also for the children
     stands_in_for: str | None = None  # an offer's id; see stand_ins.py
     covering: Covering | None = None

@@ -97,7 +97,9 @@ def prepare_one_sign_up(
 
     extra: dict[str, Any] = {} if placement.position is None else {"position": placement.position}
     if organiser:
-        extra |= organiser_attribution(organiser.volunteer_id, context.store, organiser.key_name)
+        extra |= message.attribution or organiser_attribution(
+            organiser.volunteer_id, context.store, organiser.key_name
+        )
     return UnsavedSignUp(row, old, extra, activity)
 
 
