@@ -112,6 +112,9 @@ class SignUpReceived(SignUpFact):
     """A volunteer signed up for a shift that needs the organiser's approval."""
 
     type = "activities.sign_up_received"
+    is_at_door = fields.Boolean(
+        metadata={"description": "The volunteer has come to the shift, and waits to be accepted."}
+    )
 
 
 class SignUpAccepted(SignUpFact):

@@ -36,6 +36,11 @@ NEVER_ACCEPTED = (
     " · The activity was closed before anybody confirmed your arrival."
     " If you served, ask the organiser to record your hours."
 )
+CANCELLED_WHILE_WAITING = (
+    "场次已取消，负责人没有确认您到场。如果您在取消前参加了服务，请联系负责人"
+    " · The shift was cancelled, and nobody confirmed your arrival."
+    " If you served until then, tell the organiser."
+)
 CAME_WITH_ACCOUNT = "本人已用自己的账号签到 · she checked in with her own account"
 OFFLINE_CHECK_OUT = "离线点名签退 · checked out by offline roll call"
 AFTER_DEATH = "签到日期在去世之后 · checked in after the date of death"
@@ -76,6 +81,7 @@ _BILINGUAL = (
     NOT_ON_SITE,
     CAME_WITH_ACCOUNT,
     NEVER_ACCEPTED,
+    CANCELLED_WHILE_WAITING,
     OFFLINE_CHECK_OUT,
     AFTER_DEATH,
     SHIFT_ADDED_BY_MISTAKE,

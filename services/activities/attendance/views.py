@@ -56,7 +56,7 @@ def list_due_sign_ups(
     volunteer_id: str, *, store: Store, now: datetime, rules: CheckInRules
 ) -> list[SignUp]:
     """Return the sign-ups that are open for check-in or check-out, the likeliest first."""
-    return list_due(Scan(now, rules, store.attendance.list_around([volunteer_id], now, now)))
+    return list_due(Scan(now, rules, store.sign_ups.list_around([volunteer_id], now, now)))
 
 
 def summarise_attendance(row: SignUp) -> AttendanceSummary:

@@ -22,6 +22,7 @@ from services.activities.programme.domain.records import Activity, required
 from services.activities.sign_ups.domain import arrivals, originals, questions, terminations
 from services.activities.sign_ups.domain.edit_effects import get_cancellation
 from services.activities.sign_ups.domain.intervals import first_check_in_time
+from services.activities.sign_ups.domain.merged_arrivals import combine_waits, split_arrival
 from services.activities.sign_ups.domain.records import Arrival, SignUp, VoidedSignUp
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
 from services.activities.sign_ups.domain.terminations import ACTIVITY, Termination
@@ -48,6 +49,7 @@ def split(row: SignUp) -> Parts:
     owners = {key: origins.get(key, holder) for key in _attendance_ids(row)}
     # The row's own place, without responses. A profile with attendance but no place gets this one.
     shown = _without(originals.record(row, holder), (*questions.FORM_FIELDS, "guardian_id"))
+    own_arrivals = split_arrival(row, places)
     parts = {}
     for origin in {*places, *owners.values()}:
         part: SignUp = {**common, **places.get(origin, shown)}
@@ -61,7 +63,9 @@ def split(row: SignUp) -> Parts:
         # An offer of the place to a stand-in stays with the profile that made it.
         if (offer := row.get("stand_in_offer")) and offer["offered_by"] != origin:
             del part["stand_in_offer"]
-        if row.get("arrival") and origin != _arrival_owner(row, places):
+        if origin in own_arrivals:
+            part["arrival"] = own_arrivals[origin]
+        elif row.get("arrival"):
             del part["arrival"]
         # Voiding annuls an activity afterwards, and ``voided`` holds what restoring it brings
         # back. Each part stores its own status and attendance there, and stays cancelled.
@@ -73,12 +77,6 @@ def split(row: SignUp) -> Parts:
                 part |= {"status": "cancelled", "reason": row["reason"]}
         parts[origin] = part
     return parts
-
-
-def _arrival_owner(row: SignUp, origins: Collection[str]) -> str:
-    """Return the profile that joined at the door, or that of the place which it joined with."""
-    joiner_id = required(row["arrival"])["volunteer_id"]
-    return joiner_id if joiner_id in origins else originals.best_origin(row)
 
 
 def leave_behind(part: SignUp, profile_ids: Collection[str], now: datetime) -> SignUp:
@@ -129,20 +127,42 @@ def join(first: SignUp, second: SignUp) -> SignUp:
     return {**ranked[0], **responses, "intervals": list(unique.values()), "open": opened}
 
 
-def count_arrivals(parts: Mapping[str, SignUp], now: datetime) -> Parts:
-    """Count the attendance of a profile that waits at the door, if another profile has a place."""
+def count_arrivals(
+    parts: Mapping[str, SignUp], now: datetime, nearby: Collection[SignUp] = ()
+) -> Parts:
+    """Count the attendance of a profile that waits at the door, if another profile has a place.
+
+    ``nearby`` are the profiles' sign-ups around the time of this shift.
+    """
     counted = dict(parts)
     for origin, part in parts.items():
         others = [other for key, other in counted.items() if key != origin]
         has_place = any(other["status"] in ("accepted", "no_show") for other in others)
         if not has_place or arrivals.arrival_state(part) != "waiting":
             continue
-        waiting = part.copy()
+        waiting = part | arrivals.end_at_other_shifts(part, nearby)
         if any(other["open"] for other in others):  # a sign-up can have only one check-in
-            waiting |= arrivals.close_uncounted_early(part, now, MERGED)
+            waiting |= arrivals.close_uncounted_early(waiting, now, MERGED)
         counted[origin] = waiting | arrivals.count_for_own_place(waiting, now)
     # A volunteer who waits to serve may have a place as a learner.
-    return counted if can_combine(counted) else dict(parts)
+    return _keep_one_wait_open(counted if can_combine(counted) else parts, now)
+
+
+def _keep_one_wait_open(parts: Mapping[str, SignUp], now: datetime) -> Parts:
+    """Close every uncounted check-in but the earliest: a sign-up can have only one."""
+    open_since = {
+        origin: opened["at"]
+        for origin, part in parts.items()
+        if _is_waiting(part) and (opened := arrivals.as_admitted(part)["open"])
+    }
+    closed = dict(parts)
+    for origin in sorted(open_since, key=lambda origin: (open_since[origin], origin))[1:]:
+        closed[origin] = parts[origin] | arrivals.close_uncounted_early(parts[origin], now, MERGED)
+    return closed
+
+
+def _is_waiting(part: SignUp) -> bool:
+    return arrivals.decision_state(part) == "waiting"
 
 
 def can_combine(parts: Mapping[str, SignUp]) -> bool:
@@ -186,16 +206,12 @@ def _choose_arrival(ranked: list[SignUp]) -> Arrival | None:
     """Return the arrival at the door that the combined sign-up keeps. The best place comes first.
 
     A newcomer keeps her arrival, although her listed profile has the better place. If she is
-    waiting under two profiles, since 9:05 and since 9:30, she keeps that of 9:05.
+    waiting under two profiles, she keeps the stays of both.
     """
-    at_door = [
-        required(part["arrival"])
-        for part in ranked
-        if arrivals.arrival_state(part) == "waiting" and not arrivals.has_left_door(part)
-    ]
-    if at_door and arrivals.arrival_state(ranked[0]) == "waiting":
-        return min(at_door, key=itemgetter("at"))
-    return next(filter(None, (part.get("arrival") for part in ranked)), None)
+    arrived = [part for part in ranked if part.get("arrival")]
+    if arrived and _is_waiting(arrived[0]):
+        return combine_waits([required(part["arrival"]) for part in arrived if _is_waiting(part)])
+    return arrived[0]["arrival"] if arrived else None
 
 
 def _add_attendance(row: SignUp, parts: Mapping[str, SignUp]) -> None:

@@ -32,7 +32,7 @@ def close_forgotten_check_ins(*, context: Context, batch: int = FORGOTTEN_BATCH_
         if not rows:
             break
         by_person: dict[str, list[SignUp]] = {row["volunteer_id"]: [] for row in rows}
-        for other in context.store.attendance.list_around(list(by_person), rows[0]["end"], now):
+        for other in context.store.sign_ups.list_around(list(by_person), rows[0]["end"], now):
             by_person[other["volunteer_id"]].append(other)
         context.store.attendance.write(
             [build_lapse(row, by_person[row["volunteer_id"]], now) for row in rows]

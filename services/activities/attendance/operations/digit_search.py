@@ -90,6 +90,6 @@ def _match_awaited(
 ) -> Iterator[str]:
     """Match the shifts at whose door she waits, so that she can also leave after their end."""
     codes = get_check_in_codes(context.settings)
-    for row in context.store.attendance.list_around([volunteer_id], now, now):
+    for row in context.store.sign_ups.list_around([volunteer_id], now, now):
         if arrival_state(row) == "waiting" and codes.match_digits(row["shift_id"], digits, now):
             yield row["shift_id"]

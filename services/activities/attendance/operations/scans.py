@@ -244,7 +244,7 @@ def record_choice(
     """
     now = context.clock()
     store = context.store
-    rows = store.attendance.list_around([claim.volunteer_id], now, now)
+    rows = store.sign_ups.list_around([claim.volunteer_id], now, now)
     row = find_retried(rows)
     if row is None:
         if ACTIONS[choice] != action or claim.phone:
@@ -288,7 +288,7 @@ def record_digits(
     the errors of choose_shift, find_shift_by_digits, prove_presence and record_reading.
     """
     now = context.clock()
-    rows = context.store.attendance.list_around([claim.volunteer_id], now, now)
+    rows = context.store.sign_ups.list_around([claim.volunteer_id], now, now)
     if retried := find_retried(rows):
         return ScanResult(retried["_id"])
     digits = required(claim.digits)

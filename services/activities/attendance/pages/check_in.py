@@ -225,7 +225,7 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
     shift_id = code.shift_id
     own_ticket = DoorTicket(shift_id, now, "qr", code.screen)
     # Nothing is recorded here, so the page's questions are worded from the cleaned copies.
-    around = store.attendance.list_around([volunteer_id], now, now)
+    around = store.sign_ups.list_around([volunteer_id], now, now)
     scan = scan_shift_code(shift_id, sign_ups_views.clean_sign_ups(around, context), context)
     readings = scans.read_scan(scan)
     if not readings:  # she can neither check in nor out, so she joins or is told why not

@@ -10,6 +10,7 @@ from pymongo.client_session import ClientSession
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import activities
 from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.terminations import ACTIVITY
 from services.activities.sign_ups.store import sign_ups
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
@@ -57,11 +58,20 @@ class DoorArrivals:
         return cast(list[SignUp], list(rows))
 
     def list_undecided(self, now: datetime, activity_id: str | None = None) -> list[SignUp]:
-        """Return the ids and activities of those who still wait after their shift."""
-        query = {"status": {"$in": ["applied", "waitlisted"]}, "end": {"$lte": now}, **_UNDECIDED}
+        """Return the ids, activities and ends of those who still wait after their shift.
+
+        That includes a shift that was cancelled while they waited.
+        """
+        query = {
+            "status": {"$in": ["applied", "waitlisted", "cancelled"]},
+            "ended.by": {"$in": [None, ACTIVITY]},
+            "voided": None,
+            "end": {"$lte": now},
+            **_UNDECIDED,
+        }
         if activity_id:
             query["activity_id"] = activity_id
-        rows = self._sign_ups.find(query, ["activity_id"], hint="uncounted")
+        rows = self._sign_ups.find(query, ["activity_id", "end"], hint="uncounted")
         return cast(list[SignUp], list(rows))
 
     def list_running(self, path: str, now: datetime, early: timedelta) -> list[Activity]:

@@ -32,7 +32,7 @@ from services.activities.sign_ups.domain.records import Interval, SignUp, Unreco
 from services.activities.sign_ups.store.changes import (
     Change,
 )
-from services.activities.sign_ups.store.sign_ups import LONGEST_SHIFT, RECORDED_ON_SITE
+from services.activities.sign_ups.store.sign_ups import RECORDED_ON_SITE
 from services.activities.sign_ups.store.writer import SignUpWriter
 from shared.storage.batching import Batcher, Call
 from shared.storage.mongo import Db
@@ -58,7 +58,6 @@ INDEXES = [
         partialFilterExpression={"intervals.attendance_id": {"$exists": True}},
     ),
 ]
-_DAY = timedelta(days=1)
 _NEVER_CAME = {"status": "accepted", "unrecorded": None, "first_in_at": None}
 _NO_EVENTS = {"outbox": 0}
 AttendanceUpdate = CheckInUpdate | CheckOutUpdate | IntervalUpdate
@@ -210,19 +209,6 @@ class Attendance:
         if rows:
             update = {"$addToSet" if is_unanswered else "$pull": {"marks": UNANSWERED}}
             self._writer.annotate({"_id": {"$in": [row["_id"] for row in rows]}}, update)
-
-    def list_around(
-        self, volunteer_ids: Sequence[str], since: datetime, until: datetime
-    ) -> list[SignUp]:
-        """Return these people's sign-ups within a day of the period, the earliest first."""
-        query = {
-            "volunteer_id": {"$in": list(volunteer_ids)},
-            "start": {"$gt": since - 2 * LONGEST_SHIFT, "$lt": until + LONGEST_SHIFT},
-            "opens_at": {"$lt": until + _DAY},
-            "closes_at": {"$gt": since - _DAY},
-        }
-        rows = self.rows.find(query, _NO_EVENTS, hint="volunteer_id_1_start_1")
-        return cast(list[SignUp], sorted(rows, key=lambda row: row["start"]))
 
     def list_forgotten_check_outs(self, now: datetime, late: timedelta, limit: int) -> list[SignUp]:
         """Return sign-ups still checked in after check-out has closed, oldest first.

@@ -3,20 +3,62 @@
 from collections.abc import Iterable
 from datetime import tzinfo
 
-from services.activities.back_entries.domain.records import MovedShift
-from services.activities.back_entries.domain.shift_moves import follow_move
+from services.activities.back_entries.domain.records import MovedShift, SubmittedBatch
+from services.activities.back_entries.domain.shift_moves import Times, follow_move
 from services.activities.programme.domain.records import required
-from services.activities.sign_ups.domain.arrivals import as_admitted, uncounted_fields
+from services.activities.sign_ups.domain.arrivals import (
+    as_admitted,
+    has_uncounted,
+    uncounted_fields,
+)
 from services.activities.sign_ups.domain.intervals import (
     close_lapsed,
     with_closed_interval,
     with_times,
 )
-from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from services.activities.sign_ups.domain.records import Interval, MovedTimes, SignUp, SignUpChanges
+
+
+def find_times_before(interval: Interval, batch_id: str) -> Times | None:
+    """Return the times that ``move_interval`` replaced, unless they have changed again since."""
+    moved = interval.get("moves", {}).get(batch_id)
+    if moved is None or moved["after"] != [interval["check_in_at"], interval["check_out_at"]]:
+        return None
+    start, end = moved["before"]
+    return start, end
+
+
+def move_interval(
+    interval: Interval, move: MovedShift, batch: SubmittedBatch, zone: tzinfo
+) -> Interval:
+    """Return the interval with the times that a line of the batch would have given it.
+
+    It records its earlier times, as that line would. If Hu left at 16:50 and the shift is corrected
+    to end at 16:30, her stay ends at 16:30, and at 16:50 again after an undo.
+    """
+    before = (interval["check_in_at"], interval["check_out_at"])
+    if "undoes" in batch:
+        start, end = find_times_before(interval, batch["undoes"]) or before
+    else:
+        start, end = follow_move(interval, move, zone)
+    end = max(start, end)
+    if (start, end) == before:
+        return interval
+    times: MovedTimes = {"before": [*before], "after": [start, end]}
+    moves = interval.get("moves", {}) | {batch["_id"]: times}
+    return {**with_times(interval, start, end), "moves": moves}
+
+
+def follows_batch(row: SignUp, batch: SubmittedBatch) -> bool:
+    """Return whether she has uncounted attendance, even outside a shift that an undo restores."""
+    arrival = row.get("arrival")
+    if arrival and "undoes" in batch:
+        return "uncounted" in arrival
+    return has_uncounted(row)
 
 
 def move_uncounted(
-    row: SignUp, others: Iterable[SignUp], move: MovedShift, zone: tzinfo
+    row: SignUp, others: Iterable[SignUp], move: MovedShift, batch: SubmittedBatch, zone: tzinfo
 ) -> SignUpChanges:
     """Return the change that moves her uncounted attendance. ``others`` are her nearby sign-ups.
 
@@ -25,10 +67,7 @@ def move_uncounted(
     admitted = as_admitted(row)
     if admitted["open"]:
         admitted = with_closed_interval(admitted, close_lapsed(admitted, others))
-    intervals = []
-    for interval in admitted["intervals"]:
-        start, end = follow_move(interval, move, zone)
-        intervals.append(with_times(interval, start, max(start, end)))
+    intervals = [move_interval(interval, move, batch, zone) for interval in admitted["intervals"]]
     if not intervals:
         return {}
     arrival = required(row["arrival"]).copy()

@@ -10,7 +10,11 @@ from datetime import datetime, timedelta
 from pymongo.client_session import ClientSession
 
 from services.activities.attendance.domain.corrections import correct_interval, find_interval
-from services.activities.back_entries.domain.moved_arrivals import move_uncounted
+from services.activities.back_entries.domain.moved_arrivals import (
+    follows_batch,
+    move_interval,
+    move_uncounted,
+)
 from services.activities.back_entries.domain.moved_witnesses import with_moved_witnesses
 from services.activities.back_entries.domain.records import MovedShift, Statement, SubmittedBatch
 from services.activities.back_entries.domain.shift_moves import follow_move
@@ -20,7 +24,6 @@ from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Activity, ActivityChanges, required
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
 from services.activities.programme.store.writer import Announcement
-from services.activities.sign_ups.domain.arrivals import has_uncounted
 from services.activities.sign_ups.domain.intervals import (
     close_lapsed,
     first_check_in_time,
@@ -90,8 +93,8 @@ def _move_sign_up(
         "opens_at": move["start"] - timedelta(minutes=opens),
         "closes_at": move["end"] + timedelta(minutes=closes),
     }
-    if has_uncounted(row):
-        fields |= move_uncounted(row, _list_nearby(row, context), move, context.zone)
+    if follows_batch(row, batch):
+        fields |= move_uncounted(row, _list_nearby(row, context), move, batch, context.zone)
     is_late = _was_admitted_since(row, batch, context, session)
     lapsed = close_lapsed(row, _list_nearby(row, context)) if is_late and row["open"] else None
     change = Change(row, fields, context.clock(), closed_interval=lapsed)
@@ -111,7 +114,7 @@ def _move_sign_up(
 
 
 def _list_nearby(row: SignUp, context: Context) -> list[SignUp]:
-    return context.store.attendance.list_around([row["volunteer_id"]], row["start"], row["end"])
+    return context.store.sign_ups.list_around([row["volunteer_id"]], row["start"], row["end"])
 
 
 def _was_admitted_since(
@@ -143,8 +146,9 @@ def _move_late_admission(
     for interval in list_valid_intervals(row):
         if is_reversed(interval) or interval["checked_in_by"] == BACK_ENTRY:
             continue
-        start, end = follow_move(interval, move, context.zone)
-        corrected = with_times(interval, start, max(start, end))
+        corrected = move_interval(interval, move, batch, context.zone)
+        start = corrected["check_in_at"]
+        end = corrected["check_out_at"]
         # With unchanged times, the ledger must still count minutes that the shift has gained.
         was_inside = move["previous_start"] <= start and end <= move["previous_end"]
         if corrected != interval or not was_inside:

@@ -189,7 +189,7 @@ class PreparedBatch:
         people: dict[str, Record] = {**self.naming.people, **store.people.get_many(ids)}
         since = min(past.shift["start"] for past in self._shifts.values())
         until = max(past.shift["end"] for past in self._shifts.values())
-        rows = store.attendance.list_around([*ids], since, until)
+        rows = store.sign_ups.list_around([*ids], since, until)
         statements = store.back_entries.list_statements_around(ids, self._shifts, since, until)
         checker = LineChecker(self._shifts, people, rows, statements, context.clock(), context.zone)
         # A duplicate that was merged since the page was opened is no longer on any roster.

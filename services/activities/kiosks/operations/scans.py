@@ -85,7 +85,7 @@ def _record_scan(
     is_kiosk_code = len(digits) == domain.CODE_DIGITS and digits.isdecimal()
     person = _identify(digits if is_kiosk_code else code, context, is_kiosk_code=is_kiosk_code)
     # Her sign-ups within a day of now. Check-in runs from ``opens_at``, check-out to ``closes_at``.
-    rows = store.attendance.list_around([person["_id"]], now, now) if person else []
+    rows = store.sign_ups.list_around([person["_id"]], now, now) if person else []
     scan, activities = _build_scan(rows, kiosk, context)
     readings = scans.read_scan(scan)
     offered = [] if choice else list_choices(readings)

@@ -43,7 +43,12 @@ class Correction:
     written: Sequence[WrittenLine] = ()
     guests: int | None = None
     reason: str = ""
-    is_undo: bool = False  # it names every time, so that no other attendance follows a shift
+    undoes: str | None = None  # the id of the batch that it takes back
+
+    @property
+    def is_undo(self) -> bool:
+        """An undo names every time, so that no other attendance follows a shift."""
+        return self.undoes is not None
 
 
 class ProposedCorrection:
@@ -159,7 +164,7 @@ class ProposedCorrection:
         shifts += [self.shifts[key].past.shift for key in shift_ids]
         since = min(shift["start"] for shift in shifts)
         until = max(shift["end"] for shift in shifts)
-        self.nearby_rows = store.attendance.list_around([*ids], since, until)
+        self.nearby_rows = store.sign_ups.list_around([*ids], since, until)
         lines = []
         for change in self.changes:
             if refusal := self._find_refusal(change):

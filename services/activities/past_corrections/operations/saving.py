@@ -8,6 +8,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.back_entries.domain import refusals as line_refusals
 from services.activities.back_entries.domain.lines import MAX_LINES, find_shift_refusal
+from services.activities.back_entries.domain.moved_arrivals import find_times_before
 from services.activities.back_entries.domain.records import SENT, Statement, SubmittedBatch
 from services.activities.back_entries.operations.corrections import move_shifts
 from services.activities.back_entries.operations.following import update_sign_ups
@@ -215,6 +216,8 @@ def _store(
         "moved_shifts": proposal.moves,
         "reason": redact(proposal.correction.reason) or CORRECTED_REASON,
     }
+    if proposal.correction.undoes:
+        batch["undoes"] = proposal.correction.undoes
     if proposal.guests is not None:
         batch["previous_guests"] = _save_guests(proposal, proposal.guests, context, session)
     events = []
@@ -332,15 +335,25 @@ def undo_correction(batch_id: str, by: Identity, *, context: Context) -> Submitt
             move["shift_id"]: (move["previous_start"], move["previous_end"])
             for move in batch["moved_shifts"]
         },
-        edits=dict(map(_reverse_statement, statements)),
+        edits=_reverse_late_moves(batch_id, shifts) | dict(map(_reverse_statement, statements)),
         guests=batch.get("previous_guests"),
         reason=CORRECTION_UNDONE,
-        is_undo=True,
+        undoes=batch_id,
     )
     proposal = ProposedCorrection(shifts, correction, context)
     if proposal.problems:
         raise next(iter(proposal.problems.values())).reason
     return save_correction(proposal, context=context)
+
+
+def _reverse_late_moves(batch_id: str, shifts: Sequence[RecordedShift]) -> dict[str, Edit]:
+    """Return the edits for those who waited at the door, and so had no line in the batch."""
+    return {
+        entry.key: Edit(True, *times)
+        for shift in shifts
+        for entry in shift.entries
+        if entry.came and entry.interval and (times := find_times_before(entry.interval, batch_id))
+    }
 
 
 def _reverse_statement(statement: Statement) -> tuple[str, Edit]:

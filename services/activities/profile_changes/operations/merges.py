@@ -24,6 +24,7 @@ from services.activities.programme.domain.lifecycle import is_over
 from services.activities.programme.domain.records import Activity, required
 from services.activities.programme.domain.role_credits import TRAINING
 from services.activities.sign_ups.domain import originals, payloads, questions, rules, terminations
+from services.activities.sign_ups.domain.arrivals import has_uncounted
 from services.activities.sign_ups.domain.intervals import close_interval_early, with_closed_interval
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.operations.rescheduling import reschedule_sign_ups
@@ -288,6 +289,17 @@ def _waitlist_if_overfull(row: SignUp, activity: Activity, transaction: Transact
     return True
 
 
+def _list_near_wait(
+    parts: profile_changes_domain.Parts, holder: str, transaction: TransactionContext
+) -> list[SignUp]:
+    """Return the profiles' sign-ups around the time of this shift, if one waits at its door."""
+    waiting = next(filter(has_uncounted, parts.values()), None)
+    if waiting is None:
+        return []
+    sign_ups = transaction.store.sign_ups
+    return sign_ups.list_around([holder, *parts], waiting["start"], waiting["end"])
+
+
 def _replace(
     old: SignUp | None,
     parts: profile_changes_domain.Parts,
@@ -314,7 +326,9 @@ def _replace(
             origin: profile_changes_domain.follow_shift(part, activity, now)
             for origin, part in parts.items()
         }
-        current = profile_changes_domain.count_arrivals(current, now)
+        current = profile_changes_domain.count_arrivals(
+            current, now, _list_near_wait(current, volunteer_id, transaction)
+        )
         row = profile_changes_domain.combine(current, volunteer_id)
         row |= payloads.fields_from_volunteer(person)
         row["_id"] = id_from(row["shift_id"], volunteer_id)

@@ -9,6 +9,7 @@ To change uncounted attendance, apply the functions of intervals.py to ``as_admi
 store the result with ``uncounted_fields``.
 """
 
+from collections.abc import Iterable
 from datetime import datetime, timedelta
 from typing import Literal
 
@@ -16,10 +17,12 @@ from services.activities.programme.domain.records import Activity, required
 from services.activities.sign_ups.domain.intervals import (
     FORGOTTEN,
     as_new_interval,
+    check_in_from_interval,
     close_interval_early,
     first_check_in_time,
     is_departure_unseen,
     is_reversed,
+    list_arrivals,
     list_valid_intervals,
     with_closed_interval,
     with_interval_recorder,
@@ -135,6 +138,32 @@ def gone_on_fields(row: SignUp, at: datetime) -> SignUpChanges:
     """Return the change that ends her uncounted stay, because she came to another shift."""
     arrival: Arrival = {**required(row["arrival"]), "left_at": at}
     return close_uncounted_early({**row, "arrival": arrival}, at, None)
+
+
+def end_at_other_shifts(row: SignUp, others: Iterable[SignUp]) -> SignUpChanges:
+    """Return the change that ends her last stay when she came to a clashing shift, if she did.
+
+    Hu waits here from 9:05, and is on another activity's roll call at 10:00. Her stay here ends at
+    10:00, even if this shift was ended or cancelled at 11:00. A departure that she scanned stands.
+    """
+    admitted = as_admitted(row)
+    until = row["end"]
+    if not admitted["open"]:
+        if "left_at" in required(row["arrival"]) or not admitted["intervals"]:
+            return {}
+        *earlier, last = admitted["intervals"]
+        until = last["check_out_at"]
+        admitted |= {"open": check_in_from_interval(last), "intervals": earlier}
+    since = required(admitted["open"])["at"]
+    clashing = [
+        other
+        for other in others
+        if other["shift_id"] != row["shift_id"]
+        and other["start"] < row["end"]
+        and row["start"] < other["end"]
+    ]
+    later = [at for other in clashing for at in list_arrivals(other) if since < at < until]
+    return gone_on_fields(row | uncounted_fields(admitted), min(later)) if later else {}
 
 
 def turned_away_fields(row: SignUp) -> SignUpChanges:

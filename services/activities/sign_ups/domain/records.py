@@ -107,6 +107,13 @@ class EndingTrace(TypedDict):
     voiding_journal: NotRequired[int]  # the number of the reversal that a voiding caused
 
 
+class MovedTimes(TypedDict):
+    """An arrival and a departure, before and after they followed a corrected shift."""
+
+    before: list[datetime]
+    after: list[datetime]
+
+
 class Interval(KeyUsed):
     """A completed attendance: a check-in with its check-out, or a back-entry."""
 
@@ -128,6 +135,7 @@ class Interval(KeyUsed):
     is_withheld: NotRequired[bool]  # of a reversal: whether a merge made it, and not a person
     explanation: NotRequired[dict[str, str]]  # by language, if credited is not as attended
     corrected_at: NotRequired[datetime]
+    moves: NotRequired[dict[str, MovedTimes]]  # by the id of a batch that had no line for it
     corrections: NotRequired[list[str]]  # ids of the approved requests already applied
     history: NotRequired[list[dict[str, object]]]  # earlier revisions
     ending: NotRequired[EndingTrace]
@@ -230,6 +238,7 @@ class Arrival(TypedDict):
     counted_at: NotRequired[datetime]
     is_turned_away: NotRequired[bool]  # only an organiser's acceptance can still count it
     without_scan: NotRequired[SignUpWithoutScan]  # absent if she would have no sign-up
+    originals: NotRequired[list["Arrival"]]  # of merged profiles; see merged_arrivals.py
 
 
 class VoidedSignUp(TypedDict):

@@ -5,10 +5,7 @@ from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Activity, Shift, counter_id, required
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import arrivals, eligibility, rules
-from services.activities.sign_ups.domain.intervals import (
-    check_not_own_attendance,
-    list_arrivals,
-)
+from services.activities.sign_ups.domain.intervals import check_not_own_attendance
 from services.activities.sign_ups.domain.payloads import fields_from_activity
 from services.activities.sign_ups.domain.records import (
     Arrival,
@@ -60,13 +57,15 @@ def note_arrival(
     return arrivals.count_arrival({**(old or {}), **row, "arrival": arrival}, context.clock())
 
 
-def decide_arrival(row: SignUp, by: Identity) -> SignUpChanges:
+def decide_arrival(row: SignUp, by: Identity, context: Context) -> SignUpChanges:
     """Return the change by which an organiser who gives her a place vouches for her arrival.
 
-    Raises OwnAttendance.
+    It leaves out the time since she came to a clashing shift. Raises OwnAttendance.
     """
     check_not_own_attendance(by.volunteer_id, row["volunteer_id"])
-    return {"arrival": arrivals.with_decider(row, by.volunteer_id, by.key_name)}
+    others = context.store.sign_ups.list_around([row["volunteer_id"]], row["start"], row["end"])
+    shortened = row | arrivals.end_at_other_shifts(row, others)
+    return {"arrival": arrivals.with_decider(shortened, by.volunteer_id, by.key_name)}
 
 
 def admit_arrival(
@@ -83,7 +82,7 @@ def admit_arrival(
     store = transaction.store
     session = transaction.session
     now = transaction.now
-    fields = decide_arrival(row, by)
+    fields = decide_arrival(row, by, context)
     if by.key and "attendance:write" not in by.key.permissions:
         raise PermissionMissing(permission="attendance:write")
     shift = find_shift(activity, row["shift_id"])
@@ -98,7 +97,6 @@ def admit_arrival(
         fields["ended"] = {**required(row["ended"]), "was": "accepted", "queue": None}
         fields |= arrivals.count_arrival(row | fields, now)
         return store.sign_ups.apply(Change(row, fields, now), session)
-    fields |= _close_if_gone_on(row | fields, person, transaction)
     busy = reserve_time(person["busy"], row | fields, by, context)
     store.people.set_busy(person["_id"], busy, session)
 
@@ -106,23 +104,6 @@ def admit_arrival(
     fields |= arrivals.count_arrival(row | fields, now)
     notice = None if row["status"] == "accepted" else Notice(SignUpAccepted)
     return store.sign_ups.apply(Change(row, fields, now, notice), session)
-
-
-def _close_if_gone_on(
-    row: SignUp, person: VolunteerReplica, transaction: TransactionContext
-) -> SignUpChanges:
-    """Return the change that ends her wait when she checked in to a clashing shift, if she did.
-
-    Hu waits here from 9:05, and is on another activity's roll call at 10:00. Her stay here ends
-    at 10:00. If she joins that activity at its door, ``end_waits_elsewhere`` has ended it already.
-    """
-    opened = arrivals.as_admitted(row)["open"]
-    clash = rules.find_clash(person["busy"], row)
-    if not (opened and clash):
-        return {}
-    other = transaction.store.sign_ups.get(clash["sign_up_id"], transaction.session)
-    later = [at for at in list_arrivals(other) if at > opened["at"]] if other else []
-    return arrivals.gone_on_fields(row, min(later)) if later else {}
 
 
 def _check_can_admit(

@@ -82,7 +82,7 @@ def prepare_one_sign_up(
         wait_reason = arrivals.find_wait_reason(activity, message.arrival, is_in_team=is_in_team)
         mode = "door_applies" if wait_reason else "door"
     elif old and organiser and arrivals.arrival_state(old) == "waiting":
-        row |= decide_arrival(old, organiser)
+        row |= decide_arrival(old, organiser, context)
 
     placement = allocate_place(row, old, mode, bookings.counters)
     busy = person["busy"]
@@ -96,6 +96,8 @@ def prepare_one_sign_up(
     _add_details(row, message, placement.marks)
 
     extra: dict[str, Any] = {} if placement.position is None else {"position": placement.position}
+    if message.arrival and placement.status == "applied":
+        extra["is_at_door"] = True
     if organiser:
         extra |= message.attribution or organiser_attribution(
             organiser.volunteer_id, context.store, organiser.key_name

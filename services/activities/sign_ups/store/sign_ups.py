@@ -49,6 +49,7 @@ RECORDED_ON_SITE: Document = {
 }
 """Matches the sign-ups that show that attendance was taken at their shift."""
 LONGEST_SHIFT = timedelta(days=3)
+_DAY = timedelta(days=1)
 _NO_EVENTS = {"outbox": 0, "commands": 0}
 
 INDEXES = [
@@ -233,6 +234,19 @@ class SignUps(SignUpWriter):
         query = {"activity_id": activity_id, "gives": TRAINING, **learner_filter}
         rows = self.rows.find(query, {"outbox": 0}, session=session)
         return cast(list[SignUp], list(rows.sort([("name_key", 1), ("start", 1)])))
+
+    def list_around(
+        self, volunteer_ids: Sequence[str], since: datetime, until: datetime
+    ) -> list[SignUp]:
+        """Return these people's sign-ups within a day of the period, the earliest first."""
+        query = {
+            "volunteer_id": {"$in": list(volunteer_ids)},
+            "start": {"$gt": since - 2 * LONGEST_SHIFT, "$lt": until + LONGEST_SHIFT},
+            "opens_at": {"$lt": until + _DAY},
+            "closes_at": {"$gt": since - _DAY},
+        }
+        rows = self.rows.find(query, {"outbox": 0}, hint="volunteer_id_1_start_1")
+        return cast(list[SignUp], sorted(rows, key=lambda row: row["start"]))
 
     def list_unfinished(self, volunteer_id: str, now: datetime) -> list[SignUp]:
         """Return a volunteer's live sign-ups for unfinished shifts, with only their id fields."""

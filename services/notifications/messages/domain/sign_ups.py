@@ -22,6 +22,17 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "result.",
         ),
     },
+    "sign_up_received.is_at_door": {
+        "zh": MessageTemplate(
+            "等待负责人同意：{activity}",
+            "您已在现场申请加入「{activity}」，{when}。负责人同意后，时长从到场时算起，结果会通知您。",
+        ),
+        "en": MessageTemplate(
+            "Waiting for the organiser: {activity}",
+            "You asked at the door to join “{activity}”, {when}. If the organiser accepts you, "
+            "your time counts from your arrival. We will notify you of the result.",
+        ),
+    },
     "sign_up_accepted": {
         "zh": MessageTemplate(
             "报名成功：{activity}",

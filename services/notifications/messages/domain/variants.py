@@ -19,6 +19,7 @@ _VARIANT_FLAGS = (
     "line_count",
     "has_only_moves",
     "is_undone",
+    "is_at_door",
 )
 # By kind, the event field whose value names the variant.
 _VARIANT_FIELDS = {

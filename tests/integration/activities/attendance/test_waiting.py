@@ -14,8 +14,9 @@ from services.activities.attendance.operations.after_shift import (
     mark_no_shows,
 )
 from services.activities.closing.operations.arrivals import decline_undecided
+from services.activities.closing.operations.closing import close_overdue_activities, end_activities
 from services.activities.profile_changes.domain import combine, count_arrivals, split
-from services.activities.sign_ups.domain.arrivals import count_arrival
+from services.activities.sign_ups.domain.arrivals import arrival_state, as_admitted, count_arrival
 from services.activities.store.arrival_migration import add_uncounted_check_ins
 from shared.ids import id_from
 from shared.language.stored_texts import NEVER_ACCEPTED
@@ -25,8 +26,21 @@ from tests.integration.activities.browsers import form_posting_to
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import shift_fields, shift_id_of
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
+from tests.integration.activities.sign_ups.shift_story import EIGHT_YEARS_OLD
 
 pytestmark = pytest.mark.usefixtures("webhook_copy")
+
+
+def list_stays(row: Any) -> list[tuple[int, int | None]]:
+    def minute(moment: Any) -> int:
+        return int((moment - row["start"]) / timedelta(minutes=1))
+
+    stays: list[tuple[int, int | None]] = [
+        (minute(interval["check_in_at"]), minute(interval["check_out_at"]))
+        for interval in row["intervals"]
+        if not interval["void"]
+    ]
+    return [*stays, (minute(row["open"]["at"]), None)] if row["open"] else stays
 
 
 class Door(ShiftScenario):
@@ -58,17 +72,7 @@ class Door(ShiftScenario):
 
     def stays(self, person_id: str) -> list[tuple[int, int | None]]:
         """Return her attendance that counts. A check-in that is still open ends with None."""
-        row = self.row_of(person_id)
-
-        def minute(moment: Any) -> int:
-            return int((moment - row["start"]) / timedelta(minutes=1))
-
-        stays: list[tuple[int, int | None]] = [
-            (minute(interval["check_in_at"]), minute(interval["check_out_at"]))
-            for interval in row["intervals"]
-            if not interval["void"]
-        ]
-        return [*stays, (minute(row["open"]["at"]), None)] if row["open"] else stays
+        return list_stays(self.row_of(person_id))
 
     def counts(self) -> tuple[int, int, int]:
         counter = self.service.store.places.get(f"{self.shift_id}:{self.role_id}")
@@ -279,6 +283,69 @@ def test_a_merge_of_two_waiting_profiles_keeps_the_earlier_arrival(door: Door) -
     assert count_arrival(merged, door.service.clock.now)["first_in_at"] == merged["start"]
 
 
+def merge(service: ActivitiesService, key: str, kept_id: str) -> None:
+    merged = {"merged_into": kept_id, "merge_chain": [kept_id], "merge_targets": [kept_id]}
+    service.put_volunteer(key, revision=2, status="left", **merged)
+
+
+def test_both_can_be_accepted_after_their_merge_is_undone(door: Door) -> None:
+    duplicate_id = door.wait()
+    door.advance(minutes=20)
+    door.join(duplicate_id, leaving=True)
+    door.advance(minutes=5)
+    kept_id = door.wait()
+    merge(door.service, duplicate_id, kept_id)
+    assert door.counts() == (1, 0, 1)
+
+    undone = {"merged_into": None, "merge_chain": [], "merge_targets": [kept_id]}
+    door.service.put_volunteer(duplicate_id, revision=3, **undone)
+
+    for person_id in (duplicate_id, kept_id):
+        door.decide(person_id, "accept")
+    assert (door.stays(duplicate_id), door.stays(kept_id)) == ([(0, 20)], [(25, None)])
+
+
+def merge_two_waits(door: Door, *, has_left: bool) -> tuple[Any, str, str]:
+    """Merge, at minute 40, a profile that waits from minute 0 into one that does from minute 25."""
+    duplicate_id = door.wait()
+    door.advance(minutes=20)
+    if has_left:
+        door.join(duplicate_id, leaving=True)
+    door.advance(minutes=5)
+    kept_id = door.wait()
+    door.advance(minutes=15)
+    parts: Any = {key: door.row_of(key) for key in (kept_id, duplicate_id)}
+    return combine(count_arrivals(parts, door.service.clock.now), kept_id), kept_id, duplicate_id
+
+
+def test_a_merge_of_two_waiting_profiles_keeps_a_finished_stay(door: Door) -> None:
+    merged, _, _ = merge_two_waits(door, has_left=True)
+    assert list_stays(merged | count_arrival(merged, door.service.clock.now)) == [
+        (0, 20),
+        (25, None),
+    ]
+
+
+@pytest.mark.parametrize("is_accepted", [False, True])
+@pytest.mark.parametrize(
+    ("has_left", "stays"), [(True, [(25, None), (0, 20)]), (False, [(25, 40), (0, None)])]
+)
+def test_an_undone_merge_gives_each_profile_her_own_wait(
+    door: Door, has_left: bool, stays: list[tuple[int, int | None]], is_accepted: bool
+) -> None:
+    merged, *profile_ids = merge_two_waits(door, has_left=has_left)
+    if is_accepted:
+        merged |= {"status": "accepted", **count_arrival(merged, door.service.clock.now)}
+
+    parts = split(merged)
+
+    for key, stay in zip(profile_ids, stays, strict=True):
+        row = combine({key: parts[key]}, key)
+        assert arrival_state(row) == ("joined" if is_accepted else "waiting")
+        assert row["arrival"]["at"] == row["start"] + timedelta(minutes=stay[0])
+        assert list_stays(row if is_accepted else as_admitted(row)) == [stay]
+
+
 def test_an_undone_merge_returns_an_arrival_that_was_accepted_meanwhile(door: Door) -> None:
     duplicate_id = door.wait()
     parts: Any = {duplicate_id: door.row_of(duplicate_id)}
@@ -306,6 +373,57 @@ def test_accepting_ends_her_stay_where_she_joined_another_shift(service: Activit
     assert len(door.attendance_events()) == 1
 
 
+@pytest.mark.parametrize(
+    ("route", "is_ended"),
+    [("accept", False), ("roll call", False), ("list", False), ("accept", True)],
+)
+def test_her_wait_ends_when_she_is_on_another_roll_call(
+    service: ActivitiesService, route: str, is_ended: bool
+) -> None:
+    other = service.publish_activity(shifts=[shift_fields(service, 49, 2)])
+    door = Door(service, people=1, places=3)
+    person_id = door.wait()
+    door.advance(minutes=40)
+    rows = [{"volunteer_id": person_id, "action": "in", "walk_in": True}]
+    door.post(f"/shifts/{shift_id_of(other)}/roll-call", {"rows": rows})
+    door.advance(minutes=20)
+    if is_ended:
+        door.act("end")
+
+    give_place(door, person_id, route)
+
+    back_again = [(60, None)] if route == "roll call" else []
+    assert door.stays(person_id) == [(0, 40), *back_again]
+
+
+def test_a_merge_counts_her_wait_only_until_another_roll_call(service: ActivitiesService) -> None:
+    other = service.publish_activity(shifts=[shift_fields(service, 49, 2)])
+    door = Door(service, people=1, places=3)
+    newcomer_id = door.wait()
+    listed_id = door.people[0]
+    door.advance(minutes=40)
+    rows = [{"volunteer_id": newcomer_id, "action": "in", "walk_in": True}]
+    door.post(f"/shifts/{shift_id_of(other)}/roll-call", {"rows": rows})
+    door.advance(minutes=20)
+
+    merge(service, newcomer_id, listed_id)
+
+    assert door.stays(listed_id) == [(0, 40)]
+
+
+@pytest.mark.parametrize("is_at_door", [False, True])
+def test_nobody_moves_up_after_the_start(service: ActivitiesService, is_at_door: bool) -> None:
+    door = Door(service, people=1)
+    door.advance(hours=-2)
+    person_id = service.put_volunteer()
+    service.sign_up(door.shift_id, person_id)
+    door.advance(minutes=125)
+    if is_at_door:
+        assert door.join(person_id, "url")["state"] == "waiting"
+    door.decide(door.people[0], "decline")
+    assert door.row_of(person_id)["status"] == "waitlisted"
+
+
 def cancel_while_she_waits(door: Door, path: str) -> str:
     """Let a volunteer wait from minute 5, cancel at minute 60, and return her id."""
     door.advance(minutes=5)
@@ -330,6 +448,35 @@ def test_she_can_be_accepted_for_the_time_until_a_cancellation(door: Door) -> No
     door.service.publish_and_consume()
     assert (door.row_of(person_id)["status"], door.stays(person_id)) == ("accepted", [(5, 60)])
     assert door.counts() == (2, 0, 0)
+
+
+@pytest.mark.parametrize("cancelled", ["activities", "shifts"])
+def test_a_wait_at_a_cancelled_shift_is_declined_in_the_end(door: Door, cancelled: str) -> None:
+    context = door.service.context
+    key = door.activity_id if cancelled == "activities" else door.shift_id
+    person_id = cancel_while_she_waits(door, f"/{cancelled}/{key}")
+    for days, refusals in ((2, 0), (context.settings.close_after_days, 1), (1, 0)):
+        door.advance(days=days)
+        end_activities(context=context)
+        close_overdue_activities(context=context)
+        decline_undecided(context=context)
+        assert len(list_refusals(door)) == refusals
+    row = door.row_of(person_id)
+    assert (row["status"], row["arrival"]["is_turned_away"]) == ("cancelled", True)
+    assert (door.stays(person_id), door.counts()) == ([], (0, 0, 0))
+
+
+def test_a_child_can_be_accepted_with_her_mother_after_a_cancellation(door: Door) -> None:
+    mother_id = door.wait()
+    child_id = door.service.put_volunteer(birth_date=EIGHT_YEARS_OLD, guardian_ids=[mother_id])
+    assert door.join(child_id)["state"] == "waiting"
+    cancel_while_she_waits(door, f"/activities/{door.activity_id}")
+
+    for person_id in (mother_id, child_id):
+        door.decide(person_id, "accept")
+
+    assert "accompanied" in door.row_of(child_id)["marks"]
+    assert door.stays(child_id) == [(0, 60)]
 
 
 def test_the_page_of_a_cancelled_shift_offers_both_decisions(service: ActivitiesService) -> None:

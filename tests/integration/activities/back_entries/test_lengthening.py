@@ -83,6 +83,55 @@ def test_a_shorter_shift_shortens_the_stay_of_somebody_who_waited(town, is_accep
     town.verify()
 
 
+@pytest.mark.parametrize("accepted_at", range(4))
+def test_undoing_a_shorter_shift_restores_when_a_waiting_volunteer_left(town, accepted_at):
+    colleague = town.appoint(town.sun)
+    shift = Sweeping(town)
+    waiting_id = shift.wait_at_door(town.lan)
+    town.call(f"POST sign-ups/{shift.wait_at_door(town.mei)}/accept")
+    town.county.wait_until(at(31, 16, 50))
+    digits = town.call(f"GET shifts/{shift.shift_id}/code")["digits"]
+    town.call("POST check-ins/join", town.lan, digits=digits, leaving=True)
+    town.county.wait_until(at(31, 17))
+    town.call(f"POST activities/{shift.id}/end")
+    batches = [shift.correct(end=at(31, 16, 30))]
+
+    def approve():
+        town.approve(route_of(batches[-1]), colleague)
+
+    def undo():
+        batches.append(town.call(f"{ROUTE}/{batches[0]['batch_id']}/undo"))
+
+    steps = [approve, undo, approve]
+    steps.insert(accepted_at, lambda: town.call(f"POST sign-ups/{waiting_id}/accept"))
+    for step in steps:
+        step()
+
+    assert town.minutes(town.lan) == 50
+    town.verify()
+
+
+def test_she_is_told_when_her_wait_at_a_cancelled_activity_ends(town):
+    shift = Sweeping(town)
+    shift.wait_at_door(town.lan)
+    town.county.wait_until(at(31, 16, 30))
+    town.call(f"POST activities/{shift.id}/cancel", reason="下雨")
+
+    town.county.wait_until(at(31, 17) + timedelta(days=31))
+    town.county.bus.settle(all_jobs=True)
+
+    [message] = town.messages("sign_up_declined")
+    assert "场次已取消" in str(message)
+    town.verify()
+
+
+def test_a_volunteer_who_waits_is_told_so(town):
+    Sweeping(town).wait_at_door(town.lan)
+
+    [message] = town.messages("sign_up_received")
+    assert "从到场时算起" in str(message)
+
+
 @pytest.mark.parametrize(
     ("decisions", "minutes"), [(["not-here"], 0), (["not-here", "accept"], 30)]
 )
