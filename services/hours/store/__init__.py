@@ -112,7 +112,8 @@ class Store:
         record = Chain(RECORD, partition)
         time_credits = Chain(TIME_CREDITS, partition)
         self.database = database
-        self.journals = Journals(database, record)
+        self.corrections = Submissions(database, CORRECTIONS)
+        self.journals = Journals(database, record, after_removal=self.corrections.withdraw_overtime)
         self.imported = ImportedJournals(database)
         self.accounts = Accounts(database, record)
         self.time_credit_journals = TimeCreditJournals(database, time_credits)
@@ -147,7 +148,6 @@ class Store:
         self.pending_tasks = PendingTasks(database)
         self.back_entries = Submissions(database, BACK_ENTRIES)
         self.batches = Batches(database)
-        self.corrections = Submissions(database, CORRECTIONS)
         self.batch_lines = BatchLines([self.back_entries, self.corrections])
         self.proofs = Proofs(database, master or {})
         self.offers = Offers(database)

@@ -177,7 +177,7 @@ def post_journals(
         outbox = pack_events(events + stars)
     store.journals.append(batch, outbox, session)
     if removals := [written[-1] for _, _, written in postings if is_removed(written[-1])]:
-        store.corrections.withdraw_overtime([row["attendance_id"] for row in removals], session)
+        store.journals.after_removal([row["attendance_id"] for row in removals], session)
     return journals
 
 

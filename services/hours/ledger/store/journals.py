@@ -7,7 +7,7 @@ The index starts with ``volume``, so queries name it too. Imported hours have th
 ``volume > 0`` means all attendances.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any, cast
 
@@ -80,9 +80,17 @@ class Journals:
     """Repository of hours journals. Each method is one round trip.
 
     Blocks and imported hours have no check-in, so only queries by id exclude them.
+    ``after_removal`` is told the ids of the attendances that a posting has voided or reversed.
     """
 
-    def __init__(self, database: Db, chain: Chain) -> None:
+    def __init__(
+        self,
+        database: Db,
+        chain: Chain,
+        *,
+        after_removal: Callable[[Sequence[str], ClientSession], None],
+    ) -> None:
+        self.after_removal = after_removal
         self._rows = journal_collection(database)
         self._database = database
         self._chain = chain
