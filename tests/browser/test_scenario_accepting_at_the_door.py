@@ -34,3 +34,16 @@ def test_the_screen_calls_her_to_the_list(browsers: Browsers, office: SampleOffi
         page.get_by_role("button", name="全部同意").click()
         expect(page.locator(".day-list .day-row")).to_have_count(3)
         expect(rows).to_have_count(0)
+
+
+def test_a_short_window_shows_who_waits(browsers: Browsers, office: SampleOffice) -> None:
+    shift_id = publish_open_activity(office, 74)["shifts"][0]["shift_id"]
+    digits = office.code(shift_id)["digits"]
+    office.post("check-ins/join", {"digits": digits}, office.register_volunteer())
+
+    with browsers.open_as("organiser") as page:
+        page.goto(f"/onsite/{shift_id}/screen")
+        for width, height in ((1280, 600), (360, 560), (844, 390)):
+            page.set_viewport_size({"width": width, "height": height})
+            expect(page.locator("[data-at-door] a")).to_be_in_viewport(ratio=1)
+            expect(page.locator("[data-picture]")).to_be_in_viewport(ratio=1)
