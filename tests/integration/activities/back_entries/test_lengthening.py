@@ -83,6 +83,33 @@ def test_a_shorter_shift_shortens_the_stay_of_somebody_who_waited(town, is_accep
     town.verify()
 
 
+@pytest.mark.parametrize("accepted_after", ["correction", "approval", "undo", "undo's approval"])
+def test_undoing_a_later_start_restores_when_a_waiting_volunteer_came(town, accepted_after):
+    colleague = town.appoint(town.sun)
+    shift = Sweeping(town)
+    earlier_minutes = town.minutes(town.mei)
+    waiting_id = shift.wait_at_door(town.lan)
+    town.call(f"POST sign-ups/{shift.wait_at_door(town.mei)}/accept")
+    town.county.wait_until(at(31, 17))
+    town.call(f"POST activities/{shift.id}/end")
+
+    def reach(step):
+        if step == accepted_after:
+            town.call(f"POST sign-ups/{waiting_id}/accept")
+
+    batch = shift.correct(start=at(31, 16) + timedelta(minutes=30))
+    reach("correction")
+    town.approve(route_of(batch), colleague)
+    reach("approval")
+    undoing = town.call(f"{ROUTE}/{batch['batch_id']}/undo")
+    reach("undo")
+    town.approve(route_of(undoing), colleague)
+    reach("undo's approval")
+
+    assert (town.minutes(town.mei) - earlier_minutes, town.minutes(town.lan)) == (60, 60)
+    town.verify()
+
+
 @pytest.mark.parametrize("accepted_at", range(4))
 def test_undoing_a_shorter_shift_restores_when_a_waiting_volunteer_left(town, accepted_at):
     colleague = town.appoint(town.sun)
