@@ -1,9 +1,13 @@
 """Sample attendance events of the activities service. Times are "HH:MM" in Shanghai."""
 
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
+from services.hours.ledger.domain.stints import Stint, build_stint
+from services.hours.ledger.domain.times import to_local_time
+from services.hours.rules.domain.book import Source
 from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import Event, format_instant, new_event
@@ -20,6 +24,13 @@ def at(clock: str, day: int = 0) -> datetime:
     hours, minutes = clock.split(":")[:2]
     seconds = int(clock.split(":")[2]) if clock.count(":") == 2 else 0
     return DAY + timedelta(days=day, hours=int(hours), minutes=int(minutes), seconds=seconds)
+
+
+def build_dated_stint(data: dict[str, Any], rules: Source) -> Stint:
+    """Build a stint whose session is its shift and date, whatever start the shift had then."""
+    stint = build_stint(data, rules, ZONE)
+    day = to_local_time(stint.session.day, ZONE)[0].toordinal()
+    return replace(stint, session=stint.session._replace(day=day))
 
 
 def attendance(

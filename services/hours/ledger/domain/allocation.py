@@ -36,12 +36,14 @@ park 0 -> 120
 """
 
 from collections.abc import Collection, Iterable, Mapping
-from datetime import date
+from dataclasses import replace
+from datetime import date, tzinfo
 from types import MappingProxyType
 from typing import NamedTuple
 
 from services.hours.ledger.domain.daily_limits import DailyLimits, LongDay, group_long_days
 from services.hours.ledger.domain.stints import Session, Stint
+from services.hours.ledger.domain.times import to_local_time
 from services.hours.rules.domain.values import DAY
 from shared.hour_counting import Count, count_all, count_one
 
@@ -97,6 +99,7 @@ def allocate(
             return _allocate_single(new)
 
     # Count every stint as it will be after the changes.
+    changes = _join_sessions(changes, standing, days.zone)
     after = {key: stint for key, stint in {**standing, **changes}.items() if stint is not None}
     counts = count_all(after.values(), days)
 
@@ -123,6 +126,34 @@ def allocate(
     recounted = [after[key] for key in again if key in after]
     long_days = _affected_long_days(postings, recounted, after, counts, days)
     return Allocation(postings, deltas, long_days)
+
+
+def _join_sessions(
+    changes: Mapping[str, Stint | None], standing: Stints, zone: tzinfo
+) -> dict[str, Stint | None]:
+    """Return the changes, with each stint in the session that its shift already has on that date.
+
+    A session is named after its shift's start, which can be edited. If that moves from 09:00 to
+    08:00 and only one of two stays is revised, the revised one remains in the session of 09:00.
+    """
+
+    def shift_and_date(stint: Stint) -> tuple[str, date]:
+        return stint.session.shift_id, to_local_time(stint.session.day, zone)[0]
+
+    starts = {
+        shift_and_date(stint): stint.session.day
+        for key, stint in standing.items()
+        if key not in changes and not stint.void
+    }
+    joined = dict(changes)
+    for key, stint in changes.items():
+        if stint is None or stint.void:
+            continue
+        day = starts.setdefault(shift_and_date(stint), stint.session.day)
+        if day != stint.session.day:
+            session = stint.session._replace(day=day)
+            joined[key] = replace(stint, session=session, record={**stint.record, "day": day})
+    return joined
 
 
 def _count_attendance_changes(

@@ -49,7 +49,10 @@ class Session(NamedTuple):
     """The account debited: the organisation's account for the month the session began in."""
     shift_id: str
     day: int
-    """The shift's start in minutes since 1970, plus whole days for a multi-day shift."""
+    """The shift's start in minutes since 1970, plus whole days for a multi-day shift.
+
+    It may be the start that the shift had earlier on that date; see allocation.py.
+    """
 
 
 @dataclass(slots=True)

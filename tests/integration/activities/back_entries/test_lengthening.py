@@ -292,3 +292,31 @@ def test_a_change_from_which_nobody_can_gain_needs_no_approval(town, times):
 
     assert shift.correct(**times)["status"] == "approved"
     assert shift.times() == (times["start"], times["end"])
+
+
+@pytest.mark.parametrize("is_second_corrected", [False, True])
+def test_two_stays_remain_one_attendance_after_an_earlier_start(town, is_second_corrected):
+    colleague = town.appoint(town.sun)
+    shift = Sweeping(town)
+    earlier_minutes = town.minutes(town.lan)
+    town.county.wait_until(at(31, 16) - timedelta(minutes=20))
+
+    def scan(route, **body):
+        digits = town.call(f"GET shifts/{shift.shift_id}/code")["digits"]
+        return town.call(route, town.lan, digits=digits, **body)
+
+    sign_up_id = scan("POST check-ins/join", role_id=shift.role_id)["sign_up_id"]
+    town.call(f"POST sign-ups/{sign_up_id}/accept")
+    for minute, route in ((20, "check-outs"), (30, "check-ins"), (50, "check-outs")):
+        town.county.wait_until(at(31, 16) + timedelta(minutes=minute))
+        scan(f"POST {route}", shift_id=shift.shift_id)
+
+    # This revises only the first stay, which began before the shift did.
+    town.approve(route_of(shift.correct(start=at(31, 15))), colleague)
+    if is_second_corrected:
+        second = town.county.db.activities["sign_ups"].find_one(sign_up_id)["intervals"][1]
+        route = f"POST attendances/{second['attendance_id']}/correct"
+        town.call(route, reason="核实", check_out_at=at(31, 17).isoformat())
+
+    assert town.minutes(town.lan) - earlier_minutes == (70 if is_second_corrected else 60)
+    town.verify()

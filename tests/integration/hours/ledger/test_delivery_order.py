@@ -11,13 +11,12 @@ from hypothesis import strategies as st
 from services.hours.ledger.domain.allocation import count_all
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journals import unreversed_stints
-from services.hours.ledger.domain.stints import build_stint
 from services.hours.ledger.operations.reversal import reverse_journal
 from services.hours.ledger.store import accounts, journals
 from shared.security.auth import Grant, Identity
 from tests.integration.hours.service import HoursService
 from tests.support.samples import example_counts
-from tests.unit.hours.attendances import ZONE, attendance
+from tests.unit.hours.attendances import ZONE, attendance, build_dated_stint
 
 Data = dict[str, Any]
 ROOT = Identity("auditor", "V0", (Grant("coordinator", "/"),))
@@ -64,7 +63,7 @@ def expected_minutes(service: HoursService, history: list[Data]) -> dict[str, in
         key: count.minutes
         for of_volunteer in people.values()
         for key, count in count_all(
-            [build_stint(data, rules, ZONE) for data in of_volunteer], DailyLimits(rules, ZONE)
+            [build_dated_stint(data, rules) for data in of_volunteer], DailyLimits(rules, ZONE)
         ).items()
     }
 

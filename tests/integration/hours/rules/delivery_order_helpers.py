@@ -7,12 +7,12 @@ from typing import NamedTuple
 from services.hours.ledger.domain.allocation import count_all
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journals import unreversed_stints
-from services.hours.ledger.domain.stints import Count, build_stint
+from services.hours.ledger.domain.stints import Count
 from services.hours.ledger.store.approvals import day_key
 from services.hours.rules.domain.book import RuleBook
 from services.hours.settings import HoursSettings
 from tests.integration.hours.service import HoursService
-from tests.unit.hours.attendances import VOLUNTEER, ZONE
+from tests.unit.hours.attendances import VOLUNTEER, build_dated_stint
 from tests.unit.hours.strategies import Data
 
 
@@ -65,7 +65,7 @@ def stored_counts(service: HoursService) -> Counts:
 def expected_counts(history: list[Data], days: DailyLimits) -> Counts:
     """Count the latest revisions all at once."""
     latest = {data["attendance_id"]: data for data in history}
-    stints = [build_stint(data, days.source, ZONE) for data in latest.values()]
+    stints = [build_dated_stint(data, days.source) for data in latest.values()]
     counts = count_all(stints, days)
     held: Counter[str] = Counter()
     for stint in stints:

@@ -21,7 +21,7 @@ from services.hours.ledger.domain.stints import Count, Impossible, Stint, build_
 from services.hours.rules.domain.book import RuleBook, Source
 from services.hours.rules.domain.values import Rules
 from shared.language import stored_texts
-from tests.unit.hours.attendances import ZONE, at, attendance
+from tests.unit.hours.attendances import ZONE, at, attendance, build_dated_stint
 from tests.unit.hours.strategies import APPROVED, Data, attendances, rule_books
 
 
@@ -69,7 +69,7 @@ class Ledger:
 def count_attendances(
     latest: Sequence[Data], rules: Source, approved: Mapping[date, int] | None = None
 ) -> dict[str, Count]:
-    stints = [build_stint(data, rules, ZONE) for data in latest]
+    stints = [build_dated_stint(data, rules) for data in latest]
     return count_all(stints, DailyLimits(rules, ZONE, approved or {}))
 
 
@@ -87,7 +87,7 @@ def test_the_outcome_depends_on_the_attendances_alone(
     expected = count_attendances(list(latest.values()), rules, approved)
     assert ledger.counts() == expected
     assert ledger.minutes() == {key: count.minutes for key, count in expected.items()}
-    held = {build_stint(data, rules, ZONE).session for data in latest.values() if not data["void"]}
+    held = {build_dated_stint(data, rules).session for data in latest.values() if not data["void"]}
     assert ledger.attendance_count == len(held)
     for journal in ledger.journals:
         assert sum(line["minutes"] for line in journal["lines"]) == 0
