@@ -86,7 +86,11 @@ def void_activity(message: VoidActivity, *, context: Context) -> Activity:
     # witness only if the sign-ups pass through both the voiding and her restoring.
     if any(entry.get("is_witness") for entry in changes["void_log"][-2:]):
         _update_sign_ups(key, context)
-    return store.activities.apply(activity, changes, now, announcement)
+    saved = store.activities.apply(activity, changes, now, announcement)
+    if message.undo:  # the caller's next step may be to accept somebody who waits at the door
+        _update_sign_ups(key, context)
+        recount(key, store)
+    return saved
 
 
 def measure_voiding(activity: Activity, context: Context) -> Impact:

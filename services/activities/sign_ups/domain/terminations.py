@@ -139,6 +139,8 @@ def status_unless_cancelled(row: SignUp) -> str:
 
 def was_removed(row: SignUp) -> bool:
     """Return whether an organiser removed an accepted or waitlisted volunteer."""
+    if row["reason"] == stored_texts.NEVER_ACCEPTED:  # she still waited at the door at the closing
+        return False
     ended = row.get("ended")
     previous_status = ended["was"] if ended else None
     return row["status"] == "declined" and previous_status in ("accepted", "waitlisted")

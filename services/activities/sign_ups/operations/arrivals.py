@@ -4,7 +4,7 @@ from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.records import Activity, Shift, counter_id, required
 from services.activities.replicas.domain import VolunteerReplica
-from services.activities.sign_ups.domain import arrivals, eligibility, rules
+from services.activities.sign_ups.domain import arrivals, edit_effects, eligibility, rules
 from services.activities.sign_ups.domain.intervals import check_not_own_attendance
 from services.activities.sign_ups.domain.payloads import fields_from_activity
 from services.activities.sign_ups.domain.records import (
@@ -13,6 +13,7 @@ from services.activities.sign_ups.domain.records import (
     SignUp,
     SignUpChanges,
 )
+from services.activities.sign_ups.domain.terminations import ACTIVITY, ended_by
 from services.activities.sign_ups.operations.guardians import require_guardian
 from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.transaction import TransactionContext
@@ -20,6 +21,7 @@ from services.activities.sign_ups.operations.whereabouts import reserve_time
 from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.sign_ups.store.changes import Change, Notice
 from shared.contracts.activities_sign_ups import SignUpAccepted
+from shared.refusal import Changed
 from shared.security.api_keys import PermissionMissing
 from shared.security.auth import Identity
 
@@ -76,7 +78,7 @@ def admit_arrival(
     A sign-up that was cancelled with its shift stays cancelled. Her time until then counts, and
     she has a place if the cancellation is taken back.
 
-    Raises OwnAttendance, PermissionMissing, NotOpen, ShiftOver, TimesOverlap,
+    Raises OwnAttendance, PermissionMissing, Changed, NotOpen, ShiftOver, TimesOverlap,
     GuardianNotSignedUp and the eligibility errors.
     """
     store = transaction.store
@@ -85,6 +87,8 @@ def admit_arrival(
     fields = decide_arrival(row, by, context)
     if by.key and "attendance:write" not in by.key.permissions:
         raise PermissionMissing(permission="attendance:write")
+    if lags_behind_cancellation(row, activity):
+        raise Changed()
     shift = find_shift(activity, row["shift_id"])
     _check_can_admit(row, activity, shift, transaction)
     role = eligibility.choose_role(shift, row["role_id"])
@@ -104,6 +108,15 @@ def admit_arrival(
     fields |= arrivals.count_arrival(row | fields, now)
     notice = None if row["status"] == "accepted" else Notice(SignUpAccepted)
     return store.sign_ups.apply(Change(row, fields, now, notice), session)
+
+
+def lags_behind_cancellation(row: SignUp, activity: Activity) -> bool:
+    """Return whether a cancellation of its shift, or the undo of one, has yet to reach it."""
+    if row["activity_revision"] >= activity["revision"] or activity.get("voided"):
+        return False
+    if edit_effects.is_held(activity, find_shift(activity, row["shift_id"])):
+        return row["status"] == "cancelled" and ended_by(row) == ACTIVITY
+    return row["status"] in rules.ACTIVE_STATUSES
 
 
 def _check_can_admit(

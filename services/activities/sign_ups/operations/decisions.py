@@ -26,12 +26,15 @@ from services.activities.sign_ups.domain.intervals import key_used
 from services.activities.sign_ups.domain.records import Decision, SignUp
 from services.activities.sign_ups.domain.terminations import Termination, is_restorable, was_removed
 from services.activities.sign_ups.operations.applications import Applications
-from services.activities.sign_ups.operations.arrivals import admit_arrival
+from services.activities.sign_ups.operations.arrivals import admit_arrival, lags_behind_cancellation
+from services.activities.sign_ups.operations.rescheduling import reschedule_sign_ups
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.whereabouts import get_managed_sign_up
 from services.activities.sign_ups.operations.withdrawal import release
 from shared.decisions import with_decision
 from shared.ids import id_from
+from shared.messaging.outcomes import Hold
+from shared.refusal import Changed
 from shared.security.auth import Identity, name_with_key
 from shared.storage.repeats import is_retry
 
@@ -103,6 +106,17 @@ def accept(message: Accept, *, context: Context) -> SignUp:
         record_decision([*family, *others], "accepted", message.by, transaction)
         return accepted
 
+    try:
+        return context.store.transaction(work)
+    except Changed:
+        row, activity = get_managed_sign_up(message.sign_up_id, message.by, context)
+        if not lags_behind_cancellation(row, activity):
+            raise
+    # Do now what the activity's event would do in a moment, instead of asking her to try again.
+    try:
+        reschedule_sign_ups(activity["_id"], context=context)
+    except Hold as error:
+        raise Changed() from error
     return context.store.transaction(work)
 
 

@@ -6,6 +6,8 @@ In event data, ``was`` is the status that a sign-up had before it ended.
 from collections.abc import Mapping
 from typing import Any
 
+from shared.language.stored_texts import NEVER_ACCEPTED
+
 _HAD_PLACE = ("accepted", "waitlisted")
 # Event fields that select the variant of the same name. The first one that is set wins.
 _VARIANT_FLAGS = (
@@ -54,6 +56,8 @@ def template_variant(kind: str, data: Mapping[str, Any]) -> str:
     if kind in _VARIANT_FIELDS:
         return str(data[_VARIANT_FIELDS[kind]])
     if kind == "sign_up_declined":
-        return "had_place" if data.get("was") in _HAD_PLACE else ""
+        # Closing an activity declines those who still wait at its door. Nobody removed them.
+        is_removed = data.get("was") in _HAD_PLACE and data.get("reason") != NEVER_ACCEPTED
+        return "had_place" if is_removed else ""
     # ``done_by`` is the cause of a change, such as "organiser", "suspension" or "leaving".
     return str(data.get("done_by", ""))

@@ -17,6 +17,7 @@ from services.activities.closing.operations.arrivals import decline_undecided
 from services.activities.closing.operations.closing import close_overdue_activities, end_activities
 from services.activities.profile_changes.domain import combine, count_arrivals, split
 from services.activities.sign_ups.domain.arrivals import arrival_state, as_admitted, count_arrival
+from services.activities.sign_ups.domain.terminations import was_removed
 from services.activities.store.arrival_migration import add_uncounted_check_ins
 from shared.ids import id_from
 from shared.language.stored_texts import NEVER_ACCEPTED
@@ -254,6 +255,14 @@ def test_closing_declines_and_tells_whoever_still_waits(door: Door) -> None:
     assert door.counts() == (1, 0, 0)
 
 
+def test_closing_does_not_list_a_waitlisted_arrival_as_removed(service: ActivitiesService) -> None:
+    door, person_id = put_on_waitlist(service)
+    door.advance(hours=4)
+    door.act("close")
+    row: Any = door.row_of(person_id)
+    assert (row["status"], was_removed(row)) == ("declined", False)
+
+
 def test_an_ending_declines_her_once_it_cannot_be_undone(door: Door) -> None:
     door.wait()
     door.advance(hours=1)
@@ -448,6 +457,43 @@ def test_she_can_be_accepted_for_the_time_until_a_cancellation(door: Door) -> No
     door.service.publish_and_consume()
     assert (door.row_of(person_id)["status"], door.stays(person_id)) == ("accepted", [(5, 60)])
     assert door.counts() == (2, 0, 0)
+
+
+@pytest.mark.parametrize("cancelled", ["activities", "shifts"])
+def test_she_can_be_accepted_before_a_cancellation_reaches_her(door: Door, cancelled: str) -> None:
+    person_id = door.wait()
+    door.advance(minutes=60)
+    key = door.activity_id if cancelled == "activities" else door.shift_id
+    door.post(f"/{cancelled}/{key}/cancel", {"reason": "下雨"})
+
+    assert door.decide(person_id, "accept")["status"] == "cancelled"
+
+    door.service.publish_and_consume()
+    assert (door.stays(person_id), door.counts()) == ([(0, 60)], (0, 0, 0))
+
+
+def test_she_can_be_accepted_as_soon_as_a_cancellation_is_taken_back(door: Door) -> None:
+    person_id = cancel_while_she_waits(door, f"/activities/{door.activity_id}")
+    door.act("take-back")
+
+    assert door.decide(person_id, "accept")["status"] == "accepted"
+
+    door.service.publish_and_consume()
+    assert (door.stays(person_id), door.counts()) == ([(5, 60)], (2, 0, 0))
+
+
+def test_she_can_be_accepted_as_soon_as_a_voided_activity_is_restored(door: Door) -> None:
+    person_id = door.wait()
+    door.advance(hours=2)
+    door.act("end")
+    door.post(f"/activities/{door.activity_id}/void", {"reason": "重复登记"})
+    door.service.publish_and_consume()
+    door.post(f"/activities/{door.activity_id}/restore", {"reason": "确已举办"})
+
+    assert door.decide(person_id, "accept")["status"] == "accepted"
+
+    door.service.publish_and_consume()
+    assert (door.stays(person_id), door.counts()) == ([(0, 120)], (2, 0, 0))
 
 
 @pytest.mark.parametrize("cancelled", ["activities", "shifts"])

@@ -19,6 +19,7 @@ from services.notifications.messages.domain.formatting import format_date
 from shared.contracts import activities_sign_ups, hours
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Contract
+from shared.language.stored_texts import NEVER_ACCEPTED
 from tests.unit.notifications.events import AT, KINDS, event
 
 SHANGHAI = ZoneInfo("Asia/Shanghai")
@@ -173,6 +174,12 @@ def test_volunteer_added_on_site_is_not_asked_to_cancel() -> None:
             {"was": "accepted"},
             "removed you from the roster",
             "not selected",
+        ),
+        (
+            activities_sign_ups.SignUpDeclined,
+            {"was": "waitlisted", "reason": NEVER_ACCEPTED},
+            "closed before anybody confirmed your arrival",
+            "removed you",
         ),
         (
             activities_sign_ups.SignUpDeclined,
