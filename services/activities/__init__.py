@@ -67,6 +67,7 @@ Data from elsewhere:
 
 - ``replicas``: copies of other services' volunteers, organisations, teams and cases.
 - ``profile_changes``: applies a volunteer's new details, suspension or merge to her sign-ups.
+- ``work_handovers``: puts a departing cadre's successor in charge of her activities and duties.
 - ``erasure``: removes an erased volunteer's name from summaries, bulletins and news.
 - ``shelters``: erases the location of activities at a venue that has become a shelter.
 - ``import_export``: imports activities from a spreadsheet, and exports them.

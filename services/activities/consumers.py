@@ -30,6 +30,7 @@ from services.activities.store.inventory import INVENTORY
 from services.activities.store.references import REFERENCES
 from services.activities.turnout.operations import count_turnout, move_turnout
 from services.activities.voiding.operations import apply_voiding
+from services.activities.work_handovers.operations import take_over_work
 from shared.imports.undo.uses import use_check_handler
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Outcome
@@ -40,6 +41,7 @@ from shared.replicas.api_keys import replicate_keys
 from shared.replicas.moves import may_have_moved, replicate_organisations
 from shared.replicas.usage import usage_handler
 from shared.replicas.volunteers import replication_handler
+from shared.replicas.work_handovers import handover_handler
 from shared.storage import revocations
 from shared.storage.clock_guard import save_confirmations
 
@@ -130,6 +132,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
             partial(revocations.save_revocations, context.store.database)
         ),
         "activities.end_links": Handler(on_generations),
+        "activities.take_over_work": handover_handler(
+            context.store.database, partial(take_over_work, context=context)
+        ),
         "activities.request_acceptances": Handler(
             lambda batch: follow_sign_ups(batch.events, context=context), gathers=True
         ),

@@ -98,6 +98,7 @@ from services.activities.turnout import api as turnout_api
 from services.activities.turnout import pages as turnout_pages
 from services.activities.voiding import api as voiding_api
 from services.activities.voiding import pages as voiding_pages
+from services.activities.work_handovers import pages as work_handover_pages
 from shared.annual_archives import routes as archives
 from shared.annual_archives.service import Archives
 from shared.exports import routes as exports
@@ -216,6 +217,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         start_now_pages.pages(context),
         activity_lists.pages(context),
         hand_over.pages(context),
+        work_handover_pages.pages(context),
         actions.pages(context),
         publish.pages(
             context,
@@ -270,6 +272,7 @@ _HANDLER_LABELS = {
     "activities.confirm_clock": Bilingual("接收服务器时间确认", "Receiving clock confirmations"),
     "activities.keep_api_key": Bilingual("更新 API 密钥", "Updating API keys"),
     "activities.end_access": Bilingual("结束已失效的登录", "Revoking access"),
+    "activities.take_over_work": Bilingual("办理工作交接", "Passing work to a successor"),
     "activities.end_links": Bilingual("停用旧的日历链接和签到号", "Ending old links and codes"),
     "activities.keep_volunteer": Bilingual("更新志愿者资料", "Updating volunteers"),
     "activities.keep_organisation": Bilingual("更新组织资料", "Updating organisations"),

@@ -33,6 +33,7 @@ Finding work and records:
 
 - ``today``: this service's tasks on Today, the office's list of things to do.
 - ``reminders``: messages about unscheduled plan items, deadlines and unused venues.
+- ``work_handovers``: passing a cadre's desk seats and records to her successor.
 - ``search``: this service's results in the office search.
 
 Files and printing:

@@ -42,6 +42,7 @@ from services.registers.rights_desk.cases.upkeep import (
 from services.registers.store import OUTBOXES
 from services.registers.store.inventory import INVENTORY
 from services.registers.store.references import REFERENCES
+from services.registers.work_handovers.cases import take_over_work
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected
 from shared.contracts.hours_imports import EarlierHoursReversed
@@ -53,6 +54,7 @@ from shared.replicas import site
 from shared.replicas.moves import may_have_moved
 from shared.replicas.usage import usage_handler
 from shared.replicas.volunteers import replication_handler
+from shared.replicas.work_handovers import handover_handler
 from shared.storage import revocations
 from shared.storage.clock_guard import save_confirmations
 
@@ -122,6 +124,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         ),
         "registers.record_alert_delivery": Handler(
             lambda batch: record_alert_deliveries(batch.events, context=context)
+        ),
+        "registers.take_over_work": handover_handler(
+            context.store.database, partial(take_over_work, context=context)
         ),
         "registers.keep_volunteer": Handler(people),
         "registers.keep_organisation": Handler(organisations),

@@ -57,6 +57,7 @@ from services.registers.today import pages as today_pages
 from services.registers.today.pages import list_tasks
 from services.registers.venues import pages as venues_pages
 from services.registers.venues.cases.types import TYPES_URL, VENUE_TYPES
+from services.registers.work_handovers import pages as work_handover_pages
 from services.registers.work_reports import api as reports_api
 from services.registers.work_reports.pages import routes as reports_pages
 from shared.annual_archives import routes as archives
@@ -143,6 +144,7 @@ def page_blueprints(context: Context) -> list[Pages]:
             "registers", partial(list_tasks, context=context), overview_pages.cards(context)
         ),
         today_pages.pages(context),
+        work_handover_pages.pages(context),
         _status_pages(context.store),
         reports_pages.pages(context),
         sent.pages(context),
@@ -207,6 +209,7 @@ _HANDLER_LABELS = {
     "registers.watch_desk_accounts": Bilingual(
         "向权益岗通报账号变动", "Notifying desks of account changes"
     ),
+    "registers.take_over_work": Bilingual("办理工作交接", "Passing work to a successor"),
     "registers.record_alert_delivery": Bilingual(
         "登记紧急提醒的发送结果", "Recording alert results"
     ),

@@ -10,6 +10,7 @@ from shared.contracts.volunteer_fields import ON_ROSTER
 LANGUAGES = ("zh", "en")
 STATUSES = ("active", "suspended", "left")
 COLOURS = ("red", "plum", "green", "blue")
+WORK_PARTS = ("roles", "desk", "charge", "papers")
 LEVELS = ("city", "county", "town", "village", "grid", "unit")
 
 
@@ -58,6 +59,9 @@ class RoleLoss(Schema):
         metadata={"description": "The organisations where the person still had such a role."},
     )
     at = Instant(required=True)
+    passes_desk = fields.Boolean(
+        metadata={"description": "True if a `work_handed_over` event passes on her desk seats."}
+    )
 
 
 class VolunteerState(Contract):
@@ -264,6 +268,36 @@ class RoleRemoved(Contract):
     volunteer_id = text()
     role = text(metadata={"description": "organiser, coordinator or administrator."})
     organisation = text(metadata={"description": "The name of the role's organisation."})
+
+
+class WorkHandedOver(Contract):
+    """A successor took over a cadre's work. Roles and teams have moved; other records follow.
+
+    It may arrive before or after the two women's ``volunteer_changed``.
+    """
+
+    type = "volunteers.work_handed_over"
+    hand_over_id = text()
+    predecessor_id = text()
+    predecessor_revision = integer()
+    successor_id = text()
+    successor_revision = integer()
+    by = text(metadata={"description": "The sender: the predecessor or a superior."})
+    at = Instant(required=True)
+    organisation_ids = fields.List(
+        fields.String(), required=True, metadata={"description": "The subtrees that it covers."}
+    )
+    parts = fields.List(fields.String(validate=validate.OneOf(WORK_PARTS)), required=True)
+
+
+class WorkHandoverChanged(Contract):
+    """A hand-over of work was offered, declined, withdrawn or completed. Addressed to one party."""
+
+    type = "volunteers.work_handover_changed"
+    volunteer_id = text()
+    change = text(metadata={"description": "offered, declined, withdrawn or completed."})
+    organisation = text(metadata={"description": "The name of the office."})
+    case_url = text(metadata={"description": "The page that the message opens."})
 
 
 class GuardianLinked(Contract):

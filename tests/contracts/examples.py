@@ -321,6 +321,23 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "role": "organiser",
         "organisation": "东湖街道妇联",
     },
+    "volunteers.work_handed_over": {
+        "hand_over_id": "h1",
+        "predecessor_id": "v1",
+        "predecessor_revision": 1,
+        "successor_id": "v2",
+        "successor_revision": 2,
+        "by": "v1",
+        "at": "2026-05-04T08:00:00+00:00",
+        "organisation_ids": ["o1"],
+        "parts": ["roles", "desk", "charge", "papers"],
+    },
+    "volunteers.work_handover_changed": {
+        "volunteer_id": "v1",
+        "change": "offered",
+        "organisation": "东湖街道妇联",
+        "case_url": "/me/hand-over",
+    },
     "volunteers.team_member_added": {
         "volunteer_id": "v1",
         "team_id": "t1",

@@ -107,6 +107,7 @@ INVENTORY = Inventory(
                 "claimant_ids",
                 "deleted_sign_up_revision",
                 "agreement_requests",
+                "work_handover_ids",
                 "name_starts",
             ),
             on_merge="stay",

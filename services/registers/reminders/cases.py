@@ -85,12 +85,12 @@ def _due_projects(context: Context) -> DueRecords:
     """Find projects whose mid-term review or closing date is near."""
     records: DueRecords = defaultdict(list)
     days = context.today.isoformat(), (context.today + MILESTONE_NOTICE).isoformat()
-    # ``check_on`` is the day of the mid-term review, and "midway" the state after it. The reminder
-    # goes to the project's creator (``by``).
+    # ``check_on`` is the day of the mid-term review, and "midway" the state after it.
     for status, field in (("open", "check_on"), ("open", "ends"), ("midway", "ends")):
         for project in _find(PROJECTS, case_store.with_milestone(status, field, *days), context):
             if (project.get("reminded") or "") < project[field]:
-                records[project["by"], project[field]].append(_Due(project, project[field]))
+                day = project[field]
+                records[_recipient_id(project), day].append(_Due(project, day))
     return records
 
 
@@ -100,8 +100,13 @@ def _due_calls(context: Context) -> DueRecords:
     for call in _find(CALLS, case_store.calls_with_deadlines(today.isoformat()), context):
         day = next_deadline(call, today.isoformat())
         if day <= (today + DEADLINE_NOTICE).isoformat() and (call.get("reminded") or "") < day:
-            records[call["by"], day].append(_Due(call, day))
+            records[_recipient_id(call), day].append(_Due(call, day))
     return records
+
+
+def _recipient_id(record: Document) -> str:
+    """Return the creator of a project or call, or the successor who has taken over her work."""
+    return str(record.get("taken_over_by") or record["by"])
 
 
 def _idle_venues(context: Context) -> DueRecords:

@@ -10,6 +10,7 @@ from datetime import datetime
 from typing import Any, Literal, NamedTuple, cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
+from pymongo.client_session import ClientSession
 
 from services.activities.programme.domain.charge import led_by
 from services.activities.programme.domain.records import Activity
@@ -132,10 +133,18 @@ class OrganiserQueries:
         led = self._activities.distinct("organisation_path", {"person_in_charge_id": person_id})
         return any(not path.startswith(tuple(paths)) for path in led)
 
-    def list_in_charge(self, volunteer_id: str, paths: Sequence[str], limit: int) -> list[Activity]:
+    def list_in_charge(
+        self,
+        volunteer_id: str,
+        paths: Sequence[str],
+        limit: int = 0,
+        session: ClientSession | None = None,
+    ) -> list[Activity]:
         """Return the person's drafts and published activities in these subtrees, soonest first."""
         editable = {"person_in_charge_id": volunteer_id, "status": {"$in": ["draft", "published"]}}
-        return self._find_activities(self.owner_filter(None, paths), editable, limit, newest=False)
+        query = self.owner_filter(None, paths) | editable
+        rows = self._activities.find(query, {"outbox": 0}, limit=limit, session=session)
+        return cast(list[Activity], list(rows.sort([("starts_at", ASCENDING), ("_id", ASCENDING)])))
 
     def list_in_stage(
         self, owner_filter: Document, query: StageQuery, limit: int, *, skip: int = 0

@@ -45,6 +45,7 @@ _PROJECTS = ("/desk/projects", Bilingual("查看项目", "View projects"))
 _OFFICE_TASKS = ("/office", Bilingual("查看待办", "View tasks"))
 _DESK = ("/desk/members", Bilingual("查看权益岗", "View rights desk"))
 _OFFICE_NOTICE = ("{case_url}", Bilingual("查看通知", "View notice"))
+_HAND_OVER = ("{case_url}", Bilingual("查看", "View"))
 _CASE = ("{case_url}", Bilingual("查看记录", "View record"))
 
 
@@ -136,6 +137,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
             "team_member_added": _kind("被加入服务队", "Added to a team", _TEAMS),
             "organisation_reorganised": _kind("机构调整", "Organisation changed", _ME),
             "role_removed": _kind("角色已撤销", "Role removed", _ME),
+            "work_handover_changed": _kind("工作交接", "Hand-over of work", _HAND_OVER),
             "guardian_linked": _kind("已关联监护人", "Guardian linked", _ME),
             "sign_in_code_issued": _kind("登录码已开具", "Sign-in code issued", _ME),
             "sign_in_changed": _kind("联系方式或密码已更改", "Contact or password changed", _ME),

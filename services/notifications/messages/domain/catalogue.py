@@ -65,6 +65,42 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "Your own sign-ups and hours are unaffected.",
         ),
     },
+    "work_handover_changed": {
+        "zh": MessageTemplate(
+            "请您接手工作", "{organisation}请您接手一位同事的工作。请在7天内用自己的密码确认。"
+        ),
+        "en": MessageTemplate(
+            "You are asked to take over",
+            "{organisation} asks you to take over a colleague's work. Accept with your own "
+            "password within seven days.",
+        ),
+    },
+    "work_handover_changed.declined": {
+        "zh": MessageTemplate("对方没有接手", "接手人没有接受{organisation}的工作交接，一切照旧。"),
+        "en": MessageTemplate(
+            "The successor declined",
+            "The hand-over at {organisation} was declined. Nothing has changed.",
+        ),
+    },
+    "work_handover_changed.withdrawn": {
+        "zh": MessageTemplate("工作交接已撤回", "{organisation}的工作交接已撤回，一切照旧。"),
+        "en": MessageTemplate(
+            "Hand-over withdrawn",
+            "The hand-over at {organisation} was withdrawn. Nothing has changed.",
+        ),
+    },
+    "work_handover_changed.completed": {
+        "zh": MessageTemplate(
+            "工作交接已完成",
+            "{organisation}的工作交接已完成。接手人如还看不到办公页面，请重新登录。"
+            "各人自己的报名和服务时长不受影响。",
+        ),
+        "en": MessageTemplate(
+            "Hand-over completed",
+            "The hand-over at {organisation} is complete. If the successor cannot open the office "
+            "yet, she should sign in again. Nobody's own sign-ups or hours are affected.",
+        ),
+    },
     "guardian_linked": {
         "zh": MessageTemplate(
             "新关联了一位监护人",

@@ -30,6 +30,7 @@ _VARIANT_FIELDS = {
     "stand_in_changed": "change",
     "cover_changed": "change",
     "organisation_reorganised": "change",
+    "work_handover_changed": "change",
 }
 
 

@@ -107,8 +107,9 @@ def _escalate_undelivered(case_id: str, context: Context, session: ClientSession
 def maintain_desks(*, context: Context) -> None:
     """Move up unreadable cases, announce work and vacancies, and send digests. Safe to rerun."""
     tree = context.store.desks.tree()
+    passing_ids = context.store.desks.passing_desk_ids()
     for case_type in desk_types():
-        _move_unattended(CaseRepository(case_type, context), tree)
+        _move_unattended(CaseRepository(case_type, context), tree, passing_ids)
     announce_waiting_work(context=context)
     announce_vacancies(context=context)
     now = context.clock()
@@ -197,9 +198,14 @@ def desk_types() -> list[CaseType]:
     return [case_type for case_type in types if isinstance(case_type.policy, DeskPolicy)]
 
 
-def _move_unattended(cases: CaseRepository, tree: DeskTree) -> None:
-    """Pass cases to the desk above if their own desk has no member who may read them."""
+def _move_unattended(cases: CaseRepository, tree: DeskTree, passing_ids: set[str]) -> None:
+    """Pass cases to the desk above if their own desk has no member who may read them.
+
+    The desks of ``passing_ids`` keep theirs, because a successor is about to take her seat.
+    """
     for desk in filter(tree.above, tree.by_id.values()):
+        if desk.id in passing_ids:
+            continue
         # Match the cases that exclude every member. For a desk without members, that is all.
         conditions: list[Filter] = [{"$or": exclusion_filters(member)} for member in desk.members]
         where = {"$and": [{"organisation_id": desk.id}, *conditions]}

@@ -54,6 +54,12 @@ def lost_role_at(person: Replica, path: str) -> datetime:
     return max([deactivated_at(person), *losses])
 
 
+def served_until_hand_over(person: Replica, path: str, since: datetime) -> bool:
+    """Return whether nothing but a hand-over of her desk has cost a member her role ``since``."""
+    losses = [loss for loss in person.get("role_losses", ()) if not loss.get("passes_desk")]
+    return lost_role_at({**person, "role_losses": losses}, path) <= since
+
+
 def follow_links(
     start: Iterable[tuple[str, datetime]], links_from: Callable[[str], Iterable[Link]]
 ) -> Ties:

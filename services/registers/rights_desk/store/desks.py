@@ -29,6 +29,7 @@ from services.registers.rights_desk.domain.ties import (
     follow_links,
     lost_role_at,
     memberships,
+    served_until_hand_over,
     successor_links,
 )
 from shared.storage.mongo import Db, Document
@@ -117,12 +118,26 @@ class Desks:
 
     def lapsed_seat_ids(self) -> list[str]:
         """Return the appointments that are still confirmed, although the member lost the role."""
+        return [seat["_id"] for seat, is_passing in self._lapsed_seats() if not is_passing]
+
+    def passing_desk_ids(self) -> set[str]:
+        """Return the desks whose member has left by a hand-over that is still on its way here."""
+        return {seat["organisation_id"] for seat, is_passing in self._lapsed_seats() if is_passing}
+
+    def _lapsed_seats(self) -> Iterator[tuple[Document, bool]]:
+        """Yield each lapsed seat, and whether a hand-over will end it. It opens nothing anyway."""
         seats = self._appointments.find({"status": "active"}, _SEAT_FIELDS).to_list()
         lapsed = [seat for seat, person in self._holders(seats) if not person]
         people = self._replicas.people(seat["volunteer_id"] for seat in lapsed)
-        # A merged profile opens nothing, and its seat is judged once the merge is undone.
-        merged = {key for key, row in people.items() if row.get("merged_into")}
-        return [seat["_id"] for seat in lapsed if seat["volunteer_id"] not in merged]
+        for seat in lapsed:
+            member = people.get(seat["volunteer_id"], {})
+            # A merged profile opens nothing, and its seat is judged once the merge is undone.
+            if member.get("merged_into"):
+                continue
+            path = self._replicas.known_organisation(seat["organisation_id"])["path"]
+            since = seat["active"]["at"]
+            has_lost_role = lost_role_at(member, path) > since
+            yield seat, has_lost_role and served_until_hand_over(member, path, since)
 
     def appointee_ids(self) -> list[str]:
         """Return all proposed and confirmed members, even those who cannot serve at present."""

@@ -1,0 +1,1 @@
+"""Pass a departing cadre's desk seats, plan items, venues and reminders to her successor."""
