@@ -112,6 +112,7 @@ HOW_TOS = (
     Shot("name-your-site", "administrator", "/office/settings"),
     Shot("add-organisations", "administrator", "/office/organisations", _link("/list")),
     Shot("invite-a-colleague", "administrator", "/office/grants/invitations", _SUBMIT),
+    Shot("hand-over-your-work", "administrator", "/office/grants/hand-over", "#f-parts"),
     Shot("assign-a-role", "administrator", "/office/grants", _MAIN_ACTION),
     Shot(
         "set-signatories",

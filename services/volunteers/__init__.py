@@ -26,6 +26,7 @@ Permissions:
 
 - ``roles``: granting, revoking and auditing staff roles.
 - ``staff_invitations``: inviting a colleague by a single-use link that carries a role.
+- ``work_handovers``: handing all of a cadre's work to her successor, by such an invitation.
 - ``powers``: listing and handing over a person's access to other people's data, in any service.
 - ``api_keys``: keys with which other programs call the API.
 

@@ -68,6 +68,9 @@ from services.volunteers.teams.pages import own_team_pages, team_list_pages, tea
 from services.volunteers.today import api as checklist_api
 from services.volunteers.today import pages as checklist_pages
 from services.volunteers.today.views import list_tasks
+from services.volunteers.work_handovers import api as work_handovers_api
+from services.volunteers.work_handovers.pages import office as work_handover_pages
+from services.volunteers.work_handovers.pages import successor as successor_pages
 from shared.health.pages import pages as health_pages
 from shared.office import search_routes, sole_decision_pages, sole_decision_routes
 from shared.office.task_pages import task_pages
@@ -131,6 +134,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         teams_api.blueprint(context),
         roles_api.blueprint(context),
         invitations_api.blueprint(context),
+        work_handovers_api.blueprint(context),
         api_keys_api.blueprint(context),
         branches_api.blueprint(context),
         checklist_api.blueprint(context),
@@ -191,6 +195,8 @@ def page_blueprints(context: Context) -> list[Pages]:
         roles_pages.sole_decision_pages(),
         invitations_pages.office_pages(context),
         invitations_pages.invitee_pages(context),
+        work_handover_pages.pages(context),
+        successor_pages.pages(context),
         api_keys_pages.pages(context),
         earlier_hours_pages.pages(context),
         earlier_hours_pages.result_pages(context),

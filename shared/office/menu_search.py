@@ -33,6 +33,7 @@ FORMER_NAMES = {
     "/desk/archives": ("Annual archives",),
 }
 _ALIASES = {
+    "/office/grants/hand-over": ("交接", "移交工作", "调离", "离任", "Handover", "Successor"),
     "/office/schedule": ("值班表", "排班表", "Duty sheet"),
     "/office/reports": ("个人时长", "时长统计表", "月报", "Hours by person"),
     "/office/back-entries": ("补录时长", "时长补录"),

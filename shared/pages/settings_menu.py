@@ -96,6 +96,16 @@ SETTINGS = Section(
                     about=("授权其他系统访问指定数据", "Give another program limited access"),
                 ),
                 MenuPage(
+                    "/office/grants/hand-over",
+                    "工作交接",
+                    "Hand over work",
+                    icon="arrow-left-right",
+                    about=(
+                        "调离时，把角色、权益岗和负责的工作一并交给接手人",
+                        "Give your roles, desk and work to a successor when you leave",
+                    ),
+                ),
+                MenuPage(
                     "/office/grants/sole-decisions",
                     "单独办理记录",
                     "Decided alone",

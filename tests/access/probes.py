@@ -26,6 +26,7 @@ _COLLECTIONS = {
     "draft_id": "plan_drafts",
     "endpoint_id": "webhook_endpoints",
     "family_id": "families",
+    "hand_over_id": "staff_invitations",
     "import_id": "hour_imports",
     "invitation_id": "staff_invitations",
     "items": "tasks",

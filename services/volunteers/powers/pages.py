@@ -3,6 +3,7 @@
 from flask import Response
 
 from services.volunteers.context import Context
+from services.volunteers.people.domain import roles
 from services.volunteers.powers.operations import authorise_power_list
 from services.volunteers.powers.views import list_power_views
 from services.volunteers.roles.pages import get_filter_query
@@ -26,6 +27,8 @@ def pages(context: Context) -> Pages:
             title=t(f"{name}持有的权限", f"Powers held by {name}"),
             back=(f"/office/grants{get_filter_query()}", t("权限管理", "Roles and permissions")),
             powers=powers,
+            volunteer_id=volunteer_id,
+            has_had_role=bool(roles.history(person)),
         )
 
     return routes

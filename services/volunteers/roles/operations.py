@@ -1,5 +1,6 @@
 """Grant and revoke roles within an organisation subtree."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from pymongo.client_session import ClientSession
@@ -16,7 +17,7 @@ from shared.contracts.volunteers import RoleRemoved
 from shared.security.auth import Identity
 from shared.sole_decisions.own_role import waive_own_role
 from shared.sole_decisions.waivers import decide_alone
-from shared.storage.outbox import outbox_entry
+from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import is_retry
 
 
@@ -146,11 +147,6 @@ def revoke_role(assignment: RoleAssignment, *, actor: Identity, context: Context
         )
         if remaining == person["grants"]:
             return person
-        revoked = [grant for grant in person["grants"] if grant not in remaining]
-        check_not_last_administrator({**person, "grants": revoked}, context.store, session)
-        at = context.clock()
-        context.store.token_revocations.revoke(person["_id"], at, session)
-        changes = roles.revocation_changes(person, remaining, by=actor.volunteer_id, at=at)
         events = []
         if person["_id"] != actor.volunteer_id:
             data = {
@@ -158,9 +154,33 @@ def revoke_role(assignment: RoleAssignment, *, actor: Identity, context: Context
                 "role": assignment.role,
                 "organisation": organisation["name"],
             }
-            events.append(outbox_entry(RoleRemoved, person["_id"], data, at=at))
-        return context.store.people.change(
-            person, changes, told="details", at=at, session=session, events=events
-        )
+            events.append(outbox_entry(RoleRemoved, person["_id"], data, at=context.clock()))
+        return remove_grants(person, remaining, actor.volunteer_id, context, session, events=events)
 
     return context.store.transaction(work)
+
+
+def remove_grants(
+    person: Volunteer,
+    remaining: list[RoleGrant],
+    actor_id: str,
+    context: Context,
+    session: ClientSession,
+    *,
+    events: Sequence[OutboxEntry] = (),
+    passes_desk: bool = False,
+) -> Volunteer:
+    """Leave a person only the ``remaining`` roles, and revoke her tokens. Raises LastAdministrator.
+
+    The caller checks that the actor may remove the others.
+    """
+    revoked = [grant for grant in person["grants"] if grant not in remaining]
+    check_not_last_administrator({**person, "grants": revoked}, context.store, session)
+    at = context.clock()
+    context.store.token_revocations.revoke(person["_id"], at, session)
+    changes = roles.revocation_changes(
+        person, remaining, by=actor_id, at=at, passes_desk=passes_desk
+    )
+    return context.store.people.change(
+        person, changes, told="details", at=at, session=session, events=events
+    )

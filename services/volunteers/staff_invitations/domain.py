@@ -15,6 +15,21 @@ VALIDITY = timedelta(days=7)
 Status = Literal["open", "used", "revoked", "expired", "void"]
 
 
+class HandedRole(TypedDict):
+    role: str
+    organisation_id: str
+
+
+class HandOver(TypedDict):
+    """The terms of an invitation to take over a cadre's work; see the feature work_handovers."""
+
+    predecessor_id: str
+    successor_id: str | None  # None until somebody uses the link
+    parts: list[str]
+    roles: list[HandedRole]
+    accepted_at: datetime | None
+
+
 class Invitation(TypedDict):
     _id: str
     token_hash: str
@@ -28,6 +43,7 @@ class Invitation(TypedDict):
     ended_at: datetime | None  # when it was used or revoked
     generation: NotRequired[int]  # of the inviter's account
     is_void: NotRequired[bool]  # keeps it void if the cause ends, as when an office reopens
+    hand_over: NotRequired[HandOver]
 
 
 class InvitationInvalid(Forbidden):
@@ -68,6 +84,11 @@ def status_of(
         for grant in inviter["grants"]
         if grant["at"] <= issued_at and f"/{grant['organisation_id']}/" in organisation["path"]
     ]
+    # A coordinator may offer her own work although she cannot grant its role: an approver will.
+    is_own_work = "hand_over" in invitation and (
+        invitation["hand_over"]["predecessor_id"] == inviter["_id"]
+    )
+    role = "organiser" if is_own_work else invitation["role"]
     is_valid = (
         not invitation.get("is_void")
         and organisation["status"] == inviter["status"] == "active"
@@ -75,6 +96,6 @@ def status_of(
         # No status change since: a suspension voids it even after reinstatement.
         and all(step["at"] <= issued_at for step in inviter["standings"])
         and invitation.get("generation", 0) >= inviter.get("generation", 0)
-        and roles.can_grant(grants, invitation["role"], organisation["path"])
+        and roles.can_grant(grants, role, organisation["path"])
     )
     return "open" if is_valid else "void"

@@ -104,7 +104,8 @@ def open_invitation(
 ) -> OpenInvitation:
     """Look up an invitation without using it. Raises InvitationInvalid."""
     store = context.store
-    if invitation := store.invitations.find_by_token(token, session):
+    invitation = store.invitations.find_by_token(token, session)
+    if invitation and "hand_over" not in invitation:  # that has its own pages and checks
         inviter = store.people.get(invitation["by"], session)
         organisation = store.organisations.get(invitation["organisation_id"], session)
         if status_of(invitation, inviter, organisation, context.clock()) == "open":

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import Literal, cast
 
-from pymongo import DESCENDING, IndexModel
+from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 
@@ -15,11 +15,12 @@ from services.volunteers.organisations.store.tree import Organisations
 from services.volunteers.people.store.people import People
 from services.volunteers.staff_invitations.domain import Invitation, status_of
 from shared.refusal import NotFound
-from shared.storage.mongo import Db
+from shared.storage.mongo import Db, Document
 
 COLLECTION = "staff_invitations"
 INDEXES = [IndexModel("token_hash", name="token", unique=True)]
 _TOKEN_BYTES = 24
+_NEWEST_FIRST = [("at", DESCENDING), ("_id", DESCENDING)]
 
 
 class Invitations:
@@ -43,7 +44,7 @@ class Invitations:
         return self._rows.find_one(key) or invitation
 
     def find(self, invitation_id: str, session: ClientSession) -> Invitation | None:
-        return self._rows.find_one({"_id": invitation_id}, session=session)
+        return self._rows.find_one({"_id": invitation_id, "hand_over": None}, session=session)
 
     def find_by_token(self, token: str, session: ClientSession | None) -> Invitation | None:
         return self._rows.find_one({"token_hash": hash_token(token)}, session=session)
@@ -85,8 +86,46 @@ class Invitations:
         return self._rows.distinct("organisation_id")
 
     def newest(self, organisation_ids: Sequence[str], limit: int) -> list[Invitation]:
-        rows = self._rows.find({"organisation_id": {"$in": organisation_ids}}, limit=limit)
-        return list(rows.sort([("at", DESCENDING), ("_id", DESCENDING)]))
+        query = {"organisation_id": {"$in": organisation_ids}, "hand_over": None}
+        return self._rows.find(query, limit=limit, sort=_NEWEST_FIRST).to_list()
+
+    # Hand-overs of work
+
+    def add_hand_over(self, invitation: Invitation, session: ClientSession) -> None:
+        """Store a hand-over, and keep the predecessor's earlier ones from ever reviving."""
+        predecessor_id = invitation["hand_over"]["predecessor_id"]
+        earlier = {"hand_over.predecessor_id": predecessor_id, "ended_at": None}
+        self._rows.update_many(earlier, {"$set": {"is_void": True}}, session=session)
+        self._rows.insert_one(invitation, session=session)
+
+    def find_hand_over(self, invitation_id: str, session: ClientSession) -> Invitation | None:
+        query = {"_id": invitation_id, "hand_over": {"$ne": None}}
+        return self._rows.find_one(query, session=session)
+
+    def find_latest_hand_over(
+        self, predecessor_id: str, session: ClientSession | None
+    ) -> Invitation | None:
+        """Return the one that has not ended, if there is one, even among several of one instant."""
+        query = {"hand_over.predecessor_id": predecessor_id}
+        order = [("at", DESCENDING), ("ended_at", ASCENDING), ("is_void", ASCENDING)]
+        return self._rows.find_one(query, sort=order, session=session)
+
+    def list_hand_overs(
+        self, now: datetime, *, successor_id: str | None = None, awaiting_approval: bool = False
+    ) -> list[Invitation]:
+        """Return the hand-overs that are within their period of validity, newest first."""
+        query: Document = {"hand_over": {"$ne": None}, "expires_at": {"$gt": now}}
+        if successor_id:
+            query["hand_over.successor_id"] = successor_id
+        if awaiting_approval:
+            query |= {"hand_over.accepted_at": {"$ne": None}, "ended_at": None}
+        return self._rows.find(query, sort=_NEWEST_FIRST).to_list()
+
+    def record_acceptance(
+        self, invitation_id: str, successor_id: str, at: datetime, session: ClientSession
+    ) -> None:
+        accepted = {"hand_over.successor_id": successor_id, "hand_over.accepted_at": at}
+        self._rows.update_one({"_id": invitation_id}, {"$set": accepted}, session=session)
 
 
 def hash_token(token: str) -> str:

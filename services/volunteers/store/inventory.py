@@ -16,6 +16,8 @@ _SECRETS = (
 _NOTES = ("office_notes", "imported_remarks")
 _SEARCH_FIELDS = ("sort_name", "name_pieces", "phone_reversed", "ancestors")
 
+_HAND_OVER_PARTIES = ("hand_over.predecessor_id", "hand_over.successor_id")
+
 _POWERS = (
     Power(
         "role",
@@ -50,6 +52,7 @@ _POWERS = (
 INVENTORY = Inventory(
     powers=_POWERS,
     not_powers=(
+        *(f"staff_invitations.{path}" for path in _HAND_OVER_PARTIES),
         *("accesses.about", "claims.account_id", "claims.record_id"),
         *("left_off_names.volunteer_ids", "own_codes.volunteer_ids", "saved_searches.owner"),
     ),
@@ -122,7 +125,7 @@ INVENTORY = Inventory(
             "工作邀请",
             "Staff invitations",
             "pseudonymous",
-            owner=("by", "used_by", "revoked_by"),
+            owner=("by", "used_by", "revoked_by", *_HAND_OVER_PARTIES),
             hidden=("token_hash",),
             on_merge="stay",
         ),

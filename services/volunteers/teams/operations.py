@@ -111,6 +111,22 @@ def change_team(team_id: str, patch: TeamChanges, *, actor: Identity, context: C
     return context.store.transaction(work)
 
 
+def replace_leader(
+    team: Team, old_id: str, new_id: str, actor: Identity, context: Context, session: ClientSession
+) -> None:
+    """Put one leader in another's place. The old one stays a member, and other leaders stay.
+
+    If the actor could not add the new one, such as somebody from another town, nothing changes.
+    """
+    at = context.clock()
+    try:
+        _add_leaders_as_members(team, [new_id], actor, context.store, session, at)
+    except (teams_domain.Outsider, teams_domain.TooManyTeams):
+        return
+    leader_ids = [*dict.fromkeys(new_id if key == old_id else key for key in team["leader_ids"])]
+    context.store.teams.change(team, {"leader_ids": leader_ids}, at=at, session=session)
+
+
 def _check_members_have_room(team_id: str, store: Store) -> None:
     """Raise MemberInTooManyTeams if restoring the team would put a member over the limit."""
 

@@ -20,6 +20,7 @@ from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.records_holds.views import HOLD, list_hold_tasks
 from services.volunteers.secrets_file.store import load_offer
 from services.volunteers.sms_budget.views import ReachedLimit, list_reached_limits
+from services.volunteers.work_handovers.views import APPROVAL, list_approval_tasks
 from shared.office.checklist import STEPS
 from shared.office.import_tasks import list_import_tasks
 from shared.office.listed_people import ADULTS_URL, CONFIRM_URL
@@ -89,6 +90,7 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
         *_setup_tasks(by, context),
         *list_desk_factor_tasks(by, context=context),
         *list_regrant_tasks(by, context=context),
+        *APPROVAL.shorten(list_approval_tasks(by, context=context)),
         *HOLD.shorten(list_hold_tasks(by, context=context)),
         *API_KEY.shorten(_api_key_tasks(by, context)),
     ]

@@ -134,6 +134,7 @@ TOPICS = {
     "/office/organisations/holds": Topic("case-privacy", "When an organisation is reorganised"),
     "/office/organisations/import": Topic("moving", "Move in"),
     "/office/grants": Topic("assign-a-role"),
+    "/office/grants/hand-over": Topic("hand-over-your-work"),
     "/office/grants/invitations": Topic("invite-a-colleague"),
     "/office/grants/sole-decisions": Topic("settings", "An office of one"),
     "/office/settings/keys": Topic("settings", "API keys"),

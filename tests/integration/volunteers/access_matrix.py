@@ -345,6 +345,58 @@ def _invitation(factory: Factory) -> dict[str, str]:
     return dict(factory.service.call("POST", path, "root", **request).get_json())
 
 
+def _new_holder(factory: Factory, role: str) -> str:
+    volunteer_id = factory.new_volunteer()
+    body = {"volunteer_id": volunteer_id, "role": role, "organisation_id": factory.town}
+    factory.service.call("POST", "/grants", "root", json=body)
+    return volunteer_id
+
+
+def hand_over(factory: Factory) -> tuple[str, Request]:
+    body = {"predecessor_id": _new_holder(factory, "organiser"), "parts": ["roles"]}
+    return "/grants/hand-overs", {"json": body}
+
+
+def _sent_hand_over(factory: Factory, **values: str) -> dict[str, str]:
+    path, request = hand_over(factory)
+    return dict(factory.service.call("POST", path, "root", json=request["json"] | values).json)
+
+
+def withdraw_hand_over(factory: Factory) -> tuple[str, Request]:
+    return f"/grants/hand-overs/{_sent_hand_over(factory)['hand_over_id']}", {}
+
+
+def decline_hand_over(factory: Factory) -> tuple[str, Request]:
+    sent = _sent_hand_over(factory, successor_id=factory.service.person("stranger")["_id"])
+    return f"/grants/hand-overs/{sent['hand_over_id']}/decline", {}
+
+
+def accept_hand_over(factory: Factory) -> tuple[str, Request]:
+    token = _sent_hand_over(factory)["url"].partition("token=")[2]
+    return "/grants/hand-overs/accept", {"json": {"token": token, "password": PASSWORD}}
+
+
+def register_successor(factory: Factory) -> tuple[str, Request]:
+    body = register_by_invitation(factory)[1]["json"]
+    token = accept_hand_over(factory)[1]["json"]["token"]
+    return "/grants/hand-overs/register", {"json": body | {"token": token}}
+
+
+def approve_hand_over(factory: Factory) -> tuple[str, Request]:
+    service = factory.service
+    predecessor = service.store.people.get(_new_holder(factory, "coordinator"))
+    successor = service.store.people.get(factory.new_volunteer())
+    body = {"successor_id": successor["_id"], "parts": ["roles"]}
+    headers = service.sign_in(predecessor["number"])
+    key = service.call("POST", "/grants/hand-overs", headers=headers, json=body).json[
+        "hand_over_id"
+    ]
+    answer = {"hand_over_id": key, "password": PASSWORD}
+    headers = service.sign_in(successor["number"])
+    service.call("POST", "/grants/hand-overs/accept", headers=headers, json=answer)
+    return f"/grants/hand-overs/{key}/approve", {}
+
+
 def revoke_invitation(factory: Factory) -> tuple[str, Request]:
     return f"/grants/invitations/{_invitation(factory)['invitation_id']}", {}
 
@@ -591,6 +643,15 @@ ROUTES: dict[str, Entry] = {
     "GET /grants/invitations": Entry(ANY_COORDINATOR, get("/grants/invitations"), hides=True),
     "POST /grants/invitations": Entry(COORDINATORS, invite),
     "DELETE /grants/invitations/<string:invitation_id>": Entry(COORDINATORS, revoke_invitation),
+    "GET /grants/hand-overs": Entry(SIGNED_IN, get("/grants/hand-overs")),
+    "POST /grants/hand-overs": Entry(COORDINATORS, hand_over),
+    "DELETE /grants/hand-overs/<string:hand_over_id>": Entry(COORDINATORS, withdraw_hand_over),
+    "POST /grants/hand-overs/<string:hand_over_id>/approve": Entry(
+        frozenset({"administrator"}), approve_hand_over
+    ),
+    "POST /grants/hand-overs/<string:hand_over_id>/decline": Entry(frozenset(), decline_hand_over),
+    "POST /grants/hand-overs/accept": Entry(SIGNED_IN, accept_hand_over),
+    "POST /grants/hand-overs/register": Entry(EVERYBODY, register_successor),
     "POST /grants/invitations/accept": Entry(SIGNED_IN, accept_invitation),
     "POST /grants/invitations/register": Entry(EVERYBODY, register_by_invitation),
     "GET /sole-decisions/volunteers": Entry(

@@ -9,9 +9,13 @@ from services.volunteers.secrets_file.store import Offer, save_offer
 from tests.integration.shared.retries import Send
 from tests.integration.volunteers.access_matrix import (
     Factory,
+    accept_hand_over,
     accept_invitation,
+    approve_hand_over,
+    decline_hand_over,
     erasure,
     existing_key,
+    hand_over,
     invite,
     invited_listed,
     new_claim,
@@ -19,6 +23,7 @@ from tests.integration.volunteers.access_matrix import (
     provisional,
     recorded_death,
     register_by_invitation,
+    register_successor,
     revoke_invitation,
     to_accept_as_listed,
     to_confirm_entry,
@@ -32,6 +37,7 @@ from tests.integration.volunteers.access_matrix import (
     to_unlink,
     to_unmerge,
     to_withdraw_adult,
+    withdraw_hand_over,
 )
 from tests.integration.volunteers.accounts.second_factor_helpers import (
     current_code,
@@ -395,6 +401,36 @@ def register_by_link(factory: Factory) -> Send:
     return prepare_request(factory, "POST", path, **request)
 
 
+def send_work(factory: Factory) -> Send:
+    path, request = hand_over(factory)
+    return prepare_request(factory, "POST", path, "coordinator", **request)
+
+
+def withdraw_work(factory: Factory) -> Send:
+    path, request = withdraw_hand_over(factory)
+    return prepare_request(factory, "DELETE", path, "coordinator", **request)
+
+
+def approve_work(factory: Factory) -> Send:
+    path, request = approve_hand_over(factory)
+    return prepare_request(factory, "POST", path, "administrator", **request)
+
+
+def decline_work(factory: Factory) -> Send:
+    path, request = decline_hand_over(factory)
+    return prepare_request(factory, "POST", path, "stranger", **request)
+
+
+def accept_work(factory: Factory) -> Send:
+    path, request = accept_hand_over(factory)
+    return prepare_request(factory, "POST", path, "volunteer", **request)
+
+
+def register_for_work(factory: Factory) -> Send:
+    path, request = register_successor(factory)
+    return prepare_request(factory, "POST", path, **request)
+
+
 def download_secrets(factory: Factory) -> Send:
     save_offer(factory.service.store.database, Offer(digest="", content="x", confirmed_at=None))
     body = {"password": PASSWORD}
@@ -695,6 +731,12 @@ COMMANDS: dict[str, RetryCase] = {
     "DELETE /grants/keys/<api_key_id>": RetryCase(SAME_VALUES, [revoke_key]),
     "POST /grants/invitations": RetryCase("id", [invite_colleague]),
     "DELETE /grants/invitations/<invitation_id>": RetryCase(SAME_VALUES, [revoke_link]),
+    "POST /grants/hand-overs": RetryCase("id", [send_work]),
+    "DELETE /grants/hand-overs/<hand_over_id>": RetryCase(SAME_VALUES, [withdraw_work]),
+    "POST /grants/hand-overs/<hand_over_id>/approve": RetryCase(SAME_VALUES, [approve_work]),
+    "POST /grants/hand-overs/<hand_over_id>/decline": RetryCase(SAME_VALUES, [decline_work]),
+    "POST /grants/hand-overs/accept": RetryCase(SAME_VALUES, [accept_work], noted=("throttles",)),
+    "POST /grants/hand-overs/register": RetryCase("id", [register_for_work]),
     "POST /grants/invitations/accept": RetryCase("mark", [accept_link]),
     "POST /grants/invitations/register": RetryCase("id", [register_by_link]),
     "POST /checklist/secrets-file": RetryCase(

@@ -9,6 +9,7 @@ from typing import Any, Final
 from services.volunteers.people.domain import evidence, roles
 from services.volunteers.people.domain.volunteers import is_from_staff, is_listed, is_unclaimed
 from services.volunteers.records.domain.types import (
+    RoleChange,
     Volunteer,
 )
 from shared.contracts.volunteer_fields import MERGE_FIELDS, ON_ROSTER
@@ -124,7 +125,7 @@ def _role_losses(person: Volunteer) -> list[dict[str, Any]]:
     held: set[tuple[str, str]] = set()
     # The key is the lost role's organisation, and those in which a role remained. If the same loss
     # happens again, the later time replaces the earlier.
-    losses: dict[tuple[str, tuple[str, ...]], datetime] = {}
+    losses: dict[tuple[str, tuple[str, ...]], RoleChange] = {}
     for step in roles.history(person):
         role = (step["role"], step["organisation_id"])
         if step["role"] == "organiser":
@@ -133,8 +134,9 @@ def _role_losses(person: Volunteer) -> list[dict[str, Any]]:
             held.add(role)
         else:
             held.discard(role)
-            losses[step["organisation_id"], tuple(sorted({key for _, key in held}))] = step["at"]
+            losses[step["organisation_id"], tuple(sorted({key for _, key in held}))] = step
     return [
-        {"organisation_id": key, "remaining_ids": [*remaining], "at": _timestamp(at)}
-        for (key, remaining), at in losses.items()
+        {"organisation_id": key, "remaining_ids": [*remaining], "at": _timestamp(step["at"])}
+        | ({"passes_desk": True} if step.get("passes_desk") else {})
+        for (key, remaining), step in losses.items()
     ]

@@ -153,7 +153,12 @@ def grant_changes(person: Volunteer, grant: RoleGrant) -> VolunteerChanges:
 
 
 def revocation_changes(
-    person: Volunteer, remaining: list[RoleGrant], *, by: str, at: datetime
+    person: Volunteer,
+    remaining: list[RoleGrant],
+    *,
+    by: str,
+    at: datetime,
+    passes_desk: bool = False,
 ) -> VolunteerChanges:
     """Return the field updates that revoke all roles except ``remaining``."""
     revoked = [
@@ -161,6 +166,8 @@ def revocation_changes(
         for grant in person["grants"]
         if grant not in remaining
     ]
+    if passes_desk:
+        revoked = [{**entry, "passes_desk": True} for entry in revoked]
     return {"grants": remaining, "role_history": [*history(person), *revoked]}
 
 

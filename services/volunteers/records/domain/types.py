@@ -83,6 +83,7 @@ class RoleChange(TypedDict):
     organisation_id: str
     by: str | None
     at: datetime
+    passes_desk: NotRequired[bool]  # taken by a hand-over that also passes on her desk seats
 
 
 class SignInCode(TypedDict):

@@ -1,0 +1,1 @@
+"""Send, answer and complete hand-overs."""

@@ -1,0 +1,1 @@
+"""The office's page of a hand-over, and the successor's."""
