@@ -199,10 +199,19 @@ class Attendance:
         self._writer.annotate({"_id": sign_up_id}, {"$set": {"shows_code": True}})
 
     def copy_code_presenters(self, shift_id: str, presenters: Sequence[CodePresenter]) -> None:
-        """Give the list, which only ever grows, to the shift's sign-ups that have a shorter one."""
-        last = f"code_presenters.{len(presenters) - 1}"
-        query = {"shift_id": shift_id, last: {"$exists": False}}
-        self._writer.annotate(query, {"$set": {"code_presenters": presenters}})
+        """Give the list, which only ever grows, to the shift's sign-ups that have a shorter one.
+
+        Simultaneous callers share one write. Their own writes would conflict on every sign-up.
+        """
+
+        def copy_longest(calls: Sequence[Call[Sequence[CodePresenter]]]) -> list[None]:
+            longest = max((call.item for call in calls), key=len)
+            last = f"code_presenters.{len(longest) - 1}"
+            query = {"shift_id": shift_id, last: {"$exists": False}}
+            self._writer.annotate(query, {"$set": {"code_presenters": longest}})
+            return [None for _ in calls]
+
+        self._batches.submit(f"code presenters of {shift_id}", presenters, copy_longest)
 
     def flag_unanswered(self, rows: Sequence[SignUp], *, is_unanswered: bool) -> None:
         """Set or clear the roster's flag for a scan whose question has no answer."""
